@@ -59,11 +59,13 @@ export interface Network<Role extends string = string> {
     /** How often a connection between running nodes may break in a run. Default: never. */
     readonly breaks?: Budget
     /**
-     * Whether a new connection may reach a node before it has learnt that the old one broke, as with real sockets. The
-     * node then sends on the new one. The rest of the old one may arrive at any later time, or never, and its
-     * `disconnected` has `replaced: true`. Connections to a {@link service} never overlap. Default: false.
+     * Nodes that may accept a new connection before they have learnt that the old one broke, as real servers do; `true`
+     * for all. Such a node then sends on the new one. The rest of the old one may arrive later, or never, and its
+     * `disconnected` has `replaced: true`. Connections to a {@link service} never overlap. Default: none.
+     *
+     * @example overlap: ['server']
      */
-    readonly overlap?: boolean
+    readonly overlap?: boolean | readonly NonNullable<NetworkLink<Role>['to']>[]
   }
 }
 

@@ -5,6 +5,7 @@ import { plural } from '../wire/text/amounts.js'
 import { nodeChangesTexts } from '../wire/text/values.js'
 import { reasonedText } from '../wire/trace/explanation.js'
 import { verdictText } from '../wire/trace/reason.js'
+import { isShown } from '../wire/trace/shownSteps.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { loopTexts } from '../wire/trace/traceTexts.js'
 import { type Notebook, placeText, Refusal } from './notebooks.js'
@@ -88,15 +89,16 @@ function shownSteps(known: KnownTrace): string[] {
   const { trace } = known
   const { steps, loop } = trace
   const repeats = loopTexts(trace)
-  const texts = steps.flatMap(({ inCone }, index) => {
+  const texts = steps.flatMap((_, index) => {
     const begins = repeats && index === loop ? [`(${repeats.begins})`] : []
-    return inCone === false ? begins : [...begins, stepLine(known, index)]
+    return isShown(trace, index + 1) ? [...begins, stepLine(known, index)] : begins
   })
   const left = texts.length - maxSteps
   return [
     ...(left > 0 ? [`(${plural(left, 'earlier step is', 'earlier steps are')} in explain_protocol_trace)`] : []),
     ...texts.slice(-maxSteps),
     ...(repeats ? [`(${repeats.ends})`] : []),
+    ...(trace.stall ? [`(${trace.stall.text})`] : []),
   ]
 }
 

@@ -123,7 +123,8 @@ function* ofConnections(protocol: Protocol, can: Can): Iterable<Assumption> {
   const { between, breaks } = connections
   const max = breaks === 'unbounded' ? breaks : breaks?.max
   const overlap = overlapOf(protocol, Boolean(max || protocol.faults.crash?.max))
-  yield { kind: 'connections', between, ...(overlap && { overlap }) }
+  const acceptors = typeof connections.overlap === 'object' && connections.overlap
+  yield { kind: 'connections', between, ...(overlap && { overlap }), ...(acceptors && { acceptors }) }
   if (max && can('breaks')) yield { kind: 'breaks', max }
 }
 

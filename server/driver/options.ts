@@ -80,7 +80,9 @@ export function drivenOptions(protocol: Protocol, options: DriveOptions): Option
   const compared = { [followsModel]: { time: 0, predicate: () => true, whenever: undefined } }
   const found = { [withoutBug]: compared[followsModel] }
   const isFollowing = 'follow' in options
-  const judged = { ...options, deadlines: { ...(isFollowing && found), ...compared, ...options.deadlines } }
+  const own = { ...(isFollowing && found), ...compared }
+  const only = Array.isArray(options.only) && { only: [...options.only, ...Object.keys(own)] }
+  const judged = { ...options, ...only, deadlines: { ...own, ...options.deadlines } }
   const merged = pacedOptions(where, protocol, judged as Options, ['program', 'follow', 'memory', 'firstNode'])
   if ('from' in options || 'tick' in options)
     throw new ProtocolError(

@@ -32,7 +32,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   states: ['checkOnly', 'limit', 'checkpoint', 'messageSets', 'variant', 'macroSteps'],
   inFlight: ['checkOnly', 'limit', 'checkpoint', 'cluster', 'beyondGoals', 'sharedHunt', ...ticks],
   complete: ['checkOnly', 'checkpoint', 'cluster'],
-  only: ['checkOnly', 'checkpoint', 'variant', 'macroSteps'],
+  only: ['checkpoint', 'variant', 'macroSteps'],
   seconds: ['checkOnly', 'limit', 'beyondGoals', 'withoutBound', 'variant', 'macroSteps', ...ticks],
   memory: ['checkOnly', 'proofs', 'beyondGoals', 'withoutBound', ...ticks],
   reductions: ['checkOnly', 'variant', ...ticks],

@@ -70,7 +70,7 @@ export { watchLateEvents } from './effects/lateEvents.js'
 export { decidersOf, readBy } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
 export { skippedWarnings } from './effects/skippedWarnings.js'
-export { changeByDelivery, currentStart } from './environment/connectionQueue.js'
+export { changeByDelivery, currentStart, isCurrent } from './environment/connectionQueue.js'
 export {
   canOverlap,
   connectedPairs,

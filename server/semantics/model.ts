@@ -14,7 +14,7 @@ import { AskedNames } from './askedNames.js'
 import { Coverage } from './coverage.js'
 import { type Relative, RelativeNumbers } from './displacement/relative.js'
 import { type ByzantineMessage, byzantineMessagesOf } from './environment/byzantine.js'
-import { Connections, canOverlap, connectedPeers } from './environment/connections.js'
+import { Connections, connectedPeers, overlapsOf } from './environment/connections.js'
 import { budgetsOf, type InputEntry, inputsOf } from './environment/inputs.js'
 import { type Discipline, Envelopes, Mailboxes } from './environment/network.js'
 import { type Partition, partitionsOf } from './environment/partitions.js'
@@ -106,7 +106,7 @@ export class Model {
     this.clock = clockOf(protocol)
     this.topology = new Topology(protocol)
     const arrives = (from: number, to: number) => !deaf.includes(to) && this.topology.has(from, to)
-    const overlaps = protocol.network.connections?.overlap ? canOverlap(protocol) : () => false
+    const overlaps = overlapsOf(protocol)
     this.envelopes = new Envelopes(this.values, ids, arrives, this.clock?.delta, connectedPeers(protocol), overlaps)
     this.connections = protocol.network.connections && new Connections(protocol, this.envelopes)
     const observers = observersOf(protocol, this.values, this.coverage, this.envelopes)

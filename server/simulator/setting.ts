@@ -13,7 +13,7 @@ import {
   type TimedFault,
 } from '../../protocols/model/index.js'
 import { type FirstSteps, firstStepsOf } from '../following/index.js'
-import { declaredNames, propertiesOf, withImpliedProperty } from '../properties/index.js'
+import { declaredNames, isImplied, propertiesOf, withImpliedProperty } from '../properties/index.js'
 import { anyTime, computedRange, firstRange, withCodeOf } from '../semantics/index.js'
 import { isObject } from '../wire/text/values.js'
 import { type Sampler, samplerOf } from './chance/sampling.js'
@@ -30,6 +30,8 @@ const defaultLatency: Distribution = { kind: 'uniform', min: 1, max: 5 }
 export class Setting {
   /** The protocol, with the implicit property "no unhandled error". */
   readonly protocol: Protocol
+  /** Like `protocol`, it lacks what the option `only` leaves out. */
+  readonly options: Options
   readonly duration: number
   readonly sample: number
   readonly warmUp: number
@@ -65,15 +67,14 @@ export class Setting {
   readonly #tables: { memory: StepCache }
 
   /**
-   * @param options result of {@link mergedOptions}
+   * @param given result of {@link mergedOptions}
    * @param earlier setting of the same protocol and scenario, whose step cache is shared
    */
-  constructor(
-    protocol: Protocol,
-    readonly options: Options,
-    earlier?: Setting,
-  ) {
-    this.protocol = withImpliedProperty(protocol)
+  constructor(declared: Protocol, given: Options, earlier?: Setting) {
+    const protocol = given.only ? { ...declared, properties: chosen(declared.properties, given) } : declared
+    const options = given.only ? { ...given, deadlines: chosen(given.deadlines ?? {}, given) } : given
+    this.protocol = withImpliedProperty(protocol, declared)
+    this.options = options
     const { duration = seconds(60), timeline, available } = options
     this.duration = toMicros(duration)
     this.sample = toMicros(options.sample ?? duration / 200)
@@ -177,6 +178,10 @@ export class Setting {
     return [...declaredNames(this.protocol), ...Object.keys(this.options.deadlines ?? {})]
   }
 }
+
+/** The properties or deadlines that the option `only` names. The implied property stays. */
+const chosen = <All extends object>(all: All, { only }: Options): All =>
+  Object.fromEntries(Object.entries(all).filter(([name, each]) => only?.includes(name) || isImplied(each))) as All
 
 // Merges options from two sources: a scenario and the call that uses it, or a sweep and one of its points.
 

@@ -73,11 +73,9 @@ const simulationFields = (protocol: Protocol, options: Options): Fields<AllOptio
   guided: flag,
   shrink: most('steps'),
   shortest: most('states'),
+  only: listOf(nameOf(claimsOf(protocol, options))),
   expect: byName(
-    {
-      known: [...Object.keys(protocol.properties), ...Object.keys(options.deadlines ?? {})],
-      lack: 'is neither a property nor a deadline',
-    },
+    claimsOf(protocol, options),
     oneOf<Judgement>('violated', 'not violated', 'reached', 'not reached', 'not judged'),
   ),
   sample: that('more than 0 milliseconds, as in seconds(1)', (value) => typeof value === 'number' && value > 0),
@@ -86,6 +84,11 @@ const simulationFields = (protocol: Protocol, options: Options): Fields<AllOptio
   },
   signal,
   module: anything,
+})
+
+const claimsOf = ({ properties }: Protocol, { deadlines = {} }: Options): Names => ({
+  known: [...Object.keys(properties), ...Object.keys(deadlines)],
+  lack: 'is neither a property nor a deadline',
 })
 
 const metrics: Names = { known: allMetrics satisfies readonly Metric[], lack: 'is not a metric' }

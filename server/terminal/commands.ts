@@ -60,6 +60,8 @@ export interface SimulateCommand extends RunningCommand {
   readonly runs: number
   /** Default: as many threads as are useful. */
   readonly threads?: number
+  /** Names of the properties and deadlines to judge. Default: all. */
+  readonly only?: readonly string[]
   /** True if the simulation ends after the first run with a violation. */
   readonly failFast: boolean
 }

@@ -5,6 +5,7 @@ import { evidenceOf, isLate } from '../wire/trace/notes/evidence.js'
 import { notedWrites } from '../wire/trace/notes/notedWrites.js'
 import { payloadLabels } from '../wire/trace/notes/payloads.js'
 import { emittedIn } from '../wire/trace/skippedActions.js'
+import { numberOf } from '../wire/trace/stepNumbers.js'
 import type { JsonValue, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { cut } from './columns.js'
 
@@ -34,7 +35,7 @@ export function latenessTexts(trace: Trace, message: TraceMessage, index: number
 
 /** Texts that say when a message was sent, the longest first. */
 export function sentTexts(trace: Trace, message: TraceMessage): string[] {
-  const sending = evidenceOf(trace).sentIn.get(message.id)
+  const sending = numberOf(trace, evidenceOf(trace).sentIn.get(message.id) ?? 0)
   return sending === 0 ? ['sent at the start', 'sent at 0'] : [`sent in step ${sending}`, `sent at ${sending}`]
 }
 

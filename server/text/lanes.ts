@@ -7,13 +7,14 @@ import { actionKinds } from '../wire/actionKinds.js'
 import { eventText, nodeText } from '../wire/text/values.js'
 import { actionName, messagesOf } from '../wire/trace/actions.js'
 import { awaitLine, awaitsOf, failedCallText } from '../wire/trace/awaits.js'
-import { numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
+import type { ShownStep } from '../wire/trace/mergedTicks.js'
 import { stuckTexts } from '../wire/trace/stuck.js'
 import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
-import { loopTexts } from '../wire/trace/traceTexts.js'
+import { loopTexts, progressText } from '../wire/trace/traceTexts.js'
 import { columnsOf } from './columns.js'
 import { type Arrow, arrowColumns, LaneRows, type LaneText } from './laneRows.js'
 import { changesNote, deedNotes, enteredText, latenessTexts, messageLabels, sentTexts } from './laneTexts.js'
+import { rowNumbers, rulesBefore, type TraceRow } from './traceRows.js'
 
 /** Lanes are only narrower than `usual` if there is no room. */
 const laneColumns = { least: 10, usual: 14, forTexts: 28, forArrows: 40 }
@@ -29,21 +30,24 @@ type Shape = { readonly mark: LaneText } | { readonly across: string } | Arrow
  * @param all steps of the trace, in which consecutive ticks are merged
  * @returns the picture; `undefined` if it would not be legible
  */
-export function laneLines(trace: Trace, all: readonly ShownStep[], mostColumns: number): string[] | undefined {
+export function laneLines(trace: Trace, all: readonly TraceRow[], mostColumns: number): string[] | undefined {
   if (all.length === 0 || all.length > mostSteps) return undefined
   const lanes = new Lanes(trace)
   const states = { ...trace.initial.nodes }
   const steps = all.map((shown) => {
     const { step, last } = shown
     const losses = (step.lost ?? []).map((message) => ({ action: { type: 'lose', message } }) as const)
-    const notes = lanes.notesOf(shown, states)
+    const notes = shown.folded ? [] : lanes.notesOf(shown, states)
     Object.assign(states, step.nodes)
-    return { ...shown, notes, shapes: [step, ...losses].map((each) => lanes.shapeOf(each, last - 1)) }
+    const shapes: Shape[] = shown.folded
+      ? [{ across: shown.folded }]
+      : [step, ...losses].map((each) => lanes.shapeOf(each, last - 1))
+    return { ...shown, notes, shapes }
   })
   const starts = trace.nodes.flatMap(({ id }): LaneText[] =>
     lanes.of(id).length > 1 ? [] : [[lanes.of(id)[0], nodeText(trace.initial.nodes[id])]],
   )
-  const margin = Math.max(...all.map(({ first, last }) => numbersText(first, last).length)) + 2
+  const margin = Math.max(...all.map((row) => rowNumbers(trace, row).length)) + 2
   const texts = [...starts, ...steps.flatMap(({ notes }) => notes)]
   const stuck = lanes.stuckArrows()
   const width = widthOf(lanes.names, texts, [...steps.flatMap(({ shapes }) => shapes), ...stuck], mostColumns - margin)
@@ -53,9 +57,10 @@ export function laneLines(trace: Trace, all: readonly ShownStep[], mostColumns: 
   rows.texts([...lanes.names.entries()])
   rows.texts(starts)
   const loop = loopTexts(trace)
-  for (const { first, last, step, shapes, notes } of steps) {
-    if (loop && first - 1 === trace.loop) rows.across(loop.begins)
-    rows.beginStep(numbersText(first, last))
+  for (const row of steps) {
+    const { step, shapes, notes } = row
+    for (const rule of rulesBefore(trace, row)) rows.across(rule)
+    rows.beginStep(rowNumbers(trace, row))
     for (const shape of shapes) {
       if ('mark' in shape) rows.texts([shape.mark])
       else if ('across' in shape) rows.across(shape.across)
@@ -119,7 +124,9 @@ class Lanes {
         changesNote(this.trace, last, id),
         ...(id === actor ? deedNotes(this.trace, step, last, id) : []),
       ].filter(Boolean)
-      return notes.length > 0 ? [[this.#laneIn(step, id), notes.join(', ')]] : []
+      const mark = id === actor && last === this.trace.stall?.progress ? ` ← ${progressText()}` : ''
+      const text = `${notes.join(', ')}${mark}`.trim()
+      return text ? [[this.#laneIn(step, id), text]] : []
     })
   }
 
@@ -132,8 +139,11 @@ class Lanes {
     }
     const mark = (node: string, label: string): Shape => ({ mark: [this.#laneIn(step, node), label] })
     switch (action.type) {
-      case 'deliver':
-        return arrow(action.message, action.handled ? '' : ' (ignored)', action.handled ? '●' : '○')
+      case 'deliver': {
+        const remarks = [action.connection && `${action.connection} connection`, !action.handled && 'ignored']
+        const remark = remarks.filter(Boolean).join(', ')
+        return arrow(action.message, remark && ` (${remark})`, action.handled ? '●' : '○')
+      }
       case 'duplicate':
         return arrow(action.message, action.handled ? ' (copy)' : ' (copy, ignored)', action.handled ? '●' : '○')
       case 'lose':

@@ -4,11 +4,11 @@ import { appendTo } from '../wire/collections.js'
 import { moment, plural } from '../wire/text/amounts.js'
 import { changesText, eventText, nodeChangesTexts } from '../wire/text/values.js'
 import { failedCallText } from '../wire/trace/awaits.js'
-import { lengthText, mergedTicks, numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
+import { lengthText, type ShownStep } from '../wire/trace/mergedTicks.js'
 import { pictureAfter } from '../wire/trace/presentState.js'
 import { idleText, remarksOf } from '../wire/trace/reason.js'
 import { skippedIn } from '../wire/trace/skippedActions.js'
-import type { Trace, TraceMessage } from '../wire/trace/trace.js'
+import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { loopTexts, shortestText } from '../wire/trace/traceTexts.js'
 import { columnsOf, cut, toLeft } from './columns.js'
 import { explanationLines } from './explanation.js'
@@ -16,6 +16,7 @@ import { laneLines } from './lanes.js'
 import { shortText } from './laneTexts.js'
 import { pictureLines } from './picture.js'
 import { type Layout, linesText, wrap } from './style.js'
+import { rowNumbers, rowsOf, rulesBefore, type TraceRow } from './traceRows.js'
 
 const valueWidth = 60
 /** Unless all steps are requested, a trace longer than this is cut to its last {@link lastSteps} steps. */
@@ -53,11 +54,12 @@ function textOf(trace: Trace, reason: string | undefined, layout: Layout, isWhol
 
 /** The diagram, the steps in words, the last picture and the operations, each after an empty line. */
 export function runLines(trace: Trace, layout: Layout, isWhole = false): string[] {
-  const all = mergedTicks(trace)
+  const all = rowsOf(trace, isWhole)
   const lanes = laneLines(trace, all, layout.width)
   // The diagram alone is enough, unless the steps have times, which only the list shows.
   const isDrawn = layout.verbose === false && lanes && trace.steps.every(({ time }) => time === undefined)
   const blocks = [
+    trace.stall ? wrap(trace.stall.text, layout.width) : [],
     lanes ?? [],
     isDrawn ? [] : listLines(trace, all, layout, isWhole),
     pictureLines(pictureAfter(trace, trace.steps.length), 'Picture of the last state', layout),
@@ -65,16 +67,19 @@ export function runLines(trace: Trace, layout: Layout, isWhole = false): string[
   return [...blocks.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])), ...operationLines(trace, layout)]
 }
 
-function listLines(trace: Trace, all: readonly ShownStep[], layout: Layout, isWhole: boolean): string[] {
+function listLines(trace: Trace, all: readonly TraceRow[], layout: Layout, isWhole: boolean): string[] {
   const loop = loopTexts(trace)
-  const width = Math.max(1, ...all.map(({ first, last }) => numbersText(first, last).length))
+  const width = Math.max(1, ...all.map((row) => rowNumbers(trace, row).length))
   const rule = (text: string) => layout.style.bold(`${' '.repeat(width + 2)}── ${text} ──`)
-  const steps = all.map((each, index) => [
-    ...(loop && each.first - 1 === trace.loop ? [rule(loop.begins)] : []),
-    ...(each.step.inCone === false ? idleLines(all, index, width, layout) : stepLines(each, width, layout)),
-  ])
+  const linesOf = (row: TraceRow, index: number): string[] => {
+    const number = rowNumbers(trace, row).padStart(width)
+    if (row.folded) return [layout.style.dim(`${number}  ${row.folded}`)]
+    const isIdle = row.step.inCone === false && !trace.stall?.shown
+    return isIdle ? idleLines(trace, all, index, width, layout) : stepLines(row.step, number, layout)
+  }
+  const steps = all.map((row, index) => [...rulesBefore(trace, row).map(rule), ...linesOf(row, index)])
   const first = isWhole ? 0 : firstShown(steps)
-  const before = first === 0 ? 0 : (all[first]?.first ?? 1) - 1
+  const before = first === 0 ? 0 : (all[first]?.first ?? 1) - 1 + (trace.part?.before ?? 0)
   const left = `The first ${plural(before, 'step is', 'steps are')} not shown. With --traces FOLDER all steps are written to a file.`
   return [
     ...(before > 0 ? wrap(left, layout.width).map(layout.style.dim) : []),
@@ -110,7 +115,13 @@ function operationLines({ operations = [] }: Trace, { style, width }: Layout): s
 }
 
 /** Folds consecutive steps outside the causal cone into one line, returned for the first of them. */
-function idleLines(all: readonly ShownStep[], index: number, margin: number, { style, width }: Layout): string[] {
+function idleLines(
+  trace: Trace,
+  all: readonly ShownStep[],
+  index: number,
+  margin: number,
+  { style, width }: Layout,
+): string[] {
   if (all[index - 1]?.step.inCone === false) return []
   const end = all.findIndex(({ step }, other) => other > index && step.inCone !== false)
   const idle = all.slice(index, end < 0 ? all.length : end)
@@ -120,12 +131,12 @@ function idleLines(all: readonly ShownStep[], index: number, margin: number, { s
       ? `${idle[0]!.step.text} (plays no part)`
       : `${last - first + 1} steps that play no part are folded`
   // A range such as `12–18` may be wider than any single step number.
-  const number = numbersText(first, last).padStart(margin)
+  const number = rowNumbers(trace, { first, last }).padStart(margin)
   return wrap(text, width, `${number}  `, ' '.repeat(margin + 4)).map(style.dim)
 }
 
-function stepLines({ first, last, step }: ShownStep, margin: number, { style, width }: Layout): string[] {
-  const hang = ' '.repeat(margin + 4)
+function stepLines(step: TraceStep, number: string, { style, width }: Layout): string[] {
+  const hang = ' '.repeat(number.length + 4)
   const changes = nodeChangesTexts(step.changes, shortText)
   if (step.watcher && step.watcherChanges) {
     changes.push(`${step.watcher.role}: ${changesText(step.watcherChanges, shortText)}`)
@@ -137,7 +148,7 @@ function stepLines({ first, last, step }: ShownStep, margin: number, { style, wi
   const skipped = skippedIn(step).map(({ text }) => `effect (not run): ${cut(text, valueWidth)}`)
   const at = step.time === undefined ? '' : ` (at ${moment(step.time)})`
   return [
-    ...wrap(`${step.text}${at}`, width, `${numbersText(first, last).padStart(margin)}  `, hang),
+    ...wrap(`${step.text}${at}`, width, `${number}  `, hang),
     ...[...(step.failedCalls ?? []).map(failedCallText), ...changes, ...skipped, ...sent]
       .flatMap((line) => wrap(line, width, hang, `${hang}  `))
       .map(style.dim),

@@ -3,6 +3,7 @@ import {
   type CodedAction,
   changeByDelivery,
   currentStart,
+  isCurrent,
   type LinkQueues,
   type Model,
   nowhere,
@@ -112,19 +113,19 @@ export class MessagesInFlight {
     this.#mailboxes[to] = this.#mailboxes[to]
       .filter((message) => message !== taken)
       .map((each) => (each === queue[replaced] ? { ...each, envelope: envelopes.replaced(each.envelope) } : each))
-    this.#lose(to, queue.slice(...lost))
+    this.#lose(to, queue.slice(0, lost))
   }
 
-  /** Says on which connection a message arrives, if that is not the one that its receiver uses. Otherwise empty. */
-  connectionText(envelope: number, position: number): string {
+  /** The connection on which a message arrives; `undefined` for the one that its receiver uses. */
+  connectionOf(envelope: number, position: number): 'new' | 'old' | undefined {
     const { envelopes } = this.model
-    const { from, to, isNotice } = envelopes.all[envelope]
-    if (isNotice || !envelopes.overlaps(from, to)) return ''
+    const { from, to } = envelopes.all[envelope]
+    if (!envelopes.overlaps(from, to)) return undefined
     const queue = this.#queue(from, to)
     const queued = queue.map((message) => envelopes.all[message.envelope])
     const index = queue.indexOf(this.#mailboxes[to][position])
-    if (index < currentStart(queued)) return ' on the old connection'
-    return queued[index - 1]?.isReplaced === false ? ' on a new connection, before it learns of the break' : ''
+    if (isCurrent(queued, index)) return undefined
+    return index < currentStart(queued) ? 'old' : 'new'
   }
 
   /** Messages in flight, by receiver. */

@@ -67,6 +67,7 @@ import { lanesOf } from './outline.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
 import { lostText, type ShownAction, shownAction, shownInput, shownTimer } from './shownActions.js'
+import { withLassoStall } from './stall/stall.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
 import { withStuckMessages } from './stuckMessages.js'
 
@@ -149,7 +150,7 @@ export function lassoTraceOf(
       loop: replay.given.length + stem.length - 1,
       ...(Object.keys(renewed).length > 0 && { renewed }),
     }
-    return explained(replay, { ...trace, ...history, ...repeated })
+    return withLassoStall(explained(replay, { ...trace, ...history, ...repeated }), repeated.loop)
   })
 }
 
@@ -456,11 +457,12 @@ export class Replay implements Replayed {
       case 'duplicate': {
         // In a network that is a set, a delivered message stays in the network, as it does with a duplicate.
         const type = model.mailboxes.discipline === 'set' ? 'duplicate' : action.type
-        const remark = type === 'duplicate' ? copyStays() : this.messages.connectionText(a, indexIn(b))
+        const connection = this.messages.connectionOf(a, indexIn(b))
+        const remark = type === 'duplicate' ? copyStays() : connection ? connectionTexts[connection] : ''
         const message = this.messages.take(a, indexIn(b), type === 'duplicate')
         const handled = step !== undefined && !step.isIgnored
         const text = this.#arrivalText(a, handled, was, became) + remark
-        return { action: { type, message, node: action.node, handled }, text }
+        return { action: { type, message, node: action.node, handled, ...(connection && { connection }) }, text }
       }
       case 'lose': {
         const { type, from, to, turnedAway } = action
@@ -516,6 +518,8 @@ export class Replay implements Replayed {
     return lost.length ? `; unsynced writes are lost: ${fallback.join(', ')}` : ''
   }
 }
+
+const connectionTexts = { new: ' on a new connection, before it learns of the break', old: ' on the old connection' }
 
 const placeJson = ({ value, context }: WatcherState) => ({ value, context })
 

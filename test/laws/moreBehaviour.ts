@@ -35,7 +35,7 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
       connections.breaks !== 'unbounded' &&
       withNetwork({ connections: { ...connections, breaks: larger(connections.breaks) } }),
     'overlapping connections':
-      connections && !connections.overlap && withNetwork({ connections: { ...connections, overlap: true } }),
+      connections && connections.overlap !== true && withNetwork({ connections: { ...connections, overlap: true } }),
     'more partitions': withFaults({ partition: { ...partition, max: (partition?.max ?? 0) + 1 } }),
     'more shapes of partitions':
       partition && withFaults({ partition: { ...partition, shape: ['halves', 'isolate', 'one-way', 'bridge'] } }),

@@ -134,9 +134,14 @@ function connectionOf(network: readonly Envelope[], envelope: Envelope): 'old' |
   return isUnaware(network.slice(0, network.indexOf(envelope)), envelope.to, envelope.from) ? 'new' : 'current'
 }
 
+function acceptsEarly(protocol: Protocol, node: NodeId): boolean {
+  const overlap = protocol.network.connections?.overlap ?? false
+  return typeof overlap === 'boolean' ? overlap : targetsOf(protocol, overlap).includes(node)
+}
+
 /** Must a message wait for an earlier one of its link? */
 const waitsFor = (protocol: Protocol, network: readonly Envelope[], later: Envelope, earlier: Envelope): boolean =>
-  !protocol.network.connections?.overlap || connectionOf(network, later) === connectionOf(network, earlier)
+  !acceptsEarly(protocol, later.to) || connectionOf(network, later) === connectionOf(network, earlier)
 
 /** The delivery of a message on a connection, with what it does to the other messages of its link. */
 function onConnection(network: readonly Envelope[], envelope: Envelope) {
@@ -146,7 +151,11 @@ function onConnection(network: readonly Envelope[], envelope: Envelope) {
       (other) =>
         other.from === envelope.from && other.to === envelope.to && connectionOf(network, other) === connection,
     )
-  const gone = [envelope, ...(envelope.isNotice ? sentOn(own) : []), ...(own === 'new' ? sentOn('old') : [])]
+  const gone = [
+    envelope,
+    ...(envelope.isNotice ? sentOn(own) : []),
+    ...(own === 'new' || envelope.isNotice ? sentOn('old') : []),
+  ]
   const replaced = own === 'new' ? sentOn('current') : []
   const aged = (other: Envelope): Envelope => ({
     ...other,

@@ -68,7 +68,7 @@ function drawingOf(trace: Trace, protocol: string) {
   const title = traceTitle(trace)
   const titles = wrapped(`${title} (${protocol})`, width, measureAt(15, true))
   const sentences = wrapped(
-    `${reasonOf(trace).replaceAll('`', '')} ${lengthSentence(trace)}`.trim(),
+    [reasonOf(trace), trace.stall?.text, lengthSentence(trace)].filter(Boolean).join(' ').replaceAll('`', ''),
     width,
     measureAt(12),
   )

@@ -56,6 +56,11 @@ export function TraceView({ protocol, trace, at, charted, warnings, subjects }: 
           <Code text={reasonOf(trace)} link={errorLinkOf(trace)} />
         </p>
       )}
+      {trace.stall && (
+        <p class="pn-aftermath">
+          <Code text={trace.stall.text} />
+        </p>
+      )}
       {compared ? (
         <Comparison
           reading={viewer.reading}

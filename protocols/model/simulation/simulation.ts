@@ -82,6 +82,8 @@ export interface SimulationOptions<R extends Machines = Machines, P extends stri
    * inputs; 0: the checker does not search. Default: 200,000.
    */
   readonly shortest?: number
+  /** Names of the properties and deadlines to judge. Default: all. */
+  readonly only?: readonly (P | (string & {}))[]
   /** Expected judgements, by name of the property or deadline. Default: nothing is violated. */
   readonly expect?: { readonly [K in P]?: Judgement } & { readonly [deadline: string]: Judgement | undefined }
   /**

@@ -155,7 +155,12 @@ const network = (ends: Names): Fields<Network> => ({
       listOf(nameOf(ends))(value, path, fail)
     }),
     breaks: budget,
-    overlap: flag,
+    overlap: (value, path, fail) => {
+      if (typeof value === 'boolean') return
+      if (!Array.isArray(value) || value.length === 0)
+        fail(`${path} must be true, or name the roles that accept connections, as in overlap: ["server"].`)
+      listOf(nameOf(ends))(value, path, fail)
+    },
   }),
 })
 

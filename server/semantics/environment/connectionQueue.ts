@@ -5,7 +5,8 @@
  *     old messages, replaced notice, current messages, notice, new messages
  *
  * With `overlap`, a new message may arrive before the notice. The receiver then uses the new connection, and the notice
- * is marked as replaced. See connections.ts for the rest.
+ * is marked as replaced. What is left of the old connection is lost when the receiver has done with the current one,
+ * so a node has two connections to a peer at most. See connections.ts for the rest.
  */
 
 interface Queued {
@@ -15,8 +16,8 @@ interface Queued {
 
 /** Indices are those in the queue before the delivery. */
 export interface QueueChange {
-  /** The messages that are lost, as for `slice`. They are all ahead of the delivered one. */
-  readonly lost: readonly [start: number, end: number]
+  /** Number of messages at the head of the queue that are lost. */
+  readonly lost: number
   /** The notice that is marked as replaced; `undefined` if none is. */
   readonly replaced?: number
 }
@@ -36,9 +37,8 @@ export function isCurrent(queue: readonly Queued[], index: number): boolean {
 
 /** @param index of a message that can be delivered */
 export function changeByDelivery(queue: readonly Queued[], index: number): QueueChange {
+  if (queue[index].isNotice) return { lost: index }
   const start = currentStart(queue)
-  if (queue[index].isNotice) return { lost: [index < start ? 0 : start, index] }
-  if (index < start || isCurrent(queue, index)) return { lost: [0, 0] }
-  // The rest of a replaced connection need not arrive. Losing it here keeps the number of notices finite.
-  return { lost: [0, start], replaced: index - 1 }
+  if (index < start || isCurrent(queue, index)) return { lost: 0 }
+  return { lost: start, replaced: index - 1 }
 }

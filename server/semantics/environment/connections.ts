@@ -56,6 +56,15 @@ export function canOverlap(protocol: Protocol): (a: number, b: number) => boolea
   return (a, b) => peers[a].has(b) && !isService[a] && !isService[b]
 }
 
+/** May a node accept a new connection from a peer before it has learnt that the old one broke? */
+export function overlapsOf(protocol: Protocol): (from: number, to: number) => boolean {
+  const { overlap } = protocol.network.connections ?? {}
+  if (!overlap) return () => false
+  const accepts = nodesOf(protocol).map((node) => overlap === true || mayHit(overlap, node))
+  const isPossible = canOverlap(protocol)
+  return (from, to) => accepts[to] && isPossible(from, to)
+}
+
 export class Connections {
   readonly pairs: readonly Pair[]
 

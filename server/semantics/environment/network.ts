@@ -53,7 +53,7 @@ export class Envelopes {
    * @param arrives can a message from one node reach another? If not, it vanishes.
    * @param delta ticks within which a message arrives; `undefined` in an asynchronous model
    * @param peers for each node, the nodes to which it has a connection
-   * @param overlaps may the connections between two nodes overlap?
+   * @param overlaps may a new connection from one node reach another before the notice of the old one?
    */
   constructor(
     readonly values: CanonicalValues,
@@ -278,7 +278,7 @@ export class Mailboxes {
     const positions = this.positionsFrom(mailbox, peer)
     const { lost, replaced } = changeByDelivery(this.envelopesAt(mailbox, positions), positions.indexOf(position))
     const marked = replaced === undefined ? mailbox : this.#withReplaced(mailbox, positions[replaced])
-    return this.withoutAll(marked, [...positions.slice(...lost), position])
+    return this.withoutAll(marked, [...positions.slice(0, lost), position])
   }
 
   #withReplaced(mailbox: number, position: number): number {

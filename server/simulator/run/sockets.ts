@@ -97,7 +97,7 @@ export class Sockets implements LinkQueues {
     const queued = this.#queued(from, to)
     const { lost, replaced } = changeByDelivery(queued, index)
     if (replaced !== undefined) this.#replace(slots[replaced])
-    this.#discard(slots.slice(...lost))
+    this.#discard(slots.slice(0, lost))
     return queued.slice(0, index).filter(({ isNotice }) => isNotice).length
   }
 

@@ -3,24 +3,32 @@
  */
 
 import type { Deadline } from '../../../protocols/model/index.js'
-import { traceSteps } from '../../conformance/index.js'
+import { partOf, traceSteps } from '../../conformance/index.js'
 import type { TakenStep } from '../../following/index.js'
 import { StateSpace } from '../../properties/index.js'
 import { pairOf } from '../../search/index.js'
 import { follow, type Model, vectorsOf } from '../../semantics/index.js'
-import { shownPartition, withDeadlineReason } from '../../traces/index.js'
+import { shownPartition, withDeadlineReason, withTimedStall } from '../../traces/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
 import type { Happening } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
 import type { Schedule, Taken } from './schedule.js'
 
+/** A goal that a run has not reached in time. */
+interface Missed {
+  /** In microseconds. */
+  readonly at: number
+  /** `undefined` if the goal is a property of the protocol. */
+  readonly deadline: Deadline<never> | undefined
+}
+
 /**
  * The trace of a run. Yields often.
  *
  * @param actions all actions, including those that are not steps of a node
  * @param taken the actions that the checker knows, in the same order
- * @param deadline the deadline that the run misses; `undefined` if it violates a property of the protocol
+ * @param missed `undefined` if a step violates the property
  * @returns `undefined` if the checker does not know one of the steps
  */
 export function* shownRun(
@@ -28,7 +36,7 @@ export function* shownRun(
   actions: readonly Happening[],
   { actions: steps, coded }: Taken,
   text: string,
-  deadline?: Deadline<never>,
+  missed?: Missed,
 ): Generator<undefined, Trace | undefined> {
   const { model, property } = schedule
   const states = new StateSpace(model)
@@ -40,15 +48,17 @@ export function* shownRun(
     from = states.add(from)
     yield
   }
-  let trace = yield* traceSteps(states, taken, { purpose: 'violation', property, text })
-  if (deadline) {
+  const caption = { purpose: 'violation', property, text } as const
+  let trace = yield* traceSteps(states, taken, caption, undefined, 0, missed !== undefined)
+  if (missed?.deadline) {
     const visited = [...taken.map((step) => step.from), from].map((state) => vectorsOf(states, state))
     const run = { model, property, states: visited, coded, actions: [], observed: [] }
-    trace = withDeadlineReason(trace, run, deadline.predicate)
+    trace = withDeadlineReason(trace, run, missed.deadline.predicate)
   }
   const first = trace.part?.before ?? 0
   const timed = trace.steps.map((step, index) => ({ ...step, time: toMillis(steps[first + index].at) }))
-  return withWorld({ ...trace, steps: timed }, actions, steps.slice(first), model)
+  const shown = withWorld({ ...trace, steps: timed }, actions, steps.slice(first), model)
+  return missed ? partOf(withTimedStall(shown, toMillis(missed.at))) : shown
 }
 
 /**

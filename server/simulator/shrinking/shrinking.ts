@@ -95,9 +95,11 @@ function* smallTrace(
   const violating = isSafety && schedule.violating(small.actions)
   const taken = violating || schedule.taken(small.actions)
   const text = `${textOf(small)}${leftOutText(first, small)}`
-  const trace = yield* shownRun(schedule, small.actions, taken, text, first.setting.options.deadlines?.[property])
-  if (!trace) return undefined
   const isOverdue = !violating && propertyOf(protocol, property)?.kind === 'monitor'
+  const deadline = first.setting.options.deadlines?.[property]
+  const missed = isOverdue || deadline || decidedBy === 'path' ? { at: small.at, deadline } : undefined
+  const trace = yield* shownRun(schedule, small.actions, taken, text, missed)
+  if (!trace) return undefined
   const shown = { trace: isOverdue ? withoutCone(trace) : trace, actions: taken.actions, said: taken.said, steps }
   if (!untimed || 2 * untimed.taken.actions.length > taken.actions.length) return shown
   const { actions } = untimed.taken

@@ -138,10 +138,11 @@ const makers: { readonly [Name in CommandName]: (values: Values<Name>, operands:
     return { type: 'doubt', file, ...running(values), protocol, seconds, states, threads }
   },
   simulate: (values, [file]) => {
-    const { scenario, seed, runs, threads } = values
+    const { scenario, seed, runs, threads, only } = values
     return {
       ...{ type: 'simulate', file, ...running(values), seed, runs, failFast: values['fail-fast'] },
       ...(scenario !== undefined && { scenario }),
+      ...(only?.length && { only }),
       ...(threads !== undefined && { threads }),
     }
   },

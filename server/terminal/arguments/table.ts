@@ -182,6 +182,7 @@ export const commands = {
       },
       runs: { value: 'N', read: atLeast(1), help: 'number of runs', default: '1' },
       threads,
+      only: { value: 'NAME', multiple: true, help: 'judge only this property or deadline', otherwise: 'all' },
       'fail-fast': { help: 'stop at the first run with a violation' },
       timeout,
       ...running,

@@ -19,7 +19,7 @@ const listOf = (variables: readonly CellVariable[]): string =>
   variables.map(({ name, title }) => (title ? `${name} ("${title}")` : name)).join(', ')
 
 /** The scenarios to simulate, and the options of the simulation. */
-export type Simulated = Pick<SimulateCommand, 'scenario' | 'seed' | 'runs' | 'threads' | 'failFast'>
+export type Simulated = Pick<SimulateCommand, 'scenario' | 'seed' | 'runs' | 'threads' | 'only' | 'failFast'>
 
 /**
  * Cells that simulate scenarios, or an error message if there are none. A scenario is found by its constant or its
@@ -27,14 +27,14 @@ export type Simulated = Pick<SimulateCommand, 'scenario' | 'seed' | 'runs' | 'th
  */
 export function simulatingCells(
   cells: readonly FileCell[],
-  { scenario: wanted, seed, runs, threads, failFast }: Simulated,
+  { scenario: wanted, seed, runs, threads, only, failFast }: Simulated,
 ): FileCell[] | string {
   const declared = variablesOf(cells).filter(({ kind }) => kind === 'scenario')
   const chosen = declared.filter((each) => isMeant(each, wanted))
   if (declared.length === 0)
     return 'This notebook declares no scenario. Add one, as in const calm = scenario(protocol, { name: "calm", ... }).'
   if (chosen.length === 0) return `This notebook declares no scenario "${wanted}"; it has ${listOf(declared)}.`
-  const how = JSON.stringify({ seed, runs, threads, failFast })
+  const how = JSON.stringify({ seed, runs, threads, only, failFast })
   return chosen.map(({ name, id, line }, index) => ({
     id: `${id}-simulated${index + 1}`,
     line,

@@ -119,7 +119,7 @@ function starvedIn({ states, moves }: Loop, labels: FairLabels): Advice[] {
 /** The ways in which fairness can name a step. */
 function possibleIn(model: Model, { from, action: coded }: Move): Possible[] {
   const { kind, a, b } = coded
-  // Fairness knows neither the second delivery of a message nor the outcomes that a promise need not have.
+  // Fairness knows neither an optional delivery nor the outcomes that a promise need not have.
   if (kind === ActionKind.deliver && model.mailboxes.isOptional(from.network[model.envelopes.all[a].to], indexIn(b)))
     return []
   if (kind === ActionKind.timer && model.localStates.all[from.configuration[a]].timers[indexIn(b)].outcome) return []

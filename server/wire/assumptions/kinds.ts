@@ -68,6 +68,8 @@ export type Assumption =
       between?: readonly (readonly [string, string])[]
       /** Which connections may overlap. `undefined` if the option is off, and would make no difference. */
       overlap?: 'all' | 'none' | 'not of services'
+      /** The roles or nodes that alone may accept a connection early. */
+      acceptors?: readonly string[]
     }
   | { kind: 'breaks'; max: number | 'unbounded' }
   | { kind: 'heldMessages'; until: 'restart' | 'heal'; mayBeLost: boolean }

@@ -37,7 +37,7 @@ const oneAtATime = 'both ends learn of a break or crash before the next connecti
 const overlapping = 'the next connection may open before an end has learnt of a break or crash'
 const overlapTexts = {
   irrelevant: oneAtATime,
-  none: `${oneAtATime} (real sockets need not: set \`overlap: true\`)`,
+  none: `${oneAtATime} (real sockets need not: see \`overlap\`)`,
   all: overlapping,
   'not of services': `${overlapping}, unless one end is a service`,
 }
@@ -362,10 +362,13 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   maxDown: { text: ({ max }) => `${atMost(max, 'node')} down at once`, brief: ({ max }) => `≤ ${max} down at once` },
   breaks: { text: ({ max }) => atMost(max, 'broken connection'), brief: ({ max }) => upTo(max, 'broken connection') },
   connections: {
-    text: ({ between, overlap }) =>
-      `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): ${overlapTexts[overlap ?? 'irrelevant']}`,
-    brief: ({ overlap }) =>
-      overlap === 'none' ? 'no overlapping connections' : overlap === 'not of services' && 'no overlap at services',
+    text: ({ between, overlap, acceptors }) =>
+      `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): ${overlapTexts[overlap ?? 'irrelevant']}` +
+      (acceptors ? `; only ${listed(acceptors)} may accept it that early` : ''),
+    brief: ({ overlap, acceptors }) => {
+      if (overlap === 'not of services') return 'no overlap at services'
+      return acceptors ? `overlap only at ${listed(acceptors)}` : overlap === 'none' && 'no overlapping connections'
+    },
   },
   partition: {
     text: (cut) => `at most ${partitionsText(cut)}`,

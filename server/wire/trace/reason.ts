@@ -50,9 +50,9 @@ const mostNamed = 3
 /**
  * Names the steps outside the causal cone in one sentence. Empty if there are none, or if the cone was not computed.
  */
-export function idleText({ steps, purpose }: Pick<Trace, 'steps' | 'purpose'>): string {
+export function idleText({ steps, purpose, stall }: Pick<Trace, 'steps' | 'purpose' | 'stall'>): string {
   const idle = steps.flatMap(({ inCone }, index) => (inCone === false ? [index + 1] : []))
-  if (idle.length === 0) return ''
+  if (idle.length === 0 || stall?.shown) return ''
   const which =
     idle.length > mostNamed
       ? `${plural(idle.length, 'step')} of ${number(steps.length)}`

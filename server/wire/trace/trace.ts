@@ -90,7 +90,14 @@ export interface TraceAwait {
 /** The action of a step. */
 export type TraceAction =
   /** `handled`: whether the receiver had a transition for the message. If not, the trace shows it as ignored. */
-  | { readonly type: 'deliver'; readonly message: string; readonly node: NodeId; readonly handled: boolean }
+  | {
+      readonly type: 'deliver'
+      readonly message: string
+      readonly node: NodeId
+      readonly handled: boolean
+      /** Set if connections overlap, and the message opens a new one or is left over from a replaced one. */
+      readonly connection?: 'new' | 'old'
+    }
   /** The message is delivered, and a copy stays in the network. */
   | { readonly type: 'duplicate'; readonly message: string; readonly node: NodeId; readonly handled: boolean }
   /** `byCrash`: the receiver is down, and `faults.crash.losesMessages` allows the loss. */
@@ -263,6 +270,18 @@ export interface TraceCycle {
   }[]
 }
 
+/** How a run stops getting anywhere. Steps are numbered from 1. */
+export interface TraceStall {
+  /** The last step that changes a node in a new way that does not keep recurring; 0 if none does. */
+  readonly progress: number
+  /** Names that step, the faults that may have caused the stall and, for a simulated run, what repeats. */
+  readonly text: string
+  /** In a simulated run: number of the state after which one round of what repeats is shown. */
+  readonly round?: number
+  /** The steps that explain the stall, in order. `undefined` if the trace is short enough to read whole. */
+  readonly shown?: readonly number[]
+}
+
 /** A counterexample or a witness. */
 export interface Trace {
   /**
@@ -339,6 +358,8 @@ export interface Trace {
    * ever. `undefined` if the trace has no loop.
    */
   readonly loop?: number
+  /** Set for a lasso, or a simulated run that misses a goal, if it has stopped making progress. */
+  readonly stall?: TraceStall
   /** True if the last step puts the goal of `alwaysPossible` out of reach, or leads into a dead end. */
   readonly trap?: true
   /**

@@ -25,6 +25,12 @@ export function lengthSentence(trace: Pick<Trace, 'steps' | 'loop' | 'shortest'>
   return loop ? `${loop.length}.` : `${[lengthText(trace), shortestText(trace)].filter(Boolean).join('; ')}.`
 }
 
+/** Text at the round of steps that a simulated run repeats. */
+export const roundText = (): string => l10n.t('repeats until the end')
+
+/** Text at the last step that makes progress. */
+export const progressText = (): string => l10n.t('last progress')
+
 interface LoopTexts {
   /** Length of the trace: `3 steps, then 4 that repeat for ever`. */
   readonly length: string

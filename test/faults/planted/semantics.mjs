@@ -88,8 +88,8 @@ export const semantics = {
   },
   overtakingLosesOldMessages: {
     file: 'server/semantics/environment/connectionQueue.ts',
-    replace: 'lost: [0, start], replaced',
-    by: 'lost: [0, index - 1], replaced',
+    replace: 'lost: start, replaced',
+    by: 'lost: index - 1, replaced',
     trap: 'test/server/semantics/traps/overlap.test.ts',
     test: 'each stays in order',
   },

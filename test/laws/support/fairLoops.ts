@@ -70,7 +70,9 @@ export function assertFair(trace: Trace, spec: ProtocolSpec, fairness: Fairness)
     const mayBeBehindCopy =
       spec.network.order === 'fifo' && steps.some(({ action }) => action.type === 'duplicate' && action.node === to)
     // What is left of a replaced connection is not owed.
-    const mayBeReplaced = steps.some(({ text }) => new RegExp(`^${to} .* from ${from} on a new connection`).test(text))
+    const mayBeReplaced = steps.some(
+      ({ action }) => 'connection' in action && action.node === to && messages.get(action.message)!.from === from,
+    )
     const mayWait =
       mayBeReplaced ||
       mayBeBehindCopy ||

@@ -19,7 +19,10 @@ const seedOfConnections = 2
 
 /** The number of protocols to compare, by seed. */
 const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
-  moreBehaviour: ['laws', { 0: 6, [seedOfSyncs]: 3, [seedOfHandlers]: 3, [seedOfBrowsers]: 3, [seedOfDeadEnds]: 3 }],
+  moreBehaviour: [
+    'laws',
+    { 0: 6, [seedOfConnections]: 3, [seedOfSyncs]: 3, [seedOfHandlers]: 3, [seedOfBrowsers]: 3, [seedOfDeadEnds]: 3 },
+  ],
   declaredFaults: ['laws', { 0: 12, [seedOfConnections]: 3, [seedOfHandlers]: 3 }],
   lessBehaviour: ['laws', { 5: 6 }],
   doubts: ['laws', { 0: 1, [seedOfHandlers]: 3 }],

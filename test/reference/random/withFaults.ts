@@ -22,11 +22,17 @@ export const withEndlessCrashes = <S extends Spec>(spec: S, choice: number): S =
 
 const breakLimits = [{ max: 1 }, 'unbounded', { max: 2 }, 'unbounded', undefined] as const
 
+const overlaps = [undefined, true, ['p']] as const
+
 /** With connections, and without what they exclude. The caller removes the timing. */
 export function connected<S extends Spec>(spec: S, choice: number): S {
   const { crash } = spec.faults
   const between = choice % 4 === 0 ? [['p', spec.roles.length > 1 ? 'q' : 'p1']] : undefined
-  const connections = { between, breaks: breakLimits[choice % breakLimits.length], overlap: choice % 3 === 1 }
+  const connections = {
+    between,
+    breaks: breakLimits[choice % breakLimits.length],
+    overlap: overlaps[choice % overlaps.length],
+  }
   return {
     ...spec,
     network: { ...spec.network, order: 'fifo', loss: undefined, duplication: undefined, connections },

@@ -31,7 +31,7 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
   const isJudged = trace.purpose !== 'record' && trace.property !== walked
   const marked = slotOf[falseSince(trace) ?? Number.NaN] ?? slots.length - 1
   // Top of the rows that decide the verdict: the whole loop if there is one, or else all from the marked row on.
-  const judged = rows[slotOf[(trace.loop ?? Number.NaN) + 1] ?? marked].top
+  const judged = rows[slotOf[(layout.loop?.to ?? Number.NaN) + 1] ?? marked].top
   // The verdict's icon goes beside a short step number, and below a long one.
   const isLong = slotNumber(slots[marked], trace.part?.before).length > 2
   const iconTop = rows[marked].y + (isLong ? 5 : -6)

@@ -117,7 +117,10 @@ function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly s
 function fatesOf({ kind, order, to, journey, receivers = [] }: Arrow, { steps }: Trace): string[] {
   if (journey.message.stuck) return stuckTexts(journey.message.stuck, receivers)
   if (kind === 'inFlight') return [l10n.t('in flight to {0}', receivers.join(', ')), l10n.t('in flight')]
-  if (kind === 'lost') return [l10n.t('node' in steps[to - 1].action ? 'queue full' : 'lost')]
+  if (kind === 'lost') {
+    const { action } = steps[to - 1]
+    return [l10n.t(action.type === 'lose' && 'node' in action ? 'queue full' : 'lost')]
+  }
   return order ? [l10n.t(order === 'duplicate' ? 'duplicate' : 'overtaken')] : []
 }
 

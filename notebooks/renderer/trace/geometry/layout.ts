@@ -5,10 +5,10 @@
 
 import { walked } from '../../../../server/wire/exploring/exploring.js'
 import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
+import { loopTexts, roundText } from '../../../../server/wire/trace/traceTexts.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
-import { journeysOf, missedOf } from '../reading/journeys.js'
+import { type Journey, journeysOf, missedOf } from '../reading/journeys.js'
 import { messageTextsOf } from '../reading/messageTexts.js'
 import { type Slot, slotOfSteps } from '../reading/slots.js'
 import { statesOf } from '../reading/states.js'
@@ -66,7 +66,10 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
   const slotOf = slotOfSteps(slots)
   const folded = (step: number) => slots[slotOf[step]].kind === 'folded'
   const isWalk = trace.property === walked
-  const journeys = journeysOf(trace).filter(({ message }) => view.shows(message))
+  // A stall folds hundreds of steps, whose messages would cross the few that matter.
+  const isBetweenFolds = ({ sent, arrivals }: Journey) =>
+    trace.stall?.shown && folded(sent) && arrivals.every(({ step }) => folded(step))
+  const journeys = journeysOf(trace).filter((each) => view.shows(each.message) && !isBetweenFolds(each))
   const inFlight = new Set([...missedOf(trace, journeys)].filter(({ sent }) => !folded(sent)))
   const textsOf = messageTextsOf(trace)
   const declared = lanesOfNodes(trace, view.nodes)
@@ -110,7 +113,9 @@ function callsOf({ operations = [], steps }: Trace, { lanes }: Lanes, yOf: Layou
 
 function loopOf(trace: Trace, height: number, { width }: Lanes, measure: Measure): Layout['loop'] {
   const loop = loopTexts(trace)
-  if (trace.loop === undefined || !loop) return undefined
-  const text = fitting(loop.begins ? `${loop.begins}: ${loop.ends}` : loop.ends, width - gutter - 20, measure)
-  return { to: trace.loop, text, box: { x: gutter + 6, y: height - 18, width: measure(text) + 6, height: 16 } }
+  const to = trace.loop ?? trace.stall?.round
+  if (to === undefined) return undefined
+  const whole = loop ? [loop.begins, loop.ends].filter(Boolean).join(': ') : roundText()
+  const text = fitting(whole, width - gutter - 20, measure)
+  return { to, text, box: { x: gutter + 6, y: height - 18, width: measure(text) + 6, height: 16 } }
 }

@@ -25,11 +25,15 @@ const mostGrowingRows = 80
 const effort = { total: 1600, perFlaw: 3 }
 
 /** The heights of `count` rows, and of the space below them, for messages in flight and the text of a loop. */
-export function leastHeights({ loop, property, steps }: Trace, count: number, given: number | undefined): number[] {
+export function leastHeights(
+  { loop, stall, property, steps }: Trace,
+  count: number,
+  given: number | undefined,
+): number[] {
   const isSteady = count > mostGrowingRows || property === walked
   const fitting = Math.max(lowestPx, Math.min(highestPx, Math.floor(screenPx / count)))
   const endsStuck = steps.at(-1)?.sent.some(({ stuck }) => stuck)
-  const foot = loop !== undefined || property === walked || endsStuck ? 24 : 8
+  const foot = (loop ?? stall?.round) !== undefined || property === walked || endsStuck ? 24 : 8
   return [...Array<number>(count).fill(given ?? (isSteady ? highestPx : fitting)), foot]
 }
 

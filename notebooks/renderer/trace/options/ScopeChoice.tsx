@@ -1,12 +1,13 @@
 /** Chooses the visible steps: all, those in the causal cone, or those that led to a step. */
 import { l10n } from '../../../../server/wire/text/l10n.js'
+import { coneOf } from '../reading/options.js'
 import type { Viewer } from '../useViewer.js'
 
 export function ScopeChoice({ viewer: { reading, options, step, setOptions } }: { viewer: Viewer }) {
   const { trace, causality } = reading
   const { scope } = options
   const limit = typeof scope === 'number' ? scope : undefined
-  const leftOut = trace.steps.filter(({ inCone }) => inCone === false).length
+  const cone = coneOf(trace)
   const isEvent = step > 0 && !!causality.clockOf(step)
   return (
     <label>
@@ -21,13 +22,13 @@ export function ScopeChoice({ viewer: { reading, options, step, setOptions } }: 
           })
         }
       >
-        {leftOut > 0 && (
+        {cone && (
           <option value="cone">
             {l10n.t(
               trace.purpose === 'violation'
                 ? 'steps that led to the violation ({0} of {1})'
                 : 'steps that led to the end ({0} of {1})',
-              trace.steps.length - leftOut,
+              cone.size,
               trace.steps.length,
             )}
           </option>

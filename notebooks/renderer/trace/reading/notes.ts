@@ -16,6 +16,7 @@ import { peersOf } from '../../../../server/wire/trace/notes/evidence.js'
 import { notedWrites } from '../../../../server/wire/trace/notes/notedWrites.js'
 import { lossText, shortValueChars, writeText } from '../../../../server/wire/trace/notes/writes.js'
 import type { Clocks, JsonValue, NodeId, Trace, TraceAction, TraceStep } from '../../../../server/wire/trace/trace.js'
+import { progressText } from '../../../../server/wire/trace/traceTexts.js'
 import { actsOn, contextOf } from './states.js'
 import { falseSince } from './truth.js'
 
@@ -37,8 +38,10 @@ export function notesOf(trace: Trace, step: number, node: NodeId): Note[] {
   const all = allNotesOf(trace, step, node)
   // A cycle says itself what its transactions read and wrote.
   if (trace.cycle) return all.filter(({ tone }) => tone !== 'change')
-  if (step !== falseSince(trace) || actsOn(trace.steps[step - 1].action) !== node) return all
-  return [...all.slice(0, 1), { text: l10n.t('violation begins'), tone: 'fault' }, ...all.slice(1)]
+  const mark =
+    step === falseSince(trace) ? l10n.t('violation begins') : step === trace.stall?.progress && progressText()
+  if (!mark || step === 0 || actsOn(trace.steps[step - 1].action) !== node) return all
+  return [...all.slice(0, 1), { text: mark, tone: 'fault' }, ...all.slice(1)]
 }
 
 function allNotesOf(trace: Trace, step: number, node: NodeId): Note[] {
@@ -84,8 +87,11 @@ const withoutValues = (call: string): string => call.replace(/\(.+\)$/s, '')
 function causeOf(action: TraceAction): string {
   switch (action.type) {
     case 'deliver':
-    case 'duplicate':
-      return action.handled ? '' : l10n.t('ignored')
+    case 'duplicate': {
+      const connection =
+        'connection' in action && l10n.t(action.connection === 'new' ? 'new connection' : 'old connection')
+      return [connection, !action.handled && l10n.t('ignored')].filter(Boolean).join(', ')
+    }
     case 'event':
       return action.label ?? ''
     case 'timer':

@@ -1,6 +1,7 @@
 /** Options that the user chooses for a trace. */
 
 import { nodeText, valueText } from '../../../../server/wire/text/values.js'
+import { isShown } from '../../../../server/wire/trace/shownSteps.js'
 import type { JsonValue, NodeId, NodeState, Trace, TraceMessage } from '../../../../server/wire/trace/trace.js'
 import type { Reading } from './reading.js'
 import { slotsOf } from './slots.js'
@@ -19,19 +20,19 @@ export interface Options {
   readonly opened: ReadonlySet<number>
 }
 
-/** Default options. If the trace has a causal cone, only its steps are visible. */
-export const optionsFor = ({ steps }: Trace): Options => ({
-  scope: steps.some(({ inCone }) => inCone === false) ? 'cone' : 'all',
+/** Default options. If the trace has a stall or a causal cone, only its steps are visible. */
+export const optionsFor = (trace: Trace): Options => ({
+  scope: coneOf(trace) ? 'cone' : 'all',
   hiddenNodes: new Set(),
   hiddenTypes: new Set(),
   opened: new Set(),
 })
 
-/** Steps in the causal cone; `undefined` if the cone is not known or contains all steps. */
-export const coneOf = ({ steps }: Trace): ReadonlySet<number> | undefined =>
-  steps.some(({ inCone }) => inCone === false)
-    ? new Set(steps.flatMap(({ inCone }, index) => (inCone === false ? [] : [index + 1])))
-    : undefined
+/** Steps that explain a stall, or else those in the causal cone; `undefined` if that leaves out no step. */
+export function coneOf(trace: Trace): ReadonlySet<number> | undefined {
+  const shown = trace.steps.flatMap((_, index) => (isShown(trace, index + 1) ? index + 1 : []))
+  return shown.length < trace.steps.length ? new Set(shown) : undefined
+}
 
 export function viewOf(reading: Reading, options: Options): View {
   const { trace } = reading
@@ -40,9 +41,9 @@ export function viewOf(reading: Reading, options: Options): View {
   const messages = new Map(reading.journeys.map(({ message }) => [message.id, message]))
   const past = typeof options.scope === 'number' ? reading.causality.past(options.scope) : undefined
   const shown = (step: number): boolean => {
-    const { action, inCone } = trace.steps[step - 1]
+    const { action } = trace.steps[step - 1]
     const node = actsOn(action)
-    if (past ? !past.has(step) : options.scope === 'cone' && inCone === false) return false
+    if (past ? !past.has(step) : options.scope === 'cone' && !isShown(trace, step)) return false
     if (node !== undefined && hiddenNodes.has(node)) return false
     const message = 'message' in action ? messages.get(action.message) : undefined
     return !message || shows(message)

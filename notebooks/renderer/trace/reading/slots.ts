@@ -17,19 +17,20 @@ export interface Slot {
 
 /**
  * Divides the steps into rows. Successive ticks share a row, and so do successive hidden steps. The initial state and
- * the last step are always visible. A row never contains steps from before and after the beginning of a loop.
+ * the last step are always visible, except for the end of a stall. A row never contains steps from before and after the
+ * beginning of a loop.
  *
  * @param shown is a step visible?
  * @param opened the folded rows to expand into one row per step, each identified by the number of its first step
  */
 export function slotsOf(
-  { steps, loop }: Pick<Trace, 'steps' | 'loop'>,
+  { steps, loop, stall }: Pick<Trace, 'steps' | 'loop' | 'stall'>,
   shown: (step: number) => boolean = () => true,
   opened: ReadonlySet<number> = new Set(),
 ): Slot[] {
   const slots: Slot[] = [{ kind: 'step', first: 0, last: 0 }]
   const kindOf = (step: number): Slot['kind'] => {
-    if (step < steps.length && !shown(step)) return 'folded'
+    if ((step < steps.length || stall?.shown) && !shown(step)) return 'folded'
     return steps[step - 1].action.type === 'tick' ? 'time' : 'step'
   }
   for (let first = 1; first <= steps.length; ) {

@@ -6,10 +6,10 @@ import type { Trace } from '../../../../server/wire/trace/trace.js'
  * The step after which the predicate of a counterexample stays false, if it is not the last one. A property such as
  * `quiescent` is judged only later.
  */
-export function falseSince({ purpose, explanation, steps, loop, trap }: Trace): number | undefined {
+export function falseSince({ purpose, explanation, steps, loop, trap, stall }: Trace): number | undefined {
   // A function with several statements returns the last of its outermost expressions.
   const predicate = explanation?.expressions.filter(({ depth }) => depth === 0).at(-1)
-  if (purpose !== 'violation' || loop !== undefined || !predicate?.decides || predicate.role) return undefined
+  if (purpose !== 'violation' || loop !== undefined || stall || !predicate?.decides || predicate.role) return undefined
   const first = predicate.values.map(({ truth }) => truth === false).lastIndexOf(false) + 1
   const step = predicate.values[first]?.state
   return !trap && step > 0 && step < steps.length ? step : undefined

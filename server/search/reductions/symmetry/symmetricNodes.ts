@@ -111,6 +111,8 @@ export class SymmetricNodes {
     }
     const connected = network.connections?.between?.flat().find((end) => ids.includes(end))
     if (connected) refuse(`network.connections.between names ${connected}, so it differs from the others of its role.`)
+    const accepting = ids.find((id) => [network.connections?.overlap].flat().includes(id))
+    if (accepting) refuse(`network.connections.overlap names ${accepting}, so it differs from the others of its role.`)
     const linked = (network.links ?? []).flatMap(({ from, to }) => [from, to]).find((end) => ids.includes(end as never))
     if (linked !== undefined) refuse(`network.links names ${linked}, so it differs from the others of its role.`)
   }

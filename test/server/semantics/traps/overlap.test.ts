@@ -24,6 +24,12 @@ trap('a new connection overtakes the old one, and each stays in order', {
   impossible: [hears('z'), hears('ydx'), hearsOnly('yd')],
 })
 
+trap('only the named nodes accept a connection early', {
+  nodes: { a: reconnecting, b: recorder() },
+  network: { order: 'fifo', connections: { breaks: { max: 1 }, overlap: ['a'] } },
+  impossible: hears('y'),
+})
+
 const joining = node({
   initial: 'joining',
   states: { joining: { entry: to('join'), on: { welcome: 'joined' } }, joined: {} },

@@ -1,0 +1,44 @@
+/** The rows of a trace as text, which its diagram and its list of steps share. */
+import { plural } from '../wire/text/amounts.js'
+import { mergedTicks, numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
+import { isShown } from '../wire/trace/shownSteps.js'
+import { numberOf } from '../wire/trace/stepNumbers.js'
+import type { Trace } from '../wire/trace/trace.js'
+import { loopTexts, roundText } from '../wire/trace/traceTexts.js'
+
+export interface TraceRow extends ShownStep {
+  /** Text of a row whose steps are left out. Its `step` has the states of all nodes that they change. */
+  readonly folded?: string
+}
+
+/** @param isWhole whether to keep the steps that do not explain a stall */
+export function rowsOf(trace: Trace, isWhole: boolean): TraceRow[] {
+  const all = mergedTicks(trace)
+  if (isWhole || !trace.stall?.shown) return all
+  const rows: TraceRow[] = []
+  for (const row of all) {
+    if (isShown(trace, row.last)) {
+      rows.push(row)
+      continue
+    }
+    const earlier = rows.at(-1)?.folded ? rows.pop()! : row
+    const step = { ...row.step, nodes: { ...earlier.step.nodes, ...row.step.nodes } }
+    rows.push({
+      ...row,
+      first: earlier.first,
+      step,
+      folded: `${plural(row.last - earlier.first + 1, 'step')} left out`,
+    })
+  }
+  return rows
+}
+
+/** Numbers of a row's steps in the whole run. */
+export const rowNumbers = (trace: Trace, { first, last }: Pick<TraceRow, 'first' | 'last'>): string =>
+  numbersText(numberOf(trace, first), numberOf(trace, last))
+
+/** Texts of the lines across all lanes that come before a row. */
+export function rulesBefore(trace: Trace, { first }: TraceRow): string[] {
+  if (first - 1 === trace.loop) return [loopTexts(trace)!.begins]
+  return first - 1 === trace.stall?.round ? [roundText()] : []
+}
