@@ -67,14 +67,14 @@ export const liveness = {
   },
   duplicateIsProgress: {
     file: 'server/semantics/nodeActions.ts',
-    replace: 'if (!arrived) this.progress = true',
+    replace: 'if (!isOptional) this.progress = true',
     by: 'this.progress = true',
     trap: 'test/server/search/liveness/deadlockTraps.test.ts',
     test: 'a duplicate is no progress',
   },
   crashIsAWayOut: {
     file: 'server/search/liveness/traps.ts',
-    replace: 'isFault(kind) ||',
+    replace: 'isFault(action.kind) ||',
     by: '',
     trap: 'test/server/search/liveness/deadlockTraps.test.ts',
     test: 'a crash is no way out of a trap',
@@ -88,8 +88,8 @@ export const liveness = {
   },
   duplicateIsAWayOut: {
     file: 'server/search/liveness/traps.ts',
-    replace: 'const isDuplicate = kind === ActionKind.deliver && envelopes.all[a].arrived',
-    by: 'const isDuplicate = kind === ActionKind.duplicate && envelopes.all[a].arrived',
+    replace: 'overlaps(from, to)) return arrived',
+    by: 'overlaps(from, to)) return false',
     trap: 'test/server/search/liveness/deadlockTraps.test.ts',
     test: 'a duplicate is no way out of a trap',
   },
