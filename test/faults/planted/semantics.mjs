@@ -80,9 +80,9 @@ export const semantics = {
     test: 'answers on the connection that has replaced',
   },
   replacedNoticeIsOwed: {
-    file: 'server/semantics/environment/connectionQueue.ts',
-    replace: 'index >= currentStart(queue) && (notice < 0 || index <= notice)',
-    by: 'notice < 0 || index <= notice',
+    file: 'server/search/liveness/obligations.ts',
+    replace: 'return this.#settledByOptional(a, index)',
+    by: 'return this.#owe(this.#settledByOptional(a, index))',
     trap: 'test/server/semantics/traps/overlap.test.ts',
     test: 'need not arrive',
   },
