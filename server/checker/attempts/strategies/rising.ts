@@ -196,13 +196,8 @@ export class Rising implements Contender {
     const { report, proposal } = turns
     const { hasCut } = countersOf(turns).gaps!
     const isTrue = ({ verdict, trace }: PropertyReport) => verdict !== 'unknown' && (trace !== undefined || !hasCut)
-    // That a loop repeats, or that a trap has no way out, rests on the probes as much as a `holds` does.
-    const qualified = (found: PropertyReport) =>
-      found.trace?.loop !== undefined || found.trace?.trap
-        ? { ...found, text: `${found.text} ${probedText(proposal.protocol!)}` }
-        : found
     const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
-    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, qualified(found)]))
+    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, qualified(found, proposal.protocol!)]))
     const names = Object.keys(proposal.protocol!.properties).filter((name) => name in properties)
     this.#checked.push({ without: [], names, report: { ...report!, properties } })
   }
@@ -212,6 +207,18 @@ const countersOf = ({ proposal }: Turns): Counters => proposal.protocol!.growing
 
 const isUnknownIn = ({ properties }: CheckReport, name: string): boolean =>
   (properties[name]?.verdict ?? 'unknown') === 'unknown'
+
+/** That a loop repeats, or that a trap has no way out, rests on the probes as much as a `holds` does. */
+function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
+  const { trace, text } = found
+  if (!trace || (trace.loop === undefined && !trace.trap)) return found
+  const changes = trace.steps
+    .slice(trace.loop ?? trace.steps.length)
+    .flatMap((step) => Object.values(step.changes).flat())
+  const raised = protocol.growing!.keys.filter((key) => changes.some(({ path }) => path.split(/\W/).includes(key)))
+  const again = raised.length > 0 ? ` Each round raises ${listed(raised)}.` : ''
+  return { ...found, text: `${text}${again} ${probedText(protocol)}` }
+}
 
 function hasSign(search: Search): boolean {
   const { relative } = search.model
