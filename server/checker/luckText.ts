@@ -42,5 +42,5 @@ function delaysText(model: Model, hasDraws: boolean): string {
   if (!clock) return ' Random delays count only with a `timing`.'
   if (random.some(({ node }) => !drawsDelays(model, node)))
     return ' With drift, random delays count only with a `skew`.'
-  return hasDraws ? ` Delays are drawn in whole ticks of ${number(clock.tick)} ms.` : ''
+  return hasDraws ? ` Delays are drawn in ticks of ${number(clock.tick)} ms, and are known in their last tick.` : ''
 }

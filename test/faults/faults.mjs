@@ -8,6 +8,7 @@
  * @property {string} trap a file of `npm test` that imports the engines, such as `test/server/checker/from.test.ts`
  * @property {string} test its test that has to fail, by a wrong verdict and not by a changed count: part of the title
  */
+import { chance } from './planted/chance.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
@@ -15,7 +16,7 @@ import { proofs } from './planted/proofs.mjs'
 import { reductions } from './planted/reductions.mjs'
 import { semantics } from './planted/semantics.mjs'
 
-const areas = { forEach, handlers, liveness, proofs, reductions, semantics }
+const areas = { chance, forEach, handlers, liveness, proofs, reductions, semantics }
 
 /** @type {Record<string, Fault>} by `AREA/NAME` */
 export const faults = Object.fromEntries(

@@ -71,7 +71,11 @@ function looserTiming(spec: ProtocolSpec): Widenings {
         spec: { ...spec, timing: { kind: 'asynchronous' } },
         keeps: (each) => !(isSet && readsMessages(each)),
       },
-    'a finer tick': withTiming({ tick: timing.tick === 5 ? 1 : 5 }),
+    // Delays are drawn in whole ticks, so a finer one gives chance more ways out.
+    'a finer tick': {
+      ...withTiming({ tick: timing.tick === 5 ? 1 : 5 }),
+      keeps: (each) => (each.fairness?.chance ?? spec.fairness.chance) !== 'fair',
+    },
     'a larger delta': withTiming({ delta: timing.delta + 10, tick: timing.tick ?? 10 }),
     'more drift': withTiming({ drift: (timing.drift ?? 0) + 0.25 }),
     'more skew': hasClocks && withTiming({ skew: timing.skew! + 10 }),
@@ -103,6 +107,7 @@ function otherWidenings(spec: ProtocolSpec): Widenings {
     'endless rejections': fairness.rejections === 'finite' && {
       spec: { ...spec, fairness: { ...fairness, rejections: 'unbounded' } },
     },
+    'endless bad luck': fairness.chance === 'fair' && { spec: { ...spec, fairness: { ...fairness, chance: 'none' } } },
     'more messages within': within?.length !== undefined && withBound({ length: within.length + 1 }),
     'any nodes within': within?.nodes && withBound({ nodes: undefined }),
     'any contents within': within?.contents && withBound({ contents: undefined }),

@@ -10,7 +10,7 @@ import { type GlobalState, keyOfState } from './globalState.js'
 import { initialStates } from './initialStates.js'
 import { isCutInDebt } from './judging/debts.js'
 import { violatedOnPaths } from './judging/fairFixpoint.js'
-import { violatingPaths } from './judging/fairPaths.js'
+import { fairnessFor, violatingPaths } from './judging/fairPaths.js'
 import { isUnexplained } from './judging/histories.js'
 import { isViolating, mayPend } from './judging/monitors.js'
 import { partsOf } from './judging/parts.js'
@@ -149,7 +149,9 @@ function findingsOf(
   // If the limit on states cuts, no path is judged, because the explored states depend on the order of the search.
   const paths = cut.states ? new Map<string, number>() : violatingPaths(protocol, explored, after)
   const again = cut.states ? [] : (violatedOnPaths(protocol, explored, after) ?? paths.keys())
-  assert.deepEqual(new Set(paths.keys()), new Set(again), 'two ways to find fair paths')
+  // The second way knows nothing of chance.
+  const shown = [...again].filter((name) => paths.has(name) || fairnessFor(protocol, name).chance !== 'fair')
+  assert.deepEqual(new Set(paths.keys()), new Set(shown), 'two ways to find fair paths')
   const isTimed = protocol.timing.kind !== 'asynchronous'
   const timelocked = isTimed && !cut.states ? violatingPaths(protocol, explored, after, true) : paths
   const finding = (name: string, property: Property<AnyView>): Finding => {

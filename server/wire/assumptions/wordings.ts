@@ -466,7 +466,7 @@ export const wordings: { readonly [Kind in Assumption['kind']]: Wording<Assumpti
   outsideParent: { text: ({ role }) => `the parent of ${role} is outside the protocol and never answers` },
   finiteRejections: { text: () => 'full queues do not reject messages for ever' },
   fairChance: {
-    text: () => 'chance is fair, and the scheduler foresees no coin, and no random delay by more than a tick',
+    text: () => 'chance is fair: the scheduler foresees no coin, and learns a random delay only in its last tick',
   },
   sampledReruns: {
     isFound: true,

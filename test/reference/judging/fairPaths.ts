@@ -9,6 +9,7 @@ import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
 import { areAlike } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
+import { setsDespiteLuck } from './chance.js'
 import { type Assumed, mayRecur, owedBy, settledBy } from './fairness.js'
 import { isPending } from './monitors.js'
 import { partsOf } from './parts.js'
@@ -17,6 +18,7 @@ interface Edge {
   readonly from: number
   /** `undefined` if the successor was not explored. */
   readonly to: number | undefined
+  readonly successor: Successor
   readonly recurs: boolean
   readonly settled: readonly string[]
   /** Labels that the state `from` owes. */
@@ -76,7 +78,13 @@ export function violatingPaths(
     const forbidden = forbiddenBy(property, views, states, (state) => isPending(states[state]!.monitors[name]!))
     if (!forbidden) continue
     const assumed = { ...fairnessFor(protocol, name), mayStopTime }
-    const length = shortestStem(edgesOf(protocol, states, after, assumed), states, forbidden)
+    const edges = edgesOf(protocol, states, after, assumed)
+    const length = shortestStem(
+      edges,
+      states,
+      forbidden,
+      fairStates(protocol, assumed, edges, states.length, forbidden),
+    )
     if (length !== undefined) found.set(name, Math.min(length, found.get(name) ?? length))
   }
   return found
@@ -166,6 +174,7 @@ function edgesOf(
     return after(state).map((successor) => ({
       from,
       to: numbers.get(keyOfState(protocol, successor.state)),
+      successor,
       recurs: mayRecur(fairness, successor.action),
       settled: settledBy(protocol, fairness, successor),
       owed,
@@ -196,7 +205,8 @@ export function stemsOf(
   const views = states.map((state) => viewOf(protocol, state))
   const forbidden = forbiddenBy(property, views, states, (state) => isPending(states[state]!.monitors[name]!))!
   const { among, entered } = forbidden
-  const fair = fairStates(edgesOf(protocol, states, after, fairnessFor(protocol, name)), states.length, forbidden)
+  const fairness = fairnessFor(protocol, name)
+  const fair = fairStates(protocol, fairness, edgesOf(protocol, states, after, fairness), states.length, forbidden)
   const numbers = new Map(states.map((state, number) => [keyOfState(protocol, state), number]))
   const found: (readonly Action[])[] = []
   let tried = 0
@@ -217,9 +227,13 @@ export function stemsOf(
 }
 
 /** Length of the shortest stem of a forbidden path. */
-function shortestStem(edges: readonly Edge[], states: readonly GlobalState[], forbidden: Forbidden) {
+function shortestStem(
+  edges: readonly Edge[],
+  states: readonly GlobalState[],
+  forbidden: Forbidden,
+  fair: ReadonlySet<number>,
+) {
   const { among, entered } = forbidden
-  const fair = fairStates(edges, states.length, forbidden)
   let level = new Set(states.flatMap((state, number) => (isInitial(state) ? [`${number} outside`] : [])))
   const seen = new Set<string>()
   for (let length = 0; level.size > 0; length++) {
@@ -243,17 +257,26 @@ function shortestStem(edges: readonly Edge[], states: readonly GlobalState[], fo
 }
 
 /** States that a forbidden path can visit again and again. */
-function fairStates(edges: readonly Edge[], size: number, forbidden: Forbidden): Set<number> {
+function fairStates(
+  protocol: Protocol,
+  { chance }: Fairness,
+  edges: readonly Edge[],
+  size: number,
+  forbidden: Forbidden,
+): Set<number> {
   const all = Array.from({ length: size }, (_, state) => state)
   const ofLoops = edges.map((edge) => (edge.recurs ? edge : { ...edge, to: undefined }))
-  const sets = fairSets(ofLoops, all.filter(forbidden.among))
+  const fair = fairSets(ofLoops, all.filter(forbidden.among))
+  const sets = chance === 'fair' ? fair.flatMap((set) => setsDespiteLuck(protocol, ofLoops, set, fairSets)) : fair
   return new Set(sets.filter((set) => isVisited(forbidden, set)).flat())
 }
 
 /** Largest sets of states such that one fair path can visit every state of a set again and again. */
 function fairSets(edges: readonly Edge[], states: readonly number[]): number[][] {
   const within = new Set(states)
-  const reached = new Map(states.map((state) => [state, reachedFrom(state, within, edges)]))
+  const next = new Map(states.map((state): [number, number[]] => [state, []]))
+  for (const { from, to } of edges) if (to !== undefined && within.has(to)) next.get(from)?.push(to)
+  const reached = new Map(states.map((state) => [state, reachedFrom(state, next)]))
   const left = new Set(states)
   const sets: number[][] = []
   for (const state of states) {
@@ -282,10 +305,8 @@ function fairPartsOf(edges: readonly Edge[], set: readonly number[]): number[][]
   )
 }
 
-function reachedFrom(start: number, within: ReadonlySet<number>, edges: readonly Edge[]): Set<number> {
+function reachedFrom(start: number, next: ReadonlyMap<number, readonly number[]>): Set<number> {
   const reached = new Set([start])
-  for (const state of reached) {
-    for (const { from, to } of edges) if (from === state && to !== undefined && within.has(to)) reached.add(to)
-  }
+  for (const state of reached) for (const to of next.get(state)!) reached.add(to)
   return reached
 }

@@ -116,6 +116,7 @@ export const fairness = fc.record(
     inputs: fc.oneof(fairnessLevel, fc.record({ [inputTypes[0]!]: fairnessLevel })),
     restarts: fairnessLevel,
     heals: fairnessLevel,
+    chance: fc.constantFrom('fair', 'fair', 'none'),
   },
   { requiredKeys: [] },
 ) as fc.Arbitrary<Fairness>
