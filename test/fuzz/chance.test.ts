@@ -43,7 +43,15 @@ const timing = fc.constantFrom<Timing>(
   synchronous({ delta: 10, tick: 10, drift: 0.1 }),
   partiallySynchronous({ delta: 10, tick: 10 }),
 )
-const spec = fc.record({ a: machine, b: machine, early: delay, late: delay, timing, goal: place, isStrong: fc.boolean() })
+const spec = fc.record({
+  a: machine,
+  b: machine,
+  early: delay,
+  late: delay,
+  timing,
+  goal: place,
+  isStrong: fc.boolean(),
+})
 
 type Drawn<T> = T extends fc.Arbitrary<infer Value> ? Value : never
 

@@ -92,6 +92,12 @@ trap('the scheduler decides a tie with the end of a range', {
   violated: endsAlmostSurely,
 })
 
+trap('random delays are chance on clocks that machines may read', {
+  ...interrupted(uniform(10, 60), 30),
+  timing: synchronous({ delta: 10, tick: 10, skew: 10, drift: 0.1 }),
+  holds: endsAlmostSurely,
+})
+
 trap('drift is not chance', { ...interrupted(40, 40, 0.2), violated: endsAlmostSurely })
 
 trap('the scheduler knows whether a timer fires in the present tick', {
