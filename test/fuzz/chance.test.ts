@@ -1,6 +1,6 @@
 /** Few random protocols have a loop that luck can end. These are made of such loops, and the reference judges them, too. */
 import fc from 'fast-check'
-import { setup } from 'xstate'
+import { type AnyStateMachine, setup } from 'xstate'
 import {
   choose,
   type Machines,
@@ -56,7 +56,7 @@ const spec = fc.record({
 type Drawn<T> = T extends fc.Arbitrary<infer Value> ? Value : never
 
 /** Only `b` sends, and only on a timer, so that few messages are in flight. */
-function machineOf(states: Drawn<typeof machine>, maySend: boolean) {
+function machineOf(states: Drawn<typeof machine>, maySend: boolean): AnyStateMachine {
   const transitions = ({ guard, target, otherwise, pings }: Drawn<typeof branch>) => [
     { guard: guards[guard], target, reenter: true, actions: pings && maySend ? [send('a1', { type: 'ping' })] : [] },
     { target: otherwise },
@@ -66,7 +66,7 @@ function machineOf(states: Drawn<typeof machine>, maySend: boolean) {
     on: ping && !maySend ? { ping: transitions(ping) } : {},
   })
   const all = Object.fromEntries(states.map((each, at) => [places[at], configOf(each)]))
-  return setup({ delays: { early: 10, late: 10 } }).createMachine({ initial: 's0', states: all } as never)
+  return setup({ delays: { early: 10, late: 10 } }).createMachine({ initial: 's0', states: all } as never) as never
 }
 
 function protocolOf({ a, b, early, late, timing, goal, isStrong }: Drawn<typeof spec>): Protocol {

@@ -109,17 +109,26 @@ const stepClaim: fc.Arbitrary<StepClaim> = fc.oneof(
 
 const fairnessLevel = fc.constantFrom<FairnessLevel>('weak', 'weak', 'strong', 'strong', 'none')
 
-export const fairness = fc.record(
-  {
-    deliveries: fc.oneof(fairnessLevel, fc.record({ [messageTypes[0]!]: fairnessLevel })),
-    timers: fairnessLevel,
-    inputs: fc.oneof(fairnessLevel, fc.record({ [inputTypes[0]!]: fairnessLevel })),
-    restarts: fairnessLevel,
-    heals: fairnessLevel,
-    chance: fc.constantFrom('fair', 'fair', 'none'),
-  },
-  { requiredKeys: [] },
-) as fc.Arbitrary<Fairness>
+export const fairness = fc
+  .record(
+    {
+      deliveries: fc.oneof(fairnessLevel, fc.record({ [messageTypes[0]!]: fairnessLevel })),
+      timers: fairnessLevel,
+      inputs: fc.oneof(fairnessLevel, fc.record({ [inputTypes[0]!]: fairnessLevel })),
+      restarts: fairnessLevel,
+      heals: fairnessLevel,
+    },
+    { requiredKeys: [] },
+  )
+  .map(withChance) as fc.Arbitrary<Fairness>
+
+/** It borrows the level of restarts, so that the same seeds give the same protocols apart from it. */
+function withChance(levels: { readonly restarts?: FairnessLevel }): Fairness {
+  const { restarts } = levels
+  return restarts === undefined || restarts === 'weak'
+    ? levels
+    : { ...levels, chance: restarts === 'strong' ? 'fair' : 'none' }
+}
 
 /** The option of an input that is fair by itself. It borrows the level of heals, which few protocols have. */
 export const fairByItself = ({ heals }: Fairness): { fairness?: 'weak' | 'strong' } =>
