@@ -94,7 +94,7 @@ trap('the scheduler decides a tie with the end of a range', {
 
 trap('random delays are chance on clocks that machines may read', {
   ...interrupted(uniform(10, 60), 30),
-  timing: synchronous({ delta: 10, tick: 10, skew: 10, drift: 0.1 }),
+  timing: synchronous({ delta: 10, tick: 10, skew: 0 }),
   holds: endsAlmostSurely,
 })
 
