@@ -13,6 +13,7 @@ export interface Choice {
   readonly index: number
   /** True for a coin or a random number. The scheduler decides all other choices. */
   readonly isChance?: true | undefined
+  readonly probability?: number | undefined
 }
 
 /**
@@ -79,7 +80,7 @@ export class Tape implements Chooser {
     this.used = Math.max(this.used, this.#place)
     if (place === this.choices.length && this.#runs <= 1) {
       const index = this.picker(options, probability, place)
-      this.choices.push({ options, index, isChance })
+      this.choices.push({ options, index, isChance, probability })
       return options[index]
     }
     const first = this.choices[place] as Choice | undefined

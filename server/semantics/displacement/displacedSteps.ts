@@ -3,7 +3,8 @@
  * tables, so many shifts can be tried cheaply.
  */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
-import { everyOutcome } from '../choices/everyOutcome.js'
+import type { Fairness } from '../../../protocols/model/index.js'
+import { everyOutcome, type Played } from '../choices/everyOutcome.js'
 import { unlessChoosing } from '../choices/outcomes.js'
 import { LocalState } from '../locals/localStateTable.js'
 import { CodePathCache } from '../machine/codePaths/codePathCache.js'
@@ -21,33 +22,44 @@ export type Cause = EventObject | number | 'restart'
 /** Results of all outcomes of a step as plain values; `undefined` if the machine fails. */
 export type Result = readonly unknown[] | undefined
 
+type WithFairness = { readonly options?: { readonly fairness?: Fairness } }
+
 const unmoved: Displacement = () => 0
 
 export class DisplacedSteps {
   /** Cached code paths, so that most steps run only the user's guards and actions. */
   readonly #codePaths = new CodePathCache()
+  /** A coin whose odds shrink as a counter grows may be unlucky for ever with a positive probability. */
+  readonly #doOddsMatter: boolean
 
   constructor(
     readonly model: Model,
     readonly numbers: MovableNumbers,
-  ) {}
+  ) {
+    const { fairness, properties } = model.protocol
+    const own = Object.values<object>(properties).map((each) => (each as WithFairness).options?.fairness)
+    this.#doOddsMatter = [fairness, ...own].some((each) => each?.chance === 'fair')
+  }
 
   /** Runs a step. @param by shift applied to all times (or terms) before the step. Default: none */
   run(local: number, cause: Cause, by: Displacement = unmoved): Result {
     const { storage } = this.model.nodes[this.model.localStates.all[local].node]
     // Without explicit storage, `sync()` means nothing, and a cached code path does not report it.
-    return this.take(local, cause, by)?.map((step) => resultOf(step, storage && step.synced))
+    return this.#played(local, cause, by)?.map(({ result, choices }) => {
+      const own = resultOf(result, storage && result.synced)
+      return this.#doOddsMatter ? [own, choices.map(({ probability }) => probability).join()] : own
+    })
   }
 
   /** Like {@link run}, but returns the steps themselves: one for each outcome of its choices. */
   take(local: number, cause: Cause, by: Displacement = unmoved): readonly LocalStep[] | undefined {
+    return this.#played(local, cause, by)?.map(({ result }) => result)
+  }
+
+  #played(local: number, cause: Cause, by: Displacement): readonly Played<LocalStep>[] | undefined {
     try {
       const step = unlessChoosing(() => this.#take(local, cause, by, true), undefined, local, cause)
-      if (step) return [step]
-      return Array.from(
-        everyOutcome(() => this.#take(local, cause, by, false)),
-        ({ result }) => result,
-      )
+      return step ? [{ result: step, choices: [] }] : [...everyOutcome(() => this.#take(local, cause, by, false))]
     } catch {
       return undefined
     }

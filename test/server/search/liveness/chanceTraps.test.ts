@@ -1,10 +1,10 @@
 /** Traps for what chance decides with `fairness: { chance: 'fair' }`, and what is left to the scheduler. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign } from 'xstate'
+import { assign, type MachineContext } from 'xstate'
 import { choose, type Machines, protocol, send, synchronous, toss, uniform } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
-import { type Claim, events, graph, isIn, node, type Trap, trap } from '../../../trap.js'
+import { type Claim, type Config, events, graph, isIn, node, type Trap, trap } from '../../../trap.js'
 
 const ends: Claim = ({ eventually }) => eventually(isIn('done'), { fairness: { inputs: 'weak' } })
 const endsAlmostSurely: Claim = ({ eventually }) =>
@@ -212,4 +212,17 @@ test('a verdict says that it holds with probability 1, and a counterexample show
   const { reason, steps } = (await verdictOf(futile, endsAlmostSurely)).trace!
   assert.match(reason!, /No luck helps: whatever is drawn, the run can be kept in a set of 2 states/)
   assert.deepEqual(new Set(steps.flatMap(({ chosen = [] }) => chosen)), new Set([true, false]))
+})
+
+test('growing does not hide that the odds of a coin shrink', async () => {
+  const again = { target: 'first', reenter: true, actions: assign({ term: ({ context }) => context.term + 1 }) }
+  const wins = ({ context }: { context: MachineContext }) => toss(1 / (1 + context.term ** 2))
+  const first = { after: { 10: [{ guard: wins, target: 'done' }, again] } }
+  const shrinking = protocol<Machines, string>({
+    name: 'Shrinking odds',
+    nodes: { a: node({ context: { term: 1 }, initial: 'first', states: { first, done: {} } } as Config) },
+    growing: { keys: ['term'] },
+    properties: (kinds) => ({ ends: endsAlmostSurely(kinds as never) }),
+  })
+  await assert.rejects(check(shrinking, { states: 100 }), /growing/)
 })
