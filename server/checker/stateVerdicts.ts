@@ -16,10 +16,11 @@ import {
   transitionText,
 } from '../semantics/index.js'
 import { trapTraceOf } from '../traces/index.js'
+import { untestedFields } from '../wire/caveats.js'
 import { invariant } from '../wire/invariant.js'
 import type { PropertyReport } from '../wire/report.js'
 import { listed } from '../wire/text/amounts.js'
-import { type Untested, untestedFields } from '../wire/untested.js'
+import type { Untested } from '../wire/untested.js'
 import { overdrawnTimer } from './pathVerdict.js'
 import { allVisited, trappedText } from './sentences.js'
 

@@ -1,15 +1,16 @@
 /** What a verdict assumes: how a report holds, joins and ranks its assumptions. */
 import type { Assumption } from './assumptions/kinds.js'
-import { assumptionText, wordingOf, wordings } from './assumptions/wordings.js'
+import { caveats, rowOf } from './caveats.js'
 
 export * from './assumptions/kinds.js'
 export { attemptText, obstacleText, quoted } from './assumptions/phrases.js'
-export { assumptionText }
+
+export const assumptionText = (assumption: Assumption): string => rowOf(assumption).text(assumption)
 
 /** The sizes, faults and bounds, for one line. */
 function briefTexts(assumed: readonly Assumption[]): string[] {
-  const sorted = Object.keys(wordings).flatMap((kind) => assumed.filter((each) => each.kind === kind))
-  return [...new Set(sorted.flatMap((each) => wordingOf(each).brief?.(each, assumed) || []))]
+  const sorted = Object.keys(caveats).flatMap((kind) => assumed.filter((each) => each.kind === kind))
+  return [...new Set(sorted.flatMap((each) => rowOf(each).brief?.(each, assumed) || []))]
 }
 
 /** The fields in which a report has its assumptions. */
@@ -21,7 +22,7 @@ interface Assuming {
 
 /** A report's assumptions in full: the nodes, then the most surprising. Without records, they keep their order. */
 export function rankedTexts({ assumptions, assumed = [] }: Assuming): string[] {
-  const kinds = Object.keys(wordings)
+  const kinds = Object.keys(caveats)
   const rankOf = (text: string) => kinds.indexOf(assumed[assumptions.indexOf(text)]?.kind)
   return [...assumptions].sort((one, other) => rankOf(one) - rankOf(other))
 }
@@ -47,9 +48,9 @@ function withAllNames(record: Assumption, all: readonly Assumption[]): Assumptio
 
 /** The assumptions that a search has found out, for another report that rests on this search. */
 export const foundAssumptions = ({ assumed = [] }: Assuming): Assumption[] =>
-  assumed.filter((each) => wordingOf(each).isFound)
+  assumed.filter((each) => rowOf(each).isFound)
 
-export const isStandIn = (assumption: Assumption): boolean => wordingOf(assumption).isStandIn === true
+export const isStandIn = (assumption: Assumption): boolean => rowOf(assumption).isStandIn === true
 
 /** The report with more assumptions. */
 export const withAssumptions = <Report extends Assuming>(report: Report, more: readonly Assumption[]): Report => ({

@@ -3,6 +3,7 @@ import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { alwaysThrowing, lossIn, type Model, mayHit, reachOf, throwingInputs } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
+import { rowOf } from '../../wire/caveats.js'
 import type { Untested } from '../../wire/untested.js'
 
 /** Those assumptions that may have removed the very behaviour that a property is about. */
@@ -25,33 +26,16 @@ export function untestedByAssumptions({ nodes, timing }: Protocol, assumed: read
         return mayLose ? { kind: 'endlessCall', role: each.role } : []
       case 'initialInputs':
         return asyncTraitsOf(nodes[each.role].machine) ? { kind: 'ignoredInput', role: each.role } : []
-      case 'probedGrowth':
-      case 'probedDate':
-        return { kind: each.kind }
       case 'timing':
         return [
           ...(each.partial && each.skew !== undefined ? [{ kind: 'earlyClocks' } as const] : []),
           ...(each.drift > 0 && each.skew === 0 ? [{ kind: 'idleDrift' } as const] : []),
         ]
-      case 'separatedObjects':
-      case 'overlappingRounds':
-      case 'plainCollections':
-      case 'lateChanges':
-        return { kind: each.kind, role: each.role }
       case 'optionalColumns':
       case 'richColumns':
         return each.names.map((name) => ({ kind: 'undeclaredColumn', name }))
-      case 'laterEvents':
-      case 'skippedChanges':
-      case 'missingModules':
-      case 'timedWaits':
-      case 'missingGlobals':
-      case 'returnedState':
-      case 'fixedGetters':
-      case 'sharedInstances':
-        return each.names.map((name) => ({ kind: each.kind, name }))
       default:
-        return []
+        return rowOf(each).implies?.(each) ?? []
     }
   })
 }
