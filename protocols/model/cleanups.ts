@@ -1,15 +1,6 @@
 /**
  * A `finally` that also runs after a timeout. V8 skips all `catch` and `finally` blocks when it terminates code, so
- * whatever has to be restored after the user's code has run is registered here:
- *
- * ```ts
- * const level = defer(restore)
- * try {
- *   return work()
- * } finally {
- *   unwind(level)
- * }
- * ```
+ * whatever has to be restored after the user's code has run is registered here.
  */
 const key = Symbol.for('protocol-notebook.cleanups')
 
@@ -26,5 +17,15 @@ export function unwind(level: number): void {
     cleanups.pop()!()
   } finally {
     if (cleanups.length > level) unwind(level)
+  }
+}
+
+/** Runs `work`, and then `cleanup`, however the work ends. */
+export function withCleanup<T>(work: () => T, cleanup: () => void): T {
+  const level = defer(cleanup)
+  try {
+    return work()
+  } finally {
+    unwind(level)
   }
 }

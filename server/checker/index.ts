@@ -5,7 +5,6 @@ export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index
 export {
   browserStorages,
   createCount,
-  currentSources,
   forgetItemsOf,
   holdingPatches,
   ImpureError,
@@ -17,6 +16,7 @@ export {
   packageFailures,
   refuseConnections,
   refuseStep,
+  running,
 } from '../semantics/index.js'
 export { withoutEffects } from './actors/withoutEffects.js'
 export { SizeAdvisor } from './advice/sizeAdvisor.js'

@@ -3,9 +3,9 @@ import { pathToStateValue, type StateValue } from 'xstate'
 import type { Protocol } from '../../protocols/model/index.js'
 import { withDescendants } from '../../protocols/model/validation/machineNames.js'
 import { getOrMake } from '../wire/collections.js'
-import { stateNodes } from './coverage.js'
-import type { AnyStateNode } from './machine/stateNode.js'
-import { evaluatedName } from './values/evaluate.js'
+import type { AnyStateNode } from './effects/stateNodes.js'
+import { stateNodes } from './effects/stateNodes.js'
+import { running } from './values/running.js'
 
 export interface UnknownName {
   /** Name of the property or condition that has asked. */
@@ -26,7 +26,7 @@ export class Question {
   ) {}
 
   note(): void {
-    this.askers.add(evaluatedName())
+    this.askers.add(running.property)
   }
 }
 

@@ -6,7 +6,8 @@ import { getOrMake } from '../wire/collections.js'
 import { actorTrigger, transitionText as describe, siteText } from '../wire/text/transitions.js'
 import type { TransitionId } from '../wire/trace/trace.js'
 import { actorsBeyondBound, childNameOf } from './actors/tree.js'
-import type { AnyStateNode, AnyTransition } from './machine/stateNode.js'
+import type { AnyStateNode, AnyTransition } from './effects/stateNodes.js'
+import { stateNodes, transitionsOf } from './effects/stateNodes.js'
 import type { Substitutions } from './substitutions.js'
 
 /** Parts of a protocol that no computed step has used, as texts such as `server: waiting`. */
@@ -270,22 +271,6 @@ function awaitedBy(machines: readonly AnyStateMachine[]): string[] {
 /** Does the state, or a state around it, have the tag `violation`? */
 export const isViolation = (node: AnyStateNode): boolean =>
   node.tags.includes('violation') || (node.parent !== undefined && isViolation(node.parent))
-
-/** A state node and all its descendants. */
-export const stateNodes = (node: AnyStateNode): AnyStateNode[] => [
-  node,
-  ...Object.values(node.states as Record<string, AnyStateNode>).flatMap(stateNodes),
-]
-
-/** All transitions that a state node declares. */
-export const transitionsOf = (node: AnyStateNode): AnyTransition[] => [
-  ...[...node.transitions.values()].flat(),
-  ...(node.always ?? []),
-]
-
-/** All actions that a machine's states and transitions declare. */
-export const actionsOf = ({ root }: AnyStateMachine): unknown[] =>
-  stateNodes(root).flatMap((node) => [...node.entry, ...node.exit, ...transitionsOf(node).flatMap((t) => t.actions)])
 
 /** Readable parts of a transition. `on` is one of "on requestVote", "after electionTimeout", "always", "when done", "onError". */
 export function transitionParts({ source, eventType, guard, target }: AnyTransition) {

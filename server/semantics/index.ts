@@ -47,14 +47,11 @@ export {
 } from './consistency/transactions/transactions.js'
 export {
   type Access,
-  actionsOf,
   Coverage,
   type Gaps,
   guardText,
-  stateNodes,
   transitionId,
   transitionParts,
-  transitionsOf,
   transitionText,
 } from './coverage.js'
 export { blocksOf } from './displacement/blocks.js'
@@ -67,9 +64,11 @@ export type { Counters } from './displacement/wideGaps.js'
 export { browserStorages, forgetItemsOf, isProvided } from './effects/browserStorage.js'
 export { asSimulated } from './effects/effectRules.js'
 export { watchLateEvents } from './effects/lateEvents.js'
+export { inTask } from './effects/microtasks.js'
 export { decidersOf, readBy } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
-export { skippedWarnings } from './effects/skippedWarnings.js'
+export type { AnyStateNode, AnyTransition } from './effects/stateNodes.js'
+export { actionsOf, stateNodes, transitionsOf } from './effects/stateNodes.js'
 export { changeByDelivery, currentStart, isCurrent } from './environment/connectionQueue.js'
 export {
   canOverlap,
@@ -105,9 +104,9 @@ export {
   type PlacedUse,
 } from './handlers/columns.js'
 export { membersReadBy } from './handlers/memberReads.js'
-export { inTask } from './handlers/microtasks.js'
 export { alwaysThrowing, furthest, judgeReach, type Reach, reachOf, throwingInputs } from './handlers/reach.js'
 export { stacksOf } from './handlers/runtime.js'
+export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './ids/modes.js'
 export { areEqual, grown, imul, mix, mixPair, textHashes } from './interning/hash.js'
 export { NumberSet } from './interning/numberSet.js'
 export { PairMemo } from './interning/pairMemo.js'
@@ -128,10 +127,10 @@ export { undeclaredDelays } from './machine/delays.js'
 export { areExclusive, exitsOf, hasEnd, isWithin, statesPassed } from './machine/exits.js'
 export { spentIdsIn } from './machine/idFloor.js'
 export { LocalStepper } from './machine/localStep.js'
-export { MachineError, placed, showsBug, withStackOf } from './machine/machineError.js'
+export { MachineError, placed, showsBug } from './machine/machineError.js'
 export { prepareMachine } from './machine/preparedMachine.js'
+export { skippedWarnings } from './machine/skippedWarnings.js'
 export { beyondContext, snapshotKey, statesText, withoutData } from './machine/snapshotKey.js'
-export type { AnyStateNode, AnyTransition } from './machine/stateNode.js'
 export { Model } from './model.js'
 export { isProgress, type SuccessorSink } from './nodeActions.js'
 export { otherNumberings } from './numberings.js'
@@ -185,22 +184,22 @@ export { now, slice, TimedOut, tryBriefly, withTimeout } from './timeouts.js'
 export { clockOf, firstRange, TickTooLong } from './timers/clock.js'
 export { coarsestTick, type Fitted, withTick } from './timers/defaultTick.js'
 export { clockTimes, driftOf } from './timers/drift.js'
-export { clockLooks, clockReads, currentSources, needsClocks } from './timers/nodeClock.js'
 export { anyTime, computedRange } from './timers/randomDelays.js'
 export { withLooseTies } from './timers/ties.js'
 export { budgetedTimers } from './timers/timerBudgets.js'
 export { timerIdentity } from './timers/timerName.js'
 export { areRivals, changeTimers, isFailure, isOwed, noChange, type TimerChange } from './timers/timers.js'
 export { createCount } from './values/counters.js'
-export { evaluate, evaluatedName } from './values/evaluate.js'
+export { evaluate } from './values/evaluate.js'
+export { ForgottenOrders } from './values/forgottenOrders.js'
 export { hasItems, isObject, partsOf, replaced } from './values/identity/parts.js'
-export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './values/ids/modes.js'
 export { valuesFor } from './values/inPlace/needsTraps.js'
 export { fieldsOf, withFields } from './values/instances/classes.js'
 export { isSame } from './values/isSame.js'
 export { entriesIn, itemsIn } from './values/items.js'
 export { lossIn } from './values/losses.js'
-export { ForgottenOrders, inAnyOrder, keysIn, OrderMatters, type OrderRead, runOnProxies } from './values/orders.js'
+export { clockLooks, clockReads, needsClocks } from './values/nodeClock.js'
+export { inAnyOrder, keysIn, OrderMatters, type OrderRead, runOnProxies } from './values/orders.js'
 export {
   BlockedEffect,
   guardedSetUp,
@@ -211,5 +210,6 @@ export {
   refuseStep,
   unguarded,
 } from './values/purity.js'
+export { running } from './values/running.js'
 export { CanonicalValues, NotPlainError } from './values/values.js'
 export { type InnerNodeView, Views } from './view.js'

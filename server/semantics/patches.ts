@@ -4,7 +4,7 @@
  * the patches, only to save installing them for each slice.
  */
 
-import { defer, unwind } from '../../protocols/model/cleanups.js'
+import { withCleanup } from '../../protocols/model/cleanups.js'
 import { asOneCheck } from '../code/perCheck.js'
 import { originals } from '../code/standIns.js'
 import { namedImport, type Slot } from './namedImports.js'
@@ -122,12 +122,7 @@ export const isPatched = (): boolean => isInside
 export function withPatches<T>(work: () => T): T {
   if (isInside) return work()
   const leave = enterPatches()
-  const level = defer(leave)
-  try {
-    return work()
-  } finally {
-    unwind(level)
-  }
+  return withCleanup(work, leave)
 }
 
 /** Like {@link withPatches}, for a callback that only hooks surround. @returns the function to call at its end */

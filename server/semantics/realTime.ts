@@ -2,7 +2,7 @@
  * Real time for the programs that run machines. While a machine runs, `pure()` makes the global clock and timers throw.
  * These are the originals.
  */
-import { inTask } from './handlers/microtasks.js'
+import { inTask } from './effects/microtasks.js'
 import { now, slice } from './timeouts.js'
 import { pure } from './values/purity.js'
 

@@ -1,6 +1,6 @@
 /** Whatever replaces or skips a part of a node's code notes that here when it is used, and the report shows it. */
 
-import { defer, unwind } from '../../protocols/model/cleanups.js'
+import { withCleanup } from '../../protocols/model/cleanups.js'
 import type { Protocol } from '../../protocols/model/index.js'
 import { browserTestsIn } from '../code/browserTests.js'
 import { perCheck } from '../code/perCheck.js'
@@ -40,14 +40,9 @@ export class Substitutions {
   /** Adds the notes that `work` makes to a list. */
   collecting<T>(notes: Note[], work: () => T): T {
     this.#collected = notes
-    const level = defer(() => {
+    return withCleanup(work, () => {
       this.#collected = undefined
     })
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
   }
 
   /** Is a step of a trace running? */
@@ -58,14 +53,9 @@ export class Substitutions {
   /** Runs a step of a trace. What it uses is reported, however late the search came to it. */
   runShown<T>(step: () => T): T {
     this.#isShown = true
-    const level = defer(() => {
+    return withCleanup(step, () => {
       this.#isShown = false
     })
-    try {
-      return step()
-    } finally {
-      unwind(level)
-    }
   }
 
   usedIn(steps: number): Substitution[] {

@@ -14,7 +14,7 @@ import type { LocalState } from './locals/localStateTable.js'
 import { hiddenStabilised, hidesStabilised, refuseMessages } from './loosened.js'
 import { isRefusal, origin } from './machine/machineError.js'
 import type { Model } from './model.js'
-import { clockReads, lackingClocks, showClock } from './timers/nodeClock.js'
+import { clockReads, lackingClocks, showClock } from './values/nodeClock.js'
 
 /** A node as properties see it, with the facts that only the engines read. */
 export type InnerNodeView = NodeView<AnyStateMachine> & {

@@ -7,7 +7,8 @@ import {
   type SimulationOptions,
   type TimedFault,
 } from '../../protocols/model/index.js'
-import { holdingPatches, inTask, placed, withStackOf } from '../semantics/index.js'
+import { holdingPatches, inTask, placed } from '../semantics/index.js'
+import { withStackOf } from '../wire/errors.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../wire/simulation/simulation.js'
 import { Campaign } from './campaign/campaign.js'
 import type { OtherMachines, ThreadPool } from './campaign/runner.js'

@@ -17,3 +17,8 @@ export function withCauses(error: unknown): Error[] {
   for (let each = error; each instanceof Error && !chain.has(each); each = each.cause) chain.add(each)
   return [...chain]
 }
+
+/** Builds a stack trace from `headline` and the frames of `cause`. */
+export const withStackOf = (cause: Error, headline: string): string => [headline, ...framesOf(cause)].join('\n')
+
+export const framesOf = ({ stack = '' }: Error): string[] => stack.split('\n').filter((line) => /^\s+at /.test(line))

@@ -7,7 +7,7 @@ import {
   resolveCompatibilityProfile,
   WrongNumberOfArgumentsError,
 } from 'js-redis-server/core'
-import { defer, unwind } from '../../model/cleanups.js'
+import { withCleanup } from '../../model/cleanups.js'
 import { refuse } from '../driver.js'
 import { bytesOf, type Reply } from './values.js'
 
@@ -42,15 +42,10 @@ export function withSources<T>(now: number, random: () => number, work: () => T)
   const outer = { Date, random: Math.random }
   globalThis.Date = { now: () => now } as DateConstructor
   Math.random = random
-  const level = defer(() => {
+  return withCleanup(work, () => {
     globalThis.Date = outer.Date
     Math.random = outer.random
   })
-  try {
-    return work()
-  } finally {
-    unwind(level)
-  }
 }
 
 /** Refuses a command that is not modelled, or whose form is wrong. @returns an error if only a value is wrong */

@@ -10,11 +10,11 @@ import { choose, clockOfNode, ProtocolError, toss } from '../../../protocols/mod
 import {
   browserStorages,
   createCount,
-  currentSources,
   forgetItemsOf,
   loadingAssumptions,
   loadingScope,
   noteLoading,
+  running,
 } from '../../checker/index.js'
 import { noteScript } from '../../code/inspector.js'
 import type { FoundFile } from '../../language/project/findImport.js'
@@ -384,7 +384,7 @@ const isInstalled = ({ path }: LoadedFile): boolean => /[\\/]node_modules[\\/]/.
 function noteGlobal(name: string, source: string): void {
   if (!(clockOfNode in globalThis)) noteLoading(source, 'loadedInBlankPage', name)
   // In a step, storage has a record of its own.
-  else if (!(name in browserStorages)) currentSources()?.substitutions.note({ kind: 'blankPage', names: [name] })
+  else if (!(name in browserStorages)) running.sources?.substitutions.note({ kind: 'blankPage', names: [name] })
 }
 
 /** Gets the calls of `import.meta.glob` that the compiler has left. */

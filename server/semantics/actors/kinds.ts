@@ -4,7 +4,7 @@
  */
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
 import { isMachine } from '../../code/objects.js'
-import { stateNodes } from '../coverage.js'
+import { stateNodes } from '../effects/stateNodes.js'
 import type { ActorKind } from './tree.js'
 
 const kinds = new WeakMap<object, ActorKind>()

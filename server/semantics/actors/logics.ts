@@ -2,7 +2,7 @@
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
 import type { ActorOptions, Role } from '../../../protocols/model/index.js'
 import { isMachine } from '../../code/objects.js'
-import { stateNodes } from '../coverage.js'
+import { stateNodes } from '../effects/stateNodes.js'
 import { checkAfter } from '../machine/delays.js'
 import { given } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'

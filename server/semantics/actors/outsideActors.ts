@@ -5,11 +5,8 @@ import { isInspecting, placeholders } from '../../code/standIns.js'
 import { noteOpaque } from '../../wire/text/instances.js'
 import { OutsideState } from '../outside/outsideState.js'
 import { given, isCollection } from '../values/instances/opaque.js'
-import { ImpureError, refuseStep } from '../values/purity.js'
+import { ImpureError, refuseStep, UndeclaredRead } from '../values/purity.js'
 import { standIn } from './peers.js'
-
-/** A step reads a part of a snapshot that the role does not declare. */
-export class UndeclaredRead extends ImpureError {}
 
 /** Members by which promises, printers and the engine probe any value. */
 const probes = /^(?:then|toJSON|\$\w+)$/

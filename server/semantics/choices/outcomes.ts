@@ -8,8 +8,8 @@ import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { invariant } from '../../wire/invariant.js'
 import { nothingElse, type Outcomes, Step } from '../locals/steps.js'
+import { type Chooser, running } from '../values/running.js'
 import { everyOutcome, mayPass, type Played } from './everyOutcome.js'
-import { type Chooser, exchangeChooser } from './nodeChooser.js'
 import { type Picker, Tape } from './tape.js'
 
 /** Allocated once, because creating an error costs as much as a step. */
@@ -39,8 +39,9 @@ export function unlessChoosing<M, C, S>(
   cause: C,
 ): S | undefined {
   const count = interruptions
-  const before = exchangeChooser(interrupting)
-  const level = defer(() => exchangeChooser(before))
+  const before = running.chooser
+  running.chooser = interrupting
+  const level = defer(() => (running.chooser = before))
   try {
     const step = make.call(maker, local, cause)
     return interruptions === count ? step : undefined

@@ -3,9 +3,8 @@
  * collections, and with copies of its objects. The first run records its choices, and the others repeat them.
  */
 
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ImpureError } from '../values/purity.js'
-import { type Chooser, currentChooser, exchangeChooser } from './nodeChooser.js'
+import { type Chooser, during, running } from '../values/running.js'
 
 /** A call of `choose()` or `toss()`, and its result. */
 export interface Choice {
@@ -51,13 +50,7 @@ export class Tape implements Chooser {
 
   /** Runs one outcome of a step. If `work` runs a machine several times, it calls {@link beginRun} before each run. */
   play<T>(work: () => T): T {
-    const before = exchangeChooser(this)
-    const level = defer(() => exchangeChooser(before))
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
+    return during('chooser', this, work)
   }
 
   rewind(): void {
@@ -100,43 +93,34 @@ function isPermutation(options: readonly unknown[], others: readonly unknown[]):
 }
 
 /** Are choices being recorded or replayed, so that the machine may call `choose()`? */
-export const isOnTape = (): boolean => currentChooser() instanceof Tape
+export const isOnTape = (): boolean => running.chooser instanceof Tape
 
 /** Rewinds to the first recorded choice. Call it before each run of a machine within a step. */
 export function beginRun(): void {
-  const chooser = currentChooser()
-  if (chooser instanceof Tape) chooser.rewind()
+  if (running.chooser instanceof Tape) running.chooser.rewind()
 }
 
 /** Like {@link beginRun}, after a run that was given up part-way. It has made the first choices of the next one. */
 export function retryRun(): void {
-  const chooser = currentChooser()
-  if (chooser instanceof Tape) chooser.retry()
+  if (running.chooser instanceof Tape) running.chooser.retry()
 }
 
 /** Makes the next run count as the first one, because those so far were given up. */
 export function forgetRuns(): void {
-  const chooser = currentChooser()
-  if (chooser instanceof Tape) chooser.reopen()
+  if (running.chooser instanceof Tape) running.chooser.reopen()
 }
 
 /** Runs a variant of the current step with its choices so far, and records no further ones. */
 export function withSameChoices<T>(variant: () => T): T {
-  const chooser = currentChooser()
+  const { chooser } = running
   return new Tape(pickerOf(), chooser instanceof Tape ? [...chooser.choices] : []).play(variant)
 }
 
 /** Returns a function that runs the current step again with the same choices, also in the middle of another step. */
 export function repeatable<T>(step: () => T): () => T {
-  const chooser = currentChooser()
+  const { chooser } = running
   return () => {
     if (chooser instanceof Tape) chooser.reopen()
-    const before = exchangeChooser(chooser)
-    const level = defer(() => exchangeChooser(before))
-    try {
-      return step()
-    } finally {
-      unwind(level)
-    }
+    return during('chooser', chooser, step)
   }
 }

@@ -4,8 +4,8 @@ import { refusal } from '../../../protocols/model/refusal.js'
 import { storageNames } from '../../code/standIns.js'
 import { noteOpaque } from '../../wire/text/instances.js'
 import { loadingScope } from '../substitutions.js'
-import { currentSources } from '../timers/nodeClock.js'
 import { keysIn } from '../values/orders.js'
+import { running } from '../values/running.js'
 import type { Sources } from '../values/sources.js'
 import { itemsKey } from './storedItems.js'
 
@@ -23,7 +23,7 @@ export function forgetItemsOf(file: string): void {
 /** The node whose step uses the storage; `undefined` outside of a model. */
 function claimNode(): Sources | undefined {
   if (!(clockOfNode in globalThis)) return undefined
-  const node = currentSources()
+  const node = running.sources
   // A replay would read items that were written after the first run.
   if (!node || node.options.isReplayed) {
     const message = 'Only the XState machine of a node may use browser storage, in a check or a simulation.'

@@ -14,16 +14,16 @@ import { engineName } from '../../code/standIns.js'
 import { getOrMake } from '../../wire/collections.js'
 import { withCure } from '../../wire/cures.js'
 import { listed } from '../../wire/text/amounts.js'
-import { UndeclaredRead } from '../actors/outsideActors.js'
 import { refuseClients } from '../outside/machines.js'
-import { ImpureError, unguarded } from '../values/purity.js'
+import { ImpureError, UndeclaredRead, unguarded } from '../values/purity.js'
+import { running } from '../values/running.js'
 import { conductOf, type Info } from './conduct.js'
 import { DryRuns } from './dryRun/dryRun.js'
 import { findOutsideVariable, type OutsideVariable } from './outsideVariable.js'
 import { Readings } from './readings.js'
 import { consultedBy, decidersOf, feedersOf, mayReadStorage, type Read, readBy, startersOf } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
-import { noteAction, noting } from './suspects.js'
+import { noting } from './suspects.js'
 
 type Plain = (info: Info, params: unknown) => unknown
 
@@ -396,7 +396,7 @@ const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
 const onlySends = ({ touches, sends }: Reading): boolean => touches === undefined && sends
 
 function perform(action: Plain, name: string, info: Info, params: unknown): unknown {
-  noteAction(name)
+  running.actions.push(name)
   try {
     const result = action(info, params)
     if (typeof result === 'function' && 'resolve' in result) throw dropped(name, result.name)

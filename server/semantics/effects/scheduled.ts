@@ -3,7 +3,7 @@
  * ended, and must be guarded all the same. Async hooks slow down every promise, so they are on only as long as needed.
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import { hiddenField } from '../../code/hiddenField.js'
 import { enterPatches } from '../patches.js'
 
@@ -51,14 +51,9 @@ export class Scheduled {
       // Handlers run many callbacks in a step, where the patches are in place anyway.
       if (!this.#callback) this.#callbacks.disable()
     }
-    const level = defer(() => {
+    return withCleanup(work, () => {
       if (--this.#watchers === 0) this.#rest()
     })
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
   }
 
   add(resource: object): void {

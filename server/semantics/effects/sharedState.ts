@@ -17,7 +17,7 @@ import {
 import { isStorageName, storageNames } from '../../code/standIns.js'
 import { type AnyNode, childrenOf, memoize, nameOf, targetsOf } from '../../code/syntax.js'
 import { capturedBy, type Follow, walk } from '../../code/walk.js'
-import { stateNodes, transitionsOf } from '../coverage.js'
+import { stateNodes, transitionsOf } from './stateNodes.js'
 
 /** Limits on the walk, which may lead into a large package. */
 const maxWalked = { functions: 400, objects: 1000 }

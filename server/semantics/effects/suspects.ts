@@ -1,20 +1,11 @@
 /** Remembers the latest actions of a step, so that a refusal can say which of them a model might do without. */
 import type { Cure } from '../../wire/cures.js'
-import { currentRun } from '../values/identity/lasting.js'
-
-let names: string[] = []
-let run = -1
-
-export function noteAction(name: string): void {
-  if (run !== currentRun()) names = []
-  run = currentRun()
-  names.push(name)
-}
+import { running } from '../values/running.js'
 
 export const skipSuspects = (why: string): Cure => ({
   kind: 'skipAction',
   why,
-  suspects: run === currentRun() ? [...new Set(names.toReversed())] : [],
+  suspects: [...new Set(running.actions.toReversed())],
 })
 
 interface Builtin {
@@ -28,7 +19,7 @@ export function noting(action: object, name: string): object {
   const builtin = action as Builtin
   if (builtin.type !== 'xstate.assign') return action
   const resolve = (...args: unknown[]) => {
-    noteAction(name)
+    running.actions.push(name)
     return builtin.resolve(...args)
   }
   return Object.assign(

@@ -10,7 +10,7 @@ import { Socket as DatagramSocket } from 'node:dgram'
 import fs, { WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
 import { BroadcastChannel, MessagePort, Worker } from 'node:worker_threads'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { defer, unwind, withCleanup } from '../../../protocols/model/cleanups.js'
 import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
 import { endingPatches, noteExitCode } from './ending.js'
@@ -122,14 +122,9 @@ export class WorldGuard {
   #as<T>(whose: 'machine' | 'engine' | undefined, work: () => T): T {
     const before = this.#running
     this.#running = whose
-    const level = defer(() => {
+    return withCleanup(work, () => {
       this.#running = before
     })
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
   }
 
   /** Is a callback running that the code of a machine has scheduled? */

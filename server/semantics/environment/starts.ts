@@ -9,7 +9,7 @@ import { type Picker, pickerOf } from '../choices/tape.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Step } from '../locals/steps.js'
 import type { Clock } from '../timers/clock.js'
-import { clockReads } from '../timers/nodeClock.js'
+import { clockReads } from '../values/nodeClock.js'
 
 export class Starts {
   /**

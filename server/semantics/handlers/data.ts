@@ -4,7 +4,6 @@ import { isTemporalValue } from '../../../protocols/model/temporal.js'
 import { untrapped } from '../../code/readOnly.js'
 import { classNameOf, isOpaque } from '../../wire/text/instances.js'
 import { isRefusal } from '../machine/machineError.js'
-import { sourcesOfNode } from '../timers/nodeClock.js'
 import { hasItems, isObject, partsOf } from '../values/identity/parts.js'
 import { copyOf } from '../values/inPlace/places.js'
 import { changeable, fieldsOf, isBytes, mayHoldTemporal } from '../values/instances/classes.js'
@@ -13,6 +12,7 @@ import { entriesIn } from '../values/items.js'
 import { lossOf } from '../values/losses.js'
 import { ignoringOrders, isWatchedForOrder, keysIn } from '../values/orders.js'
 import { ImpureError } from '../values/purity.js'
+import { sourcesOfNode } from '../values/running.js'
 
 /** A deep copy in which no object occurs twice, as if the value had crossed a network. */
 export const copy = <T>(value: T): T => copyBelow(value, []) as T

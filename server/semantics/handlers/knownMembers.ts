@@ -7,8 +7,8 @@ import { isRefused, stalling } from '../../../protocols/model/refusal.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { hiddenField } from '../../code/hiddenField.js'
 import { isObject, isPlainObject, itemsOf } from '../../code/objects.js'
-import { sourcesOfNode } from '../timers/nodeClock.js'
 import { ImpureError } from '../values/purity.js'
+import { sourcesOfNode } from '../values/running.js'
 import { needsMember } from './callSites.js'
 
 /** Members that `await`, `JSON.stringify`, lodash and test runners look for in any object. */

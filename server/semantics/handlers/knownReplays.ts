@@ -9,7 +9,8 @@ import { getOrMake } from '../../wire/collections.js'
 import type { Note, Substitutions } from '../substitutions.js'
 import { hasItems, partsOf } from '../values/identity/parts.js'
 import { fieldsOf } from '../values/instances/classes.js'
-import { isWatchedForOrder, keysIn, orderReads } from '../values/orders.js'
+import { isWatchedForOrder, keysIn } from '../values/orders.js'
+import { running } from '../values/running.js'
 import type { SharedReplays } from './sharedReplays.js'
 
 type Replayer = () => { readonly advanced: Advanced; readonly hasPrinted: boolean }
@@ -28,10 +29,10 @@ export class KnownReplays {
     if (!leaf) return replay().advanced
     if (!leaf.#hasRun) leaf.#result ??= shared.borrow(recording, node)
     if (leaf.#result) return leaf.#result
-    const reads = orderReads()
+    const reads = running.orderReads
     const notes: Note[] = []
     const { advanced, hasPrinted } = node.collecting(notes, replay)
-    if (hasPrinted || orderReads() !== reads) return advanced
+    if (hasPrinted || running.orderReads !== reads) return advanced
     const added = advanced.history.slice(history.length)
     if (leaf.#hasRun && added.every((entry) => !('drawn' in entry)) && isData([added, advanced.end])) {
       leaf.#result = advanced

@@ -8,9 +8,9 @@ import { loadedUrls } from '../../code/inspector.js'
 import { pathOfScript, positionIn, stackAt } from '../../code/scripts.js'
 import { type AnyNode, stringOf } from '../../code/syntax.js'
 import { unlessThrown } from '../../wire/errors.js'
+import { drainOthers } from '../effects/microtasks.js'
 import { makerOf, type Origin } from '../outside/uses.js'
 import { ImpureError, unguarded } from '../values/purity.js'
-import { drainOthers } from './microtasks.js'
 
 /**
  * The exports of the project's files that a function imports. Packages only offer the means to connect, which is blocked.

@@ -2,10 +2,10 @@
 import { types } from 'node:util'
 import { isPlainObject } from '../../code/objects.js'
 import { classNameOf, isOpaque } from '../../wire/text/instances.js'
-import { sourcesOfNode } from '../timers/nodeClock.js'
 import { changeableWith, hasItems, partsOf } from '../values/identity/parts.js'
 import { changeable, fieldsOf, isBytes } from '../values/instances/classes.js'
 import { copyOfKeys, keysIn } from '../values/orders.js'
+import { sourcesOfNode } from '../values/running.js'
 
 /** Naming the global `Response` would load it. */
 export const isResponse = (value: unknown): value is Response =>

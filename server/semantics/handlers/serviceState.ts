@@ -2,18 +2,18 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { promiseHooks } from 'node:v8'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import type { MethodCall, UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
 import { type AnyFunction, sourceOf } from '../../code/functions.js'
 import { isPlainObject } from '../../code/objects.js'
 import { memoize } from '../../code/syntax.js'
 import { makerOf } from '../outside/uses.js'
 import { swap } from '../patches.js'
-import { sourcesOfNode } from '../timers/nodeClock.js'
 import { isObject } from '../values/identity/parts.js'
 import { entanglementsOf } from '../values/losses.js'
 import { keysIn } from '../values/orders.js'
 import { guard } from '../values/purity.js'
+import { sourcesOfNode } from '../values/running.js'
 import { equalsStored } from './data.js'
 
 let isRunning = false
@@ -32,16 +32,11 @@ export function atOnce({ functions }: UserCode, method: () => unknown): unknown 
   // Only `then` and `await` leave work, and their promises have a parent. The guard adds a `then` of its own.
   const stopNoticing = promiseHooks.onInit((_, parent) => parent !== undefined && guard.isOfModel && noteLate())
   isRunning = true
-  const level = defer(() => {
+  return withCleanup(method, () => {
     isRunning = false
     stopNoticing()
     restoreTicks()
   })
-  try {
-    return method()
-  } finally {
-    unwind(level)
-  }
 }
 
 const ofInitial = memoize(entanglementsOf)

@@ -1,6 +1,6 @@
 /** Keeps a handler, or the methods of a service, from reaching real clients and from changing anything outside its node. */
 import { executionAsyncId } from 'node:async_hooks'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import type { UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
 import { Closures } from '../../code/closures.js'
 import type { AnyFunction } from '../../code/functions.js'
@@ -50,12 +50,7 @@ export class WatchedCode {
     // What other code has changed in the meantime must not be taken back.
     if (this.#task !== executionAsyncId()) this.#refuseChanges(false)
     this.#task = executionAsyncId()
-    const level = defer(() => this.#refuseChanges(true))
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
+    return withCleanup(work, () => this.#refuseChanges(true))
   }
 
   /** @returns the functions that the code can reach */

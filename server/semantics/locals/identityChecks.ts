@@ -1,7 +1,7 @@
 /** Rejects steps that depend on object identity (`===` on equal objects). See identities.ts for the method. */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import { treeOf } from '../actors/tree.js'
 import { beginRun } from '../choices/tape.js'
 import type { Envelopes } from '../environment/network.js'
@@ -10,11 +10,11 @@ import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { MachineError, NondeterminismError, type StepPlace } from '../machine/machineError.js'
 import { afterFiring, pendingBefore } from '../timers/timers.js'
-import { Identities, nothing, type Rerun } from '../values/identity/identities.js'
 import { LastingObjects } from '../values/identity/lasting.js'
 import { isObject, partsOf, restored } from '../values/identity/parts.js'
 import { trapped } from '../values/inPlace/traps.js'
 import { isSame } from '../values/isSame.js'
+import { Identities, nothing, type Rerun } from './identities.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Step } from './steps.js'
 
@@ -108,16 +108,11 @@ export class IdentityChecks {
     const { values } = this.table
     const { lasting, newObjects } = values
     values.lasting = values.newObjects = undefined
-    const level = defer(() => {
+    return withCleanup(step, () => {
       values.lasting = lasting
       values.newObjects = newObjects
       this.#userCalls = undefined
     })
-    try {
-      return step()
-    } finally {
-      unwind(level)
-    }
   }
 
   /** @throws MachineError if the step depends on object identity */

@@ -3,8 +3,8 @@
 import type { EventObject } from 'xstate'
 import { getOrMake, numberIn } from '../../wire/collections.js'
 import type { Choice, Picker } from '../choices/tape.js'
+import type { AnyTransition } from '../effects/stateNodes.js'
 import type { LocalStep } from '../machine/localStep.js'
-import type { AnyTransition } from '../machine/stateNode.js'
 import { noChange, type TimerChange } from '../timers/timers.js'
 import type { CanonicalValues } from '../values/values.js'
 

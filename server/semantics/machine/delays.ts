@@ -3,7 +3,7 @@
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
-import { stateNodes, transitionsOf } from '../coverage.js'
+import { stateNodes, transitionsOf } from '../effects/stateNodes.js'
 import { isAfter, timerName } from '../timers/timerName.js'
 import { ImpureError } from '../values/purity.js'
 

@@ -3,7 +3,7 @@
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { memoize } from '../../code/syntax.js'
 import { type Tree, treeOf } from '../actors/tree.js'
-import type { AnyStateNode } from './stateNode.js'
+import type { AnyStateNode } from '../effects/stateNodes.js'
 
 /**
  * Is it certain that an event has no effect, because no active state has a transition for it? Then the step need not

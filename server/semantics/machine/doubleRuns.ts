@@ -3,17 +3,17 @@
  * and the results are compared, because this detects machines with hidden state.
  */
 
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
 import { workDone } from '../../wire/workDone.js'
+import type { AnyTransition } from '../effects/stateNodes.js'
 import type { Envelopes } from '../environment/network.js'
 import type { Step } from '../locals/steps.js'
 import { findingConstants } from '../values/instances/opaque.js'
 import { inAnyOrder, OrderMatters } from '../values/orders.js'
 import type { CanonicalValues } from '../values/values.js'
 import { MachineError, NondeterminismError, origin, type StepPlace } from './machineError.js'
-import type { AnyTransition } from './stateNode.js'
 
 export class DoubleRuns {
   /**
@@ -91,14 +91,9 @@ export class DoubleRuns {
   /** Runs `ask` with repeated runs turned off, for callers that compare the resulting steps themselves. */
   once<T>(ask: () => T): T {
     this.#repeats = false
-    const level = defer(() => {
+    return withCleanup(ask, () => {
       this.#repeats = true
     })
-    try {
-      return ask()
-    } finally {
-      unwind(level)
-    }
   }
 
   /** @throws NondeterminismError if two runs of a step have different results */

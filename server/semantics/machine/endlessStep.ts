@@ -4,10 +4,10 @@ import type { AnyMachineSnapshot } from 'xstate'
 import { endlessStepName } from '../../../protocols/model/roles/failedNodes.js'
 import { number } from '../../wire/text/amounts.js'
 import { transitionText } from '../coverage.js'
+import type { AnyTransition } from '../effects/stateNodes.js'
 import { faithfulCopyOf } from '../values/inPlace/places.js'
 import { isActor } from '../values/instances/opaque.js'
 import { ImpureError } from '../values/purity.js'
-import type { AnyTransition } from './stateNode.js'
 
 /** @param transitions those that the step has taken, in order */
 export function endlessReason(limit: number, transitions: readonly AnyTransition[]): string {

@@ -1,6 +1,7 @@
 /** Which transitions lead out of a state of a machine, by its structure alone. */
-import { stateNodes, transitionsOf } from '../coverage.js'
-import type { AnyStateNode, AnyTransition } from './stateNode.js'
+
+import type { AnyStateNode, AnyTransition } from '../effects/stateNodes.js'
+import { stateNodes, transitionsOf } from '../effects/stateNodes.js'
 
 /** True if the state is `outer`, or lies inside it. */
 export const isWithin = (state: AnyStateNode | undefined, outer: AnyStateNode): boolean =>

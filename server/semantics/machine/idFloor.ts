@@ -4,9 +4,9 @@ import { raiseFloor } from '../actors/names.js'
 import type { WithRefs } from '../actors/storing.js'
 import { treeOf } from '../actors/tree.js'
 import { withSameChoices } from '../choices/tape.js'
+import { idsKey, type Substitute } from '../ids/nodeIds.js'
+import { type NodeSources, randomKey } from '../ids/nodeSources.js'
 import type { Pending } from '../timers/timers.js'
-import { idsKey, type Substitute } from '../values/ids/nodeIds.js'
-import { randomKey, type Sources } from '../values/sources.js'
 import { beyondContext, chartText } from './snapshotKey.js'
 
 /** The parts of a local step that an id may influence. */
@@ -27,7 +27,7 @@ export const dataIn = (snapshot: AnyMachineSnapshot): object => ({
 export function withIdFloor<Step extends Result>(
   step: Step,
   before: object | undefined,
-  { ids, options: { syncedKeys } }: Sources,
+  { ids, options: { syncedKeys } }: NodeSources,
   rerun: (substitute: Substitute) => Step,
 ): Step {
   const { snapshot, sent, observed, timers, synced = before } = step

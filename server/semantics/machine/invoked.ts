@@ -1,6 +1,6 @@
 import type { AnyStateMachine } from 'xstate'
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { stateNodes } from '../coverage.js'
+import { stateNodes } from '../effects/stateNodes.js'
 
 export const onlyNodes =
   'Actors work in the nodes of checks and simulations, but not in the machine of a property, nor under `node` and `cluster`.'

@@ -22,28 +22,28 @@ import { NodeSystem, type Sending } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
 import { type EffectRules, rulesOf } from '../effects/effectRules.js'
 import { noteIfLate } from '../effects/lateEvents.js'
+import type { AnyTransition } from '../effects/stateNodes.js'
 import { itemsIn, withoutItems } from '../effects/storedItems.js'
 import type { SavePoint } from '../environment/storage.js'
+import { type NodeOptions, NodeSources } from '../ids/nodeSources.js'
 import { Substitutions } from '../substitutions.js'
 import { asUserCode } from '../timeouts.js'
-import { clockTurned, showClock } from '../timers/nodeClock.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
-import { nextRun } from '../values/identity/lasting.js'
 import { lendBytes } from '../values/inPlace/frozen.js'
 import type { InPlace } from '../values/inPlace/inPlace.js'
 import { faithfulCopyOf } from '../values/inPlace/places.js'
 import { checkWrites, takeWrite } from '../values/inPlace/traps.js'
 import { mayHoldBytes } from '../values/instances/classes.js'
 import { given } from '../values/instances/opaque.js'
+import { showClock } from '../values/nodeClock.js'
 import { ImpureError } from '../values/purity.js'
-import { type SourceOptions, Sources } from '../values/sources.js'
+import { nextRun, running } from '../values/running.js'
 import { checkDelay } from './delays.js'
 import { EndlessStep, endlessReason } from './endlessStep.js'
 import { dataIn, withIdFloor } from './idFloor.js'
 import { onlyNodes } from './invoked.js'
 import { isRefusal, origin, repeatedFailure } from './machineError.js'
 import { type Action, runAction } from './runAction.js'
-import type { AnyTransition } from './stateNode.js'
 
 /** Effects of a local step, apart from the new snapshot. All lists are in order. */
 export interface Effects {
@@ -99,7 +99,7 @@ interface Self {
   send(event: EventObject): void
 }
 
-const [running, stopped] = [phases.indexOf('running'), phases.indexOf('stopped')]
+const [runningPhase, stoppedPhase] = [phases.indexOf('running'), phases.indexOf('stopped')]
 
 /** Runs the steps of one node. It is not re-entrant, because no step runs inside another one. */
 export class LocalStepper {
@@ -109,7 +109,7 @@ export class LocalStepper {
   readonly #self: Self
   readonly #system: NodeSystem
   readonly #rules: EffectRules
-  readonly #sources: Sources | undefined
+  readonly #sources: NodeSources | undefined
   /** Last complete snapshot. The machine can read it through `self`. */
   #snapshot: AnyMachineSnapshot | undefined
   /** The node's data at the start of the step. */
@@ -140,7 +140,7 @@ export class LocalStepper {
     readonly ids: readonly NodeId[],
     readonly logics?: Logics,
     readonly inPlace?: InPlace,
-    role?: SourceOptions,
+    role?: NodeOptions,
   ) {
     const self: Self = asNode({
       ...standIn(node.id, 'a machine changes only by events, and ends in a final state'),
@@ -160,7 +160,7 @@ export class LocalStepper {
     const own = logics ?? new Logics({}, undefined, (child) => child)
     this.#self = self
     this.names = new Names(own.prefixes, () => this.#held)
-    this.#sources = role && new Sources(role, this.names, ids.indexOf(node.id), ids.length, this.substitutions)
+    this.#sources = role && new NodeSources(role, this.names, ids.indexOf(node.id), ids.length, this.substitutions)
     const root = {
       self,
       machine,
@@ -214,7 +214,7 @@ export class LocalStepper {
     }
   }
 
-  get generatedIds(): Sources['ids'] | undefined {
+  get generatedIds(): NodeSources['ids'] | undefined {
     return this.#sources?.ids
   }
 
@@ -294,7 +294,7 @@ export class LocalStepper {
     if (this.#sources) this.#sources.items = tree?.items
     this.#sources?.ids.begin()
     this.#snapshot = tree ? children.restore(snapshot, tree) : snapshot
-    if (snapshot.status !== 'active') this.#self._processingStatus = stopped
+    if (snapshot.status !== 'active') this.#self._processingStatus = stoppedPhase
     if (this.inPlace?.isOn) [this.#snapshot, event] = withCopies(this.inPlace, this.#snapshot, children, event, timers)
     if (this.inPlace?.isOn) event = withOwnParts(event, this.substitutions)
     this.#system.event = event
@@ -351,7 +351,9 @@ export class LocalStepper {
   #hasMore(): boolean {
     const { timersSet } = this.#system
     return (
-      this.#deferred.length + this.#mailbox.length + timersSet.length > 0 || clockTurned() !== 0 || this.#cannotReplay
+      this.#deferred.length + this.#mailbox.length + timersSet.length > 0 ||
+      running.clockTurned !== 0 ||
+      this.#cannotReplay
     )
   }
 
@@ -385,7 +387,7 @@ export class LocalStepper {
     checkWrites()
     if (countRefusals() !== refusals) return undefined
     system.checkOutsiders()
-    if (this.#mailbox.length > 0 || clockTurned() !== 0 || system.logics.areUsed) return undefined
+    if (this.#mailbox.length > 0 || running.clockTurned !== 0 || system.logics.areUsed) return undefined
     return { context, sent: system.sent, observed: system.observed, timersSet: system.timersSet, timers: system.timers }
   }
 
@@ -396,7 +398,7 @@ export class LocalStepper {
     this.#system.reset(timers)
     this.#snapshot = undefined
     this.#isIdle = false
-    this.#self._processingStatus = running
+    this.#self._processingStatus = runningPhase
     if (this.#deferred.length > 0) this.#deferred = []
     if (this.#mailbox.length > 0) this.#mailbox = []
     this.#synced = undefined
@@ -467,7 +469,7 @@ export class LocalStepper {
 
   #stop(): void {
     this.#system.timers = afterTheEnd(this.#system.timers)
-    this.#self._processingStatus = stopped
+    this.#self._processingStatus = stoppedPhase
   }
 
   /** The machine has thrown an error. As in XState, it keeps its last complete snapshot, and its children go on. */
@@ -490,7 +492,7 @@ export class LocalStepper {
     children.throwRefusal()
     const snapshot = this.#snapshot as AnyMachineSnapshot
     if (this.inPlace?.isOn) noteChanged(this.inPlace, snapshot, children, timers, this.substitutions)
-    const [synced, savePoints, turned] = [this.#synced, this.#savePoints, clockTurned()]
+    const [synced, savePoints, turned] = [this.#synced, this.#savePoints, running.clockTurned]
     const step: LocalStep = {
       snapshot,
       sent,

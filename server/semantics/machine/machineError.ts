@@ -4,7 +4,7 @@ import { ProtocolError } from '../../../protocols/model/index.js'
 import { isMarkedBug, isMarkedRefusal } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
 import { cureOf, withCure } from '../../wire/cures.js'
-import { errorMessage } from '../../wire/errors.js'
+import { errorMessage, framesOf, withStackOf } from '../../wire/errors.js'
 import type { OutsideVariable } from '../effects/outsideVariable.js'
 import { skipSuspects } from '../effects/suspects.js'
 import { ConstantChanged } from '../outside/constants.js'
@@ -76,11 +76,6 @@ export function errorAt(message: string, stack: string, causeMessage = message):
   const error = new ProtocolError(message, { cause })
   return Object.assign(error, { stack: withStackOf(cause, String(error)) })
 }
-
-/** Builds a stack trace from `headline` and the frames of `cause`. */
-export const withStackOf = (cause: Error, headline: string): string => [headline, ...framesOf(cause)].join('\n')
-
-const framesOf = ({ stack = '' }: Error): string[] => stack.split('\n').filter((line) => /^\s+at /.test(line))
 
 // Errors of guards. XState wraps them in errors of its own and drops their stacks. So they are remembered here, and a
 // message can point to the line in the guard that failed.

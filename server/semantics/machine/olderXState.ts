@@ -6,7 +6,7 @@ import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unsupported } from '../../../protocols/model/validation/xstateVersions.js'
-import { stateNodes, transitionsOf } from '../coverage.js'
+import { stateNodes, transitionsOf } from '../effects/stateNodes.js'
 
 type Resolved = readonly [snapshot: unknown, params?: unknown, actions?: readonly unknown[]]
 

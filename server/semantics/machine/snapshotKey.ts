@@ -1,10 +1,10 @@
 import type { AnyMachineSnapshot } from 'xstate'
 import { memoize } from '../../code/syntax.js'
 import { treeOf } from '../actors/tree.js'
+import type { AnyStateNode } from '../effects/stateNodes.js'
 import type { Canonical } from '../values/canonical.js'
 import type { CanonicalValues } from '../values/values.js'
 import { isWhole, matches } from './descriptors.js'
-import type { AnyStateNode } from './stateNode.js'
 
 /**
  * Key of a snapshot, and its canonical context. Snapshots of one machine are equal if and only if their keys are,

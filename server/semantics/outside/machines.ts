@@ -11,10 +11,9 @@ import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import { getOrMake } from '../../wire/collections.js'
-import type { LiveActor } from '../actors/child.js'
+import { withStackOf } from '../../wire/errors.js'
 import { isChildOfNode } from '../effects/realActors.js'
 import { consultedBy, decidersOf, startersOf } from '../effects/sharedState.js'
-import { withStackOf } from '../machine/machineError.js'
 import { withPatches } from '../patches.js'
 import { isActor, uniquesIn } from '../values/instances/opaque.js'
 import { type Changed, OutsideState } from './outsideState.js'
@@ -51,7 +50,7 @@ function isCalled(node: AnyNode, user: AnyFunction): boolean {
   return parent?.type === 'CallExpression' && parent.callee === node && isRunAtOnce(node, user)
 }
 
-const isChild = (value: object): value is Partial<LiveActor> =>
+const isChild = (value: object): value is { _snapshot?: { context?: unknown } } =>
   !types.isProxy(value) && isActor(value) && isChildOfNode(value as object)
 
 /** Refuses the real clients that a machine's steps would use. It may hold others, for its plain actions and actors. */

@@ -3,7 +3,7 @@
 import type { Asynchronous, Machines, Protocol, Timing } from '../../../protocols/model/index.js'
 import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { greatestCommonDivisor } from '../../wire/divisors.js'
-import { stateNodes } from '../coverage.js'
+import { stateNodes } from '../effects/stateNodes.js'
 
 /** Tolerance for inexact products such as 100 * 1.1. Without it they would be rounded outward by a whole tick. */
 export const tolerance = 1e-6

@@ -1,6 +1,6 @@
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { isRelay, relayName } from '../actors/relays.js'
-import { stateNodes } from '../coverage.js'
+import { stateNodes } from '../effects/stateNodes.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Timer } from './timers.js'
 

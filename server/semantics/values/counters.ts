@@ -1,9 +1,8 @@
 /** Counters of ids in the variables of imported files. Each node counts on its own, as part of its state. */
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { countFunctions } from '../../code/standIns.js'
-import { currentSources } from '../timers/nodeClock.js'
-import { isEvaluating } from './evaluate.js'
 import { ImpureError, refuseStep } from './purity.js'
+import { running } from './running.js'
 
 /** Returns `start` plus the node's count so far, and then adds `step` to the count; `undefined` outside of a step. */
 type Count = (name: string, start: number, step: 0 | 1) => number | undefined
@@ -12,9 +11,9 @@ type Count = (name: string, start: number, step: 0 | 1) => number | undefined
 export function createCount(file: string): Count {
   const count: Count = (name, start, step) => {
     if (!(clockOfNode in globalThis)) return undefined
-    const node = currentSources()
+    const node = running.sources
     // The variable itself never changes, so a property would see its first value in every state.
-    if (!node && isEvaluating())
+    if (!node && running.property !== undefined)
       refuseStep(new ImpureError(`it uses "${name}", which each node counts on its own. Read the ids in a context.`))
     // A replay would count again.
     if (!node || node.options.isReplayed) return undefined

@@ -1,20 +1,12 @@
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { countLateProperties, refuseNesting } from '../../../protocols/model/nesting.js'
 import { heedingRefusals, propertyError } from '../../../protocols/model/refusal.js'
-import { errorMessage } from '../../wire/errors.js'
-import { withStackOf } from '../machine/machineError.js'
+import { errorMessage, withStackOf } from '../../wire/errors.js'
 import { asUserCode } from '../timeouts.js'
-import { showClock } from '../timers/nodeClock.js'
 import { checkWrites, takeWrite } from './inPlace/traps.js'
+import { showClock } from './nodeClock.js'
 import { inAnyOrder, OrderMatters } from './orders.js'
-
-let evaluated: string | undefined
-
-/** Is a function of a property or a condition running? */
-export const isEvaluating = (): boolean => evaluated !== undefined
-
-/** Name of the property or condition whose function is running. */
-export const evaluatedName = (): string | undefined => evaluated
+import { running } from './running.js'
 
 /**
  * Runs a function of a property.
@@ -26,11 +18,11 @@ export const evaluatedName = (): string | undefined => evaluated
  */
 export function evaluate<T>(name: string, run: () => T, isSame?: (one: T, other: T) => boolean): T {
   showClock(undefined)
-  const outer = evaluated
-  evaluated = name
+  const outer = running.property
+  running.property = name
   takeWrite()
   const level = defer(() => {
-    evaluated = outer
+    running.property = outer
   })
   try {
     const made = countLateProperties()

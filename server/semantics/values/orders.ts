@@ -11,20 +11,18 @@
  */
 
 import { Serializer } from 'node:v8'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { defer, unwind, withCleanup } from '../../../protocols/model/cleanups.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { areTrapsUsed, untrapped } from '../../code/readOnly.js'
 import { callersOf, expressionAt } from '../../code/scripts.js'
 import { addPatches, arePatchesKept, isPatched, withPatches, wrapping } from '../patches.js'
 import { asUserCode } from '../timeouts.js'
+import type { ForgottenOrders } from './forgottenOrders.js'
 import { entriesIn, itemsIn } from './items.js'
 import { arranged, Choices } from './reruns/choices.js'
-import { RerunCosts } from './reruns/costs.js'
-import { CallbackTrust } from './reruns/hiddenEffects.js'
-import { mayListUnnoticed } from './reruns/hiddenListing.js'
-import { mayBypassTraps, mayKeepReader } from './reruns/keptReaders.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
+import { during, running } from './running.js'
 
 /** The read of an order that makes a search keep orders. */
 export interface OrderRead {
@@ -55,99 +53,29 @@ export class OrderMatters extends Error {
  */
 export class OrderRemembered extends OrderMatters {}
 
-/** Collections whose order a search ignores, because they occur in several orders. */
-export class ForgottenOrders {
-  /**
-   * @param ids keys that are treated as a group, such as node ids. Once one occurs in a second order, the others soon
-   *   will, and each would restart the search.
-   */
-  constructor(readonly ids: readonly string[] = []) {}
+/**
+ * Instruments a collection of a state; see {@link watched}.
+ *
+ * @throws OrderMatters if the protocol could read its order unnoticed
+ */
+export function watchCollection(collection: Collection, forgotten: ForgottenOrders): void {
+  watchCollections()
+  // In a process of our own, the patches are older than all user code.
+  if (!arePatchesKept() && forgotten.bypassesPatches(originals)) throw new OrderMatters()
+  searchOf.set(watched(collection), forgotten)
+}
 
-  /** True if equal Sets or Maps occur in several orders. Then all Sets and Maps are watched. */
-  areCollectionsMoving = false
-  /** Keys of objects that occur in several orders. Objects with two of these keys are watched. */
-  readonly moving = new Set<string>()
-  readonly costs = new RerunCosts()
-  trust: CallbackTrust | undefined
-
-  #protocol: object | undefined
-  #noticesCopies: boolean | undefined
-  #bypassesPatches: boolean | undefined
-  #bypassesTraps: boolean | undefined
-
-  /** Names the protocol whose functions get the watched objects. */
-  serve(protocol: object): void {
-    if (protocol === this.#protocol) return
-    this.#noticesCopies = this.#bypassesPatches = this.#bypassesTraps = undefined
-    this.trust = new CallbackTrust(protocol, this.trust?.isAssumed)
-    this.#protocol = protocol
-  }
-
-  /** Does a rerun notice whenever the keys of a copy of a watched object are listed? */
-  get noticesCopies(): boolean {
-    return (this.#noticesCopies ??= this.#protocol !== undefined && !mayListUnnoticed(this.#protocol))
-  }
-
-  /** Adds collections that occur in several orders. */
-  learn(moved: 'collections' | readonly string[]): void {
-    if (moved === 'collections') this.areCollectionsMoving = true
-    else {
-      const together = moved.some((key) => this.ids.includes(key)) ? this.ids : []
-      for (const key of [...moved, ...together]) this.moving.add(key)
-    }
-  }
-
-  /** The keys of an object in canonical order. */
-  of(keys: string[]): string[] {
-    if (!this.mayMove(keys)) return keys
-    const moving = keys.filter((key) => this.moving.has(key)).sort()
-    let next = 0
-    return keys.map((key) => (this.moving.has(key) ? moving[next++] : key))
-  }
-
-  /** Do at least two of the keys occur in several orders? */
-  mayMove(keys: readonly string[]): boolean {
-    if (this.moving.size === 0) return false
-    let count = 0
-    for (let i = 0; i < keys.length; i++) if (this.moving.has(keys[i])) count++
-    return count >= 2
-  }
-
-  /**
-   * Do the keys that occur in several orders follow each other? If another key is between them, their order decides
-   * which places they have in `{ a: 0, ...object }`, or after a `delete`.
-   */
-  areAdjacent(keys: readonly string[]): boolean {
-    const open = keys.filter((key) => this.moving.has(key))
-    return keys[keys.indexOf(open[0]) + open.length - 1] === open.at(-1)
-  }
-
-  /**
-   * Instruments a collection of a state; see {@link watched}.
-   *
-   * @throws OrderMatters if the protocol could read its order unnoticed
-   */
-  watchCollection(collection: Collection): void {
-    watchCollections()
-    // In a process of our own, the patches are older than all user code.
-    this.#bypassesPatches ??= this.#protocol && !arePatchesKept() && mayKeepReader(this.#protocol, originals)
-    if (this.#bypassesPatches) throw new OrderMatters()
-    searchOf.set(watched(collection), this)
-  }
-
-  /** Wraps the object in a Proxy that detects key iteration, if its keys occur in several orders. */
-  watched(object: object, keys: readonly string[]): object {
-    if (!this.mayMove(keys)) return object
-    this.#bypassesTraps ??= this.#protocol && mayBypassTraps(this.#protocol)
-    if (this.#bypassesTraps) throw new OrderMatters()
-    const ownKeys = (): string[] => readKeys(Reflect.ownKeys(object) as string[], this, ownKeys)
-    const noting = new Proxy(object, { ownKeys })
-    // `util.inspect` bypasses the traps of one Proxy, so wrap twice: the inner Proxy still sees the access.
-    const watching = new Proxy(noting, {})
-    bare.set(watching, object)
-    searchOf.set(watching, this)
-    return watching
-  }
+/** Wraps the object in a Proxy that detects key iteration, if its keys occur in several orders. */
+export function watchedKeys(object: object, keys: readonly string[], forgotten: ForgottenOrders): object {
+  if (!forgotten.mayMove(keys)) return object
+  if (forgotten.bypassesTraps) throw new OrderMatters()
+  const ownKeys = (): string[] => readKeys(Reflect.ownKeys(object) as string[], forgotten, ownKeys)
+  const noting = new Proxy(object, { ownKeys })
+  // `util.inspect` bypasses the traps of one Proxy, so wrap twice: the inner Proxy still sees the access.
+  const watching = new Proxy(noting, {})
+  bare.set(watching, object)
+  searchOf.set(watching, forgotten)
+  return watching
 }
 
 /** Maps what every run of a function watches to the orders of its search, because several searches may take turns. */
@@ -167,7 +95,7 @@ export const hasSymbolKeys = (object: object): boolean =>
 
 /** Watches a changeable copy of a Set or a Map if the original is watched, so copying need not count as a read. */
 export function watchedLike(original: object, copy: object): object {
-  if (!isRunning || !isWatched(original)) return copy
+  if (!running.isInAnyOrder || !isWatched(original)) return copy
   const forgotten = searchOf.get(original)
   if (!forgotten) return passedOn(original, copy as Collection)
   searchOf.set(watched(copy as Collection), forgotten)
@@ -177,37 +105,19 @@ export function watchedLike(original: object, copy: object): object {
 /** Like {@link watchedLike}, for a plain object. @param fill makes the copy, with the keys in the given order */
 export function copyOfKeys(original: object, fill: (keys: string[]) => object): object {
   const keys = keysIn(original)
-  const forgotten = isRunning ? searchOf.get(original) : undefined
+  const forgotten = running.isInAnyOrder ? searchOf.get(original) : undefined
   if (!forgotten) return fill(keys)
-  return forgotten.areAdjacent(keys) ? forgotten.watched(fill(keys), keys) : fill(natives.keys(original))
+  return forgotten.areAdjacent(keys) ? watchedKeys(fill(keys), keys, forgotten) : fill(natives.keys(original))
 }
 
 /** Runs code of our own whose result is the same in every order, although it iterates. */
 export function ignoringOrders<T>(work: () => T): T {
-  const before = [choices, reads, isRunning] as const
-  choices = undefined
-  isRunning = false
-  const level = defer(() => {
-    ;[choices, reads, isRunning] = before
-  })
-  try {
-    return work()
-  } finally {
-    unwind(level)
-  }
+  const { orderChoices, orderReads, isInAnyOrder } = running
+  running.orderChoices = undefined
+  running.isInAnyOrder = false
+  return withCleanup(work, () => Object.assign(running, { orderChoices, orderReads, isInAnyOrder }))
 }
 
-/** Number of times that an order was read, or passed on to a copy. */
-let reads = 0
-export const orderReads = (): number => reads
-/** True while a user function runs. */
-let isRunning = false
-/** Set while a function runs again with other orders. */
-let choices: Choices | undefined
-/** Set once the running function has read the keys of a watched object. */
-let movingKeys: ForgottenOrders | undefined
-/** Those of the search whose function runs again. */
-let rerunning: ForgottenOrders | undefined
 /** Number of frames through which a list is followed when it is returned. */
 const maxFrames = 3
 
@@ -218,16 +128,16 @@ const maxFrames = 3
  * @throws OrderMatters if the results differ
  */
 export function inAnyOrder<T>(run: () => T, isSame: (one: T, other: T) => boolean = Object.is): T {
-  if (choices) return run()
+  if (running.orderChoices) return run()
   if (!isPatched()) return withPatches(() => inAnyOrder(run, isSame))
-  const before = reads
-  const isInner = isRunning
-  isRunning = true
+  const before = running.orderReads
+  const isInner = running.isInAnyOrder
+  running.isInAnyOrder = true
   const level = defer(() => {
-    isRunning = isInner
-    if (!isInner) movingKeys = undefined
+    running.isInAnyOrder = isInner
+    if (!isInner) running.movingKeys = undefined
     // The result is the same in every order, so the caller does not depend on one.
-    reads = before
+    running.orderReads = before
   })
   try {
     let value: T
@@ -236,10 +146,10 @@ export function inAnyOrder<T>(run: () => T, isSame: (one: T, other: T) => boolea
     } catch (error) {
       // The error may be due to the canonical order, which may never really occur. So it counts only if every order
       // causes it.
-      if (reads !== before) tryOthers(reads - before, () => messageOf(run) === String(error))
+      if (running.orderReads !== before) tryOthers(running.orderReads - before, () => messageOf(run) === String(error))
       throw error
     }
-    if (reads !== before) tryOthers(reads - before, () => isSame(value, run()))
+    if (running.orderReads !== before) tryOthers(running.orderReads - before, () => isSame(value, run()))
     return value
   } finally {
     unwind(level)
@@ -254,7 +164,7 @@ export function inAnyOrder<T>(run: () => T, isSame: (one: T, other: T) => boolea
  * @throws OrderMatters if a result differs
  */
 function tryOthers(firstReads: number, isSame: () => boolean): void {
-  const hosts = movingKeys && { keys: Object.keys, values: Object.values, entries: Object.entries }
+  const hosts = running.movingKeys && { keys: Object.keys, values: Object.values, entries: Object.entries }
   const { stringify } = JSON
   Object.assign(globalThis, copying)
   if (hosts) {
@@ -262,7 +172,7 @@ function tryOthers(firstReads: number, isSame: () => boolean): void {
     JSON.stringify = stringifying
   }
   const level = defer(() => {
-    choices = undefined
+    running.orderChoices = undefined
     Object.assign(globalThis, { Set: natives.Set, Map: natives.Map })
     if (hosts) {
       Object.assign(Object, hosts)
@@ -270,7 +180,7 @@ function tryOthers(firstReads: number, isSame: () => boolean): void {
     }
   })
   try {
-    rerunning = movingKeys
+    running.rerunOrders = running.movingKeys
     let all: Choices | undefined = new Choices()
     while (all) all = tryAll(all, firstReads, isSame)
   } finally {
@@ -288,30 +198,28 @@ function tryAll(all: Choices, firstReads: number, isSame: () => boolean): Choice
       return false
     }
   }
-  const before = reads
-  choices = all
+  const before = running.orderReads
+  running.orderChoices = all
   do {
     const isAgreed = all.run(agrees)
     const { revised } = all
     if (revised) return revised
-    if (reads - before < firstReads) throw new OrderRemembered()
+    if (running.orderReads - before < firstReads) throw new OrderRemembered()
     if (!isAgreed || all.areTooMany)
       throw new OrderMatters(undefined, { stack: all.culprit(agrees, !isAgreed).stack, areTooMany: isAgreed })
-    rerunning?.costs.count(all.orders, () => all.culprit(agrees, false))
+    running.rerunOrders?.costs.count(all.orders, () => all.culprit(agrees, false))
   } while (all.next())
   return undefined
 }
 
 /** Finds a use outside of the rerun. This evaluates callbacks, which prove nothing if they read an order themselves. */
 function analysed(find: () => Use): Use {
-  const [all, before, keys] = [choices, reads, movingKeys]
-  choices = undefined
-  const level = defer(() => {
-    ;[choices, reads, movingKeys] = [all, before, keys]
-  })
+  const { orderChoices, orderReads, movingKeys } = running
+  running.orderChoices = undefined
+  const level = defer(() => Object.assign(running, { orderChoices, orderReads, movingKeys }))
   try {
     const use = find()
-    return reads === before ? (rerunning?.trust?.confirm(use) ?? use) : ordered
+    return running.orderReads === orderReads ? (running.rerunOrders?.trust?.confirm(use) ?? use) : ordered
   } finally {
     unwind(level)
   }
@@ -364,13 +272,13 @@ function shown(collection: Collection, entry: AnyFunction, iterate?: Method): Co
   const { size } = collection
   if (size < 2) return collection
   countRead(collection)
-  if (!choices || settled.has(collection)) return collection
+  if (!running.orderChoices || settled.has(collection)) return collection
   const isOfCopy = !Object.isFrozen(collection)
   const use = (): Use =>
     iterate
       ? analysed(() => useOfIterator(callersOf(entry, maxFrames), [...(iterate.call(collection) as Iterable<unknown>)]))
       : ordered
-  const choice = choices.choose({ entry, size, isOfCopy, use })
+  const choice = running.orderChoices.choose({ entry, size, isOfCopy, use })
   const items = arranged([...contentsOf(collection)], choice)
   if (!isOfCopy || choice.use.kind !== 'ordered')
     return collection instanceof natives.Map ? new natives.Map(items as [unknown, unknown][]) : new natives.Set(items)
@@ -389,8 +297,8 @@ const settled = new WeakSet<Collection>()
 
 /** Reads of the user's copies do not count in a rerun, because the first run has not watched them. */
 function countRead(collection: Collection): void {
-  if (!choices || searchOf.has(collection)) reads++
-  if (choices) rerunning ??= searchOf.get(collection)
+  if (!running.orderChoices || searchOf.has(collection)) running.orderReads++
+  if (running.orderChoices) running.rerunOrders ??= searchOf.get(collection)
 }
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
@@ -441,7 +349,8 @@ export function watchCollections(): void {
 }
 
 /** May the running code hold values that are proxies, which V8 cannot clone? */
-const meetsProxies = (): boolean => isRunning || hasProxies || (areTrapsUsed() && clockOfNode in globalThis)
+const meetsProxies = (): boolean =>
+  running.isInAnyOrder || running.hasProxies || (areTrapsUsed() && clockOfNode in globalThis)
 
 /** Wraps `structuredClone`. In a protocol its second argument, `transfer`, is ignored, because nothing is transferred. */
 export const cloning =
@@ -465,9 +374,9 @@ const copyingWith = <C extends typeof Set | typeof Map>(global: C): C => {
     const items = isWatched(source) ? contentsOf(source) : source
     const made = new.target === copying ? new Global(items) : Reflect.construct(Global, [items], new.target)
     if (items !== source) return passedOn(source, made)
-    const into = source && choices?.copies.size ? expressionAt(callersOf(copying, 1)[0])?.node : undefined
-    if (!into || !choices?.copies.has(into)) return made
-    choices.copies.set(into, true)
+    const into = source && running.orderChoices?.copies.size ? expressionAt(callersOf(copying, 1)[0])?.node : undefined
+    if (!into || !running.orderChoices?.copies.has(into)) return made
+    running.orderChoices.copies.set(into, true)
     return watched(made)
   }
   Object.setPrototypeOf(copying, global)
@@ -478,25 +387,11 @@ const copyingWith = <C extends typeof Set | typeof Map>(global: C): C => {
   }) as unknown as C
 }
 
-/** True during {@link runOnProxies}. */
-let hasProxies = false
-
 /**
  * Runs a user function whose arguments record their reads, in one order only. The native `structuredClone` would throw
  * on such a proxy, and all reads after that would be missed.
  */
-export function runOnProxies<T>(run: () => T): T {
-  const before = hasProxies
-  hasProxies = true
-  const level = defer(() => {
-    hasProxies = before
-  })
-  try {
-    return withPatches(() => asUserCode(run))
-  } finally {
-    unwind(level)
-  }
-}
+export const runOnProxies = <T>(run: () => T): T => during('hasProxies', true, () => withPatches(() => asUserCode(run)))
 
 /**
  * Deep copy for `structuredClone` and V8's serializer, which would bypass the patched methods of collections.
@@ -539,7 +434,7 @@ function copied(value: unknown, showsOrder: boolean): unknown {
 function passedOn<T extends Collection>(from: unknown, made: T): T {
   if (!isWatched(from)) return made
   countRead(from)
-  return choices ? watched(made) : made
+  return running.orderChoices ? watched(made) : made
 }
 
 /** Replacements of the global constructors while a function runs again with other orders. */
@@ -547,12 +442,12 @@ const copying = { Set: copyingWith(Set), Map: copyingWith(Map) }
 
 /** The keys of a watched object, for any caller but {@link listings}. */
 function readKeys(keys: string[], forgotten: ForgottenOrders, entry: AnyFunction): string[] {
-  reads++
-  if (!choices) {
-    if (isRunning) movingKeys = forgotten
+  running.orderReads++
+  if (!running.orderChoices) {
+    if (running.isInAnyOrder) running.movingKeys = forgotten
     return keys
   }
-  const use = (): Use => (forgotten === movingKeys && forgotten.noticesCopies ? { kind: 'copied' } : ordered)
+  const use = (): Use => (forgotten === running.movingKeys && forgotten.noticesCopies ? { kind: 'copied' } : ordered)
   return chosenKeys(keys, forgotten, entry, false, use)
 }
 
@@ -572,23 +467,23 @@ function chosenKeys(
     if (found.kind === 'copied' && found.into && !areCollectionsMoving) return ordered
     return forgotten.areAdjacent(keys) || found.kind === 'unordered' ? found : ordered
   }
-  const chosen = arranged(open, choices!.choose({ entry, size: open.length, isOfCopy, use }))
+  const chosen = arranged(open, running.orderChoices!.choose({ entry, size: open.length, isOfCopy, use }))
   let next = 0
   return keys.map((key) => (moving.has(key) ? chosen[next++] : key))
 }
 
 const listing = (list: (object: object) => unknown[], itemOf: (object: object, key: string) => unknown) =>
   function listed(object: object): unknown[] {
-    if (!choices || !movingKeys || typeof object !== 'object') return list(object)
+    if (!running.orderChoices || !running.movingKeys || typeof object !== 'object') return list(object)
     const target = bare.get(object) ?? object
     // This comes first: to a watched object behind another Proxy, it looks like a spread.
     const keys = natives.keys(target)
     const itemsOf = (some: string[]): unknown[] => some.map((key) => itemOf(target, key))
     const isOfCopy = target === object
-    if (isOfCopy && !(choices.hasCopiedKeys && movingKeys.mayMove(keys))) return itemsOf(keys)
-    if (!isOfCopy) reads++
+    if (isOfCopy && !(running.orderChoices.hasCopiedKeys && running.movingKeys.mayMove(keys))) return itemsOf(keys)
+    if (!isOfCopy) running.orderReads++
     const use = (): Use => useOfResult(callersOf(listed, maxFrames), itemsOf(keys))
-    return itemsOf(chosenKeys(keys, movingKeys, listed, isOfCopy, use))
+    return itemsOf(chosenKeys(keys, running.movingKeys, listed, isOfCopy, use))
   }
 
 /** Replacements of the functions of `Object` while a function that reads keys runs again. */
@@ -601,9 +496,9 @@ const listings = {
 /** Replaces `JSON.stringify` likewise. A Proxy cannot tell it from a spread, so this says that it sees the order. */
 function stringifying(...args: unknown[]): string {
   const text: string = Reflect.apply(natives.stringify, JSON, args)
-  if (choices?.hasCopiedKeys && text?.includes('{')) {
+  if (running.orderChoices?.hasCopiedKeys && text?.includes('{')) {
     const isListed = (key: string): boolean => text.includes(`${natives.stringify(key)}:`)
-    if (args[1] || [...movingKeys!.moving].some(isListed)) choices.seeCopy(stringifying)
+    if (args[1] || [...running.movingKeys!.moving].some(isListed)) running.orderChoices.seeCopy(stringifying)
   }
   return text
 }

@@ -6,7 +6,7 @@
 
 import { Actor } from 'xstate'
 import { chooserOfNode } from '../../../protocols/model/actions/choice.js'
-import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import { clockOfNode } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { addonPrefix } from '../../../protocols/model/validation/effectsValidation.js'
@@ -14,19 +14,19 @@ import { guardOfEngine } from '../../../protocols/model/validation/machineNames.
 import { originals } from '../../code/standIns.js'
 import { type Cure, withCure } from '../../wire/cures.js'
 import type { IdFormat } from '../../wire/idFormat.js'
-import { nodeChooser } from '../choices/nodeChooser.js'
 import { browserStorages, isProvided } from '../effects/browserStorage.js'
 import { guardActors } from '../effects/realActors.js'
 import { skipSuspects } from '../effects/suspects.js'
 import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
 import { addPatches, keepPatches, swap, wrapping } from '../patches.js'
-import { currentSources, hasClock, lackingClocks, nodeClock, withoutClocks } from '../timers/nodeClock.js'
 import { HostSources } from './hostSources.js'
 import { separating } from './identity/clones.js'
-import { currentRun } from './identity/lasting.js'
-import { cryptoPatches } from './ids/nodeCrypto.js'
+import { nodeChooser } from './nodeChooser.js'
+import { hasClock, lackingClocks, nodeClock, withoutClocks } from './nodeClock.js'
+import { cryptoPatches } from './nodeCrypto.js'
 import { cloning, watchCollections } from './orders.js'
+import { running } from './running.js'
 
 /** A machine did something that cannot be explored. The message says what to write instead. */
 export class ImpureError extends Error {
@@ -37,6 +37,9 @@ export class ImpureError extends Error {
     refusal(withCure(this, cure))
   }
 }
+
+/** A step reads a part of a snapshot that the role does not declare. */
+export class UndeclaredRead extends ImpureError {}
 
 /** @param isSkippable false if an option lets the code run, so that no action should be skipped for it */
 const notAllowed = (what: string, instead: string, isSkippable = true): Error =>
@@ -55,7 +58,7 @@ const outside = 'move it into a plain action, which a check records and does not
 const onlyNodes = 'only the machine of a node may use it, in a check or a simulation.'
 
 function needTime(what: string): void {
-  const sources = currentSources()
+  const { sources } = running
   if (sources?.options.now !== undefined || hasClock()) return
   const instead = `if it only stores times, write \`now: 1e12\` beside it. If it compares them, ${withoutClocks}`
   throw sources ? lackingClocks(notAllowed(what, instead, false)) : notAllowed(what, time)
@@ -64,21 +67,19 @@ function needTime(what: string): void {
 /** The role's `now` option if it has one, otherwise the time on the node's clock. */
 function now(what = 'The current time (Date)'): number {
   needTime(what)
-  return currentSources()?.now() ?? nodeClock()
+  return running.sources?.now() ?? nodeClock()
 }
 
 /** In one step. A loop that draws until it gets another number never ends if `random` has only one. */
 const maxFixedDraws = 1_000_000
-let fixedDraws = { run: -1, count: 0 }
 
 function countFixedDraw(): void {
-  if (fixedDraws.run !== currentRun()) fixedDraws = { run: currentRun(), count: 0 }
-  if (++fixedDraws.count <= maxFixedDraws) return
+  if (++running.fixedDraws <= maxFixedDraws) return
   throw new ImpureError("it keeps drawing the same random number. If it waits for another, write `random: 'distinct'`.")
 }
 
 function random(what: string): number {
-  const sources = currentSources()
+  const { sources } = running
   if (sources?.options.random?.length === 1) countFixedDraw()
   const instead =
     'use `choose(...)` or `toss(p)`; the checker tries every outcome. Or write beside the machine which numbers it ' +
@@ -89,13 +90,13 @@ function random(what: string): number {
 /** @param call given by `randomInt`: the number of its possible results */
 function mathRandom(call?: { readonly intCount?: number }): number {
   if (!call?.intCount) return random('Math.random()')
-  const sources = currentSources()
+  const { sources } = running
   return sources && !sources.options.random ? sources.share(call.intCount) : random('crypto.randomInt()')
 }
 
 /** Derives all bytes from one random number, so that a call has only as many outcomes as `Math.random()`. */
 function getRandomValues(array: Uint8Array, caller?: 'randomBytes'): Uint8Array {
-  const sources = currentSources()
+  const { sources } = running
   if (caller && sources && !sources.options.random) return sources.bytes(array.length)
   const seed = random(`crypto.${caller ?? 'getRandomValues'}()`) * 2 ** 32
   const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength)
@@ -106,7 +107,7 @@ function getRandomValues(array: Uint8Array, caller?: 'randomBytes'): Uint8Array 
 
 /** @param options the stand-ins of id packages ask for their own format: see execution/modules/packages.ts */
 const randomUUID = (options?: { readonly idFormat?: IdFormat }): string =>
-  currentSources()?.id(options?.idFormat ?? { uuid: 4 }) ?? refuse('crypto.randomUUID()', onlyNodes)()
+  running.sources?.id(options?.idFormat ?? { uuid: 4 }) ?? refuse('crypto.randomUUID()', onlyNodes)()
 
 /** The real one gives a random id, and rejects the plain objects that stand for files in a model. */
 function createObjectURL(file: unknown): string {
@@ -210,7 +211,7 @@ export class BlockedEffect extends ImpureError {
     addon?: string,
   ) {
     const cure =
-      addon && currentSources()
+      addon && running.sources
         ? ` If the addon only computes, write runs: ['${addonPrefix}${addon}'] beside the machine.`
         : ''
     super(
@@ -223,7 +224,7 @@ export class BlockedEffect extends ImpureError {
 
 export const guard = new WorldGuard(
   (what, addon) => new BlockedEffect(what, addon),
-  (addon) => clockOfNode in globalThis && Boolean(currentSources()?.options.runs?.includes(addonPrefix + addon)),
+  (addon) => clockOfNode in globalThis && Boolean(running.sources?.options.runs?.includes(addonPrefix + addon)),
 )
 
 guardActors(Actor.prototype, guard)
@@ -250,13 +251,8 @@ export function pure<T>(work: () => T): T {
   return guard.guarded(() => {
     const replaced = [...replacements, ...storages.filter(({ key }) => !isProvided(key))]
     const restorers = replaced.map(({ owner, key, value }) => swap(owner, key, value))
-    const level = defer(() => {
+    return withCleanup(work, () => {
       for (const restore of restorers) restore()
     })
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
   })
 }

@@ -27,6 +27,7 @@ import {
   Opaques,
   Primitive,
 } from './canonical.js'
+import type { ForgottenOrders } from './forgottenOrders.js'
 import type { NewObjects } from './identity/aliases.js'
 import type { LastingObjects } from './identity/lasting.js'
 import { compared, refuseWrite, trapped } from './inPlace/traps.js'
@@ -35,7 +36,7 @@ import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
 import { entriesIn, itemsIn } from './items.js'
 import { frozenList, itemsOf } from './longLists.js'
 import { lossOf } from './losses.js'
-import { type ForgottenOrders, hasSymbolKeys, keysIn, OrderMatters } from './orders.js'
+import { hasSymbolKeys, keysIn, OrderMatters, watchCollection, watchedKeys } from './orders.js'
 
 /** A value that is not plain. `path` says where in the value: `.log[2].when`. */
 export class NotPlainError extends Error {
@@ -292,7 +293,7 @@ export class CanonicalValues {
       else result[name] = parts[i]
     }
     const locked = this.trapsWrites ? trapped(result) : Object.freeze(result)
-    const watched = this.forgotten?.watched(locked, names) ?? locked
+    const watched = this.forgotten ? watchedKeys(locked, names, this.forgotten) : locked
     return this.#keep(hash, names.length, this.trapsWrites ? noteTrapped(watched, result) : watched)
   }
 
@@ -384,7 +385,7 @@ export class CanonicalValues {
     for (const name in changingMethods) {
       if (name in collection) Object.defineProperty(collection, name, { value: changingMethods[name] })
     }
-    if (this.forgotten?.areCollectionsMoving && collection.size > 1) this.forgotten.watchCollection(collection)
+    if (this.forgotten?.areCollectionsMoving && collection.size > 1) watchCollection(collection, this.forgotten)
     return Object.freeze(this.trapsWrites ? compared(collection) : collection)
   }
 

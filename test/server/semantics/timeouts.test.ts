@@ -5,7 +5,7 @@ import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { retryTimeout } from '../../../server/checker/attempts/rules/retryTimeout.js'
 import { internalsOf } from '../../../server/code/inspector.js'
 import { evaluate, pure, TimedOut, withTimeout } from '../../../server/semantics/index.js'
-import { isEvaluating } from '../../../server/semantics/values/evaluate.js'
+import { running } from '../../../server/semantics/values/running.js'
 
 function spin(): never {
   for (;;);
@@ -30,7 +30,7 @@ test('a predicate that is terminated leaves no replaced globals', () => {
   pure(() => {})
   assert.throws(() => withTimeout(1000, () => pure(() => evaluate('endless', spin))), { isStuck: true })
   assert.deepEqual([Date, Math.random, setTimeout], before)
-  assert.equal(isEvaluating(), false)
+  assert.equal(running.property !== undefined, false)
 })
 
 test("a search begins again if the time was not spent in the author's code", () => {

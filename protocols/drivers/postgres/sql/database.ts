@@ -1,6 +1,6 @@
 /** Evaluates queries on given rows, and remembers the results. Nothing that a query does stays in PGlite. */
 
-import { defer, unwind } from '../../../model/cleanups.js'
+import { withCleanup } from '../../../model/cleanups.js'
 import type { Table } from './catalog.js'
 import { type Contents, type GivenRows, load } from './loading.js'
 import { Engine, type Field, type Response, type SqlError } from './pglite.js'
@@ -194,12 +194,7 @@ export class Database {
   }
 
   #undoing<T>(work: () => T): T {
-    const level = defer(() => this.#engine.script('rollback'))
-    try {
-      return work()
-    } finally {
-      unwind(level)
-    }
+    return withCleanup(work, () => this.#engine.script('rollback'))
   }
 
   /** Empties the table of dead rows, if it needs that. @returns the statement that puts the rows into it */

@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
-import { defer, unwind } from '../../../model/cleanups.js'
+import { withCleanup } from '../../../model/cleanups.js'
 import { importFromProject, resolveInProject } from '../../project.js'
 import { sharedEngine } from '../../sharedEngine.js'
 import type { Cell, Tree } from './syntax.js'
@@ -121,12 +121,7 @@ function onFixedClock<T>(now: number, work: () => T): T {
   })
   const before = replacements.map(([key]) => [key, Object.getOwnPropertyDescriptor(globalThis, key)])
   for (const [key, value] of replacements) Object.defineProperty(globalThis, key, { value, configurable: true })
-  const level = defer(() => Object.defineProperties(globalThis, Object.fromEntries(before)))
-  try {
-    return work()
-  } finally {
-    unwind(level)
-  }
+  return withCleanup(work, () => Object.defineProperties(globalThis, Object.fromEntries(before)))
 }
 
 async function findExtension(extension: string): Promise<[string, unknown][]> {

@@ -9,9 +9,9 @@ import {
   copyInto,
   copyOf,
   emptyMailbox,
-  evaluatedName,
   type Model,
   PairMemo,
+  running,
   type SuccessorSink,
   slot,
   type VectorPair,
@@ -46,7 +46,7 @@ export class WatchedViews extends Views {
   }
 
   #refuse(): void {
-    const name = evaluatedName() ?? ''
+    const name = running.property ?? ''
     this.task.refusal ??= Object.hasOwn(this.model.protocol.properties, name)
       ? new MacroStepsRefused('the property reads `messages`', name)
       : new MacroStepsRefused(`${name === 'within' ? '`within`' : 'a condition'} reads \`messages\``)

@@ -10,7 +10,7 @@ import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } 
 import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { memoize } from '../../../code/syntax.js'
 import type { Sending } from '../../actors/system.js'
-import { stateNodes, transitionsOf } from '../../coverage.js'
+import { stateNodes, transitionsOf } from '../../effects/stateNodes.js'
 import type { Pending } from '../../timers/timers.js'
 import { checkDelay } from '../delays.js'
 import type { LocalStepper, Retraced } from '../localStep.js'

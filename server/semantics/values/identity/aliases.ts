@@ -4,7 +4,7 @@
  */
 import type { Canonical } from '../canonical.js'
 import { keysIn } from '../orders.js'
-import { currentRun } from './lasting.js'
+import { running } from '../running.js'
 
 /** Sharings that are tried for one machine and one type of event. Five equal objects have 52; each takes 0.1 ms. */
 const maxSharings = 150
@@ -86,7 +86,7 @@ export class NewObjects {
   readonly #made = new Map<unknown, { run: number; objects: Set<object>; most: number }>()
 
   note(object: object, { value }: Canonical): void {
-    const run = currentRun()
+    const run = running.run
     const known = this.#made.get(value)
     const objects = (known?.run === run ? known.objects : new Set<object>()).add(object)
     this.#made.set(value, { run, objects, most: Math.max(known?.most ?? 0, objects.size) })

@@ -2,16 +2,15 @@
  * `structuredClone` keeps an object that occurs twice as one. In a state, all equal objects are one, so pushing to one
  * empty list of a clone would fill them all.
  */
-import { clockOfNode } from '../../../../protocols/model/index.js'
 import { isPlainObject } from '../../../code/objects.js'
-import { currentSources } from '../../timers/nodeClock.js'
+import { sourcesOfNode } from '../running.js'
 import type { Sources } from '../sources.js'
 import { isObject, partsOf } from './parts.js'
 
 /** Wraps the global. Outside of steps it works as before. */
 export const separating = (clone: typeof structuredClone): typeof structuredClone =>
   function structuredClone(value, options) {
-    const sources = clockOfNode in globalThis && currentSources()
+    const sources = sourcesOfNode()
     return clone(sources ? (separated(value, sources, clone) as typeof value) : value, options)
   }
 

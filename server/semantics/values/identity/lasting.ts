@@ -1,13 +1,5 @@
 import type { Canonical } from '../canonical.js'
-
-let run = 0
-
-/** Marks the start of a new run of a machine's guards and actions. */
-export function nextRun(): void {
-  run++
-}
-
-export const currentRun = (): number => run
+import { running } from '../running.js'
 
 const none: readonly never[] = []
 
@@ -30,13 +22,13 @@ export class LastingObjects {
   /** Records that an object has become a part of a state or a message. */
   note(object: object, { value }: Canonical): void {
     if (this.#runs.has(object)) this.noteAgain(object, value)
-    else this.#runs.set(object, run)
+    else this.#runs.set(object, running.run)
   }
 
   /** Like {@link note}, but only for objects seen before, so that our own reused copies are not taken for constants. */
   noteAgain(object: object, representative: unknown): void {
     const first = this.#runs.get(object) ?? -1
-    if (first < 0 || first === run) return
+    if (first < 0 || first === running.run) return
     this.#runs.set(object, -1)
     this.#byRepresentative.set(representative, [...this.equalTo(representative), object])
     this.count++

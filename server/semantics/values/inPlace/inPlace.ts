@@ -10,11 +10,11 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import { isReadOnly } from '../../../code/readOnly.js'
 import { objectsIn } from '../../outside/constants.js'
 import type { Constants } from '../identity/constants.js'
-import { currentRun } from '../identity/lasting.js'
 import { isObject, partsOf } from '../identity/parts.js'
 import { isBytes } from '../instances/classes.js'
 import { isActor, isOnlyData, uniquesIn } from '../instances/opaque.js'
 import { entanglementsOf } from '../losses.js'
+import { running } from '../running.js'
 import { isChangeInPlace } from './frozen.js'
 import { copyOf, faithfulCopyOf, groupsOf, type Placed, Places } from './places.js'
 
@@ -122,8 +122,8 @@ export class InPlace {
     this.getter ??= entanglementsOf(context).getter
     this.#sharing.note(context, outside, (object) => {
       const run = this.#runs.get(object)
-      if (run === undefined) this.#runs.set(object, currentRun())
-      return (run !== undefined && run !== currentRun()) || this.constants.has(object)
+      if (run === undefined) this.#runs.set(object, running.run)
+      return (run !== undefined && run !== running.run) || this.constants.has(object)
     })
   }
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { assign, createMachine, emit } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
-import { generateId } from '../../../../server/semantics/values/ids/formats.js'
+import { generateId } from '../../../../server/semantics/ids/formats.js'
 import { longTest, test } from '../../../effort.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types

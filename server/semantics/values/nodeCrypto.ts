@@ -1,8 +1,8 @@
 /** The sources of ids in `node:crypto`. In checked code, they ask the globals that `pure()` has replaced. */
 import nodeCrypto from 'node:crypto'
-import { clockOfNode } from '../../../../protocols/model/index.js'
-import type { IdFormat } from '../../../wire/idFormat.js'
-import { type Patch, wrapping } from '../../patches.js'
+import { clockOfNode } from '../../../protocols/model/index.js'
+import type { IdFormat } from '../../wire/idFormat.js'
+import { type Patch, wrapping } from '../patches.js'
 
 // The analysis of side effects reads the wrappers. It knows these globals by name, so they are called directly.
 type RandomUUID = (options?: { readonly idFormat?: IdFormat }) => string

@@ -4,12 +4,12 @@
  *
  * Monitors need no probe, because an id that is observed has left its node, and never comes again.
  */
-import { getOrMake } from '../../../wire/collections.js'
-import { floorsOf } from '../../actors/callNumbers.js'
-import { treeOf } from '../../actors/tree.js'
-import type { Model } from '../../model.js'
-import { Substitutions } from '../../substitutions.js'
-import { evaluatedName } from '../evaluate.js'
+import { getOrMake } from '../../wire/collections.js'
+import { floorsOf } from '../actors/callNumbers.js'
+import { treeOf } from '../actors/tree.js'
+import type { Model } from '../model.js'
+import { Substitutions } from '../substitutions.js'
+import { running } from '../values/running.js'
 import { backInTime } from './formats.js'
 import { idModeOf } from './modes.js'
 import { foundIn, type Id, idsKey, type Substitute, substitutesPerStep } from './nodeIds.js'
@@ -49,7 +49,7 @@ export class IdProbe {
     if (!this.#hasFound) return
     const substitutions = new Substitutions()
     substitutions.note({ kind: 'dependsOnIds' })
-    this.model.coverage.propertySubstitutions.set(substitutions, evaluatedName() ?? 'a condition')
+    this.model.coverage.propertySubstitutions.set(substitutions, running.property ?? 'a condition')
   }
 
   #in(local: number): readonly Id[] {

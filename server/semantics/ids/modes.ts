@@ -1,6 +1,6 @@
 /** Whether the ids of a model, and the numbers of its calls, come again. */
-import type { Protocol, RunStep } from '../../../../protocols/model/index.js'
-import { textsIn } from '../../actors/names.js'
+import type { Protocol, RunStep } from '../../../protocols/model/index.js'
+import { textsIn } from '../actors/names.js'
 
 /**
  * - `fresh`: never. This is exact, and the default.

@@ -8,15 +8,15 @@
  * result differs, the machine is refused, unless the objects are known to be one: see aliases.ts.
  */
 
-import { defer, unwind } from '../../../../protocols/model/cleanups.js'
-import { getOrMake } from '../../../wire/collections.js'
-import { isStoredRef, type Tree } from '../../actors/tree.js'
-import { OrderMatters } from '../orders.js'
-import type { CanonicalValues } from '../values.js'
-import { type Aliases, NewObjects } from './aliases.js'
-import type { Constants } from './constants.js'
-import { type IdentityError, identityError } from './culprit.js'
-import { isObject, occurrences, partsOf, replaced, restored, withParts } from './parts.js'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { getOrMake } from '../../wire/collections.js'
+import { isStoredRef, type Tree } from '../actors/tree.js'
+import { type Aliases, NewObjects } from '../values/identity/aliases.js'
+import type { Constants } from '../values/identity/constants.js'
+import { type IdentityError, identityError } from '../values/identity/culprit.js'
+import { isObject, occurrences, partsOf, replaced, restored, withParts } from '../values/identity/parts.js'
+import { OrderMatters } from '../values/orders.js'
+import type { CanonicalValues } from '../values/values.js'
 
 /**
  * Runs a step again. Does it give the same result as before?

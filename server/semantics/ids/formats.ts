@@ -1,7 +1,7 @@
 /** Ids that look like real ones, and depend only on a node and a number. */
 import { shake256 } from '@noble/hashes/sha3.js'
-import type { IdFormat } from '../../../wire/idFormat.js'
-import { withCheckDigits } from '../../../wire/text/ids.js'
+import type { IdFormat } from '../../wire/idFormat.js'
+import { withCheckDigits } from '../../wire/text/ids.js'
 
 /** Do these ids hold the time, so that those of one node ascend? */
 export const isTimeBased = (format: IdFormat): boolean => 'uuid' in format && format.uuid !== 4

@@ -1,5 +1,5 @@
-import type { LocalStepper } from '../machine/localStep.js'
-import { rulesOf } from './effectRules.js'
+import { rulesOf } from '../effects/effectRules.js'
+import type { LocalStepper } from './localStep.js'
 
 type Nodes = readonly { readonly role: string; readonly stepper: LocalStepper }[]
 
