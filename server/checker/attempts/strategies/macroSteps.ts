@@ -3,10 +3,10 @@ import { isImplied, type KnownProperty, propertiesOf } from '../../../properties
 import {
   defaultMemory,
   fitsMacroSteps,
+  isOfPathsIn,
   limitsNetwork,
   MacroStepsRefused,
   MacroTask,
-  mayPend,
   obstacleToPaths,
   ReductionRefused,
   type SearchOptions,
@@ -134,7 +134,7 @@ export class MacroSteps implements Contender {
   #admits(model: Model, name: string, property: KnownProperty): boolean {
     // Whichever search decides the declared properties has to say whether a node may fail.
     if (isImplied(property)) return true
-    const isLiveness = property.decidedBy === 'path' || mayPend(model, name)
+    const isLiveness = isOfPathsIn(model, name)
     if (isLiveness !== (this.concern === 'liveness')) return false
     const obstacle = isLiveness
       ? obstacleToPaths(model.protocol, property)

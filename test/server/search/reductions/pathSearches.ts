@@ -108,9 +108,12 @@ export async function comparePaths(
 }
 
 /** The reference replays a counterexample as a fair run that violates its property. It knows no `midStep`. */
-export function compareDrawn(seed: number): Promise<string[] | undefined> {
+function compareDrawn(seed: number): Promise<string[] | undefined> {
   const protocol = drawLivenessProtocol(seed)
-  return comparePaths(protocol, 150, seed, (trace) => protocol.faults.crash?.midStep || replay(protocol, trace))
+  return comparePaths(protocol, 150, seed, (trace) => {
+    // The monitors of other properties are no part of the run, and need not return to their states.
+    if (!protocol.faults.crash?.midStep) replay(only(protocol, [trace.property]), trace)
+  })
 }
 
 /** Draws protocols until enough of them are `compared`, and have each outcome. */
