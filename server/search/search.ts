@@ -285,9 +285,9 @@ export class Search<
     return state
   }
 
-  /** Id of the state in the vectors of `successors`; -1 if the state is unknown, or if the step to it is cut. */
-  find(): number {
-    return this.model.relative?.gaps?.cuts(this.successors) ? -1 : this.store.numberOf(this.successors)
+  /** Id of a successor of the loaded state; -1 if it is unknown, or if the step to it is cut. */
+  find(state: VectorPair = this.successors): number {
+    return this.model.relative?.gaps?.cuts(state) ? -1 : this.store.numberOf(state)
   }
 
   override load(state: number): void {

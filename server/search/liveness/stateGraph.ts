@@ -137,7 +137,7 @@ export class StateGraph implements FairGraph {
       edges.targets = grown(edges.targets, count, count + 1)
       edges.actions = grown(edges.actions, 3 * count, 3 * edges.targets.length)
     }
-    const target = this.search.store.numberOf(this.search.representative())
+    const target = this.search.find(this.search.representative())
     const blocks =
       target < 0 || target >= this.size ? undefined : this.#frame?.settledBlocks(this.search.successors, target)
     edges.targets[count] = target
