@@ -11,6 +11,7 @@ import {
   copyOf,
   indexIn,
   isRejection,
+  type Model,
   Successors,
   TupleTree,
   type VectorPair,
@@ -42,9 +43,49 @@ export interface Outlook {
 /** So many states are expanded along fair steps, and as many again along all steps. */
 const maxStates = 300
 
+interface KnownStep {
+  readonly action: CodedAction
+  readonly end: VectorPair
+  /** Its place in the order of the semantics, in which obligations are computed. */
+  readonly place: number
+}
+
+/** The steps from each state, in the order of their content. They are the same under any fairness, so trials share them. */
+export class KnownSteps {
+  readonly #byState = new Map<string, readonly KnownStep[]>()
+  readonly #successors: Successors
+  readonly #order: ContentOrder
+
+  constructor(model: Model) {
+    this.#successors = new Successors(model)
+    this.#order = new ContentOrder(model)
+  }
+
+  from(state: VectorPair): readonly KnownStep[] {
+    return getOrMake(this.#byState, keyOf(state), () => {
+      const successors = this.#successors
+      const found: KnownStep[] = []
+      copyInto(successors, state)
+      successors.expand({
+        successor: (kind, a, b) =>
+          found.push({ action: { kind, a, b }, end: copyOf(successors), place: found.length }) > 0,
+      })
+      return this.#order.sorted(found)
+    })
+  }
+}
+
+const keyOf = ({ configuration, network }: VectorPair): string => `${configuration} ${network}`
+
 /** @param name name of the property */
-export function outlookFrom(start: Loop, labels: FairLabels, name: string, property: PathProperty): Outlook {
-  const graph = new LocalGraph(labels, new Set(start.moves.map(({ action }) => habitOf(action))))
+export function outlookFrom(
+  start: Loop,
+  steps: KnownSteps,
+  labels: FairLabels,
+  name: string,
+  property: PathProperty,
+): Outlook {
+  const graph = new LocalGraph(steps, labels, new Set(start.moves.map(({ action }) => habitOf(action))))
   const { among, visiting, valueIn } = forbiddenAmong(graph.states, new Views(labels.model), name, property)
   const isGoal = (state: number) => !among(state) || (!valueIn && visiting?.(state) === false)
 
@@ -112,10 +153,10 @@ class LocalGraph implements FairGraph {
   readonly #obligations: Obligations
   readonly #bound: Judge
   readonly #configurations: TupleTree
-  readonly #order: ContentOrder
 
   /** @param habits the steps that are followed although they are not fair */
   constructor(
+    readonly steps: KnownSteps,
     readonly labels: FairLabels,
     readonly habits: ReadonlySet<string>,
   ) {
@@ -123,7 +164,6 @@ class LocalGraph implements FairGraph {
     this.#obligations = new Obligations(new Successors(model), labels)
     this.#bound = new Judge(model)
     this.#configurations = new TupleTree(model.width)
-    this.#order = new ContentOrder(model)
   }
 
   get size(): number {
@@ -131,7 +171,7 @@ class LocalGraph implements FairGraph {
   }
 
   add(state: VectorPair, predecessor: number): number {
-    return getOrMake(this.#numbers, `${state.configuration} ${state.network}`, () => {
+    return getOrMake(this.#numbers, keyOf(state), () => {
       this.#predecessors.push(predecessor)
       return this.states.push(state) - 1
     })
@@ -139,16 +179,16 @@ class LocalGraph implements FairGraph {
 
   edgesOf(state: number): readonly Edge[] {
     return getOrMake(this.expanded, state, () => {
-      const { successors } = this.#obligations
-      const found: (Pick<Edge, 'action' | 'settled'> & { readonly end: VectorPair })[] = []
-      copyInto(successors, this.states[state])
-      this.#obligations.expand((kind, a, b, settled) =>
-        found.push({ action: { kind, a, b }, settled, end: copyOf(successors) }),
-      )
-      const edges = this.#order.sorted(found).flatMap(({ action, settled, end }) => {
+      const found = this.steps.from(this.states[state])
+      const actions = new Int32Array(3 * found.length)
+      for (const { action, place } of found) actions.set([action.kind, action.a, action.b], 3 * place)
+      const settled: (readonly number[])[] = []
+      copyInto(this.#obligations.successors, this.states[state])
+      this.#obligations.label(actions, found.length, settled)
+      const edges = found.flatMap(({ action, end, place }) => {
         const isFair = this.#ownLabelsOf(state, action).length > 0
         if (!isFair && !this.habits.has(habitOf(action))) return []
-        return { action, settled, isFair, target: this.#targetOf(state, action, end) }
+        return { action, settled: settled[place], isFair, target: this.#targetOf(state, action, end) }
       })
       return { edges, owed: this.#obligations.owed }
     }).edges

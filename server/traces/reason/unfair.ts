@@ -6,12 +6,12 @@ import { overridden } from '../../../protocols/model/fairness.js'
 import type { FairnessLevel } from '../../../protocols/model/index.js'
 import { fairnessFor, type KnownProperty } from '../../properties/index.js'
 import { type FairKind, FairLabels } from '../../search/index.js'
-import { ActionKind, actionOf, copyInto, indexIn, type Model, Successors } from '../../semantics/index.js'
+import { ActionKind, actionOf, indexIn, type Model } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import { listed } from '../../wire/text/amounts.js'
 import { eventText } from '../../wire/text/values.js'
 import { isAboutPaths } from '../explain/forbiddenAmong.js'
-import { type Loop, type Move, outlookFrom } from './outlook.js'
+import { KnownSteps, type Loop, type Move, outlookFrom } from './outlook.js'
 import type { Story } from './story.js'
 import { code } from './words.js'
 
@@ -45,7 +45,8 @@ export function unfairText({ replayed }: Story, property: KnownProperty, start: 
   const states = replayed.states.slice(start).map(({ locals, network }) => ({ configuration: locals, network }))
   const loop = { states, moves: coded.slice(start).map((action, index) => ({ from: states[index], action })) }
   const declared = new FairLabels(model, fairnessFor(model.protocol, property))
-  const starved = starvedIn(loop, declared)
+  const steps = new KnownSteps(model)
+  const starved = starvedIn(loop, steps, declared)
 
   // Breadth-first, so that no advice has a needless part. A loop that remains says what else to try.
   const trials = new Map<string, readonly Advice[]>()
@@ -55,10 +56,10 @@ export function unfairText({ replayed }: Story, property: KnownProperty, start: 
   for (const tried of trials.values()) {
     if (++count > maxTrials) break
     const labels = tried.reduce(withAdvice, declared)
-    const { loop: remaining, isComplete, way } = outlookFrom(loop, labels, replayed.property, property)
+    const { loop: remaining, isComplete, way } = outlookFrom(loop, steps, labels, replayed.property, property)
     const onWay = way.flatMap((move) => possibleIn(model, move))
     if (remaining) {
-      for (const more of starvedIn(remaining, labels)) propose(including(tried, more))
+      for (const more of starvedIn(remaining, steps, labels)) propose(including(tried, more))
     } else if (isComplete || tried.every((advice) => onWay.some((step) => isAlike(step, advice)))) {
       // Too many states may lie ahead to rule out every loop. Then the advice must at least open the way to the goal.
       const [first, ...others] = tried
@@ -89,19 +90,15 @@ function withAdvice({ model, fairness, inputLevels }: FairLabels, { kind, name, 
 }
 
 /** The steps that are possible in a loop, but that it never takes, unless they are as fair as they can be. */
-function starvedIn({ states, moves }: Loop, labels: FairLabels): Advice[] {
+function starvedIn({ states, moves }: Loop, steps: KnownSteps, labels: FairLabels): Advice[] {
   const { model } = labels
   const taken = new Set(moves.flatMap((move) => possibleIn(model, move)).map(({ text }) => text))
   const found = new Map<string, { step: Possible; own: FairnessLevel; states: Set<unknown> }>()
-  const successors = new Successors(model)
   for (const from of states) {
-    const possible: Move[] = []
-    copyInto(successors, from)
-    successors.expand({ successor: (kind, a, b) => possible.push({ from, action: { kind, a, b } }) > 0 })
-    for (const move of possible) {
-      for (const step of possibleIn(model, move).filter(({ text }) => !taken.has(text))) {
+    for (const { action } of steps.from(from)) {
+      for (const step of possibleIn(model, { from, action }).filter(({ text }) => !taken.has(text))) {
         const { kind, name } = step
-        const own = kind === 'payloads' ? labels.inputLevels[indexIn(move.action.b)] : labels.declaredFor(kind, name)
+        const own = kind === 'payloads' ? labels.inputLevels[indexIn(action.b)] : labels.declaredFor(kind, name)
         getOrMake(found, step.text, () => ({ step, own, states: new Set() })).states.add(from)
       }
     }
