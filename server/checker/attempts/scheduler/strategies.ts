@@ -118,8 +118,9 @@ const rising: Strategy = {
   from: ({ thresholds }) => thresholds.first,
   share({ attempt, work }, { progress }) {
     if (progress === Number.POSITIVE_INFINITY) return portions(attempt, 50) + 4 * work
-    // Each rise that it sees earns work to look for the next one.
-    return work / 50 + Math.min(work, portions(attempt, 3 * progress))
+    // A short search ends without it. Then each rise that it sees earns work to look for the next one.
+    const since = work - portions(attempt, 5)
+    return since / 50 + Math.min(since / 2, portions(attempt, 3 * progress))
   },
   leads: (_, { progress }) => progress === Number.POSITIVE_INFINITY,
   gives: 'all',
