@@ -14,6 +14,7 @@ import {
   type Model,
   mayHit,
   prefixOf,
+  pure,
   substitutionsOf,
   undeclaredDelays,
 } from '../semantics/index.js'
@@ -69,12 +70,14 @@ export function assumptionsOf(
 }
 
 /** What a search has replaced, skipped or sampled. Its traces must have been made, because their steps count. */
-export function* searchAssumptions({ model, result, stepFacts, isRelative }: Search): Iterable<Assumption> {
+export function* searchAssumptions(search: Search): Iterable<Assumption> {
+  const { model, result, stepFacts, isRelative } = search
   // Leave out an unfinished level: which of its steps were computed depends on threads and workers.
   const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
   const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
   yield* substitutionsOf(model, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
   if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
+  if (sendsBeforeCrashes(search)) yield { kind: 'certainStart' }
   const { twice } = model.localStates.runs
   if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
   if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
@@ -83,6 +86,17 @@ export function* searchAssumptions({ model, result, stepFacts, isRelative }: Sea
   if (model.values.forgotten?.trust?.isAssumed) yield { kind: 'pureCallbacks' }
   if (model.callNumbers) yield { kind: 'reusedCalls' }
   if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
+}
+
+/** Could a crash that comes earlier than the messages of a start make a difference? It breaks a connection, too. */
+function sendsBeforeCrashes({ model: { protocol, nodes }, successors }: Search): boolean {
+  const { faults, membership, network } = protocol
+  const mayVanish = (node: Model['nodes'][number]) =>
+    (node.mayCrash && !faults.crash?.midStep) ||
+    (faults.crash?.max && network.connections) ||
+    (membership?.leave?.max && mayHit(membership.leave.nodes, node))
+  if (!nodes.some(mayVanish) || network.loss === 'unbounded') return false
+  return pure(() => successors.initialise()).some(({ sent }, node) => sent.length > 0 && mayVanish(nodes[node]))
 }
 
 /** Budgets of timers. In a timed model a budget also hides all that other timers would do later. */
@@ -110,10 +124,10 @@ function ofMessageFault(fault: 'loss' | 'duplicate', budget: Budget | undefined)
   return max ? { kind: 'messageFault', fault, max } : { kind: 'noFault', fault }
 }
 
-function* ofFailedCalls({ nodes }: Protocol): Iterable<Assumption> {
+function* ofFailedCalls({ nodes, timing }: Protocol): Iterable<Assumption> {
   for (const [role, declared] of Object.entries(nodes)) {
     const max = maxFailuresOf(declared)
-    if (max) yield { kind: 'failedCalls', role, max }
+    if (max) yield { kind: 'failedCalls', role, max, ...(timing.kind !== 'asynchronous' && { isSlow: true }) }
   }
 }
 

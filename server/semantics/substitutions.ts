@@ -3,6 +3,7 @@
 import { withCleanup } from '../../protocols/model/cleanups.js'
 import type { Protocol } from '../../protocols/model/index.js'
 import { browserTestsIn } from '../code/browserTests.js'
+import { drawsAtLoad } from '../code/drawsAtLoad.js'
 import { perCheck } from '../code/perCheck.js'
 import { authorsCode } from '../code/scripts.js'
 import type { Assumption, AssumptionOf } from '../wire/assumptions.js'
@@ -107,21 +108,23 @@ export function substitutionsOf(
     .flatMap(([substitutions, role]) => substitutions.usedIn(steps).map((used): Assumption => ({ ...used, role })))
     .filter((each) => matters(each, protocol))
     .concat(sources.flatMap((source) => loadingAssumptions.get(source) ?? []))
-    .concat(missingBrowser(protocol), unwatchedSources)
+    .concat(foundInTexts(protocol), unwatchedSources)
     .sort((one, other) => Number(one.kind > other.kind) - Number(one.kind < other.kind))
 }
 
-/** The loader notes the tests in a project's files. This also finds those in cells, packages and Node programs. */
-function missingBrowser(protocol: Protocol): Assumption[] {
-  const tested = getOrMake(browserTests(), protocol, () => {
+/** The loader notes a project's tests for a browser. This also finds those in cells, packages and Node programs. */
+function foundInTexts(protocol: Protocol): Assumption[] {
+  const { tested, draws } = getOrMake(scans(), protocol, () => {
     const texts = (loadingScope.sources?.() ?? []).flatMap((source) => authorsCode.get(source) ?? [])
-    return browserTestsIn(texts, protocol.declaredAt ?? '')
+    return { tested: browserTestsIn(texts, protocol.declaredAt ?? ''), draws: texts.some(drawsAtLoad) }
   })
-  return tested.filter((name) => !(name in globalThis)).map((name) => ({ kind: 'noBrowser', names: [name] }))
+  const missing = tested.filter((name) => !(name in globalThis))
+  const found = missing.map((name): Assumption => ({ kind: 'noBrowser', names: [name] }))
+  return draws ? [...found, { kind: 'drawnAtLoad', names: ['Math.random'] }] : found
 }
 
 /** Each run of a simulation asks again. */
-const browserTests = perCheck(() => new WeakMap<Protocol, readonly string[]>())
+const scans = perCheck(() => new WeakMap<Protocol, { tested: readonly string[]; draws: boolean }>())
 
 /** A service notes its approximations without knowing the network or the timing. */
 function matters({ kind }: Assumption, { network, timing }: Protocol): boolean {

@@ -25,13 +25,19 @@ import {
 import { listed, number, outOf, plural, pluralOf } from './text/amounts.js'
 import type { Note, Untested } from './untested.js'
 
+/** What else a verdict assumes, and which roles are made of `async` code. */
+interface Setting {
+  readonly all: readonly Assumption[]
+  readonly roles: Readonly<Record<string, 'handler' | 'service' | undefined>>
+}
+
 /** The part of a row for an {@link Assumption}. */
 interface Assumed<Of> {
   text(assumption: Of): string
   /** The phrase on the line of a verdict. Only sizes, faults and bounds have one: the rest is under *Details*. */
   brief?(assumption: Of, all: readonly Assumption[]): string | false
   /** What every `holds` has then not tested, if the assumption may remove the very behaviour that it is about. */
-  implies?(assumption: Of): Untested[]
+  implies?(assumption: Of, setting: Setting): Untested[]
   /** True if only a search finds out that it applies. A report that rests on several searches needs those of all. */
   readonly isFound?: true
   /** True if it replaces the application around a machine, which it does in a simulation, too. */
@@ -116,6 +122,14 @@ export const caveats: Table = {
     idCounters: {
       text: ({ role, names }) =>
         `each ${role} has its own ${quoted(names)}, which only its steps count up and no crash resets`,
+      implies: ({ names }, { all }) =>
+        all.some((each) => 'restart' in each && each.restart)
+          ? perName({ kind: 'lastingCounter' as const, names })
+          : [],
+    },
+    drawnAtLoad: {
+      text: ({ names }) =>
+        `only the numbers that top-level code drew from ${quoted(names)} this time (try all with \`oneOf\`)`,
     },
     browserStorage: {
       text: ({ role }) =>
@@ -195,6 +209,10 @@ export const caveats: Table = {
     reliableCalls: {
       text: ({ role }) =>
         `a call of ${role} rejects only if its method throws or a connection breaks (it has no \`failures\` or \`timeoutMs\`)`,
+      implies: ({ role }, { all }) =>
+        all.some((each) => each.kind === 'messageFault' && each.fault === 'loss')
+          ? [{ kind: 'endlessCall', role }]
+          : [],
     },
     separatedObjects: {
       text: ({ role, names }) =>
@@ -303,6 +321,8 @@ export const caveats: Table = {
       isStandIn: true,
       text: ({ role, values }) =>
         `Math.random() in ${role} returns ${values === 'distinct' ? 'one fixed sequence of distinct numbers, so other orders of them are not tried' : values.join(' or ')}`,
+      implies: ({ role, values }, { roles }) =>
+        roles[role] === 'handler' && values.length === 1 ? [{ kind: 'fixedRandom', role }] : [],
     },
     randomBytes: {
       text: ({ role }) =>
@@ -312,6 +332,11 @@ export const caveats: Table = {
       isStandIn: true,
       text: ({ role, now }) => `Date.now() in ${role} always returns ${now}`,
       note: ({ role }) => l10n.t('time stands still in {0}', role),
+      // An idempotency key is often made of the time or a random number, and a retry then seems to keep its key.
+      implies: ({ kind, role }, { all, roles }) =>
+        roles[role] === 'handler' || all.some((each) => each.kind === 'timing' && each.skew !== undefined)
+          ? [{ kind, role }]
+          : [],
     },
     startDate: { text: ({ start }) => `clocks start at ${new Date(start).toISOString()}` },
   }),
@@ -351,7 +376,8 @@ export const caveats: Table = {
   },
   unboundedCrashes: { text: unboundedCrashesText, brief: unboundedCrashesText },
   failedCalls: {
-    text: ({ role, max }) => `${atMost(max, 'failed call')} per ${role}`,
+    text: ({ role, max, isSlow }) =>
+      `${atMost(max, 'failed call')} per ${role}${isSlow ? ', each only after its timeout' : ''}`,
     brief: ({ role, max }) => `${upTo(max, 'failed call')} per ${role}`,
   },
   maxDown: { text: ({ max }) => `${atMost(max, 'node')} down at once`, brief: ({ max }) => `≤ ${max} down at once` },
@@ -393,8 +419,9 @@ export const caveats: Table = {
   },
   timing: {
     text: (timing) =>
-      `${timing.partial ? 'asynchronous until the network stabilises, then' : 'synchronous:'} messages within ${timing.delta} ms${timing.drift ? '' : ', clocks exact'}${clocksText(timing)} (in ticks of ${timing.tick} ms)`,
+      `${timing.partial ? 'asynchronous until the network stabilises, then' : 'synchronous:'} messages within ${timing.delta} ms${timing.drift ? '' : ', clocks exact'}${clocksText(timing)}${timing.partial && timing.skew !== undefined ? ' from the start' : ''} (in ticks of ${timing.tick} ms)`,
     brief: (timing) => `${timing.partial ? 'eventually ' : ''}delays ≤ ${timing.delta} ms${clockBoundsText(timing)}`,
+    implies: ({ drift, skew }) => (drift > 0 && skew === 0 ? [{ kind: 'idleDrift' }] : []),
   },
   probedDate: {
     isFound: true,
@@ -416,7 +443,10 @@ export const caveats: Table = {
     implies: ({ kind }) => [{ kind }],
     note: () => l10n.t('larger numbers only probed'),
   },
-  initialInputs: { text: ({ role, count }) => `each ${role} starts with any of ${count} inputs` },
+  initialInputs: {
+    text: ({ role, count }) => `each ${role} starts with any of ${count} inputs`,
+    implies: ({ role }, { roles }) => (roles[role] ? [{ kind: 'ignoredInput', role }] : []),
+  },
   losesMessages: {
     text: () =>
       'any message to a crashed node may be lost while it is down (`faults.crash.losesMessages`), which does not count as a loss of the network',
@@ -424,6 +454,11 @@ export const caveats: Table = {
   midStep: {
     text: () =>
       'a crash may come in the middle of a step: before any of its messages, and between its saves of durable keys',
+  },
+  certainStart: {
+    text: () =>
+      'what a node sends as it starts is in flight before any crash (see `midStep`, or start it with an input)',
+    note: ({ role }) => l10n.t('no {0} fails before its first messages', role),
   },
   wholeSteps: {
     isFound: true,
@@ -450,7 +485,9 @@ export const caveats: Table = {
     },
   },
   messagesStay: { text: () => 'a delivered message stays in `messages`, because it may arrive again' },
-  unhandledKept: { text: () => 'a message waits until its receiver handles it' },
+  unhandledKept: {
+    text: () => 'a message waits until its receiver handles it, and in a FIFO network so do those behind it',
+  },
   outsideActors: {
     text: ({ role, names }) =>
       `${role} gets no answer from ${quoted(names)}, and sees only the declared data there, which never changes`,
@@ -669,10 +706,7 @@ export const caveats: Table = {
   hiddenError: { note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
   idleConnections: { note: () => l10n.t('no message uses a connection') },
   prefix: { note: ({ steps }) => l10n.t('only from step {0} of the given run', String(steps)) },
-  blockedLinks: { note: () => l10n.t('a kept message blocks its link') },
-  certainStart: { note: ({ role }) => l10n.t('no {0} fails before its first messages', role) },
   noNewStorage: { note: () => l10n.t('no node gets new storage') },
-  earlyClocks: { note: () => l10n.t('clocks are good from the start') },
   idleDrift: { note: () => l10n.t('no clock drifts from another') },
   overlongDelay: { note: ({ name }) => l10n.t('the delay “{0}” overflows in setTimeout', name) },
   lostParts: {
@@ -699,17 +733,10 @@ export const caveats: Table = {
     takesTick: true,
   },
   endlessCall: { note: ({ role }) => l10n.t('after a loss, a call of {0} waits for ever', role) },
-  slowFailures: { note: ({ role }) => l10n.t('no call of {0} fails at once', role) },
   unconnectedService: { note: ({ role }) => l10n.t('{0} notices no crash without connections', role) },
   ignoredInput: { note: ({ role }) => l10n.t('{0} ignores its input', role) },
   otherClient: { note: ({ name }) => l10n.t('a handler keeps the client of another “{0}”', name) },
   filledHoles: { note: () => l10n.t('holes in arrays count as items') },
-  undeclaredColumn: { note: ({ name }) => l10n.t('the column “{0}” is not declared', name) },
-  earlyStart: {
-    note: ({ role, name }) => l10n.t('{0} never starts after a restart of {1}', role, name),
-    warning: ({ role, name }) =>
-      `With \`atStart\`, the first call of ${role} is sent before any crash, which breaks its connection. To let a run begin after a restart of ${name}, start it with \`inputs\`.`,
-  },
   partialIsolation: { note: ({ name }) => l10n.t('an isolated node still reaches {0}', name) },
   idlePartition: {
     note: () => l10n.t('no partition stops a message'),
@@ -718,6 +745,11 @@ export const caveats: Table = {
   },
 
   // Only stored reports have these. They carry their phrases, which still need translations.
+  slowFailures: { note: ({ role }) => l10n.t('no call of {0} fails at once', role) },
+  earlyStart: { note: ({ role, name }) => l10n.t('{0} never starts after a restart of {1}', role, name) },
+  undeclaredColumn: { note: ({ name }) => l10n.t('the column “{0}” is not declared', name) },
+  earlyClocks: { note: () => l10n.t('clocks are good from the start') },
+  blockedLinks: { note: () => l10n.t('a kept message blocks its link') },
 }
 
 export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => caveats[kind]

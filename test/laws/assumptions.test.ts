@@ -114,6 +114,16 @@ test('a message that outlasts a crash or a partition is recorded', async () => {
   assert.deepEqual(await addedKinds(pair.with({ faults: { partition: { max: 1 } } })), ['partition', 'heldMessages'])
 })
 
+test('a message that is sent before a crash can come is recorded', async () => {
+  const machine = createMachine({ entry: send('p1', { type: 'go' }) as never })
+  const greeted = entering({}).with({ nodes: { q: { machine } } } as never)
+  const isRecorded = async (crash: object) =>
+    kindsOf(await check(greeted.with({ faults: { crash: { max: 1, ...crash } } }))).includes('certainStart')
+  assert.equal(await isRecorded({ nodes: ['q'] }), true)
+  assert.equal(await isRecorded({ nodes: ['q'], midStep: true }), false)
+  assert.equal(await isRecorded({ nodes: ['p'] }), false)
+})
+
 test('a date that is probed or fixed is recorded', async () => {
   const timing = synchronous({ delta: 10, skew: 0, horizon: 20 })
   const kindsWith = async (value: () => number) =>

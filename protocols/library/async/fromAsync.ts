@@ -50,7 +50,6 @@ export function fromAsync<Used extends Services, Result, Event extends EventObje
     durable: isCounted ? ['failures'] : [],
     internalKeys: ['runs', 'failures', 'spareNumbers', 'maxRetiredNumber'],
     handler,
-    startsOnce: atStart && repeatMs === undefined,
   }
   const context: HandlerContext = {
     result: undefined,

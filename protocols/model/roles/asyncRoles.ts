@@ -14,8 +14,6 @@ export interface AsyncTraits {
   readonly internalKeys?: readonly string[]
   /** Only a machine of `fromAsync` has one. */
   readonly handler?: Handler
-  /** True for a handler that runs at its start, and does not repeat. */
-  readonly startsOnce?: boolean
   /** Only a machine of `service` has one. */
   readonly service?: Handler['services'][string]
   /** Only a ready-made store has one. Its steps run none of the user's code. */

@@ -6,7 +6,7 @@ import { sourceOf } from '../../code/functions.js'
 import { isObject } from '../../code/objects.js'
 import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
-import { childViews, type Model, mayHit, membersReadBy, pure, treeOf } from '../../semantics/index.js'
+import { childViews, type Model, membersReadBy, pure, treeOf } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import { isOpaque } from '../../wire/text/instances.js'
@@ -20,7 +20,6 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
   const asked = model.askedNames.unknown.filter(
     ({ by }) => by === name || !Object.hasOwn(model.protocol.properties, by),
   )
-  const isAboutEnds = property.decidedBy === 'deadlock' || property.demand !== undefined
   return [
     ...asked.map(({ by: _, ...unknown }) => unknown),
     ...unobserved(property, model),
@@ -35,7 +34,6 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
     ...unseenStates(name, model),
     ...byzantineRoles(property, model),
     ...(property.kind === 'eventually' ? trueAtStart(name, property, search) : []),
-    ...(isAboutEnds ? certainStarts(search) : []),
   ]
 }
 
@@ -152,28 +150,6 @@ function unchangedKeys(property: KnownProperty, { localStates, nodes }: Model): 
   return own.flatMap((name) =>
     [...first.values()].some((context) => name in context) ? { kind: 'unchangedKey', name } : [],
   )
-}
-
-/** What the nodes send when they start is in flight in the initial state, so no crash comes before it. */
-function certainStarts({ model, successors }: Search): Untested[] {
-  const {
-    faults: { crash },
-    network,
-    membership,
-  } = model.protocol
-  const mayVanish =
-    (crash?.max &&
-      !crash.midStep &&
-      (crash.restart === false || (model.protocol.fairness.restarts ?? 'none') === 'none')) ||
-    membership?.leave?.max
-  if (!mayVanish || network.loss === 'unbounded') return []
-  const senders = pure(() => successors.initialise()).flatMap(({ sent }, node) =>
-    sent.length > 0 ? model.nodes[node] : [],
-  )
-  const roles = senders.flatMap((node) =>
-    node.mayCrash || (membership?.leave && mayHit(membership.leave.nodes, node)) ? node.role : [],
-  )
-  return [...new Set(roles)].map((role) => ({ kind: 'certainStart', role }))
 }
 
 /** A Byzantine node stays in its initial state. */

@@ -24,6 +24,6 @@ export function untestedIn(
     ...untestedOf(name, property, search, options),
     ...(around ??= untestedAround(search, options, impossible)),
     ...ofServices,
-    ...columns.map(({ untested }) => untested),
+    ...columns.flatMap(({ untested }) => untested ?? []),
   ]
 }

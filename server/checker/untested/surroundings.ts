@@ -15,7 +15,6 @@ export function untestedAround(
   impossible: readonly ImpossibleFault[],
 ): Untested[] {
   const { model } = search
-  const { order, unhandled } = model.protocol.network
   // One shape of partition may be impossible beside others.
   const never = impossible.filter(({ fault }) => fault !== 'partition' || model.partitions.length === 0)
   const faults = [...new Set(never.map(({ fault }) => fault))]
@@ -36,7 +35,6 @@ export function untestedAround(
   if (!faults.includes('breaks') && breaksNoMessage(model)) found.push({ kind: 'idleConnections' })
   if (model.envelopes.all.length === 0 && gapsOf(model).unsentMessages.length > 0 && maySend(model))
     found.push({ kind: 'noMessage' })
-  if (order === 'fifo' && unhandled === 'keep') found.push({ kind: 'blockedLinks' })
   return found
 }
 

@@ -17,7 +17,8 @@ export interface ColumnFault {
   readonly stack: string
   /** Could a row that has not been met show that all is well? Otherwise a sample of the runs is enough to warn of it. */
   readonly needsAllRows: boolean
-  readonly untested: Untested
+  /** Absent if the statement does what it says, even if that was not meant. */
+  readonly untested?: Untested
 }
 
 /** By the records of a node, which last as long as its model. */
@@ -119,7 +120,7 @@ class TableUses {
       if (!meant) return undefined
       const message = `A statement sets ${this.#name}.${column}; did you mean "${meant}"? If it is a column of its own, ${declareIt}.`
       // One letter also tells `sentAt` from `sendAt`.
-      const untested = plain(meant) === plain(column) ? this.#misused(column) : this.#undeclared(column)
+      const untested = plain(meant) === plain(column) ? this.#misused(column) : undefined
       return { message, stack: this.#of(column, 'sets')[0]?.stack ?? '', needsAllRows: false, untested }
     }
     const meant = alike.find((other) => given.includes(other))
@@ -163,7 +164,7 @@ class TableUses {
     // Only an id gets into a row without a statement that sets it. An increment makes a number of anything.
     const held = this.#typesOf(column, 'initial', 'sets', ...(column === 'id' ? (['row'] as const) : []))
     const initial = this.#typesOf(column, 'initial')
-    const fault = (use: PlacedUse, does: string, needsAllRows: boolean, untested: Untested): ColumnFault => {
+    const fault = (use: PlacedUse, does: string, needsAllRows: boolean, untested?: Untested): ColumnFault => {
       const type = use.types[column]
       const others = held.filter((each) => each !== type).map((each) => typeTexts[each])
       const message =
@@ -177,7 +178,7 @@ class TableUses {
     const setter = this.#of(column, 'sets').find(({ types }) => types[column] === stray)
     // Then the store itself may miss a row, or let a duplicate in.
     const isSearched = column === 'id' || this.#of(column, 'compares', 'names').length > 0
-    if (setter) return fault(setter, 'sets it to', false, isSearched ? this.#misused(column) : this.#undeclared(column))
+    if (setter) return fault(setter, 'sets it to', false, isSearched ? this.#misused(column) : undefined)
     const comparison = this.#of(column, 'compares').find(
       ({ types: { [column]: type } }) =>
         type !== 'null' && held.length > 0 && !held.some((each) => areComparable(each, type)),
@@ -187,9 +188,5 @@ class TableUses {
 
   #misused(column: string): Untested {
     return { kind: 'unknownColumn', name: `${this.#name}.${column}`, isMisused: true }
-  }
-
-  #undeclared(column: string): Untested {
-    return { kind: 'undeclaredColumn', name: `${this.#name}.${column}` }
   }
 }

@@ -61,7 +61,7 @@ export type Assumption =
   | { kind: 'messageFault'; fault: 'loss' | 'duplicate'; max: number | 'unbounded' }
   | { kind: 'crash'; max: number; nodes?: readonly string[]; restart: boolean }
   | { kind: 'unboundedCrashes'; nodes?: readonly string[]; restart: boolean }
-  | { kind: 'failedCalls'; role: string; max: number | 'unbounded' }
+  | { kind: 'failedCalls'; role: string; max: number | 'unbounded'; isSlow?: true }
   | { kind: 'maxDown'; max: number }
   | {
       kind: 'connections'
@@ -76,6 +76,7 @@ export type Assumption =
   | { kind: 'losesMessages' }
   | { kind: 'midStep' }
   | { kind: 'wholeSteps' }
+  | { kind: 'certainStart' }
   | { kind: 'durable'; role: string; keys: readonly string[] }
   | { kind: 'durableStore'; role: string }
   | { kind: 'explicitSync'; nodes?: readonly string[]; torn: boolean }
@@ -103,6 +104,7 @@ export type Assumption =
   | { kind: 'browserStorage'; role: string }
   | { kind: 'blankPage'; role: string; names: string[] }
   | { kind: 'loadedInBlankPage'; names: string[] }
+  | { kind: 'drawnAtLoad'; names: string[] }
   | { kind: 'noBrowser'; names: string[] }
   | { kind: 'missingModules'; names: string[] }
   | { kind: 'replacedModules'; names: string[] }

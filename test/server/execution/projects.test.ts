@@ -512,6 +512,16 @@ longTest('a test for the browser is also stated if it is in a package or a cell,
   ])
 })
 
+longTest('a number that top-level code has drawn is stated', async (context) => {
+  const jitter = 'const jitter = () => Math.random()'
+  const cells = ['void Math.random()', `${jitter}\nvoid jitter()`, jitter].map((above) => checking('knock', above))
+  const { printed } = await run(context, { 'door.ts': doorWith('', 'knock: {}') }, ...cells)
+  assert.deepEqual(
+    printed.match(/> .*/g)?.map((line) => line.includes('drawnAtLoad')),
+    [true, true, false],
+  )
+})
+
 longTest('a check states only the stand-ins of the files that its cell needs', async (context) => {
   const files = { 'other.ts': "import 'polyfill'\nexport const one = 1", 'door.ts': doorWith('', 'knock: {}') }
   const cells = ["import { one } from './other'\nconst two = 2 * one", checking('knock'), checking('knock', 'void two')]

@@ -37,6 +37,8 @@ export class InPlace {
   readonly #runs = new WeakMap<object, number>()
   /** True until a start has shown whether the machine mutates its literal initial context, which is not frozen. */
   #isUntried: boolean
+  /** The parts of that context which the user has frozen. A copy would allow a change that XState does not. */
+  readonly #frozen: readonly object[]
   /** Has the latest start changed its copy of the initial context? */
   #isChanged = () => false
 
@@ -47,6 +49,8 @@ export class InPlace {
   ) {
     const { context } = machine.config
     this.#isUntried = typeof context === 'object' && partsOf(context).some(isObject)
+    const parts = this.#isUntried ? new Places().of(context as object) : []
+    this.#frozen = parts.map(({ object }) => object).filter(Object.isFrozen)
   }
 
   /** Do steps have to pass through {@link take}? */
@@ -104,7 +108,8 @@ export class InPlace {
   ownedContext(fresh: object): object {
     if (!this.isOn && !this.#isUntried) return fresh
     if (this.isOn) this.getter ??= entanglementsOf(fresh).getter
-    const held = objectsIn([...uniquesIn(fresh)].filter((unique) => !isActor(unique) && !isOnlyData(unique)))
+    const uniques = [...uniquesIn(fresh)].filter((unique) => !isActor(unique) && !isOnlyData(unique))
+    const held = objectsIn([...uniques, ...this.#frozen])
     for (const object of held) this.#runs.set(object, -1)
     const copy = faithfulCopyOf(fresh, (part) => held.has(part) || (this.isOn && this.constants.has(part)))
     const places = new Places()

@@ -73,8 +73,6 @@ test('the line of a verdict names what the declaration keeps a handler from doin
       },
     },
   )
-  const rows = rowStore({ items: [{ id: 1, lease: null }] })
-  const aboutRows = ({ always }: Any) => ({ few: always(({ db }: Any) => db[0].context.tables.items.length < 2) })
   const parsing = fromAsync({ db: counter }, async ({ db }, { body }: Any) => db.go(JSON.parse(body)))
   const inputs = { api: ['1', '{'].map((body) => ({ event: { type: 'post', body }, max: 1 })) }
   const twice = (db: Any) => db.go().then(db.go)
@@ -83,23 +81,11 @@ test('the line of a verdict names what the declaration keeps a handler from doin
   const crash = { max: 1, nodes: ['db'] }
   const cases: [ReturnType<typeof serving>, object, string][] = [
     [serving(counter), { network: { loss: { max: 1 } } }, 'endlessCall'],
-    [
-      serving(counter, undefined, {}, { failures: { max: 1 } }),
-      { timing: synchronous({ delta: 500 }) },
-      'slowFailures',
-    ],
     [serving(locking), { faults: { crash } }, 'unconnectedService'],
     [serving(counter), { faults: { crash, storage: { sync: 'explicit' } } }, 'impossibleFault'],
     [serving(counter), { nodes: { db: { input: () => oneOf({ n: 0 }, { n: 1 }) } } }, 'ignoredInput'],
     [serving(shaped()), { nodes: { db: { machine: shaped() } } }, 'otherClient'],
-    [serving(rows, (db) => db.items.update({}, { sentAt: 1 })), { properties: aboutRows }, 'undeclaredColumn'],
-    [
-      serving(rows, (db) => db.items.update({}, { lease: [new Date(0)] })),
-      { properties: aboutRows },
-      'undeclaredColumn',
-    ],
     [serving(counter), { nodes: { api: { machine: parsing } }, inputs }, 'throwingInput'],
-    [serving(counter), { faults: { crash }, network: { order: 'fifo', connections: {} } }, 'earlyStart'],
     [serving(waiting, twice), { timing }, 'timedWaits'],
     [serving(counter, logging), {}, 'missingGlobals'],
     [serving(counter, (db) => db.lock?.() ?? db.go()), {}, 'missingGlobals'],
@@ -115,6 +101,27 @@ test('the line of a verdict names what the declaration keeps a handler from doin
     [serving(service({ n: 0, acks: new Array(2) }, { go: (state) => ++state.n })), {}, 'filledHoles'],
   ]
   for (const [model, changes, kind] of cases) assert.ok((await untestedOf(model.with(changes))).includes(kind), kind)
+})
+
+test('what leaves the reader nothing to do is an assumption, and no note', async () => {
+  const rows = rowStore({ items: [{ id: 1, lease: null }] })
+  const properties = ({ always }: Any) => ({ up: always(({ db }: Any) => db[0].context.tables.items.length < 2) })
+  const failing = serving(counter, undefined, {}, { failures: { max: 1 } })
+  const restarts = { faults: { crash: { max: 1, nodes: ['db'] } }, network: { order: 'fifo', connections: {} } }
+  const cases: [ReturnType<typeof serving>, object, RegExp][] = [
+    [failing, { timing: synchronous({ delta: 500 }) }, /only after its timeout/],
+    [serving(rows, (db) => db.items.update({}, { sentAt: 1 })), { properties }, /"items.sentAt", which a statement/],
+    [serving(rows, (db) => db.items.update({}, { lease: [new Date(0)] })), { properties }, /dates and sets inside/],
+    [serving(counter), restarts, /in flight before any crash/],
+  ]
+  for (const [model, changes, assumption] of cases) {
+    const report = await check(model.with(changes))
+    assert.match(String(report.assumptions), assumption)
+    assert.deepEqual(
+      Object.values(report.properties).flatMap(({ notes = [] }) => notes),
+      [],
+    )
+  }
 })
 
 declare const Sentry: { capture(): void }

@@ -89,7 +89,7 @@ test('a column that no row ever has takes the tick from a verdict', async () => 
   }
 })
 
-test('a likely slip in a column is a warning, and the line of the verdict names the column', async () => {
+test('a likely slip in a column is a warning, and takes the tick if a statement may miss a row', async () => {
   const order = async (db: Parameters<Use>[0]) => (await db.orders.insert({ status: 'new' })) && db.orders
   const withoutTick: [Use, RegExp][] = [
     [(db) => db.items.get('one'), /items.id holds a number, but a statement uses it with a string/],
@@ -116,7 +116,7 @@ test('a likely slip in a column is a warning, and the line of the verdict names 
     )
     const hasTick = withNote.some(([each]) => each === use)
     assert.equal(!properties.up.mayBeVacuous, hasTick, String(use))
-    assert.ok(properties.up.untested?.some(({ kind }) => kind === (hasTick ? 'undeclaredColumn' : 'unknownColumn')))
+    assert.equal(properties.up.untested?.some(({ kind }) => kind === 'unknownColumn') ?? false, !hasTick)
     assert.match(String(warnings), warning)
   }
 })

@@ -54,15 +54,6 @@ test('a timer of 0 ms that stops time for all nodes takes the tick, and one that
 
 const isPaid = ({ buyer }: AnyView) => buyer[0].matches('paid')
 
-test('liveness that rests on the messages of a start says that no crash comes before them', async () => {
-  const [line] = await linesOf({
-    nodes: { buyer: { machine }, shop: { machine: greeter } },
-    faults: { crash: { max: 1, nodes: ['shop'], restart: false } },
-    properties: ({ eventually }: Kinds) => ({ safe: eventually(isPaid) }),
-  })
-  assert.match(line, /^✓ .* · no shop fails before its first messages$/)
-})
-
 test('the fairness that a property gives one message type leaves the others as the protocol has them', async () => {
   const { properties } = await check(
     protocol({

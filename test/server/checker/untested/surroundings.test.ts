@@ -103,10 +103,7 @@ longTest('a broadcast without receivers, and what is assumed of clocks, are name
   })
   assert.match(await lineOf(isUp, { nodes: { buyer: { machine: alone } } }), /· no message is ever sent$/)
   const timing = partiallySynchronous({ delta: 10, skew: 0, drift: 0.5 })
-  assert.match(
-    await lineOf(isUp, { timing }),
-    /· clocks are good from the start · no clock drifts from another · other dates only probed/,
-  )
+  assert.match(await lineOf(isUp, { timing }), /states · no clock drifts from another · other dates only probed/)
 })
 
 test('a property about duplicates gets no tick where no step is one', async () => {

@@ -172,6 +172,14 @@ const refused: Readonly<Record<string, AnyStateMachine>> = {
     },
     { push },
   ),
+  'a frozen default': machineOf(
+    { settings: Object.freeze({ theme: 'light' }) },
+    {
+      dark: ({ context }: Any) => {
+        context.settings.theme = 'dark'
+      },
+    },
+  ),
   'a typed array': machineOf(() => ({ a: new Uint8Array(1) }), {
     fill: assign(({ context }: Any) => ({ n: context.a[0]++ })),
   }),
