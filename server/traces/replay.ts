@@ -146,7 +146,11 @@ export function lassoTraceOf(
     }
     const judged = judgedHistory(search.model, property, replay.observed, trace.steps.length - loop.length)
     const history = judged && { text: judged.text ?? text, operations: judged.operations }
+    const changes = steps.slice(steps.length - loop.length).flatMap((step) => Object.values(step.changes).flat())
+    const isRaised = (key: string) => changes.some(({ path }) => path.split(/\W/).includes(key))
+    const raised = search.model.protocol.growing?.keys.filter(isRaised) ?? []
     const repeated = {
+      ...(raised.length > 0 && { raised }),
       loop: replay.given.length + stem.length - 1,
       ...(Object.keys(renewed).length > 0 && { renewed }),
     }

@@ -44,7 +44,7 @@ interface LoopTexts {
  * Descriptions of a trace's loop, for texts and drawings.
  * Returns the descriptions; `undefined` if the trace has no loop.
  */
-export function loopTexts({ steps, loop }: Pick<Trace, 'steps' | 'loop'>): LoopTexts | undefined {
+export function loopTexts({ steps, loop, raised }: Pick<Trace, 'steps' | 'loop' | 'raised'>): LoopTexts | undefined {
   if (loop === undefined) return undefined
   const repeated = steps.length - loop
   const stem = l10n.count(loop, 'step')
@@ -56,6 +56,8 @@ export function loopTexts({ steps, loop }: Pick<Trace, 'steps' | 'loop'>): LoopT
         ? l10n.t(isOne ? '1 step that repeats for ever' : '{0} steps that repeat for ever', number(repeated))
         : l10n.t(isOne ? '{0}, then 1 that repeats for ever' : '{0}, then {1} that repeat for ever', stem, repeated),
     begins: l10n.t('repeats for ever'),
-    ends: l10n.t(loop === 0 ? 'back to the initial state' : 'back to the state after step {0}', loop),
+    ends: raised
+      ? l10n.t('and again, with larger {0}', raised.join(', '))
+      : l10n.t(loop === 0 ? 'back to the initial state' : 'back to the state after step {0}', loop),
   }
 }

@@ -212,11 +212,7 @@ const isUnknownIn = ({ properties }: CheckReport, name: string): boolean =>
 function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
   const { trace, text } = found
   if (!trace || (trace.loop === undefined && !trace.trap)) return found
-  const changes = trace.steps
-    .slice(trace.loop ?? trace.steps.length)
-    .flatMap((step) => Object.values(step.changes).flat())
-  const raised = protocol.growing!.keys.filter((key) => changes.some(({ path }) => path.split(/\W/).includes(key)))
-  const again = raised.length > 0 ? ` Each round raises ${listed(raised)}.` : ''
+  const again = trace.raised ? ` Each round raises ${listed(trace.raised)}.` : ''
   return { ...found, text: `${text}${again} ${probedText(protocol)}` }
 }
 
