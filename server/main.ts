@@ -131,7 +131,16 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     // The casts are safe: the editor has validated the input against the tool's schema in the manifest.
     assistant.answer(tool as ToolName, input as ToolInputs[ToolName], { workspace, signal, report() {} }),
   )
-  codeLens.register(connection, machines, reports, typedReports, unsaved, capabilities, options?.translations)
+  codeLens.register(
+    connection,
+    machines,
+    reports,
+    typedReports,
+    unsaved,
+    publisher,
+    capabilities,
+    options?.translations,
+  )
   tests.register(connection, machines, reports)
   transitionCounts.register(connection, machines, reports, unsaved)
   const releaseIn = whenIdle(() => {

@@ -31,6 +31,7 @@ import type { Cluster } from './cluster/tasks.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
 import { withMissingInputs } from './untested/missingInputs.js'
+import { Vacuity } from './untested/vacuity.js'
 import { withUntested } from './untested/withUntested.js'
 
 export type { CheckOptions }
@@ -126,6 +127,7 @@ function firstAttempt(declared: Protocol, options: SearchOptions, thresholds: Th
       ...(typeof reductions === 'object' && { askedFor: reductions }),
     },
     thresholds,
+    vacuity: new Vacuity(declared),
     premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
     evidence: noEvidence(protocol),
   }

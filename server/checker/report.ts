@@ -26,7 +26,7 @@ import {
   unprepared,
 } from '../search/index.js'
 import { columnFaults, columnUsesOf, judgeReach, prefixOf, pure, reachOf } from '../semantics/index.js'
-import { isMinimal, machinesOf, neverTrueConditions, placeIn, traceOf } from '../traces/index.js'
+import { isMinimal, machinesOf, placeIn, traceOf } from '../traces/index.js'
 import { assuming, assumptionText } from '../wire/assumptions.js'
 import type { Growing } from '../wire/estimate.js'
 import { coveredText } from '../wire/hunt.js'
@@ -64,8 +64,6 @@ import { untestedIn } from './untested/searched.js'
 /**
  * @param runs runs by property, shown in place of the runs that the search found
  * @param seconds wall time of the search
- * @param idle conditions that were never true. In a reduced search a state stands for others, and a condition may be
- * true in one of those.
  */
 export function reportOf(
   search: Search,
@@ -74,9 +72,6 @@ export function reportOf(
   options: SearchOptions,
   ended: EndedEarly,
   seconds: number,
-  idle = search.reductions?.symmetry || search.reductions?.partialOrder || search.reductions?.proofs
-    ? []
-    : neverTrueConditions(search),
 ): CheckReport {
   const [{ model }, { counts, levelEnds }] = [search, search.result]
   const { protocol } = model
@@ -87,10 +82,8 @@ export function reportOf(
   const hasAllRows = complete || Boolean(search.schedule.proved?.size)
   const earlyThrows = complete ? judgeReach(reachOf(model.nodes)) : []
   const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
-  const bound = counts.outside > 0 ? ' within the declared bound' : ''
-  const since = prefixOf(protocol) ? ' from the last given state on' : ''
   const impossible = impossibleFaults(protocol, complete ? reasonsFrom(search) : {})
-  const untestedOf = untestedIn(search, options, idle, impossible, columns)
+  const untestedOf = untestedIn(search, options, impossible, columns)
   const unjudged = liveness.finished ? [] : liveness.undecided
   const judgedStates = ended.judgedStates ?? 0
   const properties: Record<string, PropertyReport> = {}
@@ -119,7 +112,6 @@ export function reportOf(
       continue
     }
     const expected = options.expect?.[name]
-    const never = judged.verdict === 'holds' ? idle.filter(({ property }) => property === name) : []
     const untested = judged.verdict === 'holds' && !judged.trace ? untestedOf(name, property) : []
     if (judged.verdict === 'holds' && demand && isOfPaths && isAlmostSure(model.protocol, property))
       untested.unshift({ kind: 'almostSure' })
@@ -130,7 +122,6 @@ export function reportOf(
       ...(proof && { proof }),
       ...(judged.verdict === 'unknown' && search.sampled && !search.schedule.hunt && { hints: [{ kind: 'walks' }] }),
       ...(judged.verdict === 'unknown' && isUnjudged && { hints: [{ kind: 'partlyJudged', states: judgedStates }] }),
-      text: [judged.text, ...never.map(({ text }) => `But “${text}” was never true${since}${bound}.`)].join(' '),
       ...(expected && { expected }),
       asExpected: judged.verdict === (expected ?? 'holds'),
     }
@@ -156,7 +147,7 @@ export function reportOf(
         ...gapsOf(model),
         ...(neverFalse.length > 0 && { neverFalse }),
         ...(roles && { transitions: neverTaken(roles) }),
-        antecedents: idle.map(({ property, text }) => `${property}: ${text}${since && ` (${since.trim()})`}`),
+        antecedents: [],
       }
   // The bound on children has its own record, and only if some state was excluded.
   const assumed = { ...protocol, within: unprepared(protocol).within }

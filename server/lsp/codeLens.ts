@@ -28,6 +28,7 @@ import { l10n, type Translations } from '../wire/text/l10n.js'
 import type { LastReport, LastReports, TypedReports } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
+import type { DiagnosticPublisher } from './publisher.js'
 import type { UnsavedImports } from './unsavedImports.js'
 
 export const codeLensCapabilities = { codeLensProvider: {} }
@@ -38,6 +39,7 @@ export function register(
   reports: LastReports,
   typed: TypedReports,
   unsaved: UnsavedImports,
+  publisher: DiagnosticPublisher,
   { workspace }: ClientCapabilities,
   translations: Translations = {},
 ): void {
@@ -47,6 +49,7 @@ export function register(
   reports.onChange(refresh)
   typed.onChange(refresh)
   unsaved.onChange(refresh)
+  publisher.onTypeErrors(refresh)
   machines.importers.onChange(refresh)
   const indexing = new Map<string, 'waiting' | 'done'>()
   notebooks.onClose((notebook) => indexing.delete(notebook))
@@ -74,6 +77,8 @@ export function register(
     const { index } = machines.of(notebook)
     const isHere = ({ source }: Place) => source === document.uri
     const lens = (place: Place, command: Command): CodeLens => ({ range: rangeOf(document, place), command })
+    const typeErrors = publisher.typeErrorsOf(document.uri).map(({ range }) => document.offsetAt(range.start))
+    const hasTypeError = (place: Place) => isHere(place) && typeErrors.some((at) => at >= place.start && at < place.end)
     const properties = new Map(
       index.protocols.flatMap((each) => each.properties).map((each) => [placeKey(each.name), each]),
     )
@@ -94,7 +99,13 @@ export function register(
         .flatMap((property) => {
           const command = unsavedFile
             ? unsavedLens(unsavedFile)
-            : verdictLens(property, index, reports.of(notebook), typed.of(notebook))
+            : verdictLens(
+                property,
+                index,
+                reports.of(notebook),
+                typed.of(notebook),
+                [property.value, ...property.parts].some(hasTypeError),
+              )
           return command ? [lens(property.name, command)] : []
         }),
     ])
@@ -203,6 +214,7 @@ function verdictLens(
   index: MachineIndex,
   ran: readonly LastReport[],
   typed: readonly CellStanding[],
+  hasTypeError: boolean,
 ): Command | undefined {
   const { source, start, name } = property.name
   const has = ({ properties }: DeclaredProtocol) =>
@@ -221,7 +233,8 @@ function verdictLens(
     const isOurs =
       named.length > 0 && named.every((each) => has(each) || !each.properties.some((other) => other.name.name === name))
     if (!isOurs || !named.some(has) || !report.properties[name]) return []
-    return [{ ...said(report, report.properties[name]), isVariant: named.every((each) => inherits(each, property)) }]
+    const found = hasTypeError ? withTypeError(report.properties[name]) : report.properties[name]
+    return [{ ...said(report, found), isVariant: named.every((each) => inherits(each, property)) }]
   }
   const current = ran.filter(({ stale }) => !stale)
   const tried = typed.filter(({ cell }) => !current.some((each) => each.cell === cell) && triedIn(cell).some(has))
@@ -242,6 +255,12 @@ function verdictLens(
     l10n.t('The code has an error, has side effects, or does not check this property.')
   return { title: `$(circle-slash) ${l10n.t('not checked')}`, tooltip, command: '' }
 }
+
+/** Such a property probably reads something that does not exist. */
+const withTypeError = (found: PropertyReport): PropertyReport =>
+  found.verdict === 'holds' && !found.mayBeVacuous
+    ? { ...found, mayBeVacuous: true, notes: [[l10n.t('the property has a type error')]] }
+    : found
 
 /** Replaces the verdicts, which are about the file's saved text. */
 const unsavedLens = (path: string): Command => ({

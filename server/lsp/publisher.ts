@@ -44,7 +44,7 @@ export class DiagnosticPublisher {
   readonly #inFiles = new Map<string, InFiles>()
   /** What the editor shows in each file that has diagnostics. */
   readonly #sentToFiles = new Map<string, readonly Diagnostic[]>()
-  #typeErrorsChanged: ((cell: string) => void) | undefined
+  readonly #typeErrorListeners: ((cell: string) => void)[] = []
 
   constructor(connection: Connection, notebooks: OpenNotebooks) {
     this.#connection = connection
@@ -67,7 +67,7 @@ export class DiagnosticPublisher {
     if (source !== 'typescript' && diagnostics.length === 0 && !hides && wasEmpty) return
     published.set(source, { version, diagnostics, hides })
     if (source === 'typescript' && [...diagnostics, ...(before?.diagnostics ?? [])].some(isError))
-      this.#typeErrorsChanged?.(cell)
+      for (const listener of this.#typeErrorListeners) listener(cell)
     this.#send(cell)
     if (staticSources.includes(source)) this.#causesChanged(cell)
   }
@@ -160,9 +160,9 @@ export class DiagnosticPublisher {
     return this.#current(cell, 'typescript')?.diagnostics.filter(isError) ?? []
   }
 
-  /** Sets the function that is called when {@link typeErrorsOf} a cell may have changed. */
+  /** Adds a function that is called when {@link typeErrorsOf} a cell may have changed. */
   onTypeErrors(listener: (cell: string) => void): void {
-    this.#typeErrorsChanged = listener
+    this.#typeErrorListeners.push(listener)
   }
 
   /** Removes all diagnostics of a deleted cell. */

@@ -2,6 +2,7 @@
 import { pathToStateValue, type StateValue } from 'xstate'
 import type { Protocol } from '../../protocols/model/index.js'
 import { withDescendants } from '../../protocols/model/validation/machineNames.js'
+import { nearest } from '../../protocols/model/validation/nearest.js'
 import { getOrMake } from '../wire/collections.js'
 import type { AnyStateNode } from './effects/stateNodes.js'
 import { stateNodes } from './effects/stateNodes.js'
@@ -12,6 +13,7 @@ export interface UnknownName {
   readonly by: string
   readonly kind: 'unknownState' | 'unknownTag'
   readonly name: string
+  readonly meant?: string
 }
 
 /** The properties and conditions that have asked the machine of one role for one name. */
@@ -74,6 +76,15 @@ export class AskedNames {
     return all
       .flatMap(({ askers, kind, name }) => [...askers].flatMap((by) => (by === undefined ? [] : { by, kind, name })))
       .filter((each) => !isExcused(each))
+      .map((each) => this.#suggesting(each))
+  }
+
+  #suggesting(unknown: UnknownName): UnknownName {
+    const states = [...this.#roots.values()].flat().flatMap(stateNodes)
+    const names = states.flatMap(({ path, tags }) => (unknown.kind === 'unknownTag' ? tags : path.join('.') || []))
+    const nested = names.find((name) => name.endsWith(`.${unknown.name}`))
+    const meant = nested ?? nearest(unknown.name, names)
+    return meant && meant !== unknown.name ? { ...unknown, meant } : unknown
   }
 
   /** The states for which a property has asked. */

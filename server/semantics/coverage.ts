@@ -30,13 +30,6 @@ interface Received {
 
 type Guard = ((...args: unknown[]) => unknown) & { check?: unknown }
 
-/** A role has invoked an operation that the specification of a property takes for a read, a write, or neither. */
-export interface Access {
-  readonly property: string
-  readonly role: string
-  readonly access: 'read' | 'write' | undefined
-}
-
 export class Coverage {
   /** Has a step left a node with the status `error`? */
   hasErrors = false
@@ -46,10 +39,8 @@ export class Coverage {
   readonly emitted = new Set<string>()
   /** For each type of operation that was invoked: has one got a result? Those without a type count as `''`. */
   readonly operations = new Map<string, boolean>()
-  /** How the roles have used the objects of properties, without repetitions. */
-  readonly accesses = new Map<string, Access>()
-  /** The monitors and refinements whose machines have been in more than one state, by property. */
-  readonly movedObservers = new Set<string>()
+  /** The monitors and refinements whose machines have changed, and the consistency models that a stale read would violate. */
+  readonly testedObservers = new Set<string>()
   /** Has a process invoked the operation for whose result it was still waiting? */
   hasRepeatedOperation = false
   /** Has an operation begun after another one had ended? */
@@ -139,10 +130,6 @@ export class Coverage {
     const { type } = Object(operation) as { type?: unknown }
     const name = typeof type === 'string' ? type : ''
     if (hasResult || !this.operations.has(name)) this.operations.set(name, hasResult)
-  }
-
-  access(access: Access): void {
-    this.accesses.set(`${access.access} ${access.role} ${access.property}`, access)
   }
 
   /** Records an observation. @param transitions transitions that a monitor took on it */

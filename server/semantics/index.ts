@@ -46,10 +46,10 @@ export {
   stepsOf,
 } from './consistency/transactions/transactions.js'
 export {
-  type Access,
   Coverage,
   type Gaps,
   guardText,
+  isViolation,
   transitionId,
   transitionParts,
   transitionText,

@@ -1,11 +1,18 @@
 /** Turns a finding of a search into a trace with an explanation. */
 
 export { shownState, traitsAt } from './awaits.js'
-export { functionsOf, type IdleCondition, neverTrueConditions } from './explain/antecedents.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
-export { type ExpressionKind, registerInstrumented, type SubExpression } from './explain/instrumented.js'
+export {
+  type ExpressionKind,
+  type Instrumented,
+  instrumentedOf,
+  registerInstrumented,
+  type SubExpression,
+  type ValueReporter,
+} from './explain/instrumented.js'
 export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
+export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
 export { failureIn } from './failure.js'
 export { lanesOf, machinesOf, outlineOf } from './outline.js'

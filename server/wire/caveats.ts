@@ -571,18 +571,24 @@ export const caveats: Table = {
     takesTick: true,
   },
   condition: { note: () => l10n.t('a condition was never true'), takesTick: true },
-  looserCondition: { note: () => l10n.t('a condition was true only in a looser model') },
-  // A right design may never emit what its monitor waits for.
-  noObservation: { note: () => l10n.t('nothing was observed') },
+  openPremise: {
+    note: () => l10n.t('not decided whether its premise occurs'),
+    warning: ({ text }, property) =>
+      `${property} demands something only if “${text}”. No such run was found, and none was ruled out. Check a smaller model, or raise the limits.`,
+    takesTick: true,
+  },
+  noStaleRead: {
+    note: () => l10n.t('no stale read could violate it'),
+    warning: (_, property) =>
+      `With these clients, even a store that forgets every write satisfies ${property}. Let a client read after a write, and read again.`,
+    takesTick: true,
+  },
   noOperation: {
     note: () => l10n.t('no operation has a result'),
     warning: (_, property) =>
       `${property} judges the results of operations, and no run has one. Record each operation with \`invoke\` and \`respond\`, and check that a client gets its answer.`,
     takesTick: true,
   },
-  // The result of a write may tell the earlier value.
-  noRead: { note: () => l10n.t('no operation reads') },
-  noReadingWriter: { note: () => l10n.t('no process both writes and reads'), takesTick: true },
   unansweredOperation: { note: ({ name }) => l10n.t('“{0}” never has a result', name) },
   noViolation: {
     note: () => l10n.t('the monitor cannot fail'),
@@ -615,7 +621,14 @@ export const caveats: Table = {
       `In ${property}, ${method === 'forEach' ? '`forEach` ignores what its callback returns' : `the callback of \`${method}\` returns a list, which counts as true even if it is empty`}. Use \`every\` or \`some\` there.`,
     takesTick: true,
   },
-  unknownKey: { note: ({ name }) => l10n.t('no context has “{0}”', name) },
+  unknownKey: { note: ({ name }) => l10n.t('no context has “{0}”', name), takesTick: true },
+  unknownField: {
+    note: ({ name }) => l10n.t('there is no field “{0}”', name),
+    warning: ({ name }) =>
+      `\`${name}\` is always \`undefined\`. A node has its data in \`context\`, and its state in \`value\` and \`matches\`.`,
+    takesTick: true,
+  },
+  unknownValue: { note: ({ name }) => l10n.t('nothing has the value “{0}”', name), takesTick: true },
   transientState: {
     note: ({ name }) => l10n.t('“{0}” is always left at once', name),
     warning: ({ name }) =>
@@ -634,8 +647,7 @@ export const caveats: Table = {
       `${property} is true in the initial state, so it demands nothing later. Use \`leadsTo\` or \`stabilizes\`.`,
     takesTick: true,
   },
-  unseenObservation: { note: ({ name }) => l10n.t('“{0}” is never observed', name) },
-  unenteredState: { note: ({ name }) => l10n.t('“{0}” is never entered', name) },
+  unseenObservation: { note: ({ name }) => l10n.t('“{0}” is never observed', name), takesTick: true },
   unchangedKey: { note: ({ name }) => l10n.t('“{0}” never changes', name) },
   almostSure: { note: () => l10n.t('with probability 1') },
   orderedStarts: {
@@ -645,7 +657,7 @@ export const caveats: Table = {
     takesTick: true,
   },
   overlappingStarts: { note: () => l10n.t('the first operations always overlap') },
-  idleObserver: { note: () => l10n.t('its machine never changes') },
+  idleObserver: { note: () => l10n.t('its machine never changes'), takesTick: true },
   repeatedOperation: { note: () => l10n.t('a retry counts as a new operation') },
   atomicEffects: { note: () => l10n.t('no crash between a write and a side effect') },
   unknownTimer: { note: ({ name }) => l10n.t('no timer has the name “{0}”', name) },
@@ -750,6 +762,11 @@ export const caveats: Table = {
   undeclaredColumn: { note: ({ name }) => l10n.t('the column “{0}” is not declared', name) },
   earlyClocks: { note: () => l10n.t('clocks are good from the start') },
   blockedLinks: { note: () => l10n.t('a kept message blocks its link') },
+  looserCondition: { note: () => l10n.t('a condition was true only in a looser model') },
+  noObservation: { note: () => l10n.t('nothing was observed') },
+  noRead: { note: () => l10n.t('no operation reads') },
+  noReadingWriter: { note: () => l10n.t('no process both writes and reads'), takesTick: true },
+  unenteredState: { note: ({ name }) => l10n.t('“{0}” is never entered', name) },
 }
 
 export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => caveats[kind]
@@ -766,6 +783,9 @@ export function untestedFields(untested: readonly Untested[]): {
   notes: Note[]
   mayBeVacuous?: true
 } {
-  const notes = untested.map((each) => notedAs(each).note(each))
+  const notes = untested.flatMap((each) => [
+    notedAs(each).note(each),
+    ...('meant' in each && each.meant ? [l10n.t('did you mean “{0}”?', each.meant)] : []),
+  ])
   return { untested, notes, ...(untested.some((each) => notedAs(each).takesTick) && { mayBeVacuous: true }) }
 }

@@ -4,7 +4,15 @@ import type { ImpossibleFault } from './assumptions/kinds.js'
 /** A reason why a verdict says less than it seems to. The `warnings` of the report say what to do. */
 export type Untested =
   /** The property, `within` or a `when` asks for a state or a tag that the machine does not have. */
-  | { readonly kind: 'unknownState' | 'unknownTag'; readonly name: string }
+  | { readonly kind: 'unknownState' | 'unknownTag'; readonly name: string; readonly meant?: string }
+  /** It reads a field that no node, message or child has. `meant` is a similar name that exists. */
+  | { readonly kind: 'unknownField'; readonly name: string; readonly meant?: string }
+  /** It compares a field with a text that no run has, and no code provides. */
+  | { readonly kind: 'unknownValue'; readonly name: string; readonly meant?: string }
+  /** A limit has ended the search for a premise of the property, so it may never occur. */
+  | { readonly kind: 'openPremise'; readonly text: string }
+  /** With these clients, even a store that forgets every write would satisfy the consistency model. */
+  | { readonly kind: 'noStaleRead' }
   /** The callback of a method such as `filter` has no `return`. */
   | { readonly kind: 'noResult'; readonly method: string }
   /** Runs that have the probability 0 may violate the property. */
@@ -42,7 +50,7 @@ export type Untested =
   /** A callback returns something that `method` ignores, or always takes for true. */
   | { readonly kind: 'ignoredResult'; readonly method: string }
   /** The property reads a key that no context ever has. */
-  | { readonly kind: 'unknownKey'; readonly name: string }
+  | { readonly kind: 'unknownKey'; readonly name: string; readonly meant?: string }
   /** The messages of a type are never sent, have no link, or only go to machines that do not know them. */
   | { readonly kind: 'lostMessage'; readonly name: string }
   /** Connections may break, but no message uses one. */
@@ -58,7 +66,7 @@ export type Untested =
   /** Only the runs that begin with the steps of `from` were checked. */
   | { readonly kind: 'prefix'; readonly steps: number }
   /** A monitor waits for an observation that no node makes. */
-  | { readonly kind: 'unseenObservation'; readonly name: string }
+  | { readonly kind: 'unseenObservation'; readonly name: string; readonly meant?: string }
   /** The monitor reads `from`, and gets the id of the node in place of this observation's own field. */
   | { readonly kind: 'replacedSender'; readonly name: string }
   /** In a `fifo` network, a message that is kept holds up those behind it. */

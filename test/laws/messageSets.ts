@@ -11,7 +11,8 @@ import { searchedSets } from '../server/search/messageSets/searchedSets.js'
 import { compareProofs } from '../server/search/proofs/compareProofs.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
-import { assertNothingHidden, checked, type Law, unlessRefused } from './support/law.js'
+import { withSlip } from './random/slips.js'
+import { assertNoNewTick, assertNothingHidden, checked, type Law, unlessRefused } from './support/law.js'
 
 const states = 400
 
@@ -53,11 +54,12 @@ async function compareVerdicts(spec: ProtocolSpec, length: number): Promise<stri
   if (!free) return undefined
   assertNothingHidden(free, bounded, 'with message sets', isLifted)
   assertNothingHidden(bounded, free, 'without message sets', isLifted)
+  assertNoNewTick(free, bounded, 'message sets')
   return 'verdicts'
 }
 
 function compareWithSets(spec: ProtocolSpec, choice: number): Promise<string | undefined> {
-  if (choice % 3 === 0) return compareVerdicts(spec, 1 + (choice % 2))
+  if (choice % 3 === 0) return compareVerdicts(withSlip(spec, choice >> 5), 1 + (choice % 2))
   return unlessRefused(async () => {
     const declared = protocolOf(spec)
     return inTask(() => pure(() => compareConfigurations(declared, spec, choice)))

@@ -1,4 +1,4 @@
-/** Law 2: neutral options are neutral. A search may end as `unknown`, or refuse, but no verdict changes. */
+/** Law 2: neutral options are neutral. A search may end as `unknown`, or refuse, but no verdict changes, and none gains a tick. */
 import fc from 'fast-check'
 import { only as withOnly } from '../../server/checker/attempts/attempt.js'
 import type { CheckOptions } from '../../server/checker/index.js'
@@ -8,8 +8,9 @@ import { NearMachines } from '../server/checker/cluster/nearMachines.js'
 import { crowdSpec, protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec } from './random/properties.js'
 import { type ProtocolSpec, propertyName, protocolOf } from './random/protocols.js'
+import { withSlip } from './random/slips.js'
 import { resumed } from './support/checkpoints.js'
-import { assertSameVerdicts, checked, type Law, limits, pick, unlessRefused } from './support/law.js'
+import { assertNoNewTick, assertSameVerdicts, checked, type Law, limits, pick, unlessRefused } from './support/law.js'
 import { assertRunsKept } from './support/probes.js'
 
 const isQuiet = (state: unknown): boolean => (state as { messages: readonly unknown[] }).messages.length === 0
@@ -143,12 +144,14 @@ export const neutralOptions: Law = {
       const [from, to] = choice % 2 === 0 ? [spec, other] : [other, spec]
       return assertRunsKept({ spec: from, choice }, change, { spec: to })
     }
-    const plain = await checked(protocolOf(spec))
+    const slipped = withSlip(spec, choice >> 5)
+    const plain = await checked(protocolOf(slipped))
     if (!plain) return undefined
-    const all = searches(spec, plain, choice >> 8)
+    const all = searches(slipped, plain, choice >> 8)
     const [change, search] = (isCrowd && pick({ symmetry: all.symmetry }, 0)) || pick(all, choice >> 2)!
     const report = await search()
     const decided = report ? assertSameVerdicts(plain, report, change) : 0
+    if (report) assertNoNewTick(plain, report, change)
     if (searchOptions[change]?.seconds) return timeLimited
     return decided > 0 ? change : undefined
   },

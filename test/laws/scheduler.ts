@@ -11,7 +11,8 @@ import { electionSpec } from './random/drawElections.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
-import { assertSameVerdicts, checked, type Law, limits, unlessRefused } from './support/law.js'
+import { withSlip } from './random/slips.js'
+import { assertNoNewTick, assertSameVerdicts, checked, type Law, limits, unlessRefused } from './support/law.js'
 import { aimedAt, watched } from './support/probes.js'
 
 /** With the smallest portion, each turn is as short as it can be. With the largest, a head start decides. */
@@ -82,7 +83,7 @@ export const scheduler: Law = {
   protocols: fc.oneof({ weight: 5, arbitrary: usual }, { weight: 1, arbitrary: electionSpec }),
   async verify({ spec, choice }) {
     if (spec.isElection) return verifyRising(spec)
-    const aimed = await withLateVerdict(spec, choice)
+    const aimed = await withLateVerdict(withSlip(spec, choice >> 5), choice)
     const plain = aimed && (await checked(protocolOf(aimed), { reductions: 'none' }))
     if (!plain) return undefined
     const scheduled = await checkScheduled(aimed, choice >> 3)
@@ -90,6 +91,7 @@ export const scheduler: Law = {
     assert.ok(scheduled || plain.limits.length > 0, 'Only the scheduled check is refused.')
     if (!scheduled) return undefined
     const decided = assertSameVerdicts(plain, scheduled, 'tiny thresholds')
+    assertNoNewTick(plain, scheduled, 'tiny thresholds')
     for (const [name, { verdict }] of Object.entries(plain.properties)) {
       const { text, verdict: other } = scheduled.properties[name] ?? {}
       if (verdict !== 'unknown' && plain.limits.length === 0) assert.notEqual(other, 'unknown', `"${name}": ${text}`)

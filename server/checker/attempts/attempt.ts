@@ -4,6 +4,7 @@ import type { Heir, Search, SearchOptions, ShortHorizon } from '../../search/ind
 import { type OrderRead, TimedOut } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { Orders } from '../cluster/tasks.js'
+import type { Vacuity } from '../untested/vacuity.js'
 import type { Evidence } from './evidence.js'
 import type { Thresholds } from './scheduler/thresholds.js'
 
@@ -20,6 +21,8 @@ export interface Attempt {
   /** The search adds to it. */
   readonly evidence: Evidence
   readonly thresholds: Thresholds
+  /** One for the whole check. */
+  readonly vacuity: Vacuity
   /** Set if it belongs to a strategy. The attempts that follow it up share these turns. */
   readonly turns?: Allowance
   /** May it, or an attempt that it follows up, run the user's code in states that no run reaches? */

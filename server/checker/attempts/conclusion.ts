@@ -49,6 +49,9 @@ export async function concludeSearch(
   }
   const found = paths.addEarlyVerdicts(await inTask(() => reportOf(search, liveness, runs, options, early, seconds)))
   await gatherEvidence(attempt.evidence, driver, found, speculate)
+  const hasOtherStates = options.messageSets || options.proofs || attempt.purpose === 'withoutBound'
+  if (!isUnseen && !hasOtherStates && !isLoosened(attempt.protocol))
+    await new Slices().run(attempt.vacuity.examine(search, found))
   const bounded = hasMetAllBounds(search) ? await surveyed(found, driver) : found
   const holding =
     isUnseen || !found.statistics.complete

@@ -187,7 +187,7 @@ export class AttemptLoop {
   /** One search: on a cluster, with other hunters, or here. */
   async *#searchWith(open: OpenAttempt, attempt: Attempt, options: SearchOptions): Work {
     const { hunters, machines, warnings } = this.helpers
-    const { protocol, premises, evidence } = attempt
+    const { protocol, premises } = attempt
     // Refuse what a cluster cannot do before connecting to it.
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await machines())
@@ -199,7 +199,7 @@ export class AttemptLoop {
     const forgotten = forgottenOf(protocol, premises.ignoredOrders)
     const { started, followUps } = open
     if (cluster) {
-      const report = await checkOnCluster(cluster, protocol, options, forgotten, started, evidence, warnings)
+      const report = await checkOnCluster(cluster, protocol, options, forgotten, started, attempt, warnings)
       return withPremises(report, attempt)
     }
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)

@@ -18,6 +18,7 @@ import { roundLess } from './rules/lessRounding.js'
 import { noteMessageBound } from './rules/messageBound.js'
 import { reuseIds } from './rules/reuseIds.js'
 import { noteRefusal, sayWhy } from './rules/sayWhy.js'
+import { seekPremises } from './rules/seekPremises.js'
 import { allowAnySendOrder } from './rules/sendOrder.js'
 import { measureSymmetry } from './rules/symmetryGain.js'
 import { verifyReductions } from './rules/verifyReductions.js'
@@ -72,6 +73,7 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
       ...ofCheck,
       ignoreMessageBound, // A bound on the number of messages cuts a transition every time: begin again without it.
       seekErrorsBeyondGoals, // The check has ended at its last goal: search a little further for unhandled errors.
+      seekPremises, // A property holds, and no search has told whether its premise occurs: check that as a goal.
     ],
   },
   beyondGoals: { rules: [...ofCheck, ignoreMessageBound], inherits: 'beyondGoals', isSpeculative: true },

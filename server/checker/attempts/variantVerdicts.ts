@@ -3,7 +3,7 @@ import { type Assumption, foundAssumptions, withAssumptions } from '../../wire/a
 import type { CheckReport, PropertyReport } from '../../wire/report.js'
 import { withWarnings } from '../report.js'
 import { looserModelText, withoutText } from '../sentences.js'
-import { mergeVerdicts, noteUntested } from './merge.js'
+import { mergeVerdicts } from './merge.js'
 import type { Variant } from './variants.js'
 
 export interface Checked extends Variant {
@@ -44,7 +44,7 @@ export function withVerdictsOf(
     taken.push(...names)
     if (names.length === 0) return merged
     const noted = withAssumptions(withWarningsOf(merged, checked, names), assumedBy(checked, names, merged))
-    return withLooserConditions(mergeVerdicts(noted, Object.fromEntries(verdicts)), checked, names)
+    return mergeVerdicts(noted, Object.fromEntries(verdicts))
   }, report)
 }
 
@@ -58,18 +58,6 @@ export function inPlaceOfSearch(report: CheckReport, all: readonly Checked[]): C
   const { statistics, vacuity, exercised } = last.report
   // What a looser model never does, the protocol never does. The reverse is not so.
   return { ...rest, limits: [], statistics, vacuity, exercised: last.without.length === 0 ? exercised : undefined }
-}
-
-/** @param report its `vacuity` is that of the protocol's own search */
-function withLooserConditions(report: CheckReport, { without }: Checked, names: readonly string[]): CheckReport {
-  const isUnmet = (name: string) =>
-    report.vacuity.antecedents.some((text) => text.startsWith(`${name}: `)) &&
-    !report.properties[name].untested?.some(({ kind }) => kind === 'condition')
-  const unmet = without.length > 0 ? names.filter(isUnmet) : []
-  return noteUntested(
-    report,
-    unmet.map((name) => [name, [{ kind: 'looserCondition' }]]),
-  )
 }
 
 function withWarningsOf(report: CheckReport, { without, report: own }: Checked, names: readonly string[]): CheckReport {

@@ -30,13 +30,15 @@ import {
   OtherDerivations,
   optionsFor,
   runThrough,
+  type Search,
   type ShownRun,
   stepFactsOf,
 } from '../../search/index.js'
 import { type ForgottenOrders, Model, now, OrderMatters, pure, Slices } from '../../semantics/index.js'
-import { Minimiser, neverTrueConditions } from '../../traces/index.js'
+import { Minimiser } from '../../traces/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
-import { type Evidence, hasTies } from '../attempts/evidence.js'
+import type { Attempt } from '../attempts/attempt.js'
+import { hasTies } from '../attempts/evidence.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../shownRuns.js'
@@ -73,7 +75,7 @@ export async function checkOnCluster(
   options: CheckOptions,
   forgotten: ForgottenOrders | undefined,
   started: number,
-  evidence: Evidence,
+  { evidence, vacuity }: Pick<Attempt, 'evidence' | 'vacuity'>,
   warnings: Set<string>,
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
@@ -107,6 +109,7 @@ export async function checkOnCluster(
     const model = pure(() => new Model(protocol, undefined, forgotten))
     const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started)
     const report = await check.report()
+    await new Slices().run(vacuity.examine(check.search, report))
     evidence.borders.learn(model, check.borderFacts)
     evidence.hasTies ||= hasTies(model)
     evidence.isRounded ||= stepFactsOf(model).rounding !== undefined
@@ -170,7 +173,7 @@ class ClusterCheck {
     this.#localSteps = [model.localStates.computed]
     this.#partitions = checkpoint.partitions
     const decided = search.findings.map(({ property }) => property)
-    const start = { counts: search.result.counts, decided, idle: neverTrueConditions(search) }
+    const start = { counts: search.result.counts, decided }
     this.#levels = new Levels(start, complete ? [] : awaitedNames(model.protocol), complete)
     this.#start = hashOf(JSON.stringify([this.#dictionary.initial, decided]))
     this.#isConfirmed = checkpoint.results.length === 0
@@ -178,6 +181,11 @@ class ClusterCheck {
     else if (checkpoint.start !== this.#start) throw new StaleCheckpoint()
     for (const results of checkpoint.results) this.#levels.add(results)
     this.#progress = new ClusterProgress(model, this.#levels)
+  }
+
+  /** It has the initial states, and what the partitions have noticed. */
+  get search(): Search {
+    return this.#search
   }
 
   get borderFacts(): BorderFacts[] {
@@ -321,13 +329,13 @@ class ClusterCheck {
   }
 
   async #performLevel(task: PartitionTask): Promise<LevelResult> {
-    const { idle, hasFault } = this.#levels
+    const { hasFault } = this.#levels
     const progress = (done: TaskProgress) => {
       this.#workingSince ??= now()
       if (task.parcels.length === this.#levels.count) this.#progress.tasks.set(task.partition, done)
     }
     const saved = this.#isConfirmed ? {} : { saved: this.#levels.saved(task.partition) }
-    const result = await this.#perform({ ...task, idle, expands: !hasFault, ...saved }, progress)
+    const result = await this.#perform({ ...task, expands: !hasFault, ...saved }, progress)
     progress({ distinct: result.distinct, expanded: result.distinct, generated: result.generated })
     return result
   }
@@ -392,7 +400,7 @@ class ClusterCheck {
       paths: undefined,
       growing: this.#progress.growing,
     }
-    const report = reportOf(search, new Liveness(search), this.#runs, options, ended, seconds, [...levels.idle])
+    const report = reportOf(search, new Liveness(search), this.#runs, options, ended, seconds)
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
     const advised = { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
     const cuts = [search.border.cutFacts, ...levels.results.flat().flatMap((each) => each.cuts ?? [])]

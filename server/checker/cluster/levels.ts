@@ -5,7 +5,6 @@
  */
 import type { Counts, SearchResult } from '../../search/index.js'
 import { OrderMatters } from '../../semantics/index.js'
-import type { IdleCondition } from '../../traces/index.js'
 import { sumOf } from '../../wire/collections.js'
 import { errorOf } from './partitionWorker.js'
 import type { LevelFinding, LevelResult, Parcel, SavedLevel, Stage } from './tasks.js'
@@ -21,7 +20,6 @@ export interface PlacedFinding extends LevelFinding {
 export interface Start {
   readonly counts: Counts
   readonly decided: readonly string[]
-  readonly idle: readonly IdleCondition[]
 }
 
 /** End of a search. `decidedIn`: level in which the last property was decided; `undefined` if no states are left. */
@@ -38,7 +36,6 @@ export class Levels {
   readonly findings: PlacedFinding[] = []
   /** Number of states up to the end of each level. */
   readonly ends: number[] = []
-  idle: readonly IdleCondition[]
   #unentered: readonly string[] | undefined
 
   /**
@@ -49,9 +46,7 @@ export class Levels {
     readonly start: Start,
     readonly awaited: readonly string[],
     readonly complete: boolean,
-  ) {
-    this.idle = start.idle
-  }
+  ) {}
 
   get count(): number {
     return this.results.length
@@ -76,12 +71,7 @@ export class Levels {
         this.findings.push(...fresh.map((finding) => ({ ...finding, level, partition, foundIn })))
       }
     }
-    for (const { idle, unentered } of results) {
-      this.idle = this.idle.filter((one) =>
-        idle.some((each) => each.property === one.property && each.text === one.text),
-      )
-      this.#unentered = unentered.filter((state) => !this.isEntered(state))
-    }
+    for (const { unentered } of results) this.#unentered = unentered.filter((state) => !this.isEntered(state))
   }
 
   /** Has any partition entered this state of a state machine? @param state its name as in the report */

@@ -13,7 +13,6 @@ import {
   prepared,
 } from '../../search/index.js'
 import { Model, NotPlainError, now, OrderMatters, pure, Slices, TickTooLong } from '../../semantics/index.js'
-import { neverTrueConditions } from '../../traces/index.js'
 import { only } from '../attempts/attempt.js'
 import { gapsOf } from '../exercised.js'
 import { CheckFolder } from './checkFolder.js'
@@ -88,7 +87,7 @@ export class PartitionWorker {
   async #confirm(part: Partition, task: LevelTask, saved: SavedLevel, folder: CheckFolder) {
     const isBounded = this.protocol.within !== undefined
     const expands = isBounded || judgesSuccessors(part.model)
-    const repeated = { ...task, decided: saved.decided, idle: [], expands }
+    const repeated = { ...task, decided: saved.decided, expands }
     const result = await new LevelWork(part, repeated, folder, this.options).result()
     if (result.isFull) return result
     const said = ({ receiving, expanding, outside }: SavedLevel | LevelResult) =>
@@ -158,13 +157,11 @@ class LevelWork {
     if (!isFull && part.search.isConsistent) await new Slices().run(part.noteSpent())
     if (goesOn && !isFull && part.search.isConsistent && !part.search.stopped && !expanding.fault)
       await new Slices().run(part.search.border.survey(part.search, part.model.protocol.within !== undefined))
-    const isReadable = !isFull && part.search.isConsistent && task.idle.length > 0
     return {
       ...{ receiving, expanding, isFull, ...sent },
       distinct: part.search.states.size - part.levelStart,
       configurations: part.search.configurations.size,
       bytes: part.search.bytes,
-      idle: isReadable ? neverTrueConditions(part.search, part.levelStart, task.idle) : [],
       border: part.search.border.facts,
       cuts: part.search.border.cutFacts,
       judging: judgingOf(part.search),

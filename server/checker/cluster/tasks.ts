@@ -2,7 +2,6 @@
 
 import type { BorderFacts, Choice, CutFacts, Incident, SharedAction } from '../../search/index.js'
 import type { OrderMatters } from '../../semantics/index.js'
-import type { IdleCondition } from '../../traces/index.js'
 import type { Judging } from './judging.js'
 
 /** Files that all machines can read and write. Names are paths with `/`. */
@@ -70,8 +69,6 @@ export interface PartitionTask {
 
 /** Task to receive and expand the next level, whose states are in the last `parcels`. */
 export interface LevelTask extends PartitionTask {
-  /** Antecedents of properties (the `p` in "if `p`, then `q`") that no state has satisfied so far. */
-  readonly idle: readonly IdleCondition[]
   /** `false`: the states of the level are only judged, because the check ends afterwards. */
   readonly expands: boolean
   /** Checkpointed levels that the partition must confirm first. Only in the first task after a resume. */
@@ -136,8 +133,6 @@ export interface LevelResult {
   readonly page: string | undefined
   /** The files with the level's successors, by the partition that receives them. */
   readonly shards: readonly (readonly Shard[])[]
-  /** The antecedents in the task's `idle` that no state of this level satisfies either. */
-  readonly idle: readonly IdleCondition[]
   /** States of machines that the partition has never seen entered. Only partitions run abstract machines. */
   readonly unentered: readonly string[]
   /** What the partition has seen at the bound. Checkpoints leave it out, because their levels are judged again. */

@@ -2,9 +2,9 @@
 import type { KnownProperty } from '../../properties/index.js'
 import type { CheckOptions, Search } from '../../search/index.js'
 import type { ColumnFault } from '../../semantics/index.js'
-import type { IdleCondition } from '../../traces/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
 import type { Untested } from '../../wire/untested.js'
+import { MissingNames } from './missingNames.js'
 import { untestedOf } from './ofProperty.js'
 import { untestedByServices } from './standIns.js'
 import { untestedAround } from './surroundings.js'
@@ -13,15 +13,15 @@ import { untestedAround } from './surroundings.js'
 export function untestedIn(
   search: Search,
   options: CheckOptions,
-  idle: readonly IdleCondition[],
   impossible: readonly ImpossibleFault[],
   columns: readonly ColumnFault[],
 ): (name: string, property: KnownProperty) => Untested[] {
   const ofServices = untestedByServices(search.model)
+  const missing = new MissingNames(search.model)
   let around: Untested[] | undefined
   return (name, property) => [
-    ...idle.flatMap(({ property: by, text }) => (by === name ? ({ kind: 'condition', text } as const) : [])),
-    ...untestedOf(name, property, search, options),
+    ...missing.of(name, property),
+    ...untestedOf(name, property, search),
     ...(around ??= untestedAround(search, options, impossible)),
     ...ofServices,
     ...columns.flatMap(({ untested }) => untested ?? []),

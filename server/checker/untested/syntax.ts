@@ -1,6 +1,6 @@
 /** Slips that the source of a property shows, and that make a test always true or always false. */
 import { type AnyFunction, nodesIn } from '../../code/functions.js'
-import { type AnyNode, childrenOf, memberOf, nameOf } from '../../code/syntax.js'
+import { type AnyNode, childrenOf, memberOf } from '../../code/syntax.js'
 import type { Untested } from '../../wire/untested.js'
 
 const testing = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
@@ -23,22 +23,6 @@ export function slipsInCallbacks(value: AnyFunction): Untested[] {
     return isList ? [{ kind: 'ignoredResult', method }] : []
   })
 }
-
-/** The `b` of each `a.owner.b`. */
-export const membersOf = (owner: string, value: AnyFunction): string[] =>
-  nodesIn(value).flatMap((node) =>
-    node.type === 'MemberExpression' && nameOf(node.object) === owner ? memberOf(node) || [] : [],
-  )
-
-export const contextKeysIn = (value: AnyFunction): string[] => membersOf('context', value)
-
-/** The `a` and `b` of each `context.a.b`. */
-export const nestedKeysIn = (value: AnyFunction): [outer: string, inner: string][] =>
-  nodesIn(value).flatMap((node): [string, string][] => {
-    if (node.type !== 'MemberExpression' || node.object.type !== 'MemberExpression') return []
-    const [outer, inner] = [memberOf(node.object), memberOf(node)]
-    return outer && inner && nameOf(node.object.object) === 'context' ? [[outer, inner]] : []
-  })
 
 const isFunction = (node: AnyNode) => node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression'
 

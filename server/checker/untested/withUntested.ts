@@ -21,7 +21,7 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
     const known = properties[name]
     if (known?.verdict !== 'holds') continue
     const own = [
-      ...(known.untested ?? []),
+      ...withoutConsequences(known.untested ?? []),
       ...(known.without?.includes('from') ? [] : prefixIn(report)),
       ...acceptedBy(property),
       ...slipsIn(property),
@@ -37,6 +37,10 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
   const all = [...new Set([...(report.warnings ?? []), ...warnings])]
   return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
 }
+
+/** Without any result, there is no stale one either. */
+const withoutConsequences = (all: readonly Untested[]): readonly Untested[] =>
+  all.some(({ kind }) => kind === 'noOperation') ? all.filter(({ kind }) => kind !== 'noStaleRead') : all
 
 const withoutRepeats = (all: readonly Untested[]): Untested[] => [
   ...new Map(all.map((each) => [JSON.stringify(each), each])).values(),

@@ -141,6 +141,11 @@ export class Agreements {
     return this.#states[state].mistake
   }
 
+  /** Has a read agreed with the writes since the last of them? */
+  hasRead(state: number): boolean {
+    return this.#states[state].believed.size > 0
+  }
+
   /** Contents of the state as plain values. */
   content(state: number): object {
     const { sequential } = this

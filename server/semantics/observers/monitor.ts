@@ -106,7 +106,7 @@ export class Monitor implements Observer {
   #intern({ key, snapshot }: Placed): number {
     return getOrMake(this.#numbers, key, () => {
       this.coverage.visited(snapshot._nodes)
-      if (this.#states.length > 0) this.coverage.movedObservers.add(this.property)
+      if (this.#states.length > 0) this.coverage.testedObservers.add(this.property)
       return this.#states.push({ key, snapshot }) - 1
     })
   }

@@ -11,12 +11,13 @@ import { propertyError } from '../../../protocols/model/refusal.js'
 import { unlessThrown } from '../../wire/errors.js'
 import { Agreements } from '../consistency/agreements.js'
 import { Histories } from '../consistency/histories.js'
-import { sequentialOf } from '../consistency/transactions/transactions.js'
+import { isIsolationLevel, sequentialOf } from '../consistency/transactions/transactions.js'
 import type { Coverage } from '../coverage.js'
 import { Linearizations, unexplained } from '../linearizability/linearizations.js'
 import type { Sequential } from '../linearizability/sequential.js'
 import type { CanonicalValues } from '../values/values.js'
 import type { Observer, ObserverContent } from './observer.js'
+import { type GrowingHistory, StaleReads } from './staleReads.js'
 
 /** An observation that belongs to the history of operations. */
 type HistoryObservation =
@@ -68,13 +69,6 @@ export type OperationsProperty = Extract<
   { kind: 'linearizable' | 'eventuallyConsistent' | WeakPromise | IsolationLevel }
 >
 
-/** An incremental history checker whose states are ids. The violating state {@link unexplained} is absorbing. */
-type GrowingHistory = Pick<
-  Linearizations,
-  'initial' | 'invoke' | 'respond' | 'fail' | 'content' | 'renamed' | 'waitingOf'
-> &
-  Partial<Pick<Agreements, 'mistake' | 'ended'>>
-
 function growingHistory(kind: OperationsProperty['kind'], sequential: Sequential, mayFail: boolean): GrowingHistory {
   if (kind === 'linearizable' || kind === 'strictlySerializable') return new Linearizations(sequential)
   return kind === 'eventuallyConsistent' ? new Agreements(sequential) : new Histories(kind, sequential, mayFail)
@@ -85,6 +79,8 @@ export class RecordedHistory implements Observer {
   readonly initial: number
   readonly #history: GrowingHistory
   readonly #sequential: Sequential
+  /** `undefined` once the property is known to be at risk, and for isolation levels, which may allow stale reads. */
+  #staleReads: StaleReads | undefined
   /** The states to which invocations alone lead. */
   readonly #beforeResults = new Set<number>()
 
@@ -104,6 +100,9 @@ export class RecordedHistory implements Observer {
     this.#history = growingHistory(promise.kind, this.#sequential, mayFail)
     this.initial = this.#history.initial
     this.#beforeResults.add(this.initial)
+    if (isIsolationLevel(promise.kind)) return
+    const own = sequentialOf(promise)
+    this.#staleReads = new StaleReads(growingHistory(promise.kind, own, mayFail), own)
   }
 
   after(state: number, node: number, observation: EventObject): number {
@@ -112,31 +111,40 @@ export class RecordedHistory implements Observer {
     return namingProperty(this.property, () => {
       if (event.type === 'invoke') {
         this.coverage.operation(event.operation, false)
-        this.#noteAccess(event.process, event.operation)
         const waiting = state === unexplained ? undefined : this.#history.waitingOf(state, event.process)
         this.coverage.hasRepeatedOperation ||=
           waiting !== undefined && isDeepStrictEqual(this.#sequential.operationAt(waiting), event.operation)
-        const next = this.#history.invoke(state, event.process, event.operation)
+        const next = this.#step(state, (history, at) => history.invoke(at, event.process, event.operation))
         if (this.#beforeResults.has(state)) this.#beforeResults.add(next)
         else this.coverage.hasLaterOperation = true
         return next
       }
-      if (event.type === 'fail') return this.#history.fail(state, event.process)
-      const next = this.#history.respond(state, event.process, event.result)
+      if (event.type === 'fail') return this.#step(state, (history, at) => history.fail(at, event.process))
+      const next = this.#step(state, (history, at) => history.respond(at, event.process, event.result))
+      this.#noteRisk(state, event.process)
       const answered = state === unexplained ? undefined : this.#history.waitingOf(state, event.process)
       if (answered !== undefined) this.coverage.operation(this.#sequential.operationAt(answered), true)
       return next
     })
   }
 
-  /** Without its digits, the name of a process is the same under symmetry, and in most cases that of its role. */
-  #noteAccess(process: string, operation: unknown): void {
-    const access = unlessThrown(() => this.#sequential.spec.accessOf?.(operation))
-    this.coverage.access({ property: this.property, role: process.replace(/\d/g, ''), access })
+  #step(state: number, step: (history: GrowingHistory, state: number) => number): number {
+    const next = step(this.#history, state)
+    this.#staleReads?.follow(state, next, step)
+    return next
+  }
+
+  #noteRisk(state: number, process: string): void {
+    if (this.#staleReads && !unlessThrown(() => this.#staleReads!.mayViolate(state, process))) return
+    this.#staleReads = undefined
+    this.coverage.testedObservers.add(this.property)
   }
 
   ended(passed: readonly number[]): number {
-    return this.#history.ended?.(passed) ?? passed[passed.length - 1]
+    const last = passed[passed.length - 1]
+    const next = this.#history.ended?.(passed) ?? last
+    this.#staleReads?.follow(last, next, (_, twin) => twin)
+    return next
   }
 
   violation(state: number): string | undefined {
@@ -156,6 +164,6 @@ export class RecordedHistory implements Observer {
   }
 
   renamed(state: number, rename: (value: unknown) => unknown): number {
-    return this.#history.renamed(state, rename)
+    return this.#step(state, (history, at) => history.renamed(at, rename))
   }
 }

@@ -113,7 +113,7 @@ export class Refinement {
       const { sortedKey } = canonical
       const first = this.#firsts.get(sortedKey) ?? this.#all.length
       this.#firsts.set(sortedKey, first)
-      if (this.#all.length > 0) this.coverage.movedObservers.add(this.property)
+      if (this.#all.length > 0) this.coverage.testedObservers.add(this.property)
       // Resolve the state again, so that the snapshot is the same whether the machine or the mapping reached it first.
       return this.#all.push({ snapshot: this.#resolved(value, this.values.of(context).value), first }) - 1
     })

@@ -46,6 +46,8 @@ export interface PropertySpec {
   readonly fairness?: Fairness | undefined
   /** Is it a `forEach` whose second instance has the two claims exchanged? */
   readonly isForEach?: boolean
+  /** An invariant that holds anyway. Its premise is the claim, or it reads a field that does not exist. */
+  readonly slip?: 'premise' | 'field'
 }
 
 /** What decides each kind of property, and how often it is drawn. */
@@ -178,6 +180,8 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
   const object = (traits.hasLists ? listMap() : register(0)) as SequentialSpec<unknown, unknown, unknown>
   switch (spec.kind) {
     case 'always':
+      if (spec.slip === 'premise') return make.always(p, (view) => p(view) || q(view))
+      if (spec.slip === 'field') return make.always((view) => !Object(view[traits.ids[0]![0]!]![0]!.context).misspelt)
       return make.always((view) => p(view) || q(view), reason)
     case 'reachable':
     case 'quiescent':

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../server/checker/index.js'
+import { untestedFields } from '../../../server/wire/caveats.js'
 import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
 import type { ProtocolSpec } from '../random/protocols.js'
 
@@ -100,6 +101,19 @@ export function assertNothingHidden(
 export function assertSameVerdicts(first: CheckReport, second: CheckReport, change: string): number {
   assertNothingHidden(second, first, `without ${change}`)
   return assertNothingHidden(first, second, `with ${change}`)
+}
+
+/** Only a search of all states looks for these; see `blindSpots.ts`. An open premise may be settled by a stronger one. */
+const searchDependent = ['timelock', 'restless', 'openPremise']
+
+/** Asserts that a search gives no tick that the plain search withholds. */
+export function assertNoNewTick(plain: CheckReport, other: CheckReport, change: string): void {
+  for (const [name, { untested = [] }] of Object.entries(plain.properties)) {
+    const { notes, mayBeVacuous } = untestedFields(untested.filter(({ kind }) => !searchDependent.includes(kind)))
+    const found = other.properties[name]
+    if (mayBeVacuous && found?.verdict === 'holds')
+      assert.ok(found.mayBeVacuous, `"${name}" gets a tick with ${change}, in spite of: ${notes.join('; ')}`)
+  }
 }
 
 /** One of the entries of a table that apply. */

@@ -65,6 +65,17 @@ test('the lens of a protocol runs its checks, or adds a check if there is none; 
   assert.deepEqual(await lenses(notebook, 0), [check, ...others])
 })
 
+test('a property with a type error gets no tick', async () => {
+  const mistyped = `${declaration.replace("!one.matches('green')", 'one.up !== 1')}\nawait check(lights)`
+  const notebook = await editor.open('mistyped.protocol.md', [mistyped])
+  await notebook.diagnostics(0)
+  await run(notebook, 0)
+  assert.deepEqual((await lenses(notebook, 0)).slice(-2), [
+    [7, '$(warning) holds: the property has a type error'],
+    [8, '$(pass) reached in 1 step'],
+  ])
+})
+
 longTest('properties show the verdicts of a protocol and of its variant', async () => {
   const notebook = await editor.open('variants.protocol.md', [
     declaration,

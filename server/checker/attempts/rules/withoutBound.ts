@@ -10,6 +10,7 @@ import { withEachInstance } from '../../../../protocols/model/forEach.js'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { idModeOf, watchMessages, withIds } from '../../../semantics/index.js'
 import { foundAssumptions, withAssumptions } from '../../../wire/assumptions.js'
+import { untestedFields } from '../../../wire/caveats.js'
 import { traitsOf } from '../../../wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../wire/report.js'
 import { number } from '../../../wire/text/amounts.js'
@@ -49,8 +50,9 @@ function* decideWithSet(protocol: Protocol, report: CheckReport): Proposals {
   const verdicts = known.map((name) => {
     const text = `${guaranteeText(asSet, name)} This is so without \`within\`, too: all ${number(unbounded.statistics.distinct)} states of a network that may repeat messages were visited.`
     const { kind, untested } = unbounded.properties[name]
-    const almostSure = untested?.filter((each) => each.kind === 'almostSure') ?? []
-    return [name, { kind, verdict: 'holds', text, ...(almostSure.length > 0 && { untested: almostSure }) }] as const
+    // Other notes may be about the looser network.
+    const kept = untested?.filter((each) => each.kind === 'almostSure' || untestedFields([each]).mayBeVacuous) ?? []
+    return [name, { kind, verdict: 'holds', text, ...(kept.length > 0 && { untested: kept }) }] as const
   })
   return mergeVerdicts(withAssumptions(report, foundAssumptions(unbounded)), Object.fromEntries(verdicts))
 }

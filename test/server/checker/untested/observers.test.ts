@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { createMachine, emit } from 'xstate'
 import { kvMap, register } from '../../../../protocols/library/index.js'
-import { longTest, test } from '../../../effort.js'
+import { test } from '../../../effort.js'
 import { invoking, type Kinds, linesOf, pay, vacuous } from './shop.js'
 
 test('a monitor that has seen nothing says so', async () => {
@@ -12,7 +12,7 @@ test('a monitor that has seen nothing says so', async () => {
   })
   const nodes = { buyer: { machine: createMachine({ on: { pay: { actions: emit({ type: 'paid' }) } } }) } }
   const [line] = await linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
-  assert.match(line, /^✓ .* · nothing was observed$/)
+  assert.equal(line, `${vacuous}“payed” is never observed · did you mean “paid”?`)
 })
 
 test('an operation that never gets its result is named', async () => {
@@ -21,7 +21,7 @@ test('an operation that never gets its result is named', async () => {
   const nodes = { buyer: { machine: createMachine({ on: { pay: { actions } } }) } }
   for (const kind of ['linearizable', 'sequentiallyConsistent', 'eventuallyConsistent'] as const) {
     const [line] = await linesOf({ nodes, properties: (kinds: Kinds) => ({ safe: kinds[kind](register(0)) }) })
-    assert.match(line, /^✓ .* · “read” never has a result$/)
+    assert.match(line, /^\? .* · “read” never has a result$/)
   }
 })
 
@@ -45,7 +45,7 @@ test('a monitor must stay in a violation, and says what it has waited for in vai
     return linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
   }
   await assert.rejects(watching({ paid: 'bad' }, { always: 'fine' }), /leaves "bad", which is tagged violation/)
-  assert.match((await watching({ paid: {}, payed: 'bad' }, {}))[0], /^✓ .* · “payed” is never observed$/)
+  assert.match((await watching({ paid: {}, payed: 'bad' }, {}))[0], /^\? .* · “payed” is never observed · did/)
 })
 
 test("a monitor that misses a child's skipped action says so", async () => {
@@ -71,9 +71,12 @@ test('operations that begin with their nodes get no tick, and one that is retrie
   }
   assert.equal(
     await withClient({ entry: read, on: { pay: { actions: [read, answer] } } }, 2),
-    `${vacuous}the nodes start at once, in one order · a retry counts as a new operation`,
+    `${vacuous}no stale read could violate it · the nodes start at once, in one order · a retry counts as a new operation`,
   )
-  assert.match(await withClient({ on: { pay: { actions: [read, answer] } } }, 2), /^✓ .* states$/)
+  assert.match(
+    await withClient({ on: { pay: { actions: [read, answer] } } }, 2),
+    /Shop · no stale read could violate it$/,
+  )
   const twice = await withClient(
     {
       entry: read,
@@ -81,10 +84,10 @@ test('operations that begin with their nodes get no tick, and one that is retrie
     },
     2,
   )
-  assert.match(twice, /^✓ .* · the first operations always overlap/)
+  assert.match(twice, / · the first operations always overlap/)
 })
 
-test('a monitor that never changes is named, and one that loses a field has no tick', async () => {
+test('a monitor that never changes keeps its tick only if it was at risk, and loses no field', async () => {
   const watching = (emitted: object, paid: object) => {
     const watcher = createMachine({
       initial: 'fine',
@@ -94,7 +97,8 @@ test('a monitor that never changes is named, and one that loses a field has no t
     return linesOf({ nodes: { buyer }, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
   }
   const fromFrozen = { guard: ({ event }: { event: { from: string } }) => event.from === 'frozen', target: 'bad' }
-  assert.match((await watching({}, fromFrozen))[0], /^✓ .* · its machine never changes$/)
+  assert.match((await watching({}, fromFrozen))[0], /^✓ .* states$/)
+  assert.deepEqual(await watching({}, {}), [`${vacuous}its machine never changes`])
   assert.match(
     (await watching({ from: 'frozen' }, fromFrozen))[0],
     /^[^✓].*may test nothing.*“paid” loses its field “from”/,
@@ -113,7 +117,7 @@ test('a map refuses operations that it would judge wrongly', async () => {
   await assert.rejects(doing({ type: 'rename', key: 'a', to: 'b' }, { ...kvMap({ a: 1 }), apply }), /also changes "b"/)
 })
 
-longTest('a history without reads is named, and `readYourWrites` needs a process that does both', async () => {
+test('a history gets its tick only if a stale read would violate it', async () => {
   const write = (value: number) => [
     emit({ type: 'invoke', operation: { type: 'write', value } }),
     emit({ type: 'respond' }),
@@ -123,13 +127,21 @@ longTest('a history without reads is named, and `readYourWrites` needs a process
     emit({ type: 'respond', result }),
   ]
   const doing = (actions: object[]) => ({ machine: createMachine({ on: { pay: { actions: actions as never } } }) })
-  const lineWith = async (kind: 'linearizable' | 'readYourWrites', ofBuyer: object[], ofShop: object[]) => {
+  const lineWith = async (
+    kind: 'linearizable' | 'readYourWrites' | 'monotonicReads' | 'eventuallyConsistent',
+    ofBuyer: object[],
+    ofShop: object[],
+  ) => {
     const nodes = { buyer: doing(ofBuyer), shop: doing(ofShop) }
     const properties = (kinds: Kinds) => ({ safe: kinds[kind](register(0)) })
     return (await linesOf({ nodes, inputs: { buyer: pay, shop: pay }, properties }))[0]
   }
-  assert.match(await lineWith('linearizable', write(1), write(2)), /^✓ .* · no operation reads$/)
-  assert.match(await lineWith('linearizable', write(0), read(0)), /^✓ .* states$/)
-  assert.equal(await lineWith('readYourWrites', write(1), read(0)), `${vacuous}no process both writes and reads`)
+  const untested = `${vacuous}no stale read could violate it`
+  assert.equal(await lineWith('linearizable', write(1), write(2)), untested)
+  assert.equal(await lineWith('linearizable', write(0), read(0)), untested)
+  for (const kind of ['readYourWrites', 'monotonicReads', 'eventuallyConsistent'] as const) {
+    assert.equal(await lineWith(kind, write(1), read(0)), untested)
+    assert.match(await lineWith(kind, [...write(1), ...read(1), ...read(1)], []), /^✓ .* states$/)
+  }
   assert.match(await lineWith('readYourWrites', [...write(1), ...read(1)], read(0)), /^✓ .* states$/)
 })

@@ -47,7 +47,10 @@ test('a property that reads nothing of the state holds with a warning', async ()
 })
 
 test('a state or a tag that no machine has takes the tick from a verdict', async () => {
-  assert.equal(await lineOf(({ buyer }) => !buyer[0].matches('payed')), `${vacuous}the machine has no state “payed”`)
+  assert.equal(
+    await lineOf(({ buyer }) => !buyer[0].matches('payed')),
+    `${vacuous}the machine has no state “payed” · did you mean “paid”?`,
+  )
   assert.equal(await lineOf(({ buyer }) => !buyer[0].hasTag('paid')), `${vacuous}the machine has no tag “paid”`)
   const when = ({ buyer }: AnyView) => buyer[0].matches('ready')
   const line = await lineOf(({ buyer }) => buyer[0].up, { inputs: { buyer: [{ ...pay[0], when }] } })
@@ -67,9 +70,12 @@ longTest('nested states, those of children and those of other roles are known by
   const isOut = (node: AnyView[string][0]) => node.matches('open.full') || node.matches({ open: 'full' })
   const right = ({ buyer, till }: AnyView) =>
     ![...buyer, ...till].some(isOut) && !jobOf(till).matches('stuck') && !jobOf(till).hasTag('bad')
-  assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states · “open.full” is never entered$/)
+  assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states$/)
   assert.match(await lineOf(({ till }) => !till[0].matches('paid'), { nodes }), /^\? .* no state “paid”$/)
-  assert.match(await lineOf(({ till }) => !till[0].matches('full'), { nodes }), /^\? .* no state “full”$/)
+  assert.match(
+    await lineOf(({ till }) => !till[0].matches('full'), { nodes }),
+    /^\? .* no state “full” · did you mean “open.full”\?$/,
+  )
   assert.match(await lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }), /^\? .* no state “hung”$/)
 })
 
@@ -155,7 +161,7 @@ test('callbacks without an effect, and keys that no context has, are named', asy
     return true
   })
   assert.equal(inLoop, `${vacuous}the callback of “forEach” has no effect`)
-  assert.match(await lineOf(({ buyer }) => buyer[0].context.debt !== 1), /^✓ .* · no context has “debt”$/)
+  assert.match(await lineOf(({ buyer }) => buyer[0].context.debt !== 1), /^\? .* · no context has “debt”$/)
 })
 
 test('a state that no property can see, and a goal that is true from the start, get no tick', async () => {
@@ -168,7 +174,7 @@ test('a state that no property can see, and a goal that is true from the start, 
     await lineOf(({ buyer }) => !buyer[0].matches('paying'), { nodes }),
     `${vacuous}“paying” is always left at once`,
   )
-  assert.match(await lineOf(({ buyer }) => !buyer[0].matches('lost'), { nodes }), /^✓ .* · “lost” is never entered$/)
+  assert.match(await lineOf(({ buyer }) => !buyer[0].matches('lost'), { nodes }), /^✓ .* states$/)
   const properties = ({ eventually }: Kinds) => ({ safe: eventually(({ buyer }) => !buyer[0].matches('paying')) })
   assert.deepEqual(await linesOf({ properties }), [`${vacuous}true from the start`])
 })
@@ -184,7 +190,7 @@ test('a frontier says what its largest check has not tested', async () => {
   assert.equal(safe.text, 'Holds with up to 1 crash. But: the machine has no tag “late”.')
 })
 
-test('an invariant over a key that never changes says so', async () => {
+test('that a key keeps its good value is the success, and no note', async () => {
   const counting = (step: number) => ({
     buyer: {
       machine: createMachine({
@@ -194,7 +200,7 @@ test('an invariant over a key that never changes says so', async () => {
     },
   })
   const isOnce = ({ buyer }: AnyView) => buyer[0].context.paid <= 1
-  assert.match(await lineOf(isOnce, { nodes: counting(0) }), /^✓ .* · “paid” never changes$/)
+  assert.match(await lineOf(isOnce, { nodes: counting(0) }), /^✓ .* states$/)
   assert.match(await lineOf(isOnce, { nodes: counting(1) }), /^✓ .* states$/)
 })
 
@@ -202,7 +208,7 @@ test('a child or a key of its context that never exists is named', async () => {
   const parent = invoking({ src: createMachine({ context: { runs: 0 } }) })
   type View = { buyer: { children: Record<string, { context: Record<string, number> } | undefined> }[] }
   const lineFor = (predicate: (state: View) => boolean) => lineOf(predicate as never, parent)
-  assert.match(await lineFor(({ buyer }) => !buyer[0].children.task), /· task never runs its machine$/)
+  assert.match(await lineFor(({ buyer }) => !buyer[0].children.task), /· there is no field “task”$/)
   assert.match(await lineFor(({ buyer }) => !buyer[0].children.job?.context.count), /· no context has “count”$/)
   assert.doesNotMatch(await lineFor(({ buyer }) => !buyer[0].children.job?.context.runs), /never|no context/)
 })
@@ -215,7 +221,7 @@ longTest('a key inside a key of a context is named if no state has it', async ()
     }
   }
   const isOnce = ({ buyer }: AnyView) => buyer[0].context.values.paid !== 2 && !buyer[0].context.last?.sum
-  assert.match(await lineOf(isOnce, noting('shop:paid')), /^✓ .* · no context has “values.paid”$/)
+  assert.match(await lineOf(isOnce, noting('shop:paid')), /^\? .* · no context has “values.paid”$/)
   assert.match(await lineOf(isOnce, noting('paid')), /^✓ .* states$/)
 })
 

@@ -1,0 +1,88 @@
+/** The first question of the tick: does a property read something that no run has, and no code provides? */
+import type { AnyStateMachine } from 'xstate'
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { nameOf, stringOf } from '../../code/syntax.js'
+import type { KnownProperty } from '../../properties/index.js'
+import { unprepared } from '../../search/index.js'
+import { type Model, membersReadBy } from '../../semantics/index.js'
+import { functionsOf } from '../../traces/index.js'
+import type { Untested } from '../../wire/untested.js'
+import { type FailedRead, failedReads } from './failedReads.js'
+import { Vocabulary } from './vocabulary.js'
+
+export class MissingNames {
+  readonly #vocabulary: Vocabulary
+  #ofBounds: Untested[] | undefined
+
+  constructor(readonly model: Model) {
+    this.#vocabulary = new Vocabulary(model)
+  }
+
+  /** What `within` or a `when` lacks concerns every property. */
+  of(name: string, property: KnownProperty): Untested[] {
+    const { protocol, inputs, askedNames } = this.model
+    const bounds = new Set([unprepared(protocol).within, ...inputs.map(({ when }) => when)])
+    this.#ofBounds ??= [...bounds].flatMap((bound) => (bound ? this.#readBy(bound) : []))
+    // A name that is no property's is that of `within`, `initially` or the condition of an input.
+    const asked = askedNames.unknown.filter(({ by }) => by === name || !Object.hasOwn(protocol.properties, by))
+    return [
+      ...asked.map(({ by: _, ...unknown }) => unknown),
+      ...functionsOf(property).flatMap(([, own]) => this.#readBy(own, property.judges !== 'pairs')),
+      ...(property.kind === 'monitor' ? this.#awaitedBy(property.machine) : []),
+      ...this.#ofBounds,
+    ]
+  }
+
+  #readBy(read: AnyFunction, takesStates = true): Untested[] {
+    const failed = takesStates ? failedReads(this.model, read) : []
+    const absent = failed.filter((each) => !this.#exists(each))
+    // A computed key may rightly be absent, and so may one that a library probes for.
+    const named = absent.length > 0 ? membersReadBy([read]) : undefined
+    return [...absent.flatMap((each) => (named!.has(each.key) ? this.#described(each) : [])), ...this.#comparedBy(read)]
+  }
+
+  #exists({ path, key, isData }: FailedRead): boolean {
+    if (!isData) return false
+    // Further inside, a text may become a key, as in `{ [name]: 1 }`.
+    return this.#vocabulary.has('keys', key) || (path.at(-1) !== 'context' && this.#vocabulary.has('texts', key))
+  }
+
+  #described({ path, key, isData, others }: FailedRead): Untested {
+    const start = path.lastIndexOf('context') + 1
+    if (start > 0) return suggesting({ kind: 'unknownKey', name: [...path.slice(start), key].join('.') }, key, others)
+    const isOfContext = !isData && this.model.localStates.all.some(({ context }) => key in context)
+    // Views have few fields with short names, so `state` would be taken for `status`.
+    const meant = isOfContext ? `context.${key}` : nearest(key, [...others], Math.floor(key.length / 4))
+    return { kind: 'unknownField', name: key, ...(meant && { meant }) }
+  }
+
+  /** No proxy sees the text in `message.type === 'vote'`, so these come from the source. */
+  #comparedBy(read: AnyFunction): Untested[] {
+    const vocabulary = this.#vocabulary
+    return nodesIn(read).flatMap((node): Untested | [] => {
+      if (node.type !== 'BinaryExpression' || !/^[!=]==?$/.test(node.operator)) return []
+      const [field, literal] = stringOf(node.left) ? [node.right, node.left] : [node.left, node.right]
+      const [key, name] = [nameOf(field.type === 'ChainExpression' ? field.expression : field), stringOf(literal)]
+      const isOfState = name && (key === 'type' || key === 'value' || vocabulary.ofRuns.keys.has(key))
+      if (!isOfState || vocabulary.has('texts', name)) return []
+      return suggesting({ kind: 'unknownValue', name }, name, vocabulary.ofRuns.texts)
+    })
+  }
+
+  /** The observation `effect.job.charge` comes from an action `charge`. */
+  #awaitedBy(monitor: AnyStateMachine): Untested[] {
+    const { emitted } = this.model.coverage
+    const isProvided = (word: string) => this.#vocabulary.has('texts', word) || this.#vocabulary.has('keys', word)
+    return (eventsOf(monitor) ?? [])
+      .filter((type) => !emitted.has(type) && !isProvided(type.replace(/^effect\.(.*\.)?/, '')))
+      .map((name) => suggesting({ kind: 'unseenObservation', name }, name, emitted))
+  }
+}
+
+/** The candidates are sorted, because the order in which a search meets them depends on its threads. */
+function suggesting<T extends Untested>(untested: T, name: string, candidates: Iterable<string>): T {
+  const meant = nearest(name, [...candidates].sort())
+  return meant ? { ...untested, meant } : untested
+}
