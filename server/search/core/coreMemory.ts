@@ -172,7 +172,7 @@ export const field = {
   conditions: 588,
   queues: 592,
   macroSteps: 596,
-  looks: 600,
+  projections: 600,
   catalogue: 700,
   postpones: 704,
   symmetry: 708,

@@ -9,22 +9,22 @@ export const reductions = {
     trap: 'test/server/search/reductions/macroStepTraps.test.ts',
     test: 'a message is revived by a local state',
   },
-  looksUnverified: {
+  projectionsUnverified: {
     file: 'server/search/reductions/macroSteps/macroSteps.ts',
-    replace: 'knowledge.looks.isOutdated || ',
+    replace: 'knowledge.projections.isOutdated || ',
     by: '',
     trap: 'test/server/search/reductions/macroStepTraps.test.ts',
     test: 'a property reads more in a state that the walks have not met',
   },
-  quietWithAnotherLook: {
-    file: 'server/search/reductions/macroSteps/places.ts',
-    replace: ' && this.looks.of(after.local) === this.looks.of(from.local)',
+  invisibleWithAnotherProjection: {
+    file: 'server/search/reductions/macroSteps/lazySteps.ts',
+    replace: ' && this.projections.of(after.local) === this.projections.of(from.local)',
     by: '',
     trap: 'test/server/search/reductions/macroStepTraps.test.ts',
     test: 'a step that changes what a property reads is not lazy',
   },
-  quietWithOtherSurroundings: {
-    file: 'server/search/reductions/macroSteps/places.ts',
+  invisibleWithOtherSurroundings: {
+    file: 'server/search/reductions/macroSteps/lazySteps.ts',
     replace: 'after.surroundings === from.surroundings && ',
     by: '',
     trap: 'test/server/search/reductions/macroStepTraps.test.ts',
@@ -39,7 +39,7 @@ export const reductions = {
   },
   eagerAlthoughVisible: {
     file: 'server/search/reductions/macroSteps/eagerSteps.ts',
-    replace: ' || !steps[0].isQuiet',
+    replace: ' || !steps[0].isInvisible',
     by: '',
     trap: 'test/server/search/reductions/macroStepTraps.test.ts',
     test: 'a step that changes what a property reads is not eager',

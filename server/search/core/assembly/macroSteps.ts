@@ -1,10 +1,10 @@
 /**
  * Expands a state in macro steps, which `reductions/macroSteps/macroLists.ts` records.
  *
- * The block has a memo for each request. A *place* is the local state and the mailbox of a node,
+ * The block has a memo for each request. A *slice* is the local state and the mailbox of a node,
  * and the surroundings. A *question* is an envelope and a bit; see `questionOf`.
  *
- * The macro steps of a place depend on which of their messages are dead on arrival, so they are a tree. A branch is
+ * The macro steps of a slice depend on which of their messages are dead on arrival, so they are a tree. A branch is
  * [question + 1, the tree if the message is live, the tree if it is dead], and a leaf is [0, its size, moves...]. A move
  * is like those of `tables/moveLists.ts`, but has the node's mailbox and a gate for `a` and `b`, and questions for
  * envelopes.
@@ -52,7 +52,7 @@ export function applyMacroSteps(nodes: u32): void {
 /** The macro steps of a node in the current state; 0 if they are not recorded. */
 @inline
 function leafOf(node: u32, nodes: u32): u32 {
-  let at = ofPlace(asked_macroSteps, stateKey, node, nodes)
+  let at = ofSlice(asked_macroSteps, stateKey, node, nodes)
   while (at !== 0 && load<u32>(at) !== 0) {
     const isDead = isDeadIn(false, load<u32>(at) - 1)
     if (missing) return 0
@@ -93,7 +93,7 @@ function applyMove(move: u32, node: u32): void {
   }
 }
 
-/** Drops the dead messages of the first node whose place has changed, or takes its eager step. @returns `false` if none */
+/** Drops the dead messages of the first node whose slice has changed, or takes its eager step. @returns `false` if none */
 function applyForcedMove(nodes: u32, isEverywhere: bool): bool {
   const first = get(field_configuration)
   for (let node: u32 = 0; node < nodes; node++) {
@@ -102,10 +102,10 @@ function applyForcedMove(nodes: u32, isEverywhere: bool): bool {
       if (missing) return false
       continue
     }
-    let move = ofPlace(asked_forcedMove, row + row_key, node, nodes)
+    let move = ofSlice(asked_forcedMove, row + row_key, node, nodes)
     if (move === 0) {
       if (!askedAbout(row + row_key, asked_forcedMove, node, 0)) return false
-      move = ofPlace(asked_forcedMove, row + row_key, node, nodes)
+      move = ofSlice(asked_forcedMove, row + row_key, node, nodes)
     }
     if (move === no) continue
     if (load<u32>(move) & isCleaning) setComponent(row + row_key, first + node, load<u32>(move, move_mailbox))
@@ -125,10 +125,10 @@ function isUnchanged(at: u32): bool {
 @inline
 function mayBeEager(node: u32, nodes: u32): bool {
   const local = component(row + row_key, node)
-  const stance = (component(row + row_key, nodes) << nodesBits) | node
-  let answer = remembered(memoOf(asked_mayBeEager), local, 0, stance)
+  const config = (component(row + row_key, nodes) << nodesBits) | node
+  let answer = remembered(memoOf(asked_mayBeEager), local, 0, config)
   if (answer === 0 && askedAbout(row + row_key, asked_mayBeEager, node, 0))
-    answer = remembered(memoOf(asked_mayBeEager), local, 0, stance)
+    answer = remembered(memoOf(asked_mayBeEager), local, 0, config)
   return answer === yes
 }
 
@@ -160,7 +160,7 @@ function isDeadIn(isOfRow: bool, question: u32): bool {
 }
 
 @inline
-function ofPlace(request: u32, key: u32, node: u32, nodes: u32): u32 {
+function ofSlice(request: u32, key: u32, node: u32, nodes: u32): u32 {
   const mailbox = component(key, get(field_configuration) + node)
   return remembered(memoOf(request), component(key, node), mailbox, (component(key, nodes) << nodesBits) | node)
 }

@@ -69,8 +69,8 @@ export const field_conditions: u32 = 588
 export const field_queues: u32 = 592
 /** Address of the block of a search in macro steps; 0 in other searches. See `macroSteps.ts`. */
 export const field_macroSteps: u32 = 596
-/** In such a search, a memo from a node and its local state to its look; see `tables/harmless.ts`. */
-export const field_looks: u32 = 600
+/** In such a search, a memo from a node and its local state to its projection; see `tables/harmless.ts`. */
+export const field_projections: u32 = 600
 /** Address of the catalogue for partial-order reduction, and 1 while the search may postpone actions; see `order/`. */
 export const field_catalogue: u32 = 700
 export const field_postpones: u32 = 704

@@ -5,11 +5,11 @@
 import { PairMemo } from '../../../semantics/index.js'
 import { getOrMake } from '../../../wire/collections.js'
 import { everything } from './localGraph.js'
-import type { LocalMoves, Stance } from './localMoves.js'
+import type { LocalConfig, LocalMoves } from './localMoves.js'
 import { type hasEffect, isHandled } from './trials.js'
 
 /** A message, and whether its receiver may still crash, as one number. */
-export const questionOf = (envelope: number, { mayCrash }: Pick<Stance, 'mayCrash'>): number =>
+export const questionOf = (envelope: number, { mayCrash }: Pick<LocalConfig, 'mayCrash'>): number =>
   2 * envelope + Number(mayCrash)
 
 export class DeadMessages {
@@ -59,11 +59,11 @@ export class DeadMessages {
   }
 
   /** The mailbox of a node without its dead messages. */
-  cleaned(stance: Stance, mailbox: number): number {
+  cleaned(config: LocalConfig, mailbox: number): number {
     const { mailboxes } = this.moves.model
     let rest = mailbox
     for (let position = mailboxes.count(mailbox) - 1; position >= 0; position--) {
-      if (this.isDead(stance.local, questionOf(mailboxes.at(mailbox, position), stance)))
+      if (this.isDead(config.local, questionOf(mailboxes.at(mailbox, position), config)))
         rest = mailboxes.without(rest, position)
     }
     return rest

@@ -3,17 +3,17 @@ import type { ShownRun } from '../../parts.js'
 import type { Symmetry } from '../symmetry/symmetry.js'
 import { DeadMessages } from './deadMessages.js'
 import { EagerSteps } from './eagerSteps.js'
+import { LazySteps } from './lazySteps.js'
 import { LocalGraph } from './localGraph.js'
 import { LocalMoves } from './localMoves.js'
-import { Looks } from './looks.js'
-import { Pictures } from './pictures.js'
-import { Places } from './places.js'
+import { PredicateReads } from './predicateReads.js'
+import { Projections } from './projections.js'
 import { hasEffect } from './trials.js'
 
 /** What one round takes for granted. */
 export interface Assumed {
   readonly dead: DeadMessages
-  readonly places: Places
+  readonly lazy: LazySteps
   readonly eager: EagerSteps
 }
 
@@ -21,8 +21,8 @@ export interface Assumed {
 export class Knowledge {
   readonly graph: LocalGraph
   readonly moves: LocalMoves
-  readonly looks: Looks
-  readonly pictures: Pictures
+  readonly projections: Projections
+  readonly reads: PredicateReads
   /** The real runs that decide properties. */
   readonly runs = new Map<string, ShownRun>()
 
@@ -34,13 +34,13 @@ export class Knowledge {
   ) {
     this.graph = new LocalGraph(model, symmetry)
     this.moves = new LocalMoves(model, this.graph, symmetry, matters)
-    this.looks = new Looks(model)
-    this.pictures = new Pictures(this.looks, symmetry, (property) => this.runs.has(property))
+    this.projections = new Projections(model)
+    this.reads = new PredicateReads(this.projections, symmetry, (property) => this.runs.has(property))
   }
 
   /** Estimated cost of learning it, in successors. */
   get work(): number {
-    return 100 * this.moves.size + 100 * this.graph.size + 30 * this.pictures.evaluations
+    return 100 * this.moves.size + 100 * this.graph.size + 30 * this.reads.evaluations
   }
 
   /** An estimate for JavaScript objects. */
@@ -51,12 +51,12 @@ export class Knowledge {
   /** Takes what was known before a round for all that there is. */
   assume(round = this.graph.round): Assumed {
     const dead = new DeadMessages(this.moves, round)
-    const places = new Places(dead, this.looks)
-    return { dead, places, eager: new EagerSteps(places) }
+    const lazy = new LazySteps(dead, this.projections)
+    return { dead, lazy, eager: new EagerSteps(lazy) }
   }
 
   endRound(): void {
     this.graph.round++
-    this.pictures.renew()
+    this.reads.renew()
   }
 }

@@ -3,7 +3,7 @@ import { type Model, PairMemo } from '../../../semantics/index.js'
 import type { Permutation } from '../symmetry/symmetricNodes.js'
 import type { Symmetry } from '../symmetry/symmetry.js'
 
-/** In place of a round: all that is known by now. */
+/** Instead of a round: all that is known by now. */
 export const everything = Number.POSITIVE_INFINITY
 
 type Rename = (value: number, to: Permutation) => number
@@ -52,7 +52,7 @@ export class LocalGraph {
   /** A message that was delivered is its own reply. */
   readonly #replies: Relation
   /** By node: the messages that it was sent other than in reply to its own. */
-  readonly #news: Relation
+  readonly #unsolicited: Relation
 
   constructor(
     readonly model: Model,
@@ -64,12 +64,12 @@ export class LocalGraph {
     this.#steps = new Relation(generators, local)
     this.#crashes = new Relation(generators, local)
     this.#replies = new Relation(generators, envelope)
-    this.#news = new Relation(generators, (node, to) => to[node], envelope)
+    this.#unsolicited = new Relation(generators, (node, to) => to[node], envelope)
   }
 
   /** Number of entries. */
   get size(): number {
-    return this.#steps.size + this.#crashes.size + this.#replies.size + this.#news.size
+    return this.#steps.size + this.#crashes.size + this.#replies.size + this.#unsolicited.size
   }
 
   addExpanded(local: number): void {
@@ -87,7 +87,7 @@ export class LocalGraph {
     for (const envelope of sent) {
       const { to } = all[envelope]
       if (cause !== undefined && all[cause].from === to) this.#replies.add(cause, envelope, this.round)
-      else this.#news.add(to, envelope, this.round)
+      else this.#unsolicited.add(to, envelope, this.round)
     }
   }
 
@@ -107,7 +107,7 @@ export class LocalGraph {
     return this.#replies.targetsOf(request, before).filter((reply) => reply !== request)
   }
 
-  newsFor(node: number, before: number): number[] {
-    return this.#news.targetsOf(node, before)
+  unsolicitedFor(node: number, before: number): number[] {
+    return this.#unsolicited.targetsOf(node, before)
   }
 }

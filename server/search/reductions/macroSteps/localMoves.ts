@@ -18,8 +18,8 @@ import type { LocalGraph } from './localGraph.js'
 import { MacroStepsRefused } from './task.js'
 import { hasEffect, Trials } from './trials.js'
 
-/** A local state in some surroundings. */
-export interface Stance {
+/** What a configuration holds for one node: its local state, and the surroundings. */
+export interface LocalConfig {
   readonly id: number
   readonly node: number
   readonly local: number
@@ -30,7 +30,7 @@ export interface Stance {
 }
 
 export interface LocalMove extends CodedAction {
-  readonly after: Stance
+  readonly after: LocalConfig
   readonly sent: readonly number[]
   readonly observations: number
   /** The input whose condition has to be true, plus 1; 0 if there is none. */
@@ -48,8 +48,8 @@ export class LocalMoves {
   /** Number of lists of moves. */
   size = 0
   readonly #semantics: OneNode
-  readonly #stances: Stance[] = []
-  readonly #stanceIds = new PairMemo()
+  readonly #configs: LocalConfig[] = []
+  readonly #configIds = new PairMemo()
   readonly #ofMessages: (readonly LocalMove[])[] = []
   readonly #messageIds = new PairMemo()
   readonly #effects = new NumberedTexts()
@@ -68,45 +68,45 @@ export class LocalMoves {
     this.#isFifo = model.mailboxes.discipline === 'fifo'
   }
 
-  stance(local: number, surroundings: number): Stance {
-    const known = this.#stanceIds.get(local, surroundings)
-    if (known >= 0) return this.#stances[known]
-    const id = this.#stances.length
+  configOf(local: number, surroundings: number): LocalConfig {
+    const known = this.#configIds.get(local, surroundings)
+    if (known >= 0) return this.#configs[known]
+    const id = this.#configs.length
     const { node } = this.model.localStates.all[local]
     const mayCrash = this.model.surroundings.at(surroundings, slot.crash) !== 0
-    this.#stanceIds.add(local, surroundings, id)
-    this.#stances.push({ id, node, local, surroundings, mayCrash, own: undefined })
-    return this.#stances[id]
+    this.#configIds.add(local, surroundings, id)
+    this.#configs.push({ id, node, local, surroundings, mayCrash, own: undefined })
+    return this.#configs[id]
   }
 
   /** The moves that need no message. */
-  own(stance: Stance): readonly LocalMove[] {
-    if (stance.own) return stance.own
-    const { node, local } = stance
+  own(config: LocalConfig): readonly LocalMove[] {
+    if (config.own) return config.own
+    const { node, local } = config
     const moves: LocalMove[] = []
     const gated: number[] = []
     this.graph.addExpanded(local)
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyOwn(local))
-    this.#load(stance, emptyMailbox)
-    this.#semantics.expandOwn(node, { ...this.#into(moves, stance), conditional: (input) => gated.push(input) })
-    for (const input of gated) this.#semantics.expandInput(node, input, this.#into(moves, stance, undefined, input + 1))
-    stance.own = moves
+    this.#load(config, emptyMailbox)
+    this.#semantics.expandOwn(node, { ...this.#into(moves, config), conditional: (input) => gated.push(input) })
+    for (const input of gated) this.#semantics.expandInput(node, input, this.#into(moves, config, undefined, input + 1))
+    config.own = moves
     return moves
   }
 
   /** The delivery, duplication and loss of a message that is `losable`. */
-  ofMessage(stance: Stance, mailbox: number, position: number): readonly LocalMove[] {
+  ofMessage(config: LocalConfig, mailbox: number, position: number): readonly LocalMove[] {
     const { mailboxes } = this.model
     const envelope = mailboxes.at(mailbox, position)
     const isFirst = mailboxes.deliverable(mailbox, position)
-    const known = this.#messageIds.get(stance.id, 2 * envelope + Number(isFirst))
+    const known = this.#messageIds.get(config.id, 2 * envelope + Number(isFirst))
     if (known >= 0) return this.#ofMessages[known]
     this.refuseOrder(envelope)
     const moves: LocalMove[] = []
-    if (isFirst) this.#verifyDelivery(stance.local, envelope)
-    this.#load(stance, mailbox)
-    this.#semantics.expandMessage(stance.node, position, this.#into(moves, stance, envelope))
-    this.#messageIds.add(stance.id, 2 * envelope + Number(isFirst), this.#ofMessages.push(moves) - 1)
+    if (isFirst) this.#verifyDelivery(config.local, envelope)
+    this.#load(config, mailbox)
+    this.#semantics.expandMessage(config.node, position, this.#into(moves, config, envelope))
+    this.#messageIds.add(config.id, 2 * envelope + Number(isFirst), this.#ofMessages.push(moves) - 1)
     return moves
   }
 
@@ -141,7 +141,7 @@ export class LocalMoves {
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyDelivery(local, envelope))
   }
 
-  #load({ node, local, surroundings }: Stance, mailbox: number): void {
+  #load({ node, local, surroundings }: LocalConfig, mailbox: number): void {
     const { configuration, network } = this.#semantics
     this.size++
     configuration[node] = local
@@ -149,12 +149,12 @@ export class LocalMoves {
     network[node] = mailbox
   }
 
-  #into(moves: LocalMove[], { node, local }: Stance, cause?: number, gate = 0) {
+  #into(moves: LocalMove[], { node, local }: LocalConfig, cause?: number, gate = 0) {
     const { configuration, network } = this.#semantics
     const successor = (kind: number, a: number, b: number, step: Step | undefined): boolean => {
       const sent = step?.sent.filter((envelope) => this.model.envelopes.entering(envelope) !== nowhere) ?? []
       const observations = step?.observations ?? 0
-      const after = this.stance(configuration[node], configuration[network.length])
+      const after = this.configOf(configuration[node], configuration[network.length])
       this.graph.addStep(local, after.local, kind === ActionKind.crash)
       if (step) this.graph.addSent(sent, cause)
       if (this.#isNeeded(kind, step, local)) {

@@ -5,7 +5,7 @@ import { field } from '../../core/coreMemory.js'
 import type { CoreStore } from '../../core/coreStore.js'
 import { questionOf } from './deadMessages.js'
 import type { Assumed, Knowledge } from './knowledge.js'
-import type { SmallStep } from './places.js'
+import type { SmallStep } from './lazySteps.js'
 import { macroStepsIn } from './reducedSteps.js'
 
 /** Requests of the core. */
@@ -20,9 +20,9 @@ export class MacroLists implements MacroAnswers {
   size = 0
   /** One for each request, in their order. */
   readonly #memos: readonly number[]
-  readonly #looks: number
-  /** By node: the core's number of each look. */
-  readonly #lookNumbers: readonly Map<number, number>[]
+  readonly #projections: number
+  /** By node: the core's number of each projection. */
+  readonly #projectionNumbers: readonly Map<number, number>[]
   readonly #shown: VectorPair
   #hasHarmless = false
 
@@ -33,13 +33,13 @@ export class MacroLists implements MacroAnswers {
   ) {
     const { memory, moves } = store
     this.#memos = Object.values(asked).map(() => memory.memo())
-    this.#looks = memory.memo()
-    this.#lookNumbers = knowledge.model.nodes.map(() => new Map())
+    this.#projections = memory.memo()
+    this.#projectionNumbers = knowledge.model.nodes.map(() => new Map())
     this.#shown = copyOf(moves.successors)
     const block = memory.allocateWords(this.#memos.length)
     memory.write(block, this.#memos)
     memory.set(field.macroSteps, block)
-    memory.set(field.looks, this.#looks)
+    memory.set(field.projections, this.#projections)
   }
 
   fill(what: number, node: number, operand: number): number {
@@ -49,13 +49,13 @@ export class MacroLists implements MacroAnswers {
     const local = components.number(node, configuration[node])
     const mailboxOf = (owner: number) => components.number(components.width + owner, network[owner])
     const surroundings = components.number(network.length, configuration[network.length])
-    const place = [local, mailboxOf(node), surroundings * nodesOfKey + node] as const
+    const slice = [local, mailboxOf(node), surroundings * nodesOfKey + node] as const
     const yesIf = (isTrue: boolean) => (isTrue ? answer.yes : answer.no)
-    const { places, dead, eager } = this.assumed
-    if (what === asked.macroSteps) this.#recordList(node, place)
-    else if (what === asked.forcedMove) this.#remember(what, place, this.#forcedMove(node))
+    const { lazy, dead, eager } = this.assumed
+    if (what === asked.macroSteps) this.#recordList(node, slice)
+    else if (what === asked.forcedMove) this.#remember(what, slice, this.#forcedMove(node))
     else if (what === asked.mayBeEager)
-      this.#remember(what, [local, 0, place[2]], yesIf(eager.isPossibleIn(places.in(this.#shown, node).stance)))
+      this.#remember(what, [local, 0, slice[2]], yesIf(eager.isPossibleIn(lazy.sliceIn(this.#shown, node).config)))
     else if (what === asked.isDead)
       this.#remember(what, [local, operand, 0], yesIf(dead.isDead(configuration[node], operand)))
     else {
@@ -74,26 +74,26 @@ export class MacroLists implements MacroAnswers {
 
   addHarmless(configuration: number, locals: Int32Array): void {
     const { memory, components } = this.store
-    const { looks, pictures } = this.knowledge
-    if (!pictures.noteState(locals)) return
+    const { projections, reads } = this.knowledge
+    if (!reads.noteState(locals)) return
     if (!this.#hasHarmless) {
       const nodes = memory.allocateWords(components.nodes)
-      memory.write(nodes, [...this.#lookNumbers.keys()])
+      memory.write(nodes, [...this.#projectionNumbers.keys()])
       memory.core.beginHarmless(nodes, components.nodes)
       this.#hasHarmless = true
     }
-    for (const [node, numbers] of this.#lookNumbers.entries()) {
-      const look = looks.of(locals[node])
+    for (const [node, numbers] of this.#projectionNumbers.entries()) {
+      const projection = projections.of(locals[node])
       const local = components.number(node, locals[node])
-      if (!numbers.has(look)) numbers.set(look, numbers.size + 1)
-      if (memory.core.remembered(this.#looks, node, local, 0) === 0)
-        memory.remember(this.#looks, node, local, 0, numbers.get(look)!)
+      if (!numbers.has(projection)) numbers.set(projection, numbers.size + 1)
+      if (memory.core.remembered(this.#projections, node, local, 0) === 0)
+        memory.remember(this.#projections, node, local, 0, numbers.get(projection)!)
     }
     memory.core.markHarmless(configuration)
   }
 
-  /** Adds the list for the shown state to the tree of its place. */
-  #recordList(node: number, place: readonly [number, number, number]): void {
+  /** Adds the list for the shown state to the tree of its slice. */
+  #recordList(node: number, slice: readonly [number, number, number]): void {
     const { memory, moves } = this.store
     const answers = new Map<number, boolean>()
     const steps = macroStepsIn(this.assumed, this.#shown, node, (question, isDead) => answers.set(question, isDead))
@@ -105,7 +105,7 @@ export class MacroLists implements MacroAnswers {
     const questions = [...answers]
     let link = 0
     let known = 0
-    for (let at = memory.core.remembered(this.#memos[asked.macroSteps], ...place); at !== 0; at = memory.at(link))
+    for (let at = memory.core.remembered(this.#memos[asked.macroSteps], ...slice); at !== 0; at = memory.at(link))
       link = at + (questions[known++][1] ? 8 : 4)
     const tree = questions
       .slice(known)
@@ -113,7 +113,7 @@ export class MacroLists implements MacroAnswers {
         (below, [question, isDead]) => this.#written([question + 1, isDead ? 0 : below, isDead ? below : 0]),
         this.#written(words),
       )
-    if (link === 0) this.#remember(asked.macroSteps, place, tree)
+    if (link === 0) this.#remember(asked.macroSteps, slice, tree)
     else {
       memory.publish(link, tree)
       this.size++
@@ -121,14 +121,14 @@ export class MacroLists implements MacroAnswers {
   }
 
   #forcedMove(node: number): number {
-    const { places, dead, eager } = this.assumed
-    const place = places.in(this.#shown, node)
-    const mailbox = dead.cleaned(place.stance, place.mailbox)
+    const { lazy, dead, eager } = this.assumed
+    const slice = lazy.sliceIn(this.#shown, node)
+    const mailbox = dead.cleaned(slice.config, slice.mailbox)
     const words: number[] = []
-    if (mailbox !== place.mailbox)
+    if (mailbox !== slice.mailbox)
       words.push(isCleaning, this.store.moves.numberOf(this.store.components.width + node, mailbox))
     else {
-      const step = eager.stepFrom(place)
+      const step = eager.stepFrom(slice)
       if (!step) return answer.no
       this.#addMove(words, step)
       this.store.moves.addReceivers()
@@ -136,13 +136,13 @@ export class MacroLists implements MacroAnswers {
     return this.#written(words)
   }
 
-  #addMove(words: number[], { move: { sent, observations, gate }, to: { stance, mailbox } }: SmallStep): void {
+  #addMove(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
     const { moves, components } = this.store
-    const { node, local, surroundings } = stance
+    const { node, local, surroundings } = config
     // Step properties may not read the action, so any kind will do whose second operand has no meaning.
     words.push(ActionKind.restart | (sent.length << 16), moves.numberOf(components.width + node, mailbox), gate)
     words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, surroundings), observations)
-    for (const envelope of sent) words.push(questionOf(envelope, stance))
+    for (const envelope of sent) words.push(questionOf(envelope, config))
   }
 
   #written(words: readonly number[]): number {

@@ -20,15 +20,15 @@ export class MacroSteps extends Round {
   }
 
   noteBound({ configuration }: VectorPair): void {
-    this.knowledge.pictures.noteBound(configuration)
+    this.knowledge.reads.noteBound(configuration)
   }
 
   noteProperties({ configuration }: VectorPair): void {
-    this.knowledge.pictures.noteState(configuration)
+    this.knowledge.reads.noteState(configuration)
   }
 
   verifyStep(before: VectorPair, _: CodedAction, after: VectorPair): boolean {
-    this.knowledge.pictures.noteStep(before.configuration, after.configuration)
+    this.knowledge.reads.noteStep(before.configuration, after.configuration)
     return true
   }
 
@@ -38,16 +38,16 @@ export class MacroSteps extends Round {
 
   protected isRefuted(): boolean {
     const { knowledge, assumed } = this
-    return knowledge.looks.isOutdated || assumed.dead.isRefuted() || assumed.eager.isRefuted()
+    return knowledge.projections.isOutdated || assumed.dead.isRefuted() || assumed.eager.isRefuted()
   }
 
   protected readonly isSkipped = hasForcedMove
 
   protected saves(assumed: Assumed, state: VectorPair, node: number): boolean {
-    const { places, eager } = assumed
-    const place = places.in(state, node)
-    if (hasDeadMessage(assumed, state, node) || eager.stepFrom(place)) return true
-    return places.stepsFrom(place).some(({ isQuiet, move }) => isQuiet && move.sent.length === 0)
+    const { lazy, eager } = assumed
+    const slice = lazy.sliceIn(state, node)
+    if (hasDeadMessage(assumed, state, node) || eager.stepFrom(slice)) return true
+    return lazy.stepsFrom(slice).some(({ isInvisible, move }) => isInvisible && move.sent.length === 0)
   }
 
   protected unfold(finding: Finding): ShownRun | undefined {
@@ -55,8 +55,8 @@ export class MacroSteps extends Round {
   }
 
   protected throwRefusal(): void {
-    const { pictures, symmetry } = this.knowledge
-    const refusal = pictures.refusal ?? symmetry?.refusal
+    const { reads, symmetry } = this.knowledge
+    const refusal = reads.refusal ?? symmetry?.refusal
     if (refusal) throw refusal
   }
 }

@@ -2,7 +2,7 @@
 import { copyInto, copyOf, Successors, type VectorPair } from '../../../semantics/index.js'
 import { questionOf } from './deadMessages.js'
 import type { Assumed } from './knowledge.js'
-import type { MacroStep, SmallStep } from './places.js'
+import type { MacroStep, SmallStep } from './lazySteps.js'
 
 /** A node may take eager steps for ever, so only this many follow a macro step; as in the core. */
 const maxForcedMoves = 32
@@ -12,7 +12,7 @@ export interface ReducedSuccessor extends VectorPair {
 }
 
 export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedSuccessor[] {
-  const { model } = assumed.places.moves
+  const { model } = assumed.lazy.moves
   const conditions = new Successors(model)
   copyInto(conditions, state)
   return model.nodes
@@ -31,13 +31,13 @@ export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedS
 
 /** @param onAnswer gets each question on which the result depends */
 export function macroStepsIn(
-  { places, dead }: Assumed,
+  { lazy, dead }: Assumed,
   state: VectorPair,
   node: number,
   onAnswer?: (question: number, isDead: boolean) => void,
 ): MacroStep[] {
-  const { envelopes } = places.moves.model
-  return places.macroStepsFrom(places.in(state, node), (question) => {
+  const { envelopes } = lazy.moves.model
+  return lazy.macroStepsFrom(lazy.sliceIn(state, node), (question) => {
     const isDead = dead.isDead(state.configuration[envelopes.all[question >> 1].to], question)
     onAnswer?.(question, isDead)
     return isDead
@@ -47,28 +47,28 @@ export function macroStepsIn(
 /** Changes a state by a step, apart from its observers. */
 export function applyStep({ dead }: Assumed, { configuration, network }: VectorPair, { move, to }: SmallStep): void {
   const { envelopes, mailboxes } = dead.moves.model
-  const { stance, mailbox } = to
-  configuration[stance.node] = stance.local
-  configuration[network.length] = stance.surroundings
-  network[stance.node] = mailbox
+  const { config, mailbox } = to
+  configuration[config.node] = config.local
+  configuration[network.length] = config.surroundings
+  network[config.node] = mailbox
   for (const envelope of move.sent) {
     const receiver = envelopes.all[envelope].to
-    if (!dead.isDead(configuration[receiver], questionOf(envelope, stance)))
+    if (!dead.isDead(configuration[receiver], questionOf(envelope, config)))
       network[receiver] = mailboxes.with(network[receiver], envelope)
   }
 }
 
-/** Drops the dead messages of the first node whose place has changed, or takes its eager step. @returns `false` if none */
+/** Drops the dead messages of the first node whose slice has changed, or takes its eager step. @returns `false` if none */
 function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair & { steps: SmallStep[] }): boolean {
-  const { places, dead, eager } = assumed
+  const { lazy, dead, eager } = assumed
   const { configuration, network } = state
   const isSame = (at: number) => configuration[at] === before.configuration[at]
   for (let node = 0; node < network.length; node++) {
     if (isSame(network.length) && isSame(node) && network[node] === before.network[node]) continue
-    const place = places.in(state, node)
-    if (isSame(network.length) && !eager.isPossibleIn(place.stance)) continue
-    network[node] = dead.cleaned(place.stance, place.mailbox)
-    if (network[node] !== place.mailbox) return true
+    const slice = lazy.sliceIn(state, node)
+    if (isSame(network.length) && !eager.isPossibleIn(slice.config)) continue
+    network[node] = dead.cleaned(slice.config, slice.mailbox)
+    if (network[node] !== slice.mailbox) return true
     const step = eagerStepIn(assumed, state, node)
     if (!step) continue
     state.steps.push(step)
@@ -78,16 +78,16 @@ function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair
   return false
 }
 
-function eagerStepIn({ places, eager }: Assumed, state: VectorPair, node: number): SmallStep | undefined {
-  const step = eager.stepFrom(places.in(state, node))
+function eagerStepIn({ lazy, eager }: Assumed, state: VectorPair, node: number): SmallStep | undefined {
+  const step = eager.stepFrom(lazy.sliceIn(state, node))
   const mayAnswer = (mailbox: number, other: number) =>
     other !== node && eager.mayBeAnswered(state.configuration[node], mailbox)
   return step && !state.network.some(mayAnswer) ? step : undefined
 }
 
-export function hasDeadMessage({ places, dead }: Assumed, state: VectorPair, node: number): boolean {
-  const { stance, mailbox } = places.in(state, node)
-  return dead.cleaned(stance, mailbox) !== mailbox
+export function hasDeadMessage({ lazy, dead }: Assumed, state: VectorPair, node: number): boolean {
+  const { config, mailbox } = lazy.sliceIn(state, node)
+  return dead.cleaned(config, mailbox) !== mailbox
 }
 
 /** Has a node a dead message or an eager step? */

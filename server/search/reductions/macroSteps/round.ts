@@ -35,7 +35,7 @@ export abstract class Round implements Reduction {
   readonly #workBefore: number
   #verifiedAt = 0
   /** Number of states when it turned out that the round should be repeated. */
-  #spoiltAt: number | undefined
+  #invalidatedAt: number | undefined
 
   constructor(
     readonly search: Search,
@@ -45,7 +45,7 @@ export abstract class Round implements Reduction {
   ) {
     this.#scout = knowledge.graph.round === 0 ? new Scout(knowledge) : undefined
     this.#graphBefore = knowledge.graph.size
-    this.#staleness = new Staleness(search, knowledge, assumed, (...place) => this.isSkipped(...place))
+    this.#staleness = new Staleness(search, knowledge, assumed, (...args) => this.isSkipped(...args))
     this.#workBefore = task.work - knowledge.work
   }
 
@@ -117,14 +117,15 @@ export abstract class Round implements Reduction {
     }
     const { size } = search.states
     const isLast = lost !== undefined || search.done
-    if (isLast || (this.#spoiltAt === undefined && size >= verifiedAfter * this.#verifiedAt)) {
+    if (isLast || (this.#invalidatedAt === undefined && size >= verifiedAfter * this.#verifiedAt)) {
       const isRefuted = this.isRefuted()
       if (isRefuted && isLast) this.#repeat()
       if (lost) throw noRealRun(lost)
       if (!isRefuted) this.#verifiedAt = size
-      if (isRefuted || (!isLast && this.#isStale())) this.#spoiltAt = size
+      if (isRefuted || (!isLast && this.#isStale())) this.#invalidatedAt = size
     }
-    if (!isLast && this.#spoiltAt && size > Math.max(learning.min, learning.factor * this.#spoiltAt)) this.#repeat()
+    if (!isLast && this.#invalidatedAt && size > Math.max(learning.min, learning.factor * this.#invalidatedAt))
+      this.#repeat()
   }
 
   #shareSavedIn({ samples }: Scout): number {

@@ -5,7 +5,7 @@ import { copyOf, Successors, TupleTree, type VectorPair } from '../../../semanti
 import { getOrMake } from '../../../wire/collections.js'
 import { Random } from '../../random.js'
 import type { Assumed, Knowledge } from './knowledge.js'
-import type { SmallStep } from './places.js'
+import type { SmallStep } from './lazySteps.js'
 import { applyStep } from './reducedSteps.js'
 
 const maxSteps = 50
@@ -59,11 +59,11 @@ export class Scout {
     this.#idleWalks = graph.size > size ? 0 : this.#idleWalks + 1
   }
 
-  /** A state with a stance that is not expanded, or else one in which a walk has learnt something, or an initial one. */
+  /** A state with an unexpanded local configuration, or else one in which a walk has learnt something, or an initial one. */
   #nextStart(): VectorPair {
     const [successors, random] = [this.#successors, this.#random]
     for (let next = this.#unexplored.pop(); next; next = this.#unexplored.pop()) {
-      if (!next.step.to.stance.own) return this.#after(next.state, next.step)
+      if (!next.step.to.config.own) return this.#after(next.state, next.step)
     }
     if (this.#fruitful.length > 0 && random.below(4) > 0) return this.#fruitful[random.below(this.#fruitful.length)]
     const start = successors.starts[random.below(successors.starts.length)]
@@ -82,9 +82,9 @@ export class Scout {
       const steps = this.#stepsIn(state)
       if (moves.size > size) {
         this.#fruitful.push(state)
-        for (const step of steps) if (!step.to.stance.own) this.#unexplored.push({ state, step })
+        for (const step of steps) if (!step.to.config.own) this.#unexplored.push({ state, step })
       }
-      const free = steps.filter(({ to }) => to.stance.surroundings === state.configuration[state.network.length])
+      const free = steps.filter(({ to }) => to.config.surroundings === state.configuration[state.network.length])
       const options = free.length > 0 && this.#random.unit() >= haste ? free : steps
       if (options.length === 0) return
       const index = this.#random.below(++this.#steps)
@@ -102,12 +102,12 @@ export class Scout {
   }
 
   #stepsIn(state: VectorPair): SmallStep[] {
-    const { places } = this.#assumed
+    const { lazy } = this.#assumed
     const successors = this.#successors
     successors.configuration.set(state.configuration)
     const steps: SmallStep[] = []
     for (let node = 0; node < state.network.length; node++) {
-      for (const step of places.stepsFrom(places.in(state, node)))
+      for (const step of lazy.stepsFrom(lazy.sliceIn(state, node)))
         if (step.move.gate === 0 || successors.isInputAllowed(step.move.gate - 1)) steps.push(step)
     }
     return steps
@@ -115,12 +115,12 @@ export class Scout {
 
   /** Notes what the predicates read in a state. @returns `false` if it is outside the bound */
   #admits({ configuration, network }: VectorPair): boolean {
-    const { pictures, model } = this.knowledge
-    pictures.noteBound(configuration)
+    const { reads, model } = this.knowledge
+    reads.noteBound(configuration)
     const isInside =
       !model.protocol.within || this.#bound.inside(this.#configurations.intern(configuration), configuration, network)
-    if (isInside) pictures.noteState(configuration)
-    pictures.renew()
+    if (isInside) reads.noteState(configuration)
+    reads.renew()
     return isInside
   }
 }

@@ -26,7 +26,7 @@ import { hasDeadMessage } from './reducedSteps.js'
 import { noRealRun, Round } from './round.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
-/** The states lack some messages, so a function that looks at them gets the search refused. */
+/** The states lack some messages, so a function that reads them gets the search refused. */
 export class WatchedViews extends Views {
   constructor(
     model: Model,
@@ -125,15 +125,15 @@ export class SingleSteps extends Round {
 
   /** The scout tells early what would otherwise show only when paths are judged. */
   protected throwRefusal(): void {
-    const refusal = this.task.refusal ?? this.knowledge.pictures.refusal
+    const refusal = this.task.refusal ?? this.knowledge.reads.refusal
     if (refusal) throw refusal
   }
 
   #clean(state: VectorPair, node: number): number {
-    const { places, dead } = this.assumed
-    const { stance, mailbox } = places.in(state, node)
+    const { lazy, dead } = this.assumed
+    const { config, mailbox } = lazy.sliceIn(state, node)
     for (const envelope of envelopesIn(this.search.model, mailbox)) dead.moves.refuseOrder(envelope)
     this.answers++
-    return dead.cleaned(stance, mailbox)
+    return dead.cleaned(config, mailbox)
   }
 }

@@ -18,12 +18,12 @@ import type { ShownRun } from '../../parts.js'
 import type { Search } from '../../search.js'
 import { isOneOf, pairOf, pathTo } from '../../vectorPairs.js'
 import type { Assumed } from './knowledge.js'
-import type { SmallStep } from './places.js'
+import type { SmallStep } from './lazySteps.js'
 import { reducedSuccessors } from './reducedSteps.js'
 
 /** @returns `undefined` if no real run follows the path, as when a message was wrongly dropped from a fifo channel */
 export function unfold(search: Search, assumed: Assumed, finding: Finding): ShownRun | undefined {
-  const { symmetry } = assumed.places.moves
+  const { symmetry } = assumed.lazy.moves
   const [isStart, ...others] = pathTo(search.states, finding.state)
     .map((state) => pairOf(search, state))
     .map((state) => symmetry?.orbitOf(state) ?? isOneOf([state]))

@@ -4,7 +4,7 @@ import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { only } from '../../../../server/checker/attempts/attempt.js'
 import { directSearch, searchOf } from '../../../../server/search/assemble.js'
 import { MacroStepsRefused, MacroTask, planOf, ReductionRefused, type Search } from '../../../../server/search/index.js'
-import { laziness } from '../../../../server/search/reductions/macroSteps/places.js'
+import { laziness } from '../../../../server/search/reductions/macroSteps/lazySteps.js'
 import { scouting } from '../../../../server/search/reductions/macroSteps/scout.js'
 import { NextRound } from '../../../../server/search/reductions/macroSteps/task.js'
 import { pairOf, type StateTest } from '../../../../server/search/vectorPairs.js'
@@ -26,9 +26,9 @@ export function searchedInMacroSteps(
   states: number,
 ): Search {
   const options = { macroSteps: new MacroTask(true), complete: true, states, reductions: { symmetry } }
-  const usual = [scouting.patience, laziness.maxPlaces]
+  const usual = [scouting.patience, laziness.maxSlices]
   scouting.patience = patience
-  if (patience === 2) laziness.maxPlaces = 1
+  if (patience === 2) laziness.maxSlices = 1
   try {
     for (;;) {
       try {
@@ -44,7 +44,7 @@ export function searchedInMacroSteps(
       }
     }
   } finally {
-    ;[scouting.patience, laziness.maxPlaces] = usual
+    ;[scouting.patience, laziness.maxSlices] = usual
   }
 }
 

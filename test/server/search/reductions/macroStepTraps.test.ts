@@ -90,15 +90,15 @@ testTrapsEverywhere(
       model: { faults: { crash: { max: 2, maxDown: 1 } } },
       property: never(({ p, q }) => [...p, ...q].every(hasCrashed)),
     },
-    'macro steps to one place differ by what they send': {
+    'macro steps to one slice differ by what they send': {
       p: { s0: oneOf(to('end', tell('q1', 'a')), to('end', tell('q1', 'b')), 'end') },
       q: { s0: { on: { a: 'end', b: 'bad' } } },
     },
-    'macro steps to one place differ by what they emit': {
+    'macro steps to one slice differ by what they emit': {
       p: { s0: oneOf(to('end', emits('e')), to('end', emits('f')), 'end') },
       property: watching({ s0: { on: { f: 'bad' } } }),
     },
-    'under fifo, one more message does not cover a place': {
+    'under fifo, one more message does not cover a slice': {
       p: { s0: asking, s1: { on: { a: 'end', b: 'bad' } } },
       q: { s0: { ...sending('p1', 'a', 'b').s0, on: { c: 'end' } } },
       model: fifo,

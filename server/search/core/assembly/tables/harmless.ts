@@ -2,13 +2,13 @@
  * Set of harmless excerpts. An excerpt is the values of those components that predicates have read so far, in 64 bits.
  * It is harmless if a state with it has decided no property. Then no other state with it decides one, so that its
  * configuration needs neither a number nor a judgement. Predicates often read one role only, and then there are far
- * fewer excerpts than configurations. A search in macro steps knows what they read of each node, and has these looks in
- * place of the values.
+ * fewer excerpts than configurations. A search in macro steps knows what they read of each node, and has these
+ * projections in place of the values.
  *
  * The set is a block [number of components, number of entries, address of the slots, components...]. It has a fixed
  * size. Only the first thread adds entries, and it writes each at once, so that other threads can read at the same time.
  */
-import { allocate, field_harmless, field_looks, get, header } from '../memory'
+import { allocate, field_harmless, field_projections, get, header } from '../memory'
 import { component } from './layout'
 import { remembered } from './memo'
 
@@ -41,12 +41,12 @@ export function beginHarmless(components: u32, width: u32): void {
 function excerptOf(set: u32, key: u32): u64 {
   const width = load<u32>(set, set_width)
   const bits = <u64>(63 / max(width, 1))
-  const looks = get(field_looks)
+  const projections = get(field_projections)
   let excerpt: u64 = 1
   for (let i: u32 = 0; i < width; i++) {
     const at = load<u32>(set + (i << 2), set_components)
-    const value = <u64>(looks ? remembered(looks, at, component(key, at), 0) : component(key, at))
-    if (value >> bits !== 0 || (looks && value === 0)) return 0
+    const value = <u64>(projections ? remembered(projections, at, component(key, at), 0) : component(key, at))
+    if (value >> bits !== 0 || (projections && value === 0)) return 0
     excerpt = (excerpt << bits) | value
   }
   return excerpt
@@ -78,7 +78,7 @@ export function addHarmless(key: u32): void {
   const count = load<u32>(set, set_count)
   const excerpt = count < mostEntries ? excerptOf(set, key) : 0
   if (excerpt === 0) return
-  const place = placeOf(set, excerpt)
-  if (load<u64>(place) === 0) store<u32>(set, count + 1, set_count)
-  atomic.store<u64>(place, excerpt)
+  const slice = placeOf(set, excerpt)
+  if (load<u64>(slice) === 0) store<u32>(set, count + 1, set_count)
+  atomic.store<u64>(slice, excerpt)
 }

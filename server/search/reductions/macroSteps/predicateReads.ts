@@ -1,6 +1,6 @@
 /**
- * A picture is the looks of all nodes. A predicate that reads nothing else in one state of a picture has the same value in
- * all of them. This runs each predicate once for each picture, to see what it reads.
+ * An abstract state is the projections of all nodes. A predicate that reads nothing else in one of its states has the
+ * same value in all of them. This runs each predicate once for each abstract state, to see what it reads.
  */
 import { propertiesOf } from '../../../properties/index.js'
 import {
@@ -21,7 +21,7 @@ import { getOrMake } from '../../../wire/collections.js'
 import { readsOnlyByName } from '../../proofs/goals/readsByName.js'
 import { NumberedPairs } from '../numbered.js'
 import type { Symmetry } from '../symmetry/symmetry.js'
-import type { Key, Looks } from './looks.js'
+import type { Key, Projections } from './projections.js'
 import { MacroStepsRefused } from './task.js'
 
 interface Predicate {
@@ -39,10 +39,10 @@ interface Scene {
   readonly mover?: number
 }
 
-/** Largest number of ways in which the contexts of one picture may be one object or several. */
+/** Largest number of ways in which the contexts of one abstract state may be one object or several. */
 const maxSharings = 1000
 
-export class Pictures {
+export class PredicateReads {
   /** Number of calls of predicates. */
   evaluations = 0
   readonly #refusals = new Map<string, MacroStepsRefused>()
@@ -50,17 +50,17 @@ export class Pictures {
   readonly #ofStates: Predicate[] = []
   readonly #ofSteps: Predicate[] = []
   #numbers = new NumberedPairs()
-  /** The pictures in which the looks cover all reads, also after any renaming. */
+  /** The abstract states in which the projections cover all reads, also after any renaming. */
   #settled = new Set<number>()
   readonly model: Model
 
   /** @param isDecided is a property of no more interest? */
   constructor(
-    readonly looks: Looks,
+    readonly projections: Projections,
     readonly symmetry: Symmetry | undefined,
     readonly isDecided: (property: string) => boolean,
   ) {
-    this.model = looks.model
+    this.model = projections.model
     const { protocol, inputs } = this.model
     if (protocol.within) this.#bounds.push({ subject: '`within`', run: protocol.within })
     for (const { event, when } of inputs)
@@ -76,10 +76,10 @@ export class Pictures {
     return this.#refusals.get([...this.#refusals.keys()].sort()[0])
   }
 
-  /** Makes the looks cover all that was read. */
+  /** Makes the projections cover all that was read. */
   renew(): void {
-    if (!this.looks.isOutdated) return
-    this.looks.renew()
+    if (!this.projections.isOutdated) return
+    this.projections.renew()
     this.#numbers = new NumberedPairs()
     this.#settled = new Set()
   }
@@ -88,7 +88,7 @@ export class Pictures {
     if (this.#bounds.length > 0) this.#note(0, configuration, (scene) => this.#runAll(this.#bounds, scene))
   }
 
-  /** For a state inside the bound. @returns `true` if the looks cover all that is read in it */
+  /** For a state inside the bound. @returns `true` if the projections cover all that is read in it */
   noteState(configuration: Int32Array): boolean {
     return this.#note(1, configuration, ({ locals }) => {
       this.#runAll(this.#ofStates, { locals })
@@ -113,13 +113,13 @@ export class Pictures {
   }
 
   #noteOrbit(kind: number, first: Scene, run: (scene: Scene) => void): boolean {
-    const { uncovered } = this.looks
+    const { uncovered } = this.projections
     const seen = new Set<number>()
     const scenes = [first]
     for (const scene of scenes) {
-      const picture = this.#numberOf(kind + (scene.mover ?? 0), scene.locals, scene.locals.length)
-      if (seen.has(picture) || this.#settled.has(picture)) continue
-      seen.add(picture)
+      const abstractState = this.#numberOf(kind + (scene.mover ?? 0), scene.locals, scene.locals.length)
+      if (seen.has(abstractState) || this.#settled.has(abstractState)) continue
+      seen.add(abstractState)
       run(scene)
       for (const to of this.symmetry?.nodes.fewest ?? []) {
         const locals = scene.locals.slice()
@@ -128,36 +128,36 @@ export class Pictures {
         scenes.push({ locals, ...(scene.mover !== undefined && { mover: to[scene.mover] }) })
       }
     }
-    if (this.looks.uncovered > uncovered) return false
-    for (const picture of seen) this.#settled.add(picture)
+    if (this.projections.uncovered > uncovered) return false
+    for (const abstractState of seen) this.#settled.add(abstractState)
     return true
   }
 
   #numberOf(kind: number, locals: ArrayLike<number>, length: number): number {
     let number = -1 - kind
-    for (let at = 0; at < length; at++) number = this.#numbers.of(number, this.looks.of(locals[at]))
+    for (let at = 0; at < length; at++) number = this.#numbers.of(number, this.projections.of(locals[at]))
     return number
   }
 
   #runAll(predicates: readonly Predicate[], scene: Scene, mustHold = false): void {
     for (const predicate of predicates) {
       if (predicate.property !== undefined && this.isDecided(predicate.property)) continue
-      const { uncovered } = this.looks
+      const { uncovered } = this.projections
       const { value, taken } = this.#run(predicate, scene, new Map())
       if (mustHold && value !== true) this.#refuse(predicate, 'is false for a step that changes nothing that it reads')
       else if (taken.length > 1 && this.#comparesContexts(predicate, scene, value, taken))
-        if (this.looks.uncovered === uncovered) this.#refuse(predicate, 'may compare whole contexts by identity')
+        if (this.projections.uncovered === uncovered) this.#refuse(predicate, 'may compare whole contexts by identity')
     }
   }
 
-  /** No proxy sees `===`. So contexts that look the same are tried as one object and as several, in every way. */
+  /** No proxy sees `===`. So contexts with equal projections are tried as one object and as several, in every way. */
   #comparesContexts(predicate: Predicate, scene: Scene, value: unknown, taken: readonly number[]): boolean {
-    const looks = taken.map((at) => this.looks.ofContext(scene.locals[at]))
-    if (new Set(looks).size === looks.length) return false
+    const projections = taken.map((at) => this.projections.ofContext(scene.locals[at]))
+    if (new Set(projections).size === projections.length) return false
     predicate.mayCompareContexts ??= !readsOnlyByName(predicate.run)
     if (!predicate.mayCompareContexts) return false
     let count = 0
-    for (const firsts of sharingsOf(looks)) {
+    for (const firsts of sharingsOf(projections)) {
       if (++count === 1) continue
       const other = this.#run(predicate, scene, new Map(firsts.map((first, at) => [taken[at], taken[first]])))
       if (count > maxSharings || other.value !== value || `${other.taken}` !== `${taken}`) return true
@@ -181,7 +181,7 @@ export class Pictures {
     }
     const stateWith = (moved: number | undefined) => {
       const configuration = Int32Array.from([...locals.slice(0, nodes.length), this.model.surroundings.initial])
-      const state = withNodes(this.looks.views.of(configuration, new Int32Array(nodes.length)), ({ id }) => {
+      const state = withNodes(this.projections.views.of(configuration, new Int32Array(nodes.length)), ({ id }) => {
         const node = envelopes.ids.indexOf(id)
         const at = node === moved ? nodes.length : node
         return getOrMake(watched, at, () => this.#watchNode(locals[at], () => contextAt(at)))
@@ -195,18 +195,18 @@ export class Pictures {
   }
 
   #watchNode(local: number, takeContext: () => object): InnerNodeView {
-    const { looks } = this
-    const node = looks.views.node(local)
+    const { projections } = this
+    const node = projections.views.node(local)
     const role = this.#roleOf(local)
     const noteAll = () => {
-      looks.noteFact(role, wholeNode)
-      looks.noteAllKeys(node.context)
+      projections.noteFact(role, wholeNode)
+      projections.noteAllKeys(node.context)
     }
     return routeNode(
       node,
       (fact) => {
         if (fact.kind === 'can') noteAll()
-        else if (fact.argument !== 'id' || fact.kind !== 'field') looks.noteFact(role, fact)
+        else if (fact.argument !== 'id' || fact.kind !== 'field') projections.noteFact(role, fact)
         return fact === contextIdentity ? takeContext() : fact.valueIn(node)
       },
       noteAll,
@@ -214,12 +214,12 @@ export class Pictures {
   }
 
   #watchContext(local: number): object {
-    const { looks } = this
-    const { context } = looks.views.node(local)
+    const { projections } = this
+    const { context } = projections.views.node(local)
     return watchObject(context, (key: Key | undefined) => {
-      if (key !== undefined) return looks.noteKey(context, key)
-      looks.noteFact(this.#roleOf(local), wholeContext)
-      looks.noteAllKeys(context)
+      if (key !== undefined) return projections.noteKey(context, key)
+      projections.noteFact(this.#roleOf(local), wholeContext)
+      projections.noteAllKeys(context)
     })
   }
 
@@ -244,14 +244,17 @@ function outcomeOf(run: () => unknown): boolean | 'throws' {
 }
 
 /**
- * All ways to divide items into groups of equal looks, beginning with that which leaves each alone.
+ * All ways to divide items into groups of equal projections, beginning with that which leaves each alone.
  *
  * @yields for each item, the first item of its group
  */
-function* sharingsOf(looks: readonly number[], firsts: readonly number[] = []): Generator<readonly number[], void> {
+function* sharingsOf(
+  projections: readonly number[],
+  firsts: readonly number[] = [],
+): Generator<readonly number[], void> {
   const at = firsts.length
-  if (at === looks.length) return yield firsts
+  if (at === projections.length) return yield firsts
   for (let first = at; first >= 0; first--)
-    if (first === at || (firsts[first] === first && looks[first] === looks[at]))
-      yield* sharingsOf(looks, [...firsts, first])
+    if (first === at || (firsts[first] === first && projections[first] === projections[at]))
+      yield* sharingsOf(projections, [...firsts, first])
 }

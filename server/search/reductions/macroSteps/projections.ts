@@ -1,4 +1,4 @@
-/** The look of a local state is all that predicates are known to read of it. A step that keeps the look is invisible. */
+/** The projection of a local state is all that predicates are known to read of it. */
 import {
   contextIdentity,
   type InnerNodeView,
@@ -12,8 +12,8 @@ import { NumberedTexts } from '../numbered.js'
 
 export type Key = string | symbol
 
-export class Looks {
-  /** Number of reads, repeats included, that the looks do not cover. */
+export class Projections {
+  /** Number of reads, repeats included, that the projections do not cover. */
   uncovered = 0
   readonly views: Views
   /** By role and id. */
@@ -22,8 +22,8 @@ export class Looks {
   readonly #keys = new Map<string, Set<Key>>()
   #newFacts = new Map<string, { readonly role: string; readonly fact: NodeFact }>()
   #newKeys = new Map<string, Set<Key>>()
-  #looks: number[] = []
-  #contextLooks: number[] = []
+  #ofLocals: number[] = []
+  #ofContexts: number[] = []
   #texts = new NumberedTexts()
   readonly #shapes = new WeakMap<object, string>()
   /** A context of each shape that predicates may take. */
@@ -36,20 +36,20 @@ export class Looks {
     this.views = new Views(model)
   }
 
-  /** Has a predicate read something that the looks do not cover? */
+  /** Has a predicate read something that the projections do not cover? */
   get isOutdated(): boolean {
     return this.#newFacts.size + this.#newKeys.size > 0
   }
 
-  /** Makes the looks cover all that was read. */
+  /** Makes the projections cover all that was read. */
   renew(): void {
     for (const { role, fact } of this.#newFacts.values()) this.#factsOf(role).set(fact.id, fact)
     for (const [shape, keys] of this.#newKeys)
       this.#keys.set(shape, new Set([...(this.#keys.get(shape) ?? []), ...keys]))
     this.#newFacts = new Map()
     this.#newKeys = new Map()
-    this.#looks = []
-    this.#contextLooks = []
+    this.#ofLocals = []
+    this.#ofContexts = []
     this.#texts = new NumberedTexts()
   }
 
@@ -73,19 +73,19 @@ export class Looks {
   }
 
   of(local: number): number {
-    return (this.#looks[local] ??= this.#lookOf(local))
+    return (this.#ofLocals[local] ??= this.#project(local))
   }
 
   /** Contexts can be one object only if this is the same. */
   ofContext(local: number): number {
-    return (this.#contextLooks[local] ??= this.#contextLookOf(this.views.node(local)))
+    return (this.#ofContexts[local] ??= this.#projectContext(this.views.node(local)))
   }
 
   #factsOf(role: string): Map<string, NodeFact> {
     return getOrMake(this.#facts, role, () => new Map<string, NodeFact>())
   }
 
-  #lookOf(local: number): number {
+  #project(local: number): number {
     const { nodes, localStates } = this.model
     const view = this.views.node(local)
     const facts = [...this.#factsOf(nodes[localStates.all[local].node].role).values()]
@@ -96,7 +96,7 @@ export class Looks {
     return this.#texts.of(JSON.stringify([view.status === 'error', names]))
   }
 
-  #contextLookOf({ context }: InnerNodeView): number {
+  #projectContext({ context }: InnerNodeView): number {
     const shape = this.#shapeOf(context)
     this.#contexts.set(shape, context)
     this.#compareShape(shape)
