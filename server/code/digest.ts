@@ -148,7 +148,7 @@ function serialise(values: readonly unknown[], mode: Mode, write: Write): unknow
     write(Array.isArray(owner) ? 'list' : 'object', String(keys.length))
     for (const key of keys) {
       write('key', key)
-      visit(valueOrFault(owner, key))
+      visit(valueOrErrorText(owner, key))
     }
   }
 
@@ -162,7 +162,7 @@ const isOfDriver = (value: object): boolean =>
   (isMachine(value) && asyncTraitsOf(value)?.service?.modules !== undefined)
 
 /** A getter may throw, as those of Node's classes do when they are read from the prototype. */
-function valueOrFault(owner: object, key: string): unknown {
+function valueOrErrorText(owner: object, key: string): unknown {
   try {
     return Reflect.get(owner, key)
   } catch (error) {

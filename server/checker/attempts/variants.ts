@@ -41,7 +41,7 @@ export const mayHaveVariants = (protocol: Protocol): boolean =>
   (propertiesOf(protocol).length > 1 && !propertiesOf(protocol).every(([, property]) => isPlain(property)))
 
 /** Why the timing or the order of a protocol cannot be dropped; `undefined` if it can, or if there is none. */
-export const whyKept = {
+export const whyNeeded = {
   timing: ({ timing }: Protocol): string | undefined =>
     timing.kind !== 'asynchronous' && timing.skew !== undefined ? 'machines may read clocks (`skew`)' : undefined,
   fifo({ network, capacity }: Protocol): string | undefined {
@@ -57,8 +57,8 @@ function looseningsOf(protocol: Protocol): Restriction[][] {
 }
 
 function looserModelsOf(protocol: Protocol): Restriction[][] {
-  const fifo: Restriction[] = protocol.network.order === 'fifo' && !whyKept.fifo(protocol) ? ['fifo'] : []
-  const isTimed = protocol.timing.kind !== 'asynchronous' && !whyKept.timing(protocol)
+  const fifo: Restriction[] = protocol.network.order === 'fifo' && !whyNeeded.fifo(protocol) ? ['fifo'] : []
+  const isTimed = protocol.timing.kind !== 'asynchronous' && !whyNeeded.timing(protocol)
   if (!isTimed) return fifo.length > 0 ? [fifo] : []
   // With the timing and without `fifo`, there are more states, and no search is gained.
   return fifo.length > 0 ? [['fifo', 'timing'], ['timing']] : [['timing']]

@@ -21,7 +21,7 @@ import { WorldGuard } from '../effects/worldGuard.js'
 import { mixPair } from '../interning/hash.js'
 import { addPatches, keepPatches, swap, wrapping } from '../patches.js'
 import { HostSources } from './hostSources.js'
-import { separating } from './identity/clones.js'
+import { withSeparateCopies } from './identity/clones.js'
 import { nodeChooser } from './nodeChooser.js'
 import { hasClock, lackingClocks, nodeClock, withoutClocks } from './nodeClock.js'
 import { cryptoPatches } from './nodeCrypto.js'
@@ -117,7 +117,7 @@ function createObjectURL(file: unknown): string {
 
 addPatches([
   ...cryptoPatches,
-  ...wrapping<typeof structuredClone>(globalThis, ['structuredClone'], (real) => separating(cloning(real))),
+  ...wrapping<typeof structuredClone>(globalThis, ['structuredClone'], (real) => withSeparateCopies(cloning(real))),
 ])
 
 export const hostSources = new HostSources({

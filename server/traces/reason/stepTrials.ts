@@ -7,7 +7,7 @@ import { fieldAt, fieldsIn } from '../../wire/trace/fields.js'
 import { keyOf } from './facts.js'
 
 /** The values after the step that decide something later. */
-interface Deciding {
+interface RelevantValues {
   readonly keys: readonly string[]
   fieldsOfType(type: string): readonly string[]
 }
@@ -27,7 +27,7 @@ export class StepTrials {
     readonly model: Model,
     readonly local: number,
     readonly event: EventObject,
-    readonly deciding: Deciding,
+    readonly relevant: RelevantValues,
   ) {}
 
   /** Takes the step as it is. Call this first. @returns false if that is refused, so that trials would tell nothing */
@@ -74,7 +74,7 @@ export class StepTrials {
     if (!step) return undefined
     const { snapshot, sent, observed, transitions } = step
     if (snapshot.status === 'error') return fails
-    const { keys, fieldsOfType } = this.deciding
+    const { keys, fieldsOfType } = this.relevant
     const messages = sent.map(({ to, event: each }) => [
       to,
       each.type,

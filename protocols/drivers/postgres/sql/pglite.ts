@@ -116,7 +116,7 @@ function onFixedClock<T>(now: number, work: () => T): T {
     Date: new Proxy(RealDate, { get: (target, key) => (key === 'now' ? () => now : Reflect.get(target, key)) }),
     performance: { now: (): number => 0, timeOrigin: now },
     setTimeout: (): number => 0,
-    // One that was set at the start would keep the process alive.
+    // The server sets a real timer while it starts. Unless it can clear that, the process never exits.
     clearTimeout: (timer: NodeJS.Timeout | 0) => timer !== 0 && timer.close(),
   })
   const before = replacements.map(([key]) => [key, Object.getOwnPropertyDescriptor(globalThis, key)])

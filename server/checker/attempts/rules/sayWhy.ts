@@ -8,7 +8,7 @@ import { type StrongerSearch, searchNames } from '../../../wire/obstacles.js'
 import type { CheckReport } from '../../../wire/report.js'
 import { isLimitOfSize } from '../../advice/nextSteps.js'
 import type { Attempt, Rule } from '../attempt.js'
-import { whyKept } from '../variants.js'
+import { whyNeeded } from '../variants.js'
 
 export const sayWhy: Rule = (attempt) =>
   attempt.turns || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
@@ -47,7 +47,7 @@ const isSingleNode = ({ protocol }: Attempt): boolean =>
 function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
   const { model } = borders
   if (severalOf(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
-  const kept = whyKept.timing(protocol) ?? whyKept.fifo(protocol)
+  const kept = whyNeeded.timing(protocol) ?? whyNeeded.fifo(protocol)
   if (kept) obstacles.note('looserModel', kept)
   if (!model) return
   for (const reduction of ['symmetry', 'partialOrder']) {

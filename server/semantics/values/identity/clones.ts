@@ -8,7 +8,7 @@ import type { Sources } from '../sources.js'
 import { isObject, partsOf } from './parts.js'
 
 /** Wraps the global. Outside of steps it works as before. */
-export const separating = (clone: typeof structuredClone): typeof structuredClone =>
+export const withSeparateCopies = (clone: typeof structuredClone): typeof structuredClone =>
   function structuredClone(value, options) {
     const sources = sourcesOfNode()
     return clone(sources ? (separated(value, sources, clone) as typeof value) : value, options)
