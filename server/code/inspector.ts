@@ -2,6 +2,7 @@
 import { type Debugger, url as debuggerUrl, type Runtime, Session } from 'node:inspector'
 import { runInThisContext } from 'node:vm'
 import { defer, unwind } from '../../protocols/model/cleanups.js'
+import { getOrMake } from '../wire/collections.js'
 import { workDone } from '../wire/workDone.js'
 import type { AnyFunction } from './functions.js'
 import { globalScopes } from './standIns.js'
@@ -170,6 +171,53 @@ export function watchCalls(callee: object, condition: string, onCall: () => void
   )
   session.on('Debugger.paused', ({ params }) => params.hitBreakpoints?.includes(breakpointId) && onCall())
   return () => session.disconnect()
+}
+
+/**
+ * Breakpoints that never pause. V8's own coverage misses functions that are already compiled, and belongs to the user's
+ * test runner. Keep them briefly: while the debugger is on, WebAssembly is slow.
+ */
+export class Breakpoints {
+  static #made = 0
+  readonly #session = connected()
+  readonly #key = `protocol-notebook.breakpoints.${++Breakpoints.#made}`
+  /** The ids of those that have not been hit, by their places. */
+  readonly waiting = new Map<string, string>()
+  readonly #hit = new Set<string>()
+
+  constructor() {
+    Reflect.set(globalThis, Symbol.for(this.#key), this.#hit)
+    post(this.#session, 'Debugger.enable', {})
+  }
+
+  /** Sets one wherever the engine can stop in a range of one function. @returns these places */
+  add(start: Debugger.Location, end: Debugger.Location): string[] {
+    const ask = <R>(method: string, parameters: object) => post<R>(this.#session, `Debugger.${method}`, parameters)
+    const range = { start, end, restrictToFunction: true }
+    return ask<{ locations: Debugger.Location[] }>('getPossibleBreakpoints', range).locations.map((location) => {
+      const place = `${location.scriptId}:${location.lineNumber}:${location.columnNumber}`
+      const condition = `!globalThis[Symbol.for('${this.#key}')].add('${place}')`
+      getOrMake(
+        this.waiting,
+        place,
+        () => ask<{ breakpointId: string }>('setBreakpoint', { location, condition }).breakpointId,
+      )
+      return place
+    })
+  }
+
+  removeHit(): void {
+    for (const place of this.#hit) {
+      post(this.#session, 'Debugger.removeBreakpoint', { breakpointId: this.waiting.get(place) })
+      this.waiting.delete(place)
+    }
+    this.#hit.clear()
+  }
+
+  close(): void {
+    this.#session.disconnect()
+    Reflect.deleteProperty(globalThis, Symbol.for(this.#key))
+  }
 }
 
 /** Takes some tens of milliseconds, so each call also serves {@link urlOf}. */

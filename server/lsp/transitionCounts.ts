@@ -21,7 +21,9 @@ export function register(
   unsaved: UnsavedImports,
 ): void {
   answer(connection, transitionCounts, ({ notebook }) =>
-    unsaved.of(notebook).length > 0 ? [] : countsIn(machines, notebook, reports.of(notebook)),
+    unsaved.of(notebook).length > 0
+      ? []
+      : [...countsIn(machines, notebook, reports.of(notebook)), ...unrunIn(reports.of(notebook))],
   )
   const changed = (notebook: string) => void connection.sendNotification(countsChanged.method, { notebook })
   reports.onChange(changed)
@@ -65,6 +67,23 @@ function countsIn(machines: Machines, notebook: string, lastReports: readonly La
       const location = machines.locationOf(place)
       return location ? [{ ...location, kind, words, count, text: texts.join(' ') }] : []
     })
+}
+
+/** The lines of handlers and services that never ran in the last check of their role. */
+function unrunIn(lastReports: readonly LastReport[]): CountPlace[] {
+  const byRole = new Map<string, CountPlace[]>()
+  for (const { report } of lastReports.filter(({ stale }) => !stale))
+    for (const { role, neverRan } of report.functions ?? []) {
+      const text = `This code never ran in the check of ${report.protocol}.`
+      const marks = neverRan
+        .flatMap(({ starts }) => starts)
+        .map(({ uri, line, column }): CountPlace => {
+          const start = { line, character: column }
+          return { uri, range: { start, end: start }, kind: 'transition', words: role, count: 0, text }
+        })
+      byRole.set(role, marks)
+    }
+  return [...byRole.values()].flat()
 }
 
 /** Fills the zero or missing counts of a later check from an earlier one, so that zero means "in no check". */

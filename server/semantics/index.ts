@@ -103,8 +103,8 @@ export {
   keyOfUse,
   type PlacedUse,
 } from './handlers/columns.js'
-export { membersReadBy } from './handlers/memberReads.js'
-export { alwaysThrowing, furthest, judgeReach, type Reach, reachOf, throwingInputs } from './handlers/reach.js'
+export { functionsReachedBy, membersReadBy } from './handlers/memberReads.js'
+export { furthest, judgeReach, type Reach, reachOf } from './handlers/reach.js'
 export { stacksOf } from './handlers/runtime.js'
 export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './ids/modes.js'
 export { areEqual, grown, imul, mix, mixPair, textHashes } from './interning/hash.js'
@@ -114,6 +114,7 @@ export { StateTable } from './interning/stateTable.js'
 export { TupleTable, TupleTree } from './interning/tupleTree.js'
 export { Linearizations, unexplained } from './linearizability/linearizations.js'
 export { type Recorded, Sequential } from './linearizability/sequential.js'
+export type { AsyncStep } from './locals/localStates.js'
 export { nodeStateOf } from './locals/nodeState.js'
 export type { Node } from './locals/nodes.js'
 export { haveMadeIds } from './locals/nodes.js'

@@ -10,6 +10,7 @@ import { bytes, capital, duration, listed, number, plural, rounded } from '../wi
 import { acceptable, entryText } from '../wire/text/exceptions.js'
 import { headlineOf, scopeOfHolding, toneOf } from '../wire/text/headline.js'
 import { argumentText, type ProvedProperty, proofReasonText, provedIn } from '../wire/text/proofs.js'
+import { resultTexts } from '../wire/text/results.js'
 import { neverTaken } from '../wire/text/transitions.js'
 import { reportAbout, type UnknownSummary, unknownSummaries } from '../wire/text/unknown/summary.js'
 import { verdictText } from '../wire/trace/reason.js'
@@ -37,7 +38,7 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
     warningLines(report, layout),
     [...dim(statistics(report)), ...cutLines(report, layout)],
     report.statistics.hunt ? huntLines(report.statistics.hunt).flatMap(dim) : [],
-    vacuityLines(report).flatMap(dim),
+    [...functionLines(report), ...vacuityLines(report)].flatMap(dim),
     ...provedIn(report).map(([name, property]) => proofLines(name, property, layout)),
     ...properties.flatMap(([name, property]) => [
       property.trace ? [...traceLines(property.trace), ...otherRunLines(property, layout, traceLines)] : [],
@@ -217,6 +218,12 @@ function largePartsLines({ growing, large, statistics }: CheckReport, width: num
 
 /** `on leave (queue)` for `queue: on leave`, because a list of names with colons is hard to read. */
 const roleLast = (name: string): string => name.replace(/^([^:]*): (.*)$/s, '$2 ($1)')
+
+const functionLines = ({ functions = [] }: CheckReport): string[] =>
+  functions.flatMap((each) => [
+    ...resultTexts(each).map((text) => text.replaceAll('`', '')),
+    ...each.neverRan.map(({ place }) => `${each.role}: ${place} never ran`),
+  ])
 
 function vacuityLines(report: CheckReport): string[] {
   const { vacuity, statistics } = report

@@ -22,7 +22,7 @@ import {
   unboundedCrashesText,
   upTo,
 } from './assumptions/phrases.js'
-import { listed, number, outOf, plural, pluralOf } from './text/amounts.js'
+import { listed, number, plural, pluralOf } from './text/amounts.js'
 import type { Note, Untested } from './untested.js'
 
 /** What else a verdict assumes, and which roles are made of `async` code. */
@@ -85,8 +85,6 @@ const overlapTexts = {
 }
 
 const probed = '(tested on samples, not proved)'
-
-const maxNamedStates = 3
 
 /** Assumptions are in the order of a report: the nodes, then the most surprising. */
 export const caveats: Table = {
@@ -648,7 +646,7 @@ export const caveats: Table = {
     takesTick: true,
   },
   unseenObservation: { note: ({ name }) => l10n.t('“{0}” is never observed', name), takesTick: true },
-  unchangedKey: { note: ({ name }) => l10n.t('“{0}” never changes', name) },
+  unchangedKey: { note: ({ name }) => l10n.t('“{0}” never changes', name), takesTick: true },
   almostSure: { note: () => l10n.t('with probability 1') },
   orderedStarts: {
     note: () => l10n.t('the nodes start at once, in one order'),
@@ -684,7 +682,6 @@ export const caveats: Table = {
   lostMessage: { note: ({ name }) => l10n.t('“{0}” never reaches a machine that takes it', name) },
   idleNode: { note: ({ name }) => l10n.t('{0} never runs its machine', name) },
   silentActor: { note: ({ name }) => l10n.t('“{0}” never sends anything', name) },
-  noMessage: { note: () => l10n.t('no message is ever sent') },
   unknownActor: { note: ({ name }) => l10n.t('no actor is named “{0}”', name) },
   oneError: {
     note: ({ name }) => l10n.t('“{0}” has only a made-up error', name),
@@ -698,6 +695,12 @@ export const caveats: Table = {
   },
   idleInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   refusedInput: { note: ({ name }) => l10n.t('a guard always refuses the input “{0}”', name) },
+  unrunCode: {
+    note: ({ place, isOpen }) => (isOpen ? l10n.t('{0} was not seen to run', place) : l10n.t('{0} never ran', place)),
+    warning: ({ place, returned }, property) =>
+      `${returned ? `Every run returned \`${returned}\`. ` : ''}${place} may write what ${property} reads, and did not run. Is a row, an input or a failure missing, or does the code throw before it?`,
+    takesTick: true,
+  },
   idleHandler: {
     note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')),
     warning: ({ roles }) =>
@@ -705,14 +708,6 @@ export const caveats: Table = {
     takesTick: true,
   },
   throwingHandler: { note: ({ role }) => l10n.t('{0} throws in every run', role) },
-  throwingInput: { note: ({ name }) => l10n.t('an input “{0}” always throws before its first call', name) },
-  unenteredStates: {
-    note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')),
-    warning: ({ roles, states, of }) => {
-      const named = listed(states.slice(0, maxNamedStates).map((path) => `\`${path}\``))
-      return `${listed(roles)} never entered ${outOf(states.length, of, 'state')}, such as ${named}, so the verdict says nothing about them. Is an input, a fault or an outcome of an actor missing?`
-    },
-  },
 
   // The environment, and what stands in for it.
   hiddenError: { note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
@@ -762,6 +757,9 @@ export const caveats: Table = {
   undeclaredColumn: { note: ({ name }) => l10n.t('the column “{0}” is not declared', name) },
   earlyClocks: { note: () => l10n.t('clocks are good from the start') },
   blockedLinks: { note: () => l10n.t('a kept message blocks its link') },
+  noMessage: { note: () => l10n.t('no message is ever sent') },
+  throwingInput: { note: ({ name }) => l10n.t('an input “{0}” always throws before its first call', name) },
+  unenteredStates: { note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')) },
   looserCondition: { note: () => l10n.t('a condition was true only in a looser model') },
   noObservation: { note: () => l10n.t('nothing was observed') },
   noRead: { note: () => l10n.t('no operation reads') },

@@ -13,6 +13,7 @@ import type { Obstacle, StrongerSearch } from './obstacles.js'
 import type { StateOutline } from './outline.js'
 import type { ProofReport } from './proof.js'
 import type { propertyKinds } from './propertyKinds.js'
+import type { SourcePosition } from './sourcePosition.js'
 import type { Trace, TransitionId } from './trace/trace.js'
 import type { Untested } from './untested.js'
 
@@ -329,12 +330,32 @@ export interface CheckReport<P extends string = string> {
    * those of the reduced search.
    */
   readonly exercised?: readonly ExercisedRole[]
+  /** What the handlers and the services of the user have done. Only if some property holds. */
+  readonly functions?: readonly FunctionReport[]
   /** Estimate of the rest of a search that a limit ended, from the sizes of its levels. */
   readonly estimate?: Estimate
   /** Value that grew until a limit ended the search, so that the state space may be infinite. */
   readonly growing?: Growing
   /** Parts of the protocol that multiply its states. Only if the search was long, or if a limit ended it. */
   readonly large?: LargeParts
+}
+
+/** What the code of a role with a handler or a service has done in the runs that a check has visited. */
+export interface FunctionReport {
+  readonly role: string
+  /** The different results of a handler, as sorted texts. Beyond eight, the last is `…`. */
+  readonly returned: readonly string[]
+  /** The same for the errors with which its runs have ended. */
+  readonly threw: readonly string[]
+  readonly neverRan: readonly UnrunLines[]
+}
+
+/** Consecutive statements that never ran. */
+export interface UnrunLines {
+  /** Such as `redeem.ts:7–9`. */
+  readonly place: string
+  /** Where each of their lines begins. Empty outside a notebook. */
+  readonly starts: readonly SourcePosition[]
 }
 
 /** Progress of a running check, reported about four times a second. */

@@ -73,7 +73,7 @@ export type Untested =
   | { readonly kind: 'blockedLinks' }
   /** The property asks for a state that no node ever enters. */
   | { readonly kind: 'unenteredState'; readonly name: string }
-  /** An invariant reads only keys of contexts that never change. `name` is one of them. */
+  /** A safety property reads only keys of contexts that never change. `name` is one of them. */
   | { readonly kind: 'unchangedKey'; readonly name: string }
   /** The nodes of a role send when they start, and no crash comes before that. `midStep` would allow one. */
   | { readonly kind: 'certainStart'; readonly role: string }
@@ -125,6 +125,11 @@ export type Untested =
   | { readonly kind: 'remembers' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
+  /**
+   * These lines never ran, and may write what the property reads. With `isOpen`, only some runs were visited. `returned`
+   * is the result of their handler, if it is always the same.
+   */
+  | { readonly kind: 'unrunCode'; readonly place: string; readonly isOpen?: true; readonly returned?: string }
   /** A handler never waited for a call. */
   | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
   /** No run of a handler returns. */

@@ -21,6 +21,7 @@ import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
 import { Code } from './Code.js'
+import { Functions } from './Functions.js'
 import { Assumptions } from './frame/Assumptions.js'
 import { Details } from './frame/Details.js'
 import { Heading } from './frame/Heading.js'
@@ -78,6 +79,7 @@ export function CheckView({ report }: { report: CheckReport }) {
   ))
   const subjects = {
     [l10n.t('Limits')]: limits.length > 0 && <Limits report={limited} />,
+    [l10n.t('What ran')]: report.functions && <Functions functions={report.functions} />,
     [l10n.t('Assumptions')]: report.assumptions.length > 0 && (
       <Assumptions title={l10n.t('The model assumes')} assumptions={report.assumptions} />
     ),

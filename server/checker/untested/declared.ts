@@ -1,15 +1,12 @@
-/** What the code of a protocol shows to be untested: a property that cannot fail, or a machine that hardly ran. */
+/** What the code of a protocol shows to be untested: a property that cannot fail. */
 import type { AnyStateMachine } from 'xstate'
-import { idsByRole, type NodeId, nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { idsByRole, type NodeId, type Protocol } from '../../../protocols/model/index.js'
 import { isOneList } from '../../../protocols/model/roles/oneOf.js'
 import { writesOutside } from '../../code/effects/reader.js'
 import type { KnownProperty } from '../../properties/index.js'
-import { mayHit, monitorTags, pure, stateNodes, watchObject } from '../../semantics/index.js'
+import { monitorTags, pure, stateNodes, watchObject } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
-import { appendTo } from '../../wire/collections.js'
 import type { Untested } from '../../wire/untested.js'
-import { knownActors } from '../actors/knownActors.js'
 import { slipsInCallbacks } from './syntax.js'
 
 export function slipsIn(property: KnownProperty): Untested[] {
@@ -54,37 +51,6 @@ function isTrueUnread(demand: Demand): boolean {
   } catch {
     return false
   }
-}
-
-/** @param unentered see `VacuityReport.states` */
-export function idleMachines(protocol: Protocol, unentered: ReadonlySet<string>): Untested[] {
-  return [...usersByMachine(protocol)].flatMap(([machine, users]): Untested[] => {
-    const { root } = machine
-    const paths = stateNodes(root)
-      .filter((node) => node !== root && node.type !== 'history')
-      .map(({ path }) => path.join('.'))
-    // Roles may divide the states of one machine between them, as a primary and its backups do.
-    const missed = paths.filter((path) => users.every((user) => unentered.has(`${user}: ${path}`)))
-    if (asyncTraitsOf(machine)?.handler && missed.includes('running')) return [{ kind: 'idleHandler', roles: users }]
-    return 2 * missed.length > paths.length
-      ? [{ kind: 'unenteredStates', roles: users, states: missed, of: paths.length }]
-      : []
-  })
-}
-
-/** The roles and the children (`role.child`) that run each machine. A Byzantine node runs none. */
-function usersByMachine(protocol: Protocol): Map<AnyStateMachine, string[]> {
-  const users = new Map<AnyStateMachine, string[]>()
-  const add = (machine: AnyStateMachine, user: string) => appendTo(users, machine, user)
-  const correct = nodesOf(protocol).filter((node) => !mayHit(protocol.faults.byzantine?.nodes ?? [], node))
-  for (const { role, logics } of knownActors(protocol)) {
-    if (!correct.some((node) => node.role === role)) continue
-    add(protocol.nodes[role].machine, role)
-    for (const { kind, name, source } of logics) {
-      if (kind === 'machine') add(source as AnyStateMachine, `${role}.${name}`)
-    }
-  }
-  return users
 }
 
 export function listsAsInputs(protocol: Protocol): Untested[] {

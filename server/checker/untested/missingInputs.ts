@@ -12,9 +12,6 @@ import { actionsOf, stateNodes, visitReached } from '../../semantics/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
 import type { CheckReport } from '../../wire/report.js'
 
-/** These notes of a verdict name the cause already. */
-const explaining = ['silentActor', 'noMessage']
-
 /**
  * The report with its `missingInputs`, if it has any. If `inputs` names a role, its author has chosen among the events,
  * so the report also lists the others as a bound of the model.
@@ -22,7 +19,7 @@ const explaining = ['silentActor', 'noMessage']
 export function withMissingInputs({ nodes, inputs }: Protocol, report: CheckReport): CheckReport {
   const { verdict, statistics, vacuity, properties } = report
   const isExplained = Object.values(properties).some(({ untested }) =>
-    untested?.some(({ kind }) => explaining.includes(kind)),
+    untested?.some(({ kind }) => kind === 'silentActor'),
   )
   if (verdict !== 'holds' || !statistics.complete || isExplained) return report
   const roles = Object.values(nodes)

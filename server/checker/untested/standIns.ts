@@ -1,7 +1,7 @@
 /** What the stand-ins for the world, and the handlers and services of a protocol, leave untested. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { alwaysThrowing, lossIn, type Model, reachOf, throwingInputs } from '../../semantics/index.js'
+import { lossIn, type Model } from '../../semantics/index.js'
 import type { Assumption } from '../../wire/assumptions.js'
 import { rowOf } from '../../wire/caveats.js'
 import type { Untested } from '../../wire/untested.js'
@@ -16,12 +16,7 @@ export function untestedByAssumptions({ nodes }: Protocol, all: readonly Assumpt
   return all.flatMap((each) => rowOf(each).implies?.(each, { all, roles }) ?? [])
 }
 
-export const untestedByServices = ({ nodes, protocol, values }: Model): Untested[] => [
-  ...alwaysThrowing(nodes).map((role) => ({ kind: 'throwingHandler', role }) as const),
-  ...Object.entries(reachOf(nodes)).flatMap(([role, reach]): Untested[] =>
-    reach === true ? [] : [{ kind: 'idleHandler', roles: [role] }],
-  ),
-  ...throwingInputs(nodes).map((name) => ({ kind: 'throwingInput', name }) as const),
+export const untestedByServices = ({ protocol, values }: Model): Untested[] => [
   ...Object.keys(protocol.nodes).flatMap((role) => untestedByDeclaration(protocol, role)),
   ...[
     ...new Set([values.loss, ...Object.values(protocol.nodes).map(({ machine }) => lossIn(machine.config.context))]),

@@ -4,9 +4,9 @@ import { isImplied, type KnownProperty, propertiesOf } from '../../properties/in
 import type { CheckOptions, Search } from '../../search/index.js'
 import { firstRange, type Model, mayHit, stateNodes } from '../../semantics/index.js'
 import type { ImpossibleFault } from '../../wire/assumptions.js'
+import { groupBy } from '../../wire/collections.js'
 import type { Untested } from '../../wire/untested.js'
 import { knownActors } from '../actors/knownActors.js'
-import { gapsOf } from '../exercised.js'
 import { unchangedFirstContexts, untestedActors } from './actors.js'
 
 export function untestedAround(
@@ -20,7 +20,6 @@ export function untestedAround(
   const faults = [...new Set(never.map(({ fault }) => fault))]
   const found = [
     ...idleInputs(search),
-    ...refusedInputs(search),
     ...(options.only ? hiddenErrors(search) : []),
     ...loneRoles(model),
     ...lostMessages(model),
@@ -33,14 +32,8 @@ export function untestedAround(
   for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
   if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
   if (!faults.includes('breaks') && breaksNoMessage(model)) found.push({ kind: 'idleConnections' })
-  if (model.envelopes.all.length === 0 && gapsOf(model).unsentMessages.length > 0 && maySend(model))
-    found.push({ kind: 'noMessage' })
   return found
 }
-
-/** A single machine has no network, unless its context has `peers`. */
-const maySend = ({ nodes, localStates }: Model): boolean =>
-  nodes.length > 1 || localStates.all.some(({ context }) => 'peers' in context)
 
 const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean =>
   partitions.length > 0 &&
@@ -60,32 +53,28 @@ function partialIsolation({ protocol, nodes, partitions }: Model): Untested[] {
   return spared ? [{ kind: 'partialIsolation', name: spared.id }] : []
 }
 
-/** An input of several payloads or nodes counts as one. */
-function idleInputs({ model: { inputs, coverage, protocol }, reductions }: Search): Untested[] {
-  // A proof ignores conditions.
-  const isAllowed = (input: number) => reductions?.proofs || coverage.allowedInputs.has(input)
-  const isHandled = (role: string, type: string) => eventsOf(protocol.nodes[role].machine)?.includes(type) ?? true
-  const possible = inputs.filter(
-    ({ when, event, role }, input) => (!when || isAllowed(input)) && isHandled(role, event.type),
+/** The inputs that no transition ever takes. One payload that passes, at one node, is enough. */
+function idleInputs({ model: { inputs, nodes, coverage }, reductions }: Search): Untested[] {
+  return [...groupBy([...inputs.entries()], ([, { role, event }]) => `${role} ${event.type}`).values()].flatMap(
+    (same) => {
+      const [[, { role, event }]] = same
+      const { machine } = nodes.find((node) => node.role === role)!.stepper
+      // A proof ignores conditions.
+      const isAllowed = same.some(
+        ([input, { when }]) => !when || reductions?.proofs || coverage.allowedInputs.has(input),
+      )
+      if (!isAllowed || eventsOf(machine)?.includes(event.type) === false)
+        return { kind: 'idleInput', name: event.type }
+      const unentered = coverage.unentered(machine)
+      const asked = stateNodes(machine.root).flatMap(({ path, transitions }) =>
+        unentered.includes(path.join('.')) ? [] : (transitions.get(event.type) ?? []),
+      )
+      const isRefused = asked.length > 0 && asked.every((each) => each.guard && !coverage.hasTaken(each))
+      return isRefused && eventsOf(machine) && !reductions?.partialOrder
+        ? { kind: 'refusedInput', name: event.type }
+        : []
+    },
   )
-  const idle = inputs.filter(
-    ({ role, event }) => !possible.some((each) => each.role === role && each.event.type === event.type),
-  )
-  return [...new Set(idle.map(({ event }) => event.type))].map((name) => ({ kind: 'idleInput', name }))
-}
-
-/** As when a guard misspells a field of the payload. One payload that passes, at one node, is enough. */
-function refusedInputs({ model: { inputs, nodes, coverage }, reductions }: Search): Untested[] {
-  if (reductions?.partialOrder) return []
-  const refused = inputs.filter(({ role, event, when }, input) => {
-    const machine = nodes.find((node) => node.role === role && !node.byzantine)?.stepper.machine
-    if (!machine || !eventsOf(machine) || (when && !coverage.allowedInputs.has(input))) return false
-    const transitions = stateNodes(machine.root).flatMap((state) => state.transitions.get(event.type) ?? [])
-    const unentered = coverage.unentered(machine)
-    const asked = transitions.filter(({ source }) => !unentered.includes(source.path.join('.')))
-    return asked.length > 0 && asked.every((transition) => transition.guard && !coverage.hasTaken(transition))
-  })
-  return [...new Set(refused.map(({ event }) => event.type))].map((name) => ({ kind: 'refusedInput', name }))
 }
 
 /** The tables also have steps that no run takes, so only a stored state shows that a node fails. */

@@ -2,11 +2,15 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { propertyOf } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
+import type { Model } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { CheckReport } from '../../wire/report.js'
+import { changeFor } from '../ran/change.js'
+import { FunctionRuns } from '../ran/functionRuns.js'
 import { type Premise, premisesOf } from './premises.js'
 
 export class Vacuity {
+  readonly functionRuns = new FunctionRuns()
   readonly #byProperty = new Map<string, Premise[]>()
   /** Whether a premise occurs. One that is missing is open. */
   readonly #occurs = new Map<Premise, boolean>()
@@ -17,9 +21,11 @@ export class Vacuity {
 
   /** Yields often. @param search one whose states are all reachable in the protocol */
   *examine(search: Search, { properties, statistics }: CheckReport): Generator<void, void> {
+    // Macro steps also try steps that no run takes.
+    if (!search.reductions?.macroSteps) this.functionRuns.add(search.model, statistics.complete)
     for (const name of Object.keys(properties)) {
       if (properties[name].verdict === 'violated') continue
-      for (const premise of this.#of(name)) {
+      for (const premise of this.#of(name, search.model)) {
         const occurs = this.#occurs.get(premise) || (yield* premise.occursIn(search, statistics.complete))
         // One run overturns an earlier search, which may have had a coarser tick.
         if (occurs !== undefined) this.#occurs.set(premise, occurs)
@@ -66,10 +72,10 @@ export class Vacuity {
     return { ...report, properties, vacuity: { ...report.vacuity, antecedents } }
   }
 
-  #of(name: string): Premise[] {
+  #of(name: string, model?: Model): Premise[] {
     return getOrMake(this.#byProperty, name, () => {
       const property = propertyOf(this.protocol, name)
-      return property ? premisesOf(name, property) : []
+      return property ? [...premisesOf(name, property), ...(model ? changeFor(property, model) : [])] : []
     })
   }
 }

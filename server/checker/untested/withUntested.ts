@@ -5,16 +5,14 @@ import { untestedFields, warningOf } from '../../wire/caveats.js'
 import type { CheckReport } from '../../wire/report.js'
 import type { Untested } from '../../wire/untested.js'
 import { unseenEffects } from './actors.js'
-import { idleMachines, listsAsInputs, slipsIn } from './declared.js'
+import { listsAsInputs, slipsIn } from './declared.js'
 import { untestedByAssumptions } from './standIns.js'
 
 /** Its warnings come last, because others may name their cause. */
 export function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
-  const isProof = report.verdict === 'holds' && report.statistics.complete
-  const idle = isProof ? idleMachines(protocol, new Set(report.vacuity.states)) : []
   const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
   const shared = sharedVariables.map((name): Untested => ({ kind: 'sharedVariable', name }))
-  const ofAll = [...idle, ...shared, ...listsAsInputs(protocol)]
+  const ofAll = [...shared, ...listsAsInputs(protocol)]
   const properties = { ...report.properties }
   const warnings: string[] = []
   for (const [name, property] of propertiesOf(protocol)) {
@@ -38,9 +36,14 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
   return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
 }
 
-/** Without any result, there is no stale one either. */
+/** Without any result, there is no stale one either. And a key that is misread need not change. */
+const causes: Partial<Record<Untested['kind'], Untested['kind']>> = {
+  noStaleRead: 'noOperation',
+  unchangedKey: 'unknownKey',
+}
+
 const withoutConsequences = (all: readonly Untested[]): readonly Untested[] =>
-  all.some(({ kind }) => kind === 'noOperation') ? all.filter(({ kind }) => kind !== 'noStaleRead') : all
+  all.filter((each) => !all.some(({ kind }) => kind === causes[each.kind]))
 
 const withoutRepeats = (all: readonly Untested[]): Untested[] => [
   ...new Map(all.map((each) => [JSON.stringify(each), each])).values(),

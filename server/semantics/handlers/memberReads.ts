@@ -1,7 +1,8 @@
 /** Finds the members that some code reads, as in `row.owner` or `const { owner } = row`. */
-import { nodesIn } from '../../code/functions.js'
+import { type AnyFunction, nodesIn } from '../../code/functions.js'
 import { type AnyNode, memberOf, nameOf } from '../../code/syntax.js'
 import { ClientSearch } from '../outside/realClients.js'
+import { makerOf } from '../outside/uses.js'
 
 /** As in `Array.from`. */
 const isOfGlobalClass = (node: AnyNode): boolean =>
@@ -12,9 +13,12 @@ function namesReadBy(node: AnyNode): string[] {
   return isOfGlobalClass(node) ? [] : [memberOf(node)]
 }
 
-/** It looks at all functions of the user that the roots lead to. */
-export function membersReadBy(roots: readonly unknown[]): Set<string> {
+/** The functions of the user that the roots lead to. */
+export function functionsReachedBy(roots: readonly unknown[]): AnyFunction[] {
   const search = new ClientSearch()
   search.find(roots)
-  return new Set(search.functions.flatMap((user) => nodesIn(user).flatMap(namesReadBy)))
+  return [...new Set(search.functions)].filter((each) => makerOf(each).kind === 'user')
 }
+
+export const membersReadBy = (roots: readonly unknown[]): Set<string> =>
+  new Set(functionsReachedBy(roots).flatMap((user) => nodesIn(user).flatMap(namesReadBy)))

@@ -1,8 +1,6 @@
-/** Notices handlers whose runs all throw before their first call, or later. A verdict about them would say nothing. */
+/** Notices handlers whose runs all throw before their first call. A verdict about them would say nothing. */
 import type { Advanced } from '../../../protocols/model/roles/asyncRuntime.js'
-import { getOrMake, groupBy } from '../../wire/collections.js'
 import { errorMessage } from '../../wire/errors.js'
-import { valueText } from '../../wire/text/values.js'
 import { errorAt } from '../machine/machineError.js'
 import type { Note, Substitutions } from '../substitutions.js'
 
@@ -23,41 +21,10 @@ type Nodes = readonly { readonly role: string; readonly stepper: { readonly subs
 /** By the records of a node, which last as long as its model. */
 const reaches = new WeakMap<Substitutions, true | EarlyThrow>()
 
-/** Has a run of the node returned? It is missing if none has ended. */
-const returns = new WeakMap<Substitutions, boolean>()
-
-/** The roles whose runs end only with errors, though perhaps after some calls. */
-export const alwaysThrowing = (nodes: Nodes): string[] =>
-  [...groupBy(nodes, ({ role }) => role)].flatMap(([role, ofRole]) => {
-    const ends = ofRole.map(({ stepper }) => returns.get(stepper.substitutions))
-    return ends.includes(false) && !ends.includes(true) ? role : []
-  })
-
-/** Has a run of the node for an input called a service or returned? By the text of the input. */
-const inputReaches = new WeakMap<Substitutions, Map<string, { readonly type: string; readonly isReached: boolean }>>()
-
-/** The types of the inputs whose runs all throw before their first call, while those of others get further. */
-export function throwingInputs(nodes: Nodes): string[] {
-  const all = nodes.flatMap(({ stepper }) => [...(inputReaches.get(stepper.substitutions) ?? [])])
-  const thrown = [...groupBy(all, ([text]) => text).values()].filter((same) =>
-    same.every(([, each]) => !each.isReached),
-  )
-  return [...new Set(thrown.map(([[, { type }]]) => type))].sort()
-}
-
-function noteInput(node: Substitutions, event: { readonly type: string }, isReached: boolean): void {
-  if ('from' in event) return
-  const known = getOrMake(inputReaches, node, () => new Map())
-  const text = valueText(event)
-  if (!known.get(text)?.isReached) known.set(text, { type: event.type, isReached })
-}
-
 /** @param thrown the error with which the run has ended, before it was copied */
-export function noteOfReach(event: unknown, { history, end }: Advanced, thrown: unknown): Note {
+export function noteOfReach({ history, end }: Advanced, thrown: unknown): Note {
   const isReached = (end !== undefined && 'value' in end) || history.some((entry) => 'method' in entry)
   return (node) => {
-    if (end && !returns.get(node)) returns.set(node, 'value' in end)
-    if (end) noteInput(node, event as never, isReached)
     if (isReached) reaches.set(node, true)
     else if (end && !reaches.has(node))
       reaches.set(node, { message: errorMessage(thrown), stack: thrown instanceof Error ? (thrown.stack ?? '') : '' })

@@ -93,8 +93,7 @@ function replayed(handler: Handler, recording: Recording, node: string): { advan
     const names = constantsIn(Object(recording.history.at(-1)).value)
     if (names.length > 0) sources?.substitutions.note({ kind: 'sharedInstances', names })
     // A handler without services may stand for a system that always fails.
-    if (Object.keys(handler.services).length > 0)
-      sources?.substitutions.record(noteOfReach(recording.event, advanced, replay?.thrown))
+    if (Object.keys(handler.services).length > 0) sources?.substitutions.record(noteOfReach(advanced, replay?.thrown))
     return { advanced, hasPrinted: replay!.host.prints.length > 0 }
   } catch (error) {
     const last = recording.history.at(-1)

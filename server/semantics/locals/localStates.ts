@@ -32,7 +32,20 @@ import { movedTo, type Node, prepareNodes } from './nodes.js'
 import { StepMaker } from './stepMaker.js'
 import type { Step } from './steps.js'
 
+/** A computed step of a handler, or of a service of the user. */
+export interface AsyncStep {
+  readonly node: number
+  /** `undefined` at the start. */
+  readonly before: LocalState | undefined
+  readonly cause: unknown
+  readonly step: Step
+  /** @param outcome the step, or one of its outcomes */
+  repeat(outcome: Step): void
+}
+
 export class LocalStates {
+  /** Empty in a simulation. */
+  readonly asyncSteps: AsyncStep[] = []
   readonly nodes: readonly Node[]
   readonly table: LocalStateTable
   readonly all: readonly LocalState[]
@@ -143,7 +156,21 @@ export class LocalStates {
     cause: C,
     mostOutcomes?: number,
   ): Step {
-    return unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, mostOutcomes)
+    const step = unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, mostOutcomes)
+    const before = make === this.#maker.initial ? undefined : this.all[local]
+    const node = before?.node ?? local
+    const { traits } = this.nodes[node]
+    if (traits && !traits.store && !this.codePaths) {
+      const repeat = (outcome: Step) => this.#again(node, outcome, () => make.call(this.#maker, local, cause))
+      this.asyncSteps.push({ node, before, cause, step, repeat })
+    }
+    return step
+  }
+
+  /** Runs one outcome of a step once more, without the caches of replays. */
+  #again(node: number, { choices = [] }: Step, run: () => Step): Step {
+    const { substitutions } = this.nodes[node].stepper
+    return this.runs.once(() => new Tape(pickerOf(), [...choices]).play(() => substitutions.runShown(run)))
   }
 
   #fork<C>(
@@ -423,10 +450,7 @@ export class LocalStates {
           : 'timer' in cause
             ? this.#maker.fire(local, cause.timer)
             : this.#maker.give(local, this.inputs[cause.input].event)
-    const { substitutions } = this.nodes[this.all[local].node].stepper
-    const again = this.runs.once(() =>
-      new Tape(pickerOf(), [...(step.choices ?? [])]).play(() => substitutions.runShown(run)),
-    )
+    const again = this.#again(this.all[local].node, step, run)
     this.runs.compare(step, again, () => this.#maker.where(this.all[local].node, local, { text: 'in the replay' }))
   }
 

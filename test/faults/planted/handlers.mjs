@@ -9,6 +9,13 @@ export const handlers = {
     trap: 'test/protocols/library/async/traps.test.ts',
     test: 'others come between two calls, and each result has its own replay',
   },
+  untakenStepsCount: {
+    file: 'server/checker/ran/functionRuns.ts',
+    replace: 'if (step.taken) this.#steps.push',
+    by: 'this.#steps.push',
+    trap: 'test/server/checker/untested/ran.test.ts',
+    test: 'a step that is computed, and that no run takes, has not run',
+  },
   replaysOutliveTheCheck: {
     file: 'server/semantics/handlers/runtime.ts',
     replace: 'getOrMake(sharedReplays(), handler,',

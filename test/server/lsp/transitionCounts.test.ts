@@ -48,6 +48,25 @@ test('behind each line how often the last check took it; nothing once the text i
   assert.deepEqual(await shown(), [])
 })
 
+test('the lines of a handler that never ran are marked, also in an imported file', async () => {
+  const file = `export async function charge(bank: { charge(): Promise<number> }) {
+  if ((await bank.charge()) > 0) return 'paid'
+  await bank.charge()
+}`
+  writeFileSync(join(editor.folder, 'unrunCharge.ts'), file)
+  const cell = `import { check, fromAsync, protocol, service } from 'protocol-notebook'
+import { charge } from './unrunCharge.js'
+const bank = service({ n: 0 }, { charge: (state) => ++state.n })
+const api = fromAsync({ bank }, ({ bank }) => charge(bank), { atStart: true })
+const nodes = { bank: { machine: bank }, api: { machine: api } }
+await check(protocol({ name: 'Bank', nodes, properties: ({ always }) => ({ up: always(({ api }) => api[0].up) }) }))`
+  const notebook = await editor.open('unrun.protocol.md', [cell])
+  await editor.connection.sendRequest(runCells.method, { notebook: notebook.uri, cells: [notebook.cell(0)] })
+  const counts = await editor.connection.sendRequest<CountPlace[]>(transitionCounts.method, { notebook: notebook.uri })
+  const marks = counts.filter(({ uri }) => uri.endsWith('/unrunCharge.ts'))
+  assert.deepEqual([marks.map(({ range }) => range.start.line), countText(marks)], [[2], '⚠ 0×'])
+})
+
 longTest('a transition that only an earlier check took keeps its number', async () => {
   const jumps = "await check(lights.with({ name: 'Jumps', inputs: { light: [{ event: { type: 'jump' }, max: 1 }] } }))"
   const notebook = await editor.open('earlier.protocol.md', [machine, jumps, 'await check(lights)'])

@@ -49,7 +49,7 @@ test('the line of a verdict names what a stand-in or a slip has left untested', 
   const cases: [ReturnType<typeof serving>, string[]][] = [
     [serving(counter), []],
     [serving(counter, (db) => db.read()), ['unchangedKey']],
-    [serving(counter, catching), ['unchangedKey', 'noMessage']],
+    [serving(counter, catching), ['unchangedKey']],
     [serving(counter, failing), ['throwingHandler']],
     [serving(service({ n: 0 }, { go: (state) => ({ ...state, n: 2 }) })), ['unchangedKey', 'returnedState']],
     [serving(service({ n: 0, all: [], last: {} }, { go: storeTwice })), ['separatedObjects']],
@@ -85,7 +85,6 @@ test('the line of a verdict names what the declaration keeps a handler from doin
     [serving(counter), { faults: { crash, storage: { sync: 'explicit' } } }, 'impossibleFault'],
     [serving(counter), { nodes: { db: { input: () => oneOf({ n: 0 }, { n: 1 }) } } }, 'ignoredInput'],
     [serving(shaped()), { nodes: { db: { machine: shaped() } } }, 'otherClient'],
-    [serving(counter), { nodes: { api: { machine: parsing } }, inputs }, 'throwingInput'],
     [serving(waiting, twice), { timing }, 'timedWaits'],
     [serving(counter, logging), {}, 'missingGlobals'],
     [serving(counter, (db) => db.lock?.() ?? db.go()), {}, 'missingGlobals'],
@@ -101,6 +100,8 @@ test('the line of a verdict names what the declaration keeps a handler from doin
     [serving(service({ n: 0, acks: new Array(2) }, { go: (state) => ++state.n })), {}, 'filledHoles'],
   ]
   for (const [model, changes, kind] of cases) assert.ok((await untestedOf(model.with(changes))).includes(kind), kind)
+  const { functions } = await check(serving(counter).with({ nodes: { api: { machine: parsing } }, inputs } as never))
+  assert.match(String(functions?.[0].threw), /^SyntaxError/)
 })
 
 test('what leaves the reader nothing to do is an assumption, and no note', async () => {

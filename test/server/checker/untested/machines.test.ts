@@ -6,27 +6,27 @@ import { z } from 'zod'
 import { fromAsync, keyValueStore } from '../../../../protocols/library/index.js'
 import { protocol, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/index.js'
+import { warningsOf } from '../../../../server/wire/text/smallPrint.js'
 import { longTest, test } from '../../../effort.js'
 import { invoking, isUp, lineOf, machine, pay, vacuous } from './shop.js'
 
-test('a holds that never entered most states of a machine has a warning', async () => {
+test('a machine that nothing starts gets a warning', async () => {
   const idle = protocol({ name: 'Idle', nodes: { buyer: { machine }, guest: { machine } } })
-  const { warnings, asExpected } = await check(idle)
-  assert.ok(asExpected)
-  assert.match(String(warnings), /^buyer and guest never entered 2 of 3 states, such as `paying` and `paid`/)
+  const report = await check(idle)
+  assert.ok(report.asExpected)
+  assert.match(String(warningsOf(report)), /^Never exercised: `pay`/)
 
   const busy = idle.with({ inputs: { buyer: pay } })
-  assert.equal((await check(busy)).warnings, undefined, 'another role of the machine enters them')
-  assert.equal((await check(busy, { depth: 1 })).warnings, undefined, 'the search was cut')
+  assert.deepEqual(warningsOf(await check(busy)), [], 'another role of the machine gets the input')
 
   const parent = createMachine({ invoke: { id: 'cart', src: machine } })
   const nested = await check(protocol({ name: 'Nested', nodes: { shop: { machine: parent } } }))
-  assert.match(String(nested.warnings), /^shop\.cart never entered 2 of 3 states/)
+  assert.deepEqual(nested.vacuity.states, ['shop.cart: paying', 'shop.cart: paid'])
 })
 
 test('a handler that nothing starts gets a warning', async () => {
   const cache = keyValueStore()
-  const warningsOf = async (atStart: boolean) => {
+  const warningsWith = async (atStart: boolean) => {
     const api = fromAsync({ cache }, ({ cache }) => cache.incr('hits'), { atStart })
     const { warnings = [] } = await check(
       protocol({
@@ -37,8 +37,8 @@ test('a handler that nothing starts gets a warning', async () => {
     )
     return warnings
   }
-  assert.match((await warningsOf(false)).join(), /^The handler of api .*atStart/)
-  assert.deepEqual(await warningsOf(true), [])
+  assert.match((await warningsWith(false)).join(), /^The handler of api .*atStart/)
+  assert.deepEqual(await warningsWith(true), [])
 })
 
 longTest('a variable that steps change and read is named, but not a counter or the cache of a package', async () => {

@@ -190,7 +190,7 @@ test('a frontier says what its largest check has not tested', async () => {
   assert.equal(safe.text, 'Holds with up to 1 crash. But: the machine has no tag “late”.')
 })
 
-test('that a key keeps its good value is the success, and no note', async () => {
+test('a key that never changes takes the tick, unless the property demands just that', async () => {
   const counting = (step: number) => ({
     buyer: {
       machine: createMachine({
@@ -200,7 +200,8 @@ test('that a key keeps its good value is the success, and no note', async () => 
     },
   })
   const isOnce = ({ buyer }: AnyView) => buyer[0].context.paid <= 1
-  assert.match(await lineOf(isOnce, { nodes: counting(0) }), /^✓ .* states$/)
+  assert.match(await lineOf(({ buyer }) => buyer[0].context.paid === 0, { nodes: counting(0) }), /^✓ .* states$/)
+  assert.match(await lineOf(isOnce, { nodes: counting(0) }), /^\? .* · “paid” never changes$/)
   assert.match(await lineOf(isOnce, { nodes: counting(1) }), /^✓ .* states$/)
 })
 

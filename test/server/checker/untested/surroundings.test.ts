@@ -98,10 +98,11 @@ test('a write that its own step syncs tears only with `midStep`', async () => {
 
 longTest('a broadcast without receivers, and what is assumed of clocks, are named', async () => {
   const alone = createMachine({
-    context: { peers: [] },
-    on: { pay: { actions: broadcast({ type: 'paid' }) as never }, paid: {} },
+    context: { peers: [], paid: 0 },
+    on: { pay: { actions: broadcast({ type: 'paid' }) as never }, paid: { actions: assign({ paid: 1 }) } },
   })
-  assert.match(await lineOf(isUp, { nodes: { buyer: { machine: alone } } }), /· no message is ever sent$/)
+  const line = await lineOf(({ buyer }) => buyer[0].context.paid <= 1, { nodes: { buyer: { machine: alone } } })
+  assert.match(line, /^\? .* · “paid” never changes$/)
   const timing = partiallySynchronous({ delta: 10, skew: 0, drift: 0.5 })
   assert.match(await lineOf(isUp, { timing }), /states · no clock drifts from another · other dates only probed/)
 })

@@ -1,0 +1,22 @@
+/** What the handlers and services of a check have done: their results, and the code that never ran. */
+import type { FunctionReport } from '../../../server/wire/report.js'
+import { l10n } from '../../../server/wire/text/l10n.js'
+import { resultTexts } from '../../../server/wire/text/results.js'
+import { Code } from './Code.js'
+
+export const Functions = ({ functions }: { functions: readonly FunctionReport[] }) => (
+  <ul>
+    {functions.flatMap((each) => [
+      ...resultTexts(each).map((text) => (
+        <li>
+          <Code text={text} />
+        </li>
+      )),
+      ...each.neverRan.map(({ place, starts: [at] }) => (
+        <li>
+          {each.role}: <Code text={l10n.t('{0} never ran', place)} link={{ place, at }} />
+        </li>
+      )),
+    ])}
+  </ul>
+)

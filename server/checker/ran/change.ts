@@ -1,0 +1,62 @@
+/** A safety property about contexts is tested only if some step changes what it reads. That is one of its premises. */
+import type { KnownProperty } from '../../properties/index.js'
+import type { Search } from '../../search/index.js'
+import { type Model, membersReadBy } from '../../semantics/index.js'
+import { valueText } from '../../wire/text/values.js'
+import type { Premise } from '../untested/premises.js'
+import { firstStatesOf, type Key, keysReadBy, raised, valueAt } from './keys.js'
+import { mayWriteKey } from './writes.js'
+
+/** The members of a node's view, or of the state, that may change although no context does. */
+const changing = ['matches', 'hasTag', 'value', 'status', 'can', 'children', 'clock', 'messages']
+
+type Contexts = Readonly<Record<string, readonly { readonly up: boolean; readonly context: object }[]>>
+
+export function changeFor(property: KnownProperty, model: Model): Premise[] {
+  const keys = keysReadBy(property, model)
+  const members = keys.length > 0 ? membersReadBy([property]) : new Set<string>()
+  if (keys.length === 0 || changing.some((name) => members.has(name))) return []
+  const firstValues = ({ role, path }: Key) => firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
+  const isVariable = (key: Key) => {
+    const [first, ...others] = firstValues(key)
+    // If the nodes start with different values, the property judges the code that has computed these.
+    if (others.some((other) => !Object.is(other, first))) return false
+    // A key that starts empty is no constant, even if its only write is misspelt.
+    return raised(first) !== undefined || mayWriteKey(model.protocol.nodes[key.role].machine, key.path[0])
+  }
+  const name = keys.find(isVariable)?.path.join('.')
+  if (name === undefined) return []
+  const starts = keys.map((key) => ({ ...key, texts: firstValues(key).map(valueText) }))
+  const hasChanged = (state: Contexts) =>
+    starts.some(({ role, path, texts }) =>
+      state[role].some(({ up, context }, index) => up && valueText(valueAt(context, path)) !== texts[index]),
+    )
+  return [
+    {
+      text: `${name} changes`,
+      absence: { kind: 'unchangedKey', name },
+      goal: { kind: 'reachable', predicate: hasChanged },
+      *occursIn(search, isComplete) {
+        // Macro steps also try steps that no run takes.
+        if (yield* isChangedIn(search, keys, members)) return search.reductions?.macroSteps ? undefined : true
+        return isComplete && !search.distributedResult ? false : undefined
+      },
+    },
+  ]
+}
+
+function* isChangedIn({ model }: Search, keys: readonly Key[], members: ReadonlySet<string>): Generator<void, boolean> {
+  const { localStates, nodes } = model
+  const first = nodes.map((_, index) => localStates.all.find(({ node, up }) => node === index && up)?.context)
+  for (const { taken, next } of localStates.remembered()) {
+    const { node, up, context } = localStates.all[next]
+    if (!taken || !up || context === first[node]) continue
+    // Equal values of a model are one object.
+    const differs = ({ role, path }: Key) =>
+      role === nodes[node].role && !Object.is(valueAt(context, path), valueAt(first[node], path))
+    if (keys.some(differs) || Object.keys(context).some((key) => members.has(key) && !(key in first[node]!)))
+      return true
+    yield
+  }
+  return false
+}
