@@ -15,6 +15,7 @@ import {
   type TreeView,
   window,
 } from 'vscode'
+import { getOrMake } from '../../server/wire/collections.js'
 import { type DebugRuns, debugRequests, debugType, movedEvent } from '../../server/wire/editor/debugSession.js'
 import { stepCount } from '../traces/stepCount.js'
 
@@ -85,9 +86,7 @@ class Runs implements TreeDataProvider<Line> {
 
   #line(run: number, step?: number): Line {
     const key = `${run} ${step}`
-    const line = this.#lines.get(key) ?? { run, ...(step !== undefined && { step }) }
-    this.#lines.set(key, line)
-    return line
+    return getOrMake(this.#lines, key, () => ({ run, ...(step !== undefined && { step }) }))
   }
 }
 

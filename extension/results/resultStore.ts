@@ -8,6 +8,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
+import { unlessThrown } from '../../server/wire/errors.js'
 import type { CellText, KeptCell } from './result.js'
 
 const format = 'protocol-notebook results 1'
@@ -67,8 +68,8 @@ export class ResultStore {
 
   /** Removes entries that are too old, and the oldest of those that take too much space. */
   prune(): void {
-    const files = (attempt(() => readdirSync(this.#folder)) ?? []).flatMap((name) => {
-      const found = attempt(() => statSync(join(this.#folder, name)))
+    const files = (unlessThrown(() => readdirSync(this.#folder)) ?? []).flatMap((name) => {
+      const found = unlessThrown(() => statSync(join(this.#folder, name)))
       return found ? [{ name, size: found.size, time: found.mtimeMs }] : []
     })
     let total = 0
@@ -79,11 +80,11 @@ export class ResultStore {
   }
 
   #names(): string[] {
-    return (attempt(() => readdirSync(this.#folder)) ?? []).filter((name) => name.endsWith('.results'))
+    return (unlessThrown(() => readdirSync(this.#folder)) ?? []).filter((name) => name.endsWith('.results'))
   }
 
   #read(name: string): Stored | undefined {
-    return attempt(() => {
+    return unlessThrown(() => {
       const text = readFileSync(join(this.#folder, name), 'utf8')
       const body = text.slice(text.indexOf('\n') + 1)
       return text.startsWith(headOf(body)) ? (JSON.parse(body) as Stored) : undefined
@@ -93,7 +94,7 @@ export class ResultStore {
   #write(name: string, stored: Stored): void {
     const body = JSON.stringify(stored)
     const draft = join(this.#folder, `${name}.${process.pid}`)
-    attempt(() => {
+    unlessThrown(() => {
       mkdirSync(this.#folder, { recursive: true })
       writeFileSync(draft, headOf(body) + body, { mode: 0o600 })
       renameSync(draft, join(this.#folder, name))
@@ -101,7 +102,7 @@ export class ResultStore {
   }
 
   #remove(name: string): void {
-    attempt(() => rmSync(join(this.#folder, name)))
+    unlessThrown(() => rmSync(join(this.#folder, name)))
   }
 }
 
@@ -122,12 +123,4 @@ function within(bytes: number, cells: readonly KeptCell[]): KeptCell[] {
     if (total <= bytes) fitting.add(index)
   }
   return cells.map((cell, index) => (fitting.has(index) ? cell : { uri: cell.uri, text: cell.text }))
-}
-
-function attempt<T>(act: () => T): T | undefined {
-  try {
-    return act()
-  } catch {
-    return undefined
-  }
 }

@@ -16,6 +16,7 @@ import {
   window,
   workspace,
 } from 'vscode'
+import { appendTo, getOrMake } from '../../server/wire/collections.js'
 import { coverageOf } from '../../server/wire/editor/messages.js'
 import type { CheckReport } from '../../server/wire/report.js'
 import { scopeNotes } from '../../server/wire/scope.js'
@@ -112,8 +113,7 @@ export class TestRuns {
     const add = (check: TestItem, properties: readonly TestItem[]) => {
       const root = check.parent
       if (!root || isOut(check)) return
-      const checks = found.get(root) ?? new Map<TestItem, TestItem[]>()
-      found.set(root, checks)
+      const checks = getOrMake(found, root, () => new Map<TestItem, TestItem[]>())
       const known = checks.get(check) ?? []
       checks.set(check, [...known, ...properties.filter((each) => !isOut(each) && !known.includes(each))])
     }
@@ -143,7 +143,7 @@ export class TestRuns {
     for (const each of chosen) {
       const uri = this.#tree.checkOf(each.item)?.cell
       const cell = notebook.getCells().find(({ document }) => this.#server.uriOf(document.uri) === uri)
-      if (cell) byCell.set(cell, [...(byCell.get(cell) ?? []), each])
+      if (cell) appendTo(byCell, cell, each)
     }
     const stopped = token.onCancellationRequested(() => void this.#notebooks.interrupt(notebook))
     const closing = closingOf(notebook)

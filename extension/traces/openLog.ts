@@ -7,6 +7,7 @@ import { basename, dirname, relative } from 'node:path'
 import { commands, type Disposable, l10n, type NotebookDocument, Uri, window, workspace } from 'vscode'
 import { notebookType } from '../../server/wire/editor/messages.js'
 import { historyModels } from '../../server/wire/historyModels.js'
+import { quotedText } from '../../server/wire/text/source.js'
 import type { Server } from '../client.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import type { NotebookController } from '../notebook/controller.js'
@@ -30,7 +31,7 @@ export function registerOpenLog(server: Server, controller: NotebookController):
     const notebook = isFile ? await chooseNotebook() : activeNotebook(context)
     const file = notebook && (wanted ?? (await chooseFile(notebook)))
     if (!file) return
-    const path = quoted(pathOf(file, notebook))
+    const path = quotedText(pathOf(file, notebook))
     const ofLog = async () => logCell(path, named ?? (await chooseProtocol(server, notebook)))
     const mayBeHistory = named === undefined && /\.edn$|^history\.(txt|json)$/.test(basename(file.fsPath))
     const text = await (mayBeHistory ? historyCell(path, ofLog) : ofLog())
@@ -99,5 +100,3 @@ function pathOf(file: Uri, notebook: NotebookDocument): string {
   if (notebook.isUntitled) return file.fsPath
   return relative(dirname(notebook.uri.fsPath), file.fsPath).replaceAll('\\', '/')
 }
-
-const quoted = (text: string): string => `'${text.replace(/[\\']/g, '\\$&')}'`

@@ -1,5 +1,6 @@
 /** Measures elements and texts in the page. */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { getOrMake } from '../../server/wire/collections.js'
 import { type Measure, roughly } from './textWidth.js'
 
 /** Width of an element in CSS pixels, updated when it changes; 0 until it is known. */
@@ -30,13 +31,6 @@ export function useMeasure(element: { current: HTMLElement | null }): Measure {
     canvas.font = `11px ${family}`
     // Many messages have the same text, so widths are cached.
     const known = new Map<string, number>()
-    return (text) => {
-      let width = known.get(text)
-      if (width === undefined) {
-        width = canvas.measureText(text).width
-        known.set(text, width)
-      }
-      return width
-    }
+    return (text) => getOrMake(known, text, () => canvas.measureText(text).width)
   }, [family])
 }

@@ -4,7 +4,7 @@
  */
 import type { RunStep } from '../../protocols/model/index.js'
 import type { Model } from '../semantics/index.js'
-import { getOrMake } from '../wire/collections.js'
+import { bisect, getOrMake } from '../wire/collections.js'
 import { EntriesAbout } from './entriesAbout.js'
 import type { EntryPaths, PathStep } from './entryPaths.js'
 
@@ -75,12 +75,6 @@ export class Surplus implements Unneeded {
   /** Number of log entries, from index `from` on, that may refer to a message. */
   #countLaterEntries(envelope: number, from: number): number {
     const places = getOrMake(this.#known, envelope, () => this.#about.of(envelope))
-    let [low, high] = [0, places.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (places[middle] < from) low = middle + 1
-      else high = middle
-    }
-    return places.length - low
+    return places.length - bisect(0, places.length, (at) => places[at] >= from)
   }
 }

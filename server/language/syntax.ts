@@ -186,3 +186,7 @@ export function keysAround(node: ts.Node): string[] {
   const key = ts.isPropertyAssignment(parent) && parent.initializer === node ? plainName(parent.name) : undefined
   return [...(key === undefined ? [] : [key]), ...keysAround(parent)]
 }
+
+/** A string as a statement, such as `'use server'`. */
+export const isDirective = (statement: ts.Statement): boolean =>
+  ts.isExpressionStatement(statement) && ts.isStringLiteral(statement.expression)

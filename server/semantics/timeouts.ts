@@ -3,6 +3,7 @@ import { executionAsyncId } from 'node:async_hooks'
 import { type Context, createContext, Script } from 'node:vm'
 import { defer, unwind } from '../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../protocols/model/refusal.js'
+import { unlessThrown } from '../wire/errors.js'
 import { swap } from './patches.js'
 
 /** The present moment, in milliseconds. The argument tells these calls from the user's: see values/keptSources.ts. */
@@ -93,10 +94,5 @@ const briefTimeoutMs = 3000
 
 /** For a trial that its caller can do without, such as that of an explanation. @returns `undefined` if it does not end */
 export function tryBriefly<T>(work: () => T): T | undefined {
-  try {
-    return withTimeout(briefTimeoutMs, work)
-  } catch (error) {
-    if (error instanceof TimedOut) return undefined
-    throw error
-  }
+  return unlessThrown(() => withTimeout(briefTimeoutMs, work), TimedOut)
 }

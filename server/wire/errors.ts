@@ -2,11 +2,12 @@
 
 export const errorMessage = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown))
 
-/** The result of `work`; `undefined` if it throws. */
-export function unlessThrown<T>(work: () => T): T | undefined {
+/** The result of `work`; `undefined` if it throws. @param kind other errors than these are passed on */
+export function unlessThrown<T>(work: () => T, kind?: abstract new (...args: never[]) => unknown): T | undefined {
   try {
     return work()
-  } catch {
+  } catch (error) {
+    if (kind && !(error instanceof kind)) throw error
     return undefined
   }
 }

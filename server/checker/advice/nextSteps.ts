@@ -13,6 +13,7 @@ import {
   severalOf,
 } from '../../search/index.js'
 import { type Model, spentIdsIn } from '../../semantics/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 import type { Hint } from '../../wire/hints.js'
 import { traitsOf } from '../../wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
@@ -135,11 +136,5 @@ function accepts({ search: { model }, options }: Outcome, more: CheckOptions): b
   const hasSymmetry = typeof all.reductions === 'object' && all.reductions.symmetry
   if (hasSymmetry && !mayReorderSends(model.protocol, all) && model.localStates.all.some(({ isSending }) => isSending))
     return false
-  try {
-    planOf(model, all)
-    return true
-  } catch (error) {
-    if (error instanceof ProtocolError) return false
-    throw error
-  }
+  return unlessThrown(() => planOf(model, all), ProtocolError) !== undefined
 }

@@ -10,6 +10,7 @@ import {
 } from 'node:child_process'
 import { win32 } from 'node:path'
 import spawn from 'cross-spawn'
+import { unlessThrown } from '../../wire/errors.js'
 
 /** A program and its arguments, or one line for the system's shell. */
 export type Command = readonly string[] | string
@@ -77,9 +78,5 @@ export function signalGroup(pid: number, name: NodeJS.Signals): void {
 
 /** @returns false if the process has already exited, or if the system forbids the signal */
 function signal(pid: number, name: NodeJS.Signals): boolean {
-  try {
-    return process.kill(pid, name)
-  } catch {
-    return false
-  }
+  return unlessThrown(() => process.kill(pid, name)) ?? false
 }

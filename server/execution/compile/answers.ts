@@ -5,6 +5,7 @@ import ts from 'typescript'
 import { type Found, findImport } from '../../language/project/findImport.js'
 import { tsconfigOf } from '../../language/project/tsconfigs.js'
 import { isHarmless } from '../../language/sideEffects/harmless.js'
+import { isDirective } from '../../language/syntax.js'
 import type { CellError } from '../../wire/output.js'
 import type { Answer, Meaning, Question } from '../kernel/kernelMessages.js'
 import { compileFile } from './compile.js'
@@ -39,8 +40,5 @@ function loadingOf({ specifier, importer }: { specifier: string; importer: strin
   const { statements } = ts.createSourceFile(found.path, ts.sys.readFile(found.path) ?? '', ts.ScriptTarget.Latest)
   const declares = (each: ts.Statement): boolean =>
     ts.isVariableStatement(each) || ts.isImportDeclaration(each) || ts.isDeclarationStatement(each)
-  // A string is a directive, such as 'use server'.
-  const isDirective = (each: ts.Statement): boolean =>
-    ts.isExpressionStatement(each) && ts.isStringLiteral(each.expression)
   return statements.every((each) => declares(each) || isDirective(each)) ? 'declares' : 'acts'
 }

@@ -9,7 +9,7 @@
  */
 
 import ts from 'typescript'
-import { contains, isLiteralFunction } from '../../language/syntax.js'
+import { contains, isDirective, isLiteralFunction } from '../../language/syntax.js'
 import { propertyKinds, traitsOf } from '../../wire/propertyKinds.js'
 import { isOrdinary, type LiteralFunction, type Source, twinCall } from './reporter.js'
 
@@ -94,6 +94,3 @@ function declaredFunctions(statement: ts.Statement): [name: ts.Identifier, liter
 const isKind = (callee: ts.Expression): boolean =>
   (ts.isIdentifier(callee) && kinds.has(callee.text)) ||
   (ts.isPropertyAccessExpression(callee) && kinds.has(callee.name.text))
-
-const isDirective = (statement: ts.Statement): boolean =>
-  ts.isExpressionStatement(statement) && ts.isStringLiteral(statement.expression)

@@ -1,6 +1,7 @@
 /** Copies a value for display. The work is bounded, and no getter, iterator or trap of the user's runs. */
 import { inspect, types } from 'node:util'
 import { isScenario } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import { shortened } from '../../wire/text/amounts.js'
 import type { Atom, Compound, Datum, Entry } from '../../wire/value/display.js'
 import { fieldOf, isSnapshot } from './summary.js'
@@ -34,8 +35,7 @@ export function datumOf(root: unknown, summaryOf: (value: object) => string | un
     const summary = summaryOf(value)
     if (summary) return counted({ kind: 'summary', text: summary })
     if (!unfolds(value)) return counted(atomOf(value))
-    const contents = known.get(value) ?? contentsOf(value)
-    known.set(value, contents)
+    const contents = getOrMake(known, value, () => contentsOf(value))
     const { kind, label, count } = contents
     const copy = { kind, ...(label && { label }), entries: [], omitted: count }
     if (around.length < maxDepth) pending.push({ copy, contents, path: [...around, value] })

@@ -1,5 +1,6 @@
 /** Converts TypeScript's spans to the positions of editors. Generated text has no position. */
 import type ts from 'typescript'
+import { bisect } from '../../wire/collections.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
 import type { TextSpan } from '../cell.js'
 import type { Place, Position, PositionRange } from '../questions.js'
@@ -86,14 +87,8 @@ export function offsetAt(text: string, { line, character }: Position): number {
  */
 export function positionAt(text: string, offset: number): Position {
   const starts = lineStarts(text)
-  let low = 0
-  let high = starts.length
-  while (high - low > 1) {
-    const middle = (low + high) >> 1
-    if ((starts[middle] ?? 0) <= offset) low = middle
-    else high = middle
-  }
-  return { line: low, character: offset - (starts[low] ?? 0) }
+  const line = bisect(1, starts.length, (at) => starts[at] > offset) - 1
+  return { line, character: offset - starts[line] }
 }
 
 /** Line starts of the latest text, because several requests in a row concern the same text. */

@@ -2,10 +2,9 @@
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import ts from 'typescript'
 import type { FileText } from '../../wire/editor/handlerNotebook.js'
+import { quotedText } from '../../wire/text/source.js'
 import { handlersIn } from './fileHandlers.js'
 import { schemaFor } from './schema.js'
-
-const quoted = (text: string): string => `'${text.replace(/['\\]/g, '\\$&')}'`
 
 export function notebookFor(file: FileText, name: string): FileText | undefined {
   const handler = handlersIn(file).find((each) => each.name === name)
@@ -27,11 +26,11 @@ export function notebookFor(file: FileText, name: string): FileText | undefined 
     '',
     ...(hasSql ? databaseIn(folder) : []),
     ...(handler.standIns.has('redis') ? ['const cache = await redis({})'] : []),
-    `const app = await withDrivers(${given}, () => import(${quoted(`./${basename(file.path)}`)}))`,
+    `const app = await withDrivers(${given}, () => import(${quotedText(`./${basename(file.path)}`)}))`,
     `const api = fromAsync(${given}, () => ${call}, { atStart: true })`,
     '',
     'await check(protocol({',
-    `  name: ${quoted(`Two runs of ${title}`)},`,
+    `  name: ${quotedText(`Two runs of ${title}`)},`,
     `  nodes: { ${services.map((each) => `${each}: { machine: ${each} }`).join(', ')}, api: { machine: api, count: 2, now: 1e12 } },`,
     '  properties: ({ quiescent }) => ({',
     `    // 'ends well': quiescent(${example}),`,
@@ -57,7 +56,7 @@ function databaseIn(folder: string): string[] {
   const path = schema ? relative(folder, schema).replaceAll(sep, '/') : 'schema.sql'
   return [
     ...(schema ? [] : ['// No migrations in SQL were found. Write this file with: pg_dump --schema-only']),
-    `const db = await postgres({ schema: ${quoted(path.startsWith('../') ? path : `./${path}`)}, rows: {} })`,
+    `const db = await postgres({ schema: ${quotedText(path.startsWith('../') ? path : `./${path}`)}, rows: {} })`,
   ]
 }
 

@@ -1,5 +1,6 @@
 /** Adds missing states, handlers and event types. */
 import ts from 'typescript'
+import { keyText, quotedText } from '../../wire/text/source.js'
 import { handles, knownRoles, messagesSentBy, receiversOf } from '../lint/conversation.js'
 import type { Edit } from '../lint/rule.js'
 import type { EventType, Machine, StateNode, Target } from '../machines/machine.js'
@@ -9,7 +10,7 @@ import { neighboursOf } from '../machines/names/stateNeighbours.js'
 import type { Name } from '../machines/reading/place.js'
 import { nodesAround, propertyOf } from '../syntax.js'
 import { isKeyBesideOn } from './misplaced.js'
-import { inserted, keyText, type Refactoring, type Span, touches } from './refactoring.js'
+import { inserted, type Refactoring, type Span, touches } from './refactoring.js'
 
 /** Adds the state that a target or an `initial` names, if it does not exist. */
 export function addState(machine: Machine, span: Span): Refactoring[] {
@@ -91,11 +92,9 @@ function typeAdded({ files }: MachineIndex, { setup }: Machine, name: Name, fiel
   if (!events?.complete || !last || events.members.some(({ type }) => type.name === name.name)) return []
   const literal = literalAround(files.get(last.type.source), last)
   if (!literal) return []
-  const declared = [`type: ${quoted(name)}`, ...fields.map((field) => `${keyText(field.name)}: unknown`)].join('; ')
-  return [{ source: last.type.source, start: literal.end, end: literal.end, text: ` | { ${declared} }` }]
+  const declared = [`type: ${quotedText(name.name)}`, ...fields.map((field) => `${keyText(field.name)}: unknown`)]
+  return [{ source: last.type.source, start: literal.end, end: literal.end, text: ` | { ${declared.join('; ')} }` }]
 }
-
-const quoted = ({ name }: Name): string => `'${name.replace(/['\\]/g, '\\$&')}'`
 
 /** Type literal that declares an event. */
 const literalAround = (file: ts.SourceFile | undefined, { type }: EventType): ts.TypeLiteralNode | undefined =>

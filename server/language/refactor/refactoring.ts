@@ -20,10 +20,6 @@ export type Span = Place
 export const touches = (place: Place, { source, start, end }: Span): boolean =>
   place.source === source && place.start <= end && place.end >= start
 
-/** A name as the key of an object, in quotes if it needs them. */
-export const keyText = (name: string): string =>
-  /^[A-Za-z_$][\w$]*$/.test(name) ? name : `'${name.replace(/['\\]/g, '\\$&')}'`
-
 /** Adds a property to the end of an object literal. The property gets a line of its own if the last one has its own. */
 export function inserted(source: string, object: ts.ObjectLiteralExpression, text: string): Edit {
   const { properties } = object

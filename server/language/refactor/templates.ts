@@ -1,9 +1,10 @@
 /** Proposes typical properties of a protocol, with its own roles, states and context. */
 import ts from 'typescript'
+import { keyText } from '../../wire/text/source.js'
 import type { Edit } from '../lint/rule.js'
 import type { DeclaredProtocol, DeclaredRole } from '../machines/reading/declaredProtocol.js'
 import { isLiteralFunction, plainName, withoutParentheses } from '../syntax.js'
-import { inserted, keyText, type Refactoring, type Span, touches } from './refactoring.js'
+import { inserted, type Refactoring, type Span, touches } from './refactoring.js'
 
 interface Template {
   readonly name: string

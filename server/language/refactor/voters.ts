@@ -1,6 +1,7 @@
 /** Replaces a number that counts messages by the set of their senders, in all places that write or read it. */
 
 import ts from 'typescript'
+import { unlessThrown } from '../../wire/errors.js'
 import { type Write, writesOf } from '../lint/context.js'
 import { type Functions, isFunction } from '../lint/functions.js'
 import type { Edit } from '../lint/rule.js'
@@ -25,12 +26,7 @@ export function votersInsteadOf(
   machine: Machine,
   key: string,
 ): Edit[] | undefined {
-  try {
-    return new Replacement(index, functions, machine, key).edits()
-  } catch (error) {
-    if (error instanceof Unclear) return undefined
-    throw error
-  }
+  return unlessThrown(() => new Replacement(index, functions, machine, key).edits(), Unclear)
 }
 
 class Replacement {

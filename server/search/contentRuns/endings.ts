@@ -12,6 +12,7 @@ import {
   TupleTree,
   type VectorPair,
 } from '../../semantics/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { ContentOrder, faultsOf } from '../leastPaths.js'
 import type { Limits } from '../limits.js'
 import { exceededLimit } from '../limits.js'
@@ -83,14 +84,7 @@ export class Endings {
 }
 
 /** @returns `undefined` if a machine or predicate fails */
-export function unlessFailing<T>(work: () => T): T | undefined {
-  try {
-    return work()
-  } catch (error) {
-    if (error instanceof ProtocolError) return undefined
-    throw error
-  }
-}
+export const unlessFailing = <T>(work: () => T): T | undefined => unlessThrown(work, ProtocolError)
 
 /** The first step out of a state that passes a test, in {@link ContentOrder}. Faults come last. */
 export function firstStep(successors: Successors, state: VectorPair, isWanted: StepTest): Successor | undefined {

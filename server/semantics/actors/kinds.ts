@@ -4,6 +4,7 @@
  */
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
 import { isMachine } from '../../code/objects.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { stateNodes } from '../effects/stateNodes.js'
 import type { ActorKind } from './tree.js'
 
@@ -36,11 +37,7 @@ function probe(logic: AnyActorLogic): ActorKind {
   if (!logic.start) return 'transition'
   const changesOn = (type: string): boolean => {
     const before = { status: 'active' }
-    try {
-      return logic.transition(before, { type, data: 0 }, {} as never) !== before
-    } catch {
-      return false
-    }
+    return unlessThrown(() => logic.transition(before, { type, data: 0 }, {} as never) !== before) ?? false
   }
   if (changesOn('xstate.promise.resolve')) return 'promise'
   if (changesOn('xstate.observable.next')) return 'observable'

@@ -6,6 +6,7 @@
 
 import type { AnyActorLogic, EventObject } from 'xstate'
 import { refusal } from '../../../protocols/model/refusal.js'
+import { getOrMake } from '../../wire/collections.js'
 import { anyTime, numberOfRange } from '../timers/randomDelays.js'
 import type { Outcome } from '../timers/timers.js'
 import { errorWithoutFrames } from '../values/instances/classes.js'
@@ -48,8 +49,7 @@ function valuesOf(logic: Logic, option: 'resolves' | 'rejects' | 'sends', input:
   const values = declaredBy(`actors.${name}.${option}`, () => given({ input }))
   if (!Array.isArray(values))
     throw refusal(new Error(`actors.${name}.${option} must return a list of all values that are possible.`))
-  const first = firstValues.get(logic) ?? new FirstMade()
-  firstValues.set(logic, first)
+  const first = getOrMake(firstValues, logic, () => new FirstMade())
   return first.repeatable(values, () => outlineOf([option, input]))
 }
 

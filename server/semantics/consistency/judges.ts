@@ -1,5 +1,6 @@
 /** The consistency models that are weaker than linearizability, each with its checker. */
 import type { WeakPromise } from '../../../protocols/model/index.js'
+import { unlessThrown } from '../../wire/errors.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { UnknownAccess } from './accesses.js'
 import { hasOrder, type Work } from './order.js'
@@ -44,12 +45,7 @@ const longHistoryOperations = 40
  */
 export function breaksCausality(sequential: Sequential, operations: readonly Recorded[]): boolean {
   if (operations.length < longHistoryOperations) return false
-  try {
-    return !isCausal(sequential, operations, { left: 0 })
-  } catch (error) {
-    if (error instanceof UnknownAccess) return false
-    throw error
-  }
+  return unlessThrown(() => !isCausal(sequential, operations, { left: 0 }), UnknownAccess) ?? false
 }
 
 /** The consistency models that ignore real time. */

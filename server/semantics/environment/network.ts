@@ -142,12 +142,7 @@ export class Envelopes {
   #variant(content: number, left: number | undefined, arrived: boolean): number {
     if (left === undefined && !arrived) return content
     const whole = `${content} ${left} ${arrived}`
-    let number = this.#numbers.get(whole)
-    if (number === undefined) {
-      number = this.all.push({ ...this.all[content], left, arrived }) - 1
-      this.#numbers.set(whole, number)
-    }
-    return number
+    return getOrMake(this.#numbers, whole, () => this.all.push({ ...this.all[content], left, arrived }) - 1)
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { actionKinds } from '../../wire/actionKinds.js'
+import { getOrMake } from '../../wire/collections.js'
 import { PairMemo } from '../interning/pairMemo.js'
 
 /**
@@ -141,11 +142,6 @@ export class Surroundings {
 
   #intern(budgets: Int32Array): number {
     const key = budgets.join()
-    let number = this.#numbers.get(key)
-    if (number === undefined) {
-      number = this.#all.push(budgets) - 1
-      this.#numbers.set(key, number)
-    }
-    return number
+    return getOrMake(this.#numbers, key, () => this.#all.push(budgets) - 1)
   }
 }

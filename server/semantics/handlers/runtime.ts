@@ -12,7 +12,7 @@ import type {
 import { runtimeOfEngine } from '../../../protocols/model/roles/runtimeKey.js'
 import { perCheck } from '../../code/perCheck.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
-import { getOrMake } from '../../wire/collections.js'
+import { appendTo, getOrMake } from '../../wire/collections.js'
 import { requireTasks } from '../effects/microtasks.js'
 import type { OutsideState } from '../outside/outsideState.js'
 import { itemsIn } from '../values/items.js'
@@ -120,7 +120,7 @@ function place(refused: Error, replayWithLines: () => unknown): void {
 /** The error points to the line that has made the most calls. */
 function endlessLoop(handler: Handler, recording: Recording, node: string): Error {
   const byStack = new Map<string, number[]>()
-  for (const [at, stack] of stacksOf(handler, recording, node)) byStack.set(stack, [...(byStack.get(stack) ?? []), at])
+  for (const [at, stack] of stacksOf(handler, recording, node)) appendTo(byStack, stack, at)
   const [[stack, [at]]] = [...byStack].sort(([, one], [, other]) => other.length - one.length)
   const error = new ImpureError(
     `one run of the handler has more than ${handler.maxAwaits} calls and sleeps: a loop ${describe(recording.history[at])} ` +

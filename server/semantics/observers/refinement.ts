@@ -111,8 +111,7 @@ export class Refinement {
     const canonical = this.values.of([value, context])
     return getOrMake(this.#numbers, canonical.name, () => {
       const { sortedKey } = canonical
-      const first = this.#firsts.get(sortedKey) ?? this.#all.length
-      this.#firsts.set(sortedKey, first)
+      const first = getOrMake(this.#firsts, sortedKey, () => this.#all.length)
       if (this.#all.length > 0) this.coverage.testedObservers.add(this.property)
       // Resolve the state again, so that the snapshot is the same whether the machine or the mapping reached it first.
       return this.#all.push({ snapshot: this.#resolved(value, this.values.of(context).value), first }) - 1

@@ -8,6 +8,7 @@ import type { EventObject } from 'xstate'
 import type { ClosedWorkload, Distribution, OpenWorkload, Workload } from '../../../protocols/model/index.js'
 import { ActionKind, actorOf, anyTime, changeTimers, indexIn, type Step } from '../../semantics/index.js'
 import { appendTo } from '../../wire/collections.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { type Span, spanOf } from '../chance/sampling.js'
 import { maxDown } from '../faults/chaos.js'
 import type { Happening } from '../record/eventLog.js'
@@ -38,12 +39,7 @@ export function momentsOf(
   actions: readonly Happening[],
 ): readonly number[] | undefined {
   if (actions.length === 0 || actions.length > maxActions) return undefined
-  try {
-    return new Claim(setting, schedule, actions).moments()
-  } catch (error) {
-    if (error instanceof Unclear) return undefined
-    throw error
-  }
+  return unlessThrown(() => new Claim(setting, schedule, actions).moments(), Unclear)
 }
 
 /** Regenerates the events of the remaining requests, because an event may contain the count of earlier requests. */

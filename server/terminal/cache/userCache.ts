@@ -2,17 +2,14 @@
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { makeFolder, writeWhole } from '../../execution/files.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { userCacheFolder } from './cacheFolder.js'
 
 const mostDays = 30
 
 /** @param name path in the cache folder */
 export function readCached(name: string): Buffer | undefined {
-  try {
-    return readFileSync(join(userCacheFolder(), name))
-  } catch {
-    return undefined
-  }
+  return unlessThrown(() => readFileSync(join(userCacheFolder(), name)))
 }
 
 export function writeCached(name: string, content: () => string | Uint8Array): void {

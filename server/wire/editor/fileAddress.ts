@@ -2,6 +2,7 @@
  * URIs of files in the spelling of VS Code: `file:///c%3A/project/%40acme/lamp.ts`. Node.js's `pathToFileURL` does not
  * encode `@`, `(`, `+`, `:` and others, so that it gives a different string for the same file.
  */
+import { unlessThrown } from '../errors.js'
 
 /**
  * @param path absolute path of any operating system: `/project/lamp.ts`, `C:\project\lamp.ts`, `c:/project/lamp.ts`,
@@ -47,10 +48,4 @@ const encoded = (text: string): string =>
 
 /** Decodes percent codes. Codes that are not valid text stay unchanged. */
 const decoded = (text: string): string =>
-  text.replace(/(?:%[0-9a-f]{2})+/gi, (codes) => {
-    try {
-      return decodeURIComponent(codes)
-    } catch {
-      return codes
-    }
-  })
+  text.replace(/(?:%[0-9a-f]{2})+/gi, (codes) => unlessThrown(() => decodeURIComponent(codes)) ?? codes)

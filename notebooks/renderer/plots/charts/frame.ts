@@ -1,4 +1,6 @@
 /** Types that all kinds of plots share: the frame, the view and the values at the cursor. */
+
+import { bisect } from '../../../../server/wire/collections.js'
 import type { FaultBand } from '../../../../server/wire/simulation/spans.js'
 import type { Mark } from './markStyles.js'
 import type { Scale } from './scales.js'
@@ -54,12 +56,6 @@ export const faultsAt = (bands: readonly FaultBand[], time: number, near: number
 
 /** Index of the entry of `places` (sorted ascending) that is nearest to `place`; -1 if there are none. */
 export function nearest(places: readonly number[], place: number): number {
-  let low = 0
-  let high = places.length - 1
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (places[middle] < place) low = middle + 1
-    else high = middle
-  }
+  const low = bisect(0, places.length - 1, (at) => places[at] >= place)
   return low > 0 && place - places[low - 1] < places[low] - place ? low - 1 : low < places.length ? low : -1
 }

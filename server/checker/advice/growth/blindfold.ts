@@ -1,5 +1,6 @@
 import type { AnyActorScope, EventObject } from 'xstate'
 import { type CodePath, type LocalEvent, type Model, watchObject } from '../../../semantics/index.js'
+import { unlessThrown } from '../../../wire/errors.js'
 import { codePathOf } from './writer.js'
 
 export type AuthorFunction = (given: object, params: undefined) => unknown
@@ -87,11 +88,7 @@ let hiddenReads = 0
 /** Does `run` return true, without throwing and without reading a hidden part? */
 export function isBlind(run: () => boolean): boolean {
   const before = hiddenReads
-  try {
-    return run() && hiddenReads === before
-  } catch {
-    return false
-  }
+  return unlessThrown(() => run() && hiddenReads === before) ?? false
 }
 
 /** Proxy of an object that throws if one of `parts` is read, or if its keys are enumerated. */

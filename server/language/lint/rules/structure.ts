@@ -1,10 +1,11 @@
 /** Rules about the structure of a statechart: states and transitions that cannot work as written. */
+
+import { quotedText } from '../../../wire/text/source.js'
 import type { Guard, Machine, StateNode, Transition } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { implementationOf, transitionsOf } from '../../machines/messages.js'
 import { isInside, lineageOf } from '../../machines/names/targets.js'
 import type { Name } from '../../machines/reading/place.js'
-import { keyText } from '../../refactor/refactoring.js'
 import { propertyNamed } from '../../syntax.js'
 import type { Finding, Rule } from '../rule.js'
 
@@ -179,7 +180,7 @@ export const missingInitial: Rule = {
 
 function missing({ path, parent, body, place, name }: StateNode, first: string): Finding {
   const who = path.length > 0 ? `"${path.join('.')}"` : parent ? 'This state' : 'The machine'
-  const property = `initial: ${keyText(first).startsWith("'") ? keyText(first) : `'${first}'`}`
+  const property = `initial: ${quotedText(first)}`
   const message = `${who} has child states but no \`initial\`, so it cannot be entered. Add \`${property}\`, or name another child state.`
   const states = propertyNamed(body.node, 'states')?.name
   if (!states) return { ...(name ?? place), message }

@@ -11,6 +11,7 @@ import {
   namesOf,
   operandsOf,
 } from '../../../code/syntax.js'
+import { unlessThrown } from '../../../wire/errors.js'
 import { isPure, isPureCallback } from './callbacks.js'
 
 export type Use = (
@@ -190,16 +191,8 @@ function inline(node: AnyNode | undefined, count: number): Formula | undefined {
   return callback && formulaOf(...callback)
 }
 
-/** An item that a `filter` removes may make a later callback throw. */
-function unlessThrown<T>(work: () => T): T | undefined {
-  try {
-    return work()
-  } catch {
-    return undefined
-  }
-}
-
 const mapped = (items: List['items'], run: Formula['run']): List['items'] =>
+  // An item that a `filter` removes may make a later callback throw.
   run && unlessThrown(() => items?.map((item) => run(item)))
 
 const isPrimitive = (item: unknown): boolean => Object(item) !== item
