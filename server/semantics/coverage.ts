@@ -43,8 +43,6 @@ export class Coverage {
   readonly testedObservers = new Set<string>()
   /** Has a process invoked the operation for whose result it was still waiting? */
   hasRepeatedOperation = false
-  /** Has an operation begun after another one had ended? */
-  hasLaterOperation = false
   /** The inputs whose `when` has been true, as indices of `Model.inputs`. */
   readonly allowedInputs = new Set<number>()
   /** The bounds on live children that steps have exceeded. */

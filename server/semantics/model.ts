@@ -10,7 +10,6 @@ import type { Assumption } from '../wire/assumptions.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { workDone } from '../wire/workDone.js'
 import { CallNumbers } from './actors/callNumbers.js'
-import { AskedNames } from './askedNames.js'
 import { Coverage } from './coverage.js'
 import { type Relative, RelativeNumbers } from './displacement/relative.js'
 import { type ByzantineMessage, byzantineMessagesOf } from './environment/byzantine.js'
@@ -52,7 +51,6 @@ export class Model {
   readonly observers: Observers
   readonly observations: Observations
   readonly partitions: readonly Partition[]
-  readonly askedNames: AskedNames
   /** `undefined` if no node has a bounded queue. */
   readonly queues: Queues | undefined
   /** `undefined` if the network has none. */
@@ -145,7 +143,6 @@ export class Model {
       ...budgetedTimers(protocol).map(({ max }) => max),
     ])
     this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.surroundings)
-    this.askedNames = new AskedNames(protocol.nodes)
     this.partitions = partitionsOf(protocol, this.topology)
     const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
     this.queues = queues.areLimited ? queues : undefined

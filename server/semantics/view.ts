@@ -5,7 +5,6 @@ import type { EnvelopeView, NodeView } from '../../protocols/model/index.js'
 import { refusal } from '../../protocols/model/refusal.js'
 import { childViews } from './actors/childViews.js'
 import { actorsBeyondBound, type Tree, treeOf } from './actors/tree.js'
-import type { Question } from './askedNames.js'
 import { everyOutcome } from './choices/everyOutcome.js'
 import { messagesView } from './environment/messagesView.js'
 import { heldIn } from './environment/midStep.js'
@@ -171,10 +170,8 @@ export class Views {
 
   #makeNode(local: number): InnerNodeView {
     const { node, up, isAbsent, chart, context } = this.model.localStates.all[local]
-    let matched: Map<StateValue, { readonly isYes: boolean; readonly question: Question }> | undefined
-    const { role } = this.model.nodes[node]
+    let matched: Map<StateValue, boolean> | undefined
     const tree = treeOf(chart)
-    const { askedNames } = this.model
     const facts = {
       id: this.model.nodes[node].id,
       up,
@@ -184,24 +181,20 @@ export class Views {
       context,
       status: chart?.status ?? 'stopped',
       error: chart?.error,
-      children: childViews(tree, askedNames),
+      children: childViews(tree),
       tree,
       hasExcess: tree !== undefined && actorsBeyondBound(chart) !== undefined,
       can: (event: EventObject) => this.#can(local, event),
       matches: (value: StateValue) => {
         let answer = matched?.get(value)
-        if (!answer) {
-          answer = { isYes: chart?.matches(value as never) ?? false, question: askedNames.state(role, value) }
+        if (answer === undefined) {
+          answer = chart?.matches(value as never) ?? false
           matched ??= new Map()
           if (typeof value === 'string') matched.set(value, answer)
         }
-        answer.question.note()
-        return answer.isYes
+        return answer
       },
-      hasTag: (tag: string) => {
-        askedNames.tag(role, tag).note()
-        return chart?.hasTag(tag as never) ?? false
-      },
+      hasTag: (tag: string) => chart?.hasTag(tag as never) ?? false,
     }
     Object.defineProperty(facts, 'clock', clock)
     clocks.set(facts, () => this.clockOf(local))

@@ -651,10 +651,9 @@ export const caveats: Table = {
   orderedStarts: {
     note: () => l10n.t('the nodes start at once, in one order'),
     warning: () =>
-      'Several nodes emit or invoke as they start. All starts are in the initial state, so no other order is tried, and these operations always overlap. Begin with a state that waits, as in `after: { 0: ... }`.',
+      'Several nodes emit as they start. All starts are in the initial state, so no other order is tried. Begin with a state that waits, as in `after: { 0: ... }`.',
     takesTick: true,
   },
-  overlappingStarts: { note: () => l10n.t('the first operations always overlap') },
   idleObserver: { note: () => l10n.t('its machine never changes'), takesTick: true },
   repeatedOperation: { note: () => l10n.t('a retry counts as a new operation') },
   atomicEffects: { note: () => l10n.t('no crash between a write and a side effect') },
@@ -760,6 +759,7 @@ export const caveats: Table = {
   noMessage: { note: () => l10n.t('no message is ever sent') },
   throwingInput: { note: ({ name }) => l10n.t('an input “{0}” always throws before its first call', name) },
   unenteredStates: { note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')) },
+  overlappingStarts: { note: () => l10n.t('the first operations always overlap') },
   looserCondition: { note: () => l10n.t('a condition was true only in a looser model') },
   noObservation: { note: () => l10n.t('nothing was observed') },
   noRead: { note: () => l10n.t('no operation reads') },

@@ -3,14 +3,15 @@ import type { AnyStateMachine } from 'xstate'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { type AnyFunction, nodesIn } from '../../code/functions.js'
-import { nameOf, stringOf } from '../../code/syntax.js'
+import { memberOf, nameOf, stringOf } from '../../code/syntax.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { unprepared } from '../../search/index.js'
 import { type Model, membersReadBy } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
 import type { Untested } from '../../wire/untested.js'
-import { type FailedRead, failedReads } from './failedReads.js'
+import { missingStates } from './missingStates.js'
 import { Vocabulary } from './vocabulary.js'
+import { askingMethods, type FailedRead, type Question, watchReads } from './watchReads.js'
 
 export class MissingNames {
   readonly #vocabulary: Vocabulary
@@ -21,26 +22,30 @@ export class MissingNames {
   }
 
   /** What `within` or a `when` lacks concerns every property. */
-  of(name: string, property: KnownProperty): Untested[] {
-    const { protocol, inputs, askedNames } = this.model
-    const bounds = new Set([unprepared(protocol).within, ...inputs.map(({ when }) => when)])
+  of(property: KnownProperty): Untested[] {
+    const { protocol, inputs } = this.model
+    const bounds = new Set([unprepared(protocol).within, protocol.initially, ...inputs.map(({ when }) => when)])
     this.#ofBounds ??= [...bounds].flatMap((bound) => (bound ? this.#readBy(bound) : []))
-    // A name that is no property's is that of `within`, `initially` or the condition of an input.
-    const asked = askedNames.unknown.filter(({ by }) => by === name || !Object.hasOwn(protocol.properties, by))
     return [
-      ...asked.map(({ by: _, ...unknown }) => unknown),
-      ...functionsOf(property).flatMap(([, own]) => this.#readBy(own, property.judges !== 'pairs')),
+      ...functionsOf(property).flatMap(([, own]) =>
+        property.judges === 'pairs' ? this.#comparedBy(own) : this.#readBy(own),
+      ),
+      ...(property.kind === 'refines' ? this.#readBy(property.map) : []),
       ...(property.kind === 'monitor' ? this.#awaitedBy(property.machine) : []),
       ...this.#ofBounds,
     ]
   }
 
-  #readBy(read: AnyFunction, takesStates = true): Untested[] {
-    const failed = takesStates ? failedReads(this.model, read) : []
+  #readBy(read: AnyFunction): Untested[] {
+    const { failed, questions } = watchReads(this.model, read)
     const absent = failed.filter((each) => !this.#exists(each))
     // A computed key may rightly be absent, and so may one that a library probes for.
     const named = absent.length > 0 ? membersReadBy([read]) : undefined
-    return [...absent.flatMap((each) => (named!.has(each.key) ? this.#described(each) : [])), ...this.#comparedBy(read)]
+    return [
+      ...missingStates(this.model, [...questions.values()], writtenQuestions(read)),
+      ...absent.flatMap((each) => (named!.has(each.key) ? this.#described(each) : [])),
+      ...this.#comparedBy(read),
+    ]
   }
 
   #exists({ path, key, isData }: FailedRead): boolean {
@@ -80,6 +85,14 @@ export class MissingNames {
       .map((name) => suggesting({ kind: 'unseenObservation', name }, name, emitted))
   }
 }
+
+/** The sampled states may not lead to every call. */
+const writtenQuestions = (read: AnyFunction): Question[] =>
+  nodesIn(read).flatMap((node) => {
+    if (node.type !== 'CallExpression' || !askingMethods.includes(memberOf(node.callee))) return []
+    const [argument] = node.arguments.map(stringOf)
+    return argument ? { method: memberOf(node.callee), argument } : []
+  })
 
 /** The candidates are sorted, because the order in which a search meets them depends on its threads. */
 function suggesting<T extends Untested>(untested: T, name: string, candidates: Iterable<string>): T {

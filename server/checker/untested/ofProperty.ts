@@ -7,26 +7,27 @@ import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../properties
 import type { Search } from '../../search/index.js'
 import { type Model, membersReadBy, pure } from '../../semantics/index.js'
 import type { Untested } from '../../wire/untested.js'
-import { gapsOf } from '../exercised.js'
 
 export function untestedOf(name: string, property: KnownProperty, search: Search): Untested[] {
   const { model } = search
   return [
-    ...(property.ofOperations ? unanswered(model) : []),
-    ...ofObserver(property, search),
+    ...(property.ofOperations ? ofHistory(model) : []),
+    ...(property.kind === 'monitor' ? ofMonitor(property.machine, search) : []),
     ...(property.demand ? idleFairness(property, model) : []),
     ...(asksForDuplicates(property, model) ? [{ kind: 'noDuplicateStep' } as const] : []),
     ...(property.kind === 'noDeadlock' ? restlessTimers(model) : []),
-    ...transientStates(name, model),
     ...byzantineRoles(property, model),
     ...(property.kind === 'eventually' ? trueAtStart(name, property, search) : []),
   ]
 }
 
-function unanswered({ coverage: { operations } }: Model): Untested[] {
+function ofHistory({ coverage: { operations, hasRepeatedOperation }, protocol }: Model): Untested[] {
   const names = [...operations.keys()].filter((name) => !operations.get(name)).sort()
   if (names.length === operations.size) return [{ kind: 'noOperation' }]
-  return names.map((name) => ({ kind: 'unansweredOperation', name }))
+  const found = names.map((name): Untested => ({ kind: 'unansweredOperation', name }))
+  // After a crash, it is a new operation.
+  if (hasRepeatedOperation && !protocol.faults.crash?.max) found.push({ kind: 'repeatedOperation' })
+  return found
 }
 
 function restlessTimers({ localStates, timerBudgets }: Model): Untested[] {
@@ -34,17 +35,6 @@ function restlessTimers({ localStates, timerBudgets }: Model): Untested[] {
   for (const { local, timer, step } of localStates.firings())
     if (step.next === local && !timerBudgets.slots.has(timerBudgets.keyOf(timer.name))) names.add(timer.name)
   return [...names].sort().map((name) => ({ kind: 'restlessTimer', name }))
-}
-
-function transientStates(property: string, model: Model): Untested[] {
-  const { askedNames, localStates } = model
-  const asked = askedNames.statesAskedBy(property)
-  const isSeen = (name: string) => localStates.all.some(({ chart }) => chart?.matches(name))
-  const unseen = asked.filter(({ role, name }) => role !== undefined && !name.startsWith('{') && !isSeen(name))
-  const unentered = unseen.length > 0 ? gapsOf(model).states : []
-  return unseen.flatMap(({ role, name }) =>
-    unentered.includes(`${role}: ${name}`) ? [] : { kind: 'transientState', name },
-  )
 }
 
 function trueAtStart(name: string, property: KnownProperty & { kind: 'eventually' }, search: Search): Untested[] {
@@ -67,21 +57,13 @@ function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Un
   return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
 }
 
-function ofObserver(property: KnownProperty, { model, successors }: Search): Untested[] {
-  const { coverage, protocol } = model
-  const found: Untested[] = []
-  // Observations of different nodes are concurrent for `causally` anyway.
-  if (property.decidedBy !== 'observations' || property.kind === 'causally') return found
-  const awaited = property.kind === 'monitor' ? eventsOf(property.machine as AnyStateMachine) : ['invoke']
+function ofMonitor(monitor: AnyStateMachine, { model, successors }: Search): Untested[] {
+  const awaited = eventsOf(monitor)
   const starting = pure(() => successors.initialise()).filter(({ observed }) =>
     observed.some(({ type }) => awaited?.includes(type) ?? true),
   )
-  if (starting.length > 1)
-    found.push({ kind: property.ofOperations && coverage.hasLaterOperation ? 'overlappingStarts' : 'orderedStarts' })
-  // After a crash, it is a new operation.
-  if (property.ofOperations && coverage.hasRepeatedOperation && !protocol.faults.crash?.max)
-    found.push({ kind: 'repeatedOperation' })
-  if (protocol.faults.crash?.max && awaited?.some((type) => type.startsWith('effect.')))
+  const found: Untested[] = starting.length > 1 ? [{ kind: 'orderedStarts' }] : []
+  if (model.protocol.faults.crash?.max && awaited?.some((type) => type.startsWith('effect.')))
     found.push({ kind: 'atomicEffects' })
   return found
 }

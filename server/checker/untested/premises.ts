@@ -1,7 +1,7 @@
 /** The premises of a property: what has to occur in some run, or else nothing could violate it. */
 import type { AnyStateMachine } from 'xstate'
 import { instancesOf } from '../../../protocols/model/forEach.js'
-import type { Property } from '../../../protocols/model/index.js'
+import type { Property, SequentialSpec } from '../../../protocols/model/index.js'
 import { isOwedAtStart, type KnownProperty, StatePredicate } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
 import { copyOf, isViolation, pure, stateNodes, transitionsOf, Views } from '../../semantics/index.js'
@@ -29,7 +29,10 @@ export function premisesOf(name: string, property: KnownProperty): Premise[] {
   const hasMoved = ({ model }: Search) => model.coverage.testedObservers.has(name)
   if (property.kind === 'quiescent') return [quiescence]
   if (property.kind === 'refines') return [noticed('its machine changes', { kind: 'idleObserver' }, hasMoved)]
-  if (property.ofOperations) return [noticed('a stale read would violate it', { kind: 'noStaleRead' }, hasMoved)]
+  if (property.ofOperations) {
+    const isAtRisk = (search: Search) => hasMoved(search) || (search.done && onlyReads(property.spec, search))
+    return [noticed('a stale read would violate it', { kind: 'noStaleRead' }, isAtRisk)]
+  }
   if (property.kind === 'monitor') {
     const isAtRisk = (search: Search) => hasMoved(search) || mayFailAtOnce(property.machine, search)
     return [noticed('its machine changes', { kind: 'idleObserver' }, isAtRisk)]
@@ -70,6 +73,10 @@ const quiescence: Premise = {
     return hasJudgedStuck || undefined
   },
 }
+
+/** Without writes there is nothing to forget, and the property says that no read makes up a value. */
+const onlyReads = (spec: SequentialSpec, { model }: Search): boolean =>
+  [...model.coverage.operations.keys()].every((type) => unlessThrown(() => spec.accessOf?.({ type })) === 'read')
 
 /** A monitor that never changes has succeeded if one observation would violate it, or if its guard has judged one. */
 function mayFailAtOnce({ root }: AnyStateMachine, { model: { coverage } }: Search): boolean {

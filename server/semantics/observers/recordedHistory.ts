@@ -81,8 +81,6 @@ export class RecordedHistory implements Observer {
   readonly #sequential: Sequential
   /** `undefined` once the property is known to be at risk, and for isolation levels, which may allow stale reads. */
   #staleReads: StaleReads | undefined
-  /** The states to which invocations alone lead. */
-  readonly #beforeResults = new Set<number>()
 
   /**
    * @param ids ids of the nodes, by node index
@@ -99,7 +97,6 @@ export class RecordedHistory implements Observer {
     this.#sequential = sequentialOf(promise, values)
     this.#history = growingHistory(promise.kind, this.#sequential, mayFail)
     this.initial = this.#history.initial
-    this.#beforeResults.add(this.initial)
     if (isIsolationLevel(promise.kind)) return
     const own = sequentialOf(promise)
     this.#staleReads = new StaleReads(growingHistory(promise.kind, own, mayFail), own)
@@ -114,10 +111,7 @@ export class RecordedHistory implements Observer {
         const waiting = state === unexplained ? undefined : this.#history.waitingOf(state, event.process)
         this.coverage.hasRepeatedOperation ||=
           waiting !== undefined && isDeepStrictEqual(this.#sequential.operationAt(waiting), event.operation)
-        const next = this.#step(state, (history, at) => history.invoke(at, event.process, event.operation))
-        if (this.#beforeResults.has(state)) this.#beforeResults.add(next)
-        else this.coverage.hasLaterOperation = true
-        return next
+        return this.#step(state, (history, at) => history.invoke(at, event.process, event.operation))
       }
       if (event.type === 'fail') return this.#step(state, (history, at) => history.fail(at, event.process))
       const next = this.#step(state, (history, at) => history.respond(at, event.process, event.result))

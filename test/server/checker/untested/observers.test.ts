@@ -62,7 +62,7 @@ test("a monitor that misses a child's skipped action says so", async () => {
   assert.match(line, /· “effect.job.charge” is never observed$/)
 })
 
-test('operations that begin with their nodes get no tick, and one that is retried is named', async () => {
+test('operations that always overlap get no tick, and one that is retried is named', async () => {
   const read = emit({ type: 'invoke', operation: { type: 'read' } })
   const answer = emit({ type: 'respond', result: 0 })
   const withClient = async (config: object, count: number) => {
@@ -71,12 +71,9 @@ test('operations that begin with their nodes get no tick, and one that is retrie
   }
   assert.equal(
     await withClient({ entry: read, on: { pay: { actions: [read, answer] } } }, 2),
-    `${vacuous}no stale read could violate it · the nodes start at once, in one order · a retry counts as a new operation`,
+    '✓ “safe” holds · Shop · 3 states · a retry counts as a new operation',
   )
-  assert.match(
-    await withClient({ on: { pay: { actions: [read, answer] } } }, 2),
-    /Shop · no stale read could violate it$/,
-  )
+  assert.match(await withClient({ on: { pay: { actions: [read, answer] } } }, 2), /^✓ .* states$/)
   const twice = await withClient(
     {
       entry: read,
@@ -84,7 +81,18 @@ test('operations that begin with their nodes get no tick, and one that is retrie
     },
     2,
   )
-  assert.match(twice, / · the first operations always overlap/)
+  assert.match(twice, /^\? .* · no stale read could violate it/)
+})
+
+test('a monitor gets no tick if the nodes emit in one order as they start', async () => {
+  const watcher = createMachine({
+    on: { up: '.seen' },
+    initial: 'fine',
+    states: { fine: {}, seen: {}, bad: { tags: 'violation' } },
+  })
+  const nodes = { buyer: { machine: createMachine({ entry: emit({ type: 'up' }), on: { pay: {} } }), count: 2 } }
+  const lines = await linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
+  assert.deepEqual(lines, [`${vacuous}the nodes start at once, in one order`])
 })
 
 test('a monitor that never changes keeps its tick only if it was at risk, and loses no field', async () => {
