@@ -15,6 +15,10 @@ export function isPlainObject(value: object): boolean {
 export const isCollection = (value: unknown): value is Iterable<unknown> =>
   Array.isArray(value) || types.isSet(value) || types.isMap(value)
 
+/** Is this an object that JavaScript cannot freeze? */
+export const isBytes = (object: object): object is Uint8Array | ArrayBuffer =>
+  types.isTypedArray(object) || types.isArrayBuffer(object)
+
 /** Is the value a primitive, or of a built-in type such as Array, Date or Error? */
 export const hasBuiltinMethods = (value: unknown): boolean =>
   !isObject(value) ||

@@ -1,5 +1,7 @@
 /** Meaning of protocols: which steps are possible, and where they lead. Checks, simulations, walks and logs use it. */
 
+export { visitReached, withCodeOf } from '../code/graph/graph.js'
+export { entriesIn, itemsIn } from '../code/items.js'
 export {
   ActionKind,
   actionOf,
@@ -146,7 +148,6 @@ export {
 } from './observers/recordedHistory.js'
 export { Refinement } from './observers/refinement.js'
 export { watchMachines } from './outside/machines.js'
-export { visitReached, withCodeOf } from './outside/reached.js'
 export { holdingPatches, withPatches } from './patches.js'
 export { type Prefixed, type PrefixRun, prefixOf } from './prefix.js'
 export {
@@ -196,7 +197,6 @@ export { hasItems, isObject, partsOf, replaced } from './values/identity/parts.j
 export { valuesFor } from './values/inPlace/needsTraps.js'
 export { fieldsOf, withFields } from './values/instances/classes.js'
 export { isSame } from './values/isSame.js'
-export { entriesIn, itemsIn } from './values/items.js'
 export { lossIn } from './values/losses.js'
 export { clockLooks, clockReads, needsClocks } from './values/nodeClock.js'
 export { inAnyOrder, keysIn, OrderMatters, type OrderRead, runOnProxies } from './values/orders.js'

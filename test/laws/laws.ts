@@ -2,7 +2,6 @@
 
 import fc from 'fast-check'
 import { mostTries } from '../../server/search/relative/invariance.js'
-import { maxWalked } from '../../server/semantics/values/identity/constants.js'
 import { literal } from '../fuzz/source.js'
 import { Counts, type Minimums } from '../seeded.js'
 import { bounds } from './bounds.js'
@@ -23,10 +22,8 @@ import { runsAreRuns } from './runsAreRuns.js'
 import { scheduler } from './scheduler.js'
 import { type Law, outcomeOf, type Trial } from './support/law.js'
 
-// Random machines only add and compare times and terms, and compare nothing with a constant object. Probing a thousand
-// other dates, and asking the inspector for constants, would take most of the time.
+// Random machines only add and compare times and terms. Probing a thousand other dates would take most of the time.
 Object.assign(mostTries, { steps: 0, functions: 0 })
-maxWalked.functions = 0
 
 /** With the number of protocols that a seed draws for each. */
 export const laws = {

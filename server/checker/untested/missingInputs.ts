@@ -29,7 +29,8 @@ export function withMissingInputs({ nodes, inputs }: Protocol, report: CheckRepo
     const { implementations } = machine
     return [actionsOf(machine), implementations.actions, implementations.actors, actors, effects]
   })
-  visitReached(senders, ({ value, parts, maker }) => {
+  visitReached(senders, ({ value, code: { uses, maker } }) => {
+    const parts = uses.flatMap(({ parts }) => parts.map((part) => part.value))
     const literals = isFunction(value) && maker?.kind !== 'host' ? nodesIn(value).map(stringOf) : []
     const type = types.isProxy(value) ? undefined : Object.getOwnPropertyDescriptor(value, 'type')?.value
     for (const each of [...parts, ...literals, type]) if (typeof each === 'string') missing.delete(each)

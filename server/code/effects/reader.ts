@@ -7,10 +7,19 @@ import { EventEmitter } from 'node:events'
 import { traitsOf } from '../../wire/globals.js'
 import { type AnyFunction, referencesOf } from '../functions.js'
 import { variablesOf } from '../inspector.js'
-import { hasBuiltinMethods, hasSetter, isActorOf, isData, isObject, propertyOf } from '../objects.js'
+import {
+  hasBuiltinMethods,
+  hasSetter,
+  isActorOf,
+  isData,
+  isModule,
+  isObject,
+  isPlainObject,
+  propertyOf,
+} from '../objects.js'
 import { isReadOnly } from '../readOnly.js'
 import { inspect, isStorageName } from '../standIns.js'
-import type { Class, FunctionNode } from '../syntax.js'
+import { type Class, type FunctionNode, mutators } from '../syntax.js'
 import { continuations, creators, isBuiltinMethod, iterators } from './builtins.js'
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
@@ -72,6 +81,10 @@ export const readAction = (action: AnyFunction, system: unknown, allowsOwn: bool
 export const readMethod = (method: AnyFunction, owner: Path, system: unknown): Reading =>
   read(system, false, (reader) => reader.method(method, owner))
 
+/** Analyses a call of a client's method, with any arguments. @param isUsed does the caller use the result? */
+export const readClientCall = (method: AnyFunction, client: object, isUsed: boolean, system: unknown): Reading =>
+  read(system, false, (reader) => reader.clientCall(method, client, isUsed))
+
 /** Does a predicate of states assign a variable, or change an object, that outlives its call? */
 export const writesOutside = (predicate: AnyFunction): boolean =>
   read(undefined, true, (reader) => reader.predicate(predicate)).written.size > 0
@@ -81,11 +94,27 @@ function read(system: unknown, allowsOwn: boolean, work: (reader: Reader) => Rea
     return inspect(() => work(new Reader(system, allowsOwn)))
   } catch (error) {
     // For example, a module's getter threw. That is not the machine's error, but the function may then do anything.
-    return { ...noFindings(), touches: `cannot be read (${String(error)})`, sends: true, isGeneral: false }
+    return {
+      ...noFindings(),
+      touches: `cannot be read (${String(error)})`,
+      sends: true,
+      mayWrite: true,
+      isGeneral: false,
+    }
   }
 }
 
 const foreign = world('an argument')
+
+const isOuter = (thing: Thing): boolean => thing.kind === 'outer' && isObject(thing.value)
+
+/** An object of a class, whose methods may change it. Others only group functions, as a module does. */
+const isInstance = (thing: Thing): boolean =>
+  thing.kind === 'outer' && typeof thing.value === 'object' && !isPlainObject(thing.value) && !isModule('', thing.value)
+
+/** Is it code or data of the user that the analysis cannot follow? */
+const isHidden = (thing: Thing): boolean =>
+  thing.kind === 'world' && /^(Super|a proxy|a client|Class\w+)$/.test(thing.name)
 
 const isStorage = (thing: Thing): thing is Thing & { kind: 'builtin' } =>
   thing.kind === 'builtin' && isStorageName(thing.name)
@@ -155,6 +184,14 @@ class Reader implements Meaning {
     return { ...this.#found, isGeneral: false }
   }
 
+  clientCall(method: AnyFunction, client: object, isUsed: boolean): Reading {
+    // The method is not the action itself, in which any `send` may be that of an actor.
+    this.#depth++
+    const call = { self: this.#members.of(client), args: [], rest: unknown, isUsed, from: engine, text: method.name }
+    this.call(this.#members.of(method), call)
+    return { ...this.#found, isGeneral: false }
+  }
+
   text(value: string): Things {
     return this.#members.of(value)
   }
@@ -191,11 +228,13 @@ class Reader implements Meaning {
     // while deeper writes are caches.
     if (from.computing > 0 && !from.isEntry) return
     this.#found.written.add(name)
+    this.#found.mayWrite ||= this.#origins.hasVariable(name)
     if (!this.#mayChangeOwn(from) || !this.#origins.hasVariable(name)) this.#touch(`changes ${name}`, from)
     this.#handOver(value, from)
   }
 
   write(target: Things, key: Key, value: Things, from: Frame, text: string): void {
+    if (from.computing === 0 || from.isEntry) this.#mayChange(from.isOfPackage ? target.filter(isOuter) : target)
     for (const thing of target) {
       if (thing.kind === 'made') thing.fields.set(key, union(thing.fields.get(key) ?? nothing, value))
       else if (thing.kind === 'closure' || thing.kind === 'actor') continue
@@ -212,6 +251,11 @@ class Reader implements Meaning {
         this.#handOver(value, from)
       }
     }
+  }
+
+  /** Notes that a write, or code that is not analysed, may change these. An untracked value may be any object. */
+  #mayChange(things: Things): void {
+    this.#found.mayWrite ||= things.some((thing) => isOuter(thing) || thing.kind === 'unknown' || isHidden(thing))
   }
 
   /** Imported code may not: what it changes can be the queue of a client, which is sent later. */
@@ -360,11 +404,13 @@ class Reader implements Meaning {
       case 'made':
         return nothing
       case 'world':
+        this.#mayChange([thing])
         // Even a pure package may call optional hooks that are unset, or probe for browser APIs.
         if (from.computing === 0 || /^(fetch|set(Timeout|Interval)|WebSocket)$/.test(thing.name))
           this.#touch(`calls ${call.text}`, from)
         return this.#unread(call)
       case 'unknown':
+        if (!from.isOfPackage) this.#mayChange(argumentsOf(call).filter(isOuter))
         if (!call.isUsed && from.computing === 0 && (!from.isOfPackage || call.self.length > 0))
           this.#touch(`calls ${call.text}`, from)
         return this.#unread(call)
@@ -374,6 +420,7 @@ class Reader implements Meaning {
   #callBuiltin(name: string, call: Call): Things {
     const method = /\.prototype\.(\w+)$/.exec(name)?.[1]
     if (isStorageName(name.split('.')[0])) return nothing
+    if (method && !call.isUsed && !iterators.has(method)) this.#mayChange(call.self.filter(isInstance))
     const { conduct } = traitsOf(name)
     if (conduct === 'prints' || name === 'send') this.#purposes++
     if (name === 'send') this.#found.sends = true
@@ -396,6 +443,9 @@ class Reader implements Meaning {
       return this.#mayChangeOwn(call.from) ? nothing : this.#unread(call)
     }
     const origin = this.#origins.of(callee, call.self)
+    // The writes of Node.js are not analysed, and those of a package whose result is used count as caches.
+    const isForEffect = mutators.has(callee.name) || (!call.isUsed && /^(host|computation)$/.test(origin.kind))
+    if (isForEffect && origin.kind !== 'author' && !call.from.isOfPackage) this.#mayChange(call.self.filter(isInstance))
     switch (origin.kind) {
       case 'library':
         if (creators.has(origin.name) && !call.isUsed) this.#found.drops ??= origin.name
@@ -442,7 +492,12 @@ class Reader implements Meaning {
     // After the first side effect, the only open question is whether the action also sends. For that it is enough to
     // analyse user code that may receive an actor.
     const isFar = this.#walker.visited > max.nodesOfEffect && !mayHoldActor(union(call.self, argumentsOf(call)))
-    if (this.#found.touches && (isOfPackage || isFar)) return this.#unread(call)
+    if (this.#found.touches && (isOfPackage || isFar)) {
+      this.#found.mayWrite ||= !isOfPackage
+      if (!call.from.isOfPackage && !call.isUsed)
+        this.#mayChange(union(call.self.filter(isInstance), argumentsOf(call).filter(isOuter)))
+      return this.#unread(call)
+    }
     const around = this.#members.around(scopes)
     const isConstructed = call.isNew === true
     const self = isConstructed ? [made([], this.#members.of(callee.prototype))] : call.self
@@ -491,6 +546,7 @@ class Reader implements Meaning {
     if (this.#walker.visited > (isClosure ? 2 : 1) * max.nodes) {
       if (computing === 0) this.#touch(`calls ${call.text}, which is too large to read`, from)
       this.#found.sends ||= isClosure && !isOfPackage
+      this.#found.mayWrite = true
       return isClosure ? unknown : this.#unread(call)
     }
     const frame: Frame = { isOfPackage, script, isEntry: !from.isOfPackage, isUsed, computing, result: nothing }

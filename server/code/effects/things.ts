@@ -136,6 +136,8 @@ export interface Findings {
   drops: string | undefined
   /** Outside objects that the function mutates, and the names of outside variables that it assigns. */
   readonly written: Set<object | string>
+  /** True if it may change an object or a variable that outlives the call, or if the analysis cannot tell. */
+  mayWrite?: boolean
   /** The user's objects whose methods make such changes. */
   readonly writers: Set<object>
   /** How it uses parts of its arguments. Whether that is a side effect depends on their values at run time. */

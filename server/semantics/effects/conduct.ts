@@ -8,7 +8,6 @@ import { isPlaceholder, storageNames } from '../../code/standIns.js'
 import { mutators } from '../../code/syntax.js'
 import { instanceOf, isOpaque } from '../../wire/text/instances.js'
 import { fieldsOf } from '../values/instances/classes.js'
-import { mayChangeState, sendsToActor } from './changingMethods.js'
 import type { Readings } from './readings.js'
 
 export interface Info {
@@ -126,8 +125,11 @@ class Uses {
         // A stubbed client may do nothing, but the real one would have an effect.
         else if (how === 'calls for its effect' && !isOfValue)
           this.#call(part as AnyFunction, value as object, isForeign, path)
-        else if (this.#read(part as AnyFunction, path.slice(0, -1)).returnsObject && isForeign)
-          this.#touch('calls', path)
+        else {
+          if (this.#read(part as AnyFunction, path.slice(0, -1)).returnsObject && isForeign) this.#touch('calls', path)
+          if (isForeign && this.readings.ofClient(part as AnyFunction, value as object, true, this.system).mayWrite)
+            this.conduct.changedClients.add(String(this.#client))
+        }
       }
     }
   }
@@ -147,14 +149,15 @@ class Uses {
 
   #call(method: AnyFunction, owner: object, isForeign: boolean, path: Path): void {
     this.#touch('calls', path)
-    this.conduct.sends ||= sendsToActor(method, owner, this.system)
+    const { sends, mayWrite } = this.readings.ofClient(method, owner, false, this.system)
+    this.conduct.sends ||= sends
     // Parameters and events may hold a client of the context.
     const { context } = this.given
     const keys =
       path[0] === 'context'
         ? [String(isForeign ? this.#client : path.at(-2))]
         : Object.keys(context).filter((key) => Reflect.get(context, key) === owner)
-    if (keys.length > 0 && mayChangeState(method, owner)) for (const key of keys) this.conduct.changedClients.add(key)
+    if (mayWrite) for (const key of keys) this.conduct.changedClients.add(key)
   }
 
   #touch(verb: string, path: Path): void {

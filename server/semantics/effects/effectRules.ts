@@ -19,9 +19,18 @@ import { ImpureError, UndeclaredRead, unguarded } from '../values/purity.js'
 import { running } from '../values/running.js'
 import { conductOf, type Info } from './conduct.js'
 import { DryRuns } from './dryRun/dryRun.js'
-import { findOutsideVariable, type OutsideVariable } from './outsideVariable.js'
 import { Readings } from './readings.js'
-import { consultedBy, decidersOf, feedersOf, mayReadStorage, type Read, readBy, startersOf } from './sharedState.js'
+import {
+  consultedBy,
+  decidersOf,
+  feedersOf,
+  findOutsideVariable,
+  mayReadStorage,
+  type OutsideVariable,
+  type Read,
+  readBy,
+  startersOf,
+} from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 import { noting } from './suspects.js'
 

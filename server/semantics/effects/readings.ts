@@ -2,7 +2,7 @@
  * Caches the analyses of actions and methods, which are slow. They depend on the values of captured variables, which
  * the user may change between two checks, so each model has its own.
  */
-import { type Reading, readAction, readMethod } from '../../code/effects/reader.js'
+import { type Reading, readAction, readClientCall, readMethod } from '../../code/effects/reader.js'
 import { type Path, pathText } from '../../code/effects/things.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { getOrMake } from '../../wire/collections.js'
@@ -13,6 +13,7 @@ export class Readings {
   /** Analyses of enqueued functions, by source text: each step creates new closures. */
   readonly #general = new Map<string, Reading>()
   readonly #methods = new WeakMap<AnyFunction, Map<string, Reading>>()
+  readonly #clients = new WeakMap<object, Map<AnyFunction, Reading[]>>()
 
   /** @param allowsOwn see {@link readAction} */
   constructor(readonly allowsOwn: boolean) {}
@@ -30,5 +31,11 @@ export class Readings {
   ofMethod(method: AnyFunction, owner: Path, system: unknown): Reading {
     const byOwner = getOrMake(this.#methods, method, () => new Map<string, Reading>())
     return getOrMake(byOwner, pathText(owner), () => unguarded(() => readMethod(method, owner, system)))
+  }
+
+  ofClient(method: AnyFunction, client: object, isUsed: boolean, system: unknown): Reading {
+    const byMethod = getOrMake(this.#clients, client, () => new Map<AnyFunction, Reading[]>())
+    const byUse = getOrMake(byMethod, method, () => [])
+    return (byUse[Number(isUsed)] ??= unguarded(() => readClientCall(method, client, isUsed, system)))
   }
 }

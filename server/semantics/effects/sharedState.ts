@@ -2,8 +2,11 @@
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
-import { type AnyFunction, isFunction, mayContain, nodesIn, sourceOf, syntaxOf, wordsIn } from '../../code/functions.js'
-import { closureOf, type NamedValue, privateFieldsOf, urlOf } from '../../code/inspector.js'
+import { type AnyFunction, isFunction, mayContain, sourceOf, wordsIn } from '../../code/functions.js'
+import { isThisOf } from '../../code/graph/arrows.js'
+import { graphOfCheck, max } from '../../code/graph/graph.js'
+import { computed, isOnlyWritten, membersIn, writesIn } from '../../code/graph/summary.js'
+import { type NamedValue, privateFieldsOf } from '../../code/inspector.js'
 import {
   isBuiltIn,
   isCollection,
@@ -14,13 +17,11 @@ import {
   itemsOf,
   propertyOf,
 } from '../../code/objects.js'
+import { positionIn, stackAt } from '../../code/scripts.js'
 import { isStorageName, storageNames } from '../../code/standIns.js'
-import { type AnyNode, childrenOf, memoize, nameOf, targetsOf } from '../../code/syntax.js'
-import { capturedBy, type Follow, walk } from '../../code/walk.js'
+import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
+import { type Follow, walk } from '../../code/walk.js'
 import { stateNodes, transitionsOf } from './stateNodes.js'
-
-/** Limits on the walk, which may lead into a large package. */
-const maxWalked = { functions: 400, objects: 1000 }
 
 /** What a set of functions reads, including through their helpers. */
 export interface Read {
@@ -79,30 +80,30 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
 export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrites = false): Read {
   const state = new Map<string | object, string>()
   const functions: AnyFunction[] = []
-  /** @param owner of a method: the object on which it was found, and the variable that leads there */
-  const visit = (value: object, follow: Follow<NamedValue>, owner?: NamedValue): void => {
-    if (!isFunction(value) || (apart !== undefined && sourceOf(value).includes(apart))) return
-    functions.push(value)
-    if (ignoresWrites && isOfNode(value)) return
-    const ignored = ignoresWrites ? onlyWrittenIn(value) : []
-    const variables = owner ? [owner] : []
-    const captured = capturedBy(value)
-    for (const [name, part] of captured) {
-      const variable = name.replace(/^(exports|\w+_\d+)\./, '') || value.name
-      if (ignored.includes(variable) && isData(part)) continue
-      if (name) state.set(variable, variable)
-      // In its own module, `flags.isOn` is `isOn`.
-      if (variable.includes('.')) state.set(variable.slice(variable.indexOf('.') + 1), variable)
-      // The target of a bound function is a method of its `this`.
-      if (isFunction(part)) follow(part, name ? undefined : [variable, captured[1][1]])
-      variables.push([variable, part])
-    }
-    for (const [variable, root] of variables) {
-      const objects = objectsReadIn(root, membersIn(value), (method, owner) => follow(method, [variable, owner]))
-      for (const object of objects) state.set(object, variable)
-    }
-  }
-  walk(roots, visit, maxWalked.functions)
+  // The way to a method is the object on which it was found, with the variable that leads there.
+  graphOfCheck().query<NamedValue>(roots, {
+    visit(vertex, follow, owner) {
+      const user = vertex.value
+      if (!isFunction(user) || (apart !== undefined && sourceOf(user).includes(apart))) return
+      functions.push(user)
+      const { uses, maker, closure } = vertex.code
+      const bound = closure?.bound
+      const variables = owner ? [owner] : []
+      for (const { variable: name, value, node, scope } of maker?.kind === 'host' ? [] : uses) {
+        if (!scope || isThisOf(value) || (ignoresWrites && isOnlyWritten(node, user) && isData(value))) continue
+        const variable = bound ? user.name : node ? textOf(node) : name
+        // In its own module, `flags.isOn` is `isOn`.
+        for (const each of bound ? [] : [variable, name]) state.set(each, variable)
+        // The target of a bound function is a method of its `this`.
+        if (isFunction(value)) follow(value, bound && [variable, bound[1]])
+        variables.push([variable, value])
+      }
+      for (const [variable, root] of variables) {
+        const objects = objectsReadIn(root, membersIn(user), (method, owner) => follow(method, [variable, owner]))
+        for (const object of objects) state.set(object, variable)
+      }
+    },
+  })
   const words = new Set(functions.flatMap((each) => wordsIn(each)))
   if (!functions.some((each) => mayContain(each, isCallInContext))) words.delete('context')
   return { state, words, functions }
@@ -112,7 +113,11 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
 export const mayReadStorage = ({ words, functions }: Read): boolean =>
   words.has('getItem') ||
   [...words].some(isStorageName) ||
-  functions.some((each) => capturedBy(each).some(([, value]) => storageNames.has(value)))
+  functions.some((each) =>
+    graphOfCheck()
+      .at(each)
+      .code.uses.some(({ value }) => storageNames.has(value)),
+  )
 
 /** The functions that compute the first contexts of a machine's actors, their inputs and their outputs. */
 export function startersOf(machine: AnyStateMachine, restarts: boolean): AnyFunction[] {
@@ -144,12 +149,6 @@ export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): R
 const isCallInContext = (node: AnyNode): boolean =>
   'callee' in node && node.callee.type === 'MemberExpression' && nameOf(node.callee.object) === 'context'
 
-/** Functions of Node.js, such as `assert`, read none of the user's variables, and take seconds to walk. */
-function isOfNode(value: AnyFunction): boolean {
-  const { script } = closureOf(value)
-  return script !== undefined && urlOf(script).startsWith('node:')
-}
-
 /** The objects that a function can reach from one, following only the members that it names and collection items. */
 function objectsReadIn(root: unknown, members: readonly string[], followMethod: Follow<object>): object[] {
   const isPrivate = members.some((name) => name.startsWith('#'))
@@ -164,37 +163,22 @@ function objectsReadIn(root: unknown, members: readonly string[], followMethod: 
     }
     if (isCollection(object) || members.includes(computed)) for (const item of itemsOf(object)) follow(item)
   }
-  return walk([root], visit, maxWalked.objects)
+  return walk([root], visit, max.values)
 }
 
-/** Names that occur in a function only in the targets of statements that write. */
-function onlyWrittenIn(value: AnyFunction): string[] {
-  const written = new Set<string>()
-  const read = new Set<string>()
-  const targets = new Set<AnyNode | undefined>()
-  for (const node of nodesIn(value)) {
-    if (node.type === 'ExpressionStatement') targets.add(targetsOf(node.expression)[0])
-    else if (node.type === 'UnaryExpression' && node.operator === 'void') targets.add(targetsOf(node.argument)[0])
-    else if (node.type === 'MemberExpression' && targets.has(node)) {
-      targets.add(node.object)
-      if (!node.computed) targets.add(node.property)
-    } else if (node.type === 'Identifier') (targets.has(node) ? written : read).add(node.name)
-  }
-  return [...written].filter((name) => !read.has(name))
+export interface OutsideVariable {
+  readonly name: string
+  /** The stack frame of the code that changes it. */
+  readonly stack: string
 }
 
-/** Stands for a member whose name is computed. */
-const computed = '[]'
-
-/** Names of the members that a function reads. Methods whose result is discarded, such as a logger's, do not count. */
-const membersIn = memoize((value: AnyFunction): string[] => {
-  const names = new Set<string>()
-  const visit = (node: AnyNode): void => {
-    const call = node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression' && node.expression
-    if (node.type === 'MemberExpression' || node.type === 'Property') names.add(node.computed ? computed : nameOf(node))
-    for (const child of call ? call.arguments : childrenOf(node)) visit(child)
+/** The likely cause of a step with two results: a variable outside of the machine, such as a counter of ids. */
+export function findOutsideVariable(machine: AnyStateMachine): OutsideVariable | undefined {
+  for (const user of readBy([...decidersOf(machine, isBuiltIn), ...startersOf(machine, true)]).functions) {
+    const { uses, maker } = graphOfCheck().at(user).code
+    // What packages change is mostly a cache.
+    const [changed] = maker?.kind === 'user' ? uses.flatMap(({ node }) => writesIn(user).through.get(node) ?? []) : []
+    if (changed) return { name: textOf(changed), stack: stackAt(positionIn(user, changed)) }
   }
-  const syntax = syntaxOf(value)
-  if (syntax) visit(syntax)
-  return [...names]
-})
+  return undefined
+}

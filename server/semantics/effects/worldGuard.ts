@@ -9,8 +9,9 @@ import { ChildProcess } from 'node:child_process'
 import { Socket as DatagramSocket } from 'node:dgram'
 import fs, { WriteStream } from 'node:fs'
 import { Server, Socket } from 'node:net'
-import { BroadcastChannel, MessagePort, Worker } from 'node:worker_threads'
+import { Worker } from 'node:worker_threads'
 import { defer, unwind, withCleanup } from '../../../protocols/model/cleanups.js'
+import { isOutput } from '../../code/graph/channels.js'
 import { addPatches, type Patch, withPatches, wrapping } from '../patches.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
 import { endingPatches, noteExitCode } from './ending.js'
@@ -213,25 +214,6 @@ export class WorldGuard {
   }
 }
 
-const channels: readonly (readonly [made: abstract new (...args: never) => object, kind: string])[] = [
-  [Socket, 'a socket'],
-  [DatagramSocket, 'a socket'],
-  [Worker, 'a worker'],
-  [MessagePort, 'a message port'],
-  [BroadcastChannel, 'a message port'],
-  [ChildProcess, 'a child process'],
-]
-
-/** Names an object through which data leaves this thread, such as "a socket". The standard output is none. */
-export function channelKindOf(value: object): string | undefined {
-  if (Object.hasOwn(value, 'constructor')) return undefined
-  // Reading the global `WebSocket` would load it.
-  if (Object.getOwnPropertyDescriptor(Object(Object.getPrototypeOf(value)), Symbol.toStringTag)?.value === 'WebSocket')
-    return 'a socket'
-  const kind = channels.find(([made]) => Object.prototype.isPrototypeOf.call(made.prototype, value))?.[1]
-  return kind && !isOutput.call(value) ? kind : undefined
-}
-
 /** `dns.promises` keeps the binding's functions when it loads. But each request gets a callback before it is sent. */
 function lookupPatch(requests: object, check: () => void): Patch {
   const key = 'oncomplete'
@@ -277,11 +259,6 @@ function workerPatch(check: () => void): Patch {
     },
     remove: () => Object.setPrototypeOf(Worker, bases.get(Object.getPrototypeOf(Worker))!),
   }
-}
-
-function isOutput(this: unknown): boolean {
-  const { fd } = this as { fd?: number }
-  return fd === 1 || fd === 2
 }
 
 /** The native binding behind a Node.js module. Empty under Node's permission model, which guards the calls itself. */

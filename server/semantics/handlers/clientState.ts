@@ -2,9 +2,10 @@
  * Refuses state that is kept in a client. A program shares one client among its runs, but each replay makes a new one.
  * These behave alike only if the client never changes.
  */
+
 import type { Handler } from '../../../protocols/model/roles/asyncRuntime.js'
+import { pointingTo } from '../../code/graph/summary.js'
 import { type Depth, OutsideState } from '../outside/outsideState.js'
-import { pointingTo } from '../outside/uses.js'
 import { ImpureError } from '../values/purity.js'
 import { originalOf } from './knownMembers.js'
 

@@ -1,8 +1,9 @@
 /** Finds the members that some code reads, as in `row.owner` or `const { owner } = row`. */
+
 import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { makerOf } from '../../code/graph/makers.js'
 import { type AnyNode, memberOf, nameOf } from '../../code/syntax.js'
 import { ClientSearch } from '../outside/realClients.js'
-import { makerOf } from '../outside/uses.js'
 
 /** As in `Array.from`. */
 const isOfGlobalClass = (node: AnyNode): boolean =>

@@ -1,8 +1,9 @@
 /** Finds the globals that only the application has, such as a logger or a constant of its bundler. */
-import { closuresOfCheck } from '../../code/closures.js'
+
 import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { graphOfCheck } from '../../code/graph/graph.js'
+import { makerOf } from '../../code/graph/makers.js'
 import { nameOf } from '../../code/syntax.js'
-import { makerOf, usesOf } from '../outside/uses.js'
 
 /** Code that tests for a global with `typeof` is prepared to do without it. */
 export function missingGlobalsOf(functions: readonly AnyFunction[]): string[] {
@@ -11,8 +12,8 @@ export function missingGlobalsOf(functions: readonly AnyFunction[]): string[] {
     .flatMap((user) => nodesIn(user))
     .flatMap((node) => (node.type === 'UnaryExpression' && node.operator === 'typeof' ? nameOf(node.argument) : []))
   const named = own
-    .flatMap((user) => usesOf(user, closuresOfCheck()))
-    .flatMap(({ scope, node }) => (!scope && node?.type === 'Identifier' ? node.name : []))
+    .flatMap((user) => graphOfCheck().at(user).code.globals)
+    .flatMap(({ name, node }) => (node ? name : []))
   return [...new Set(named)]
     .filter((name) => !(name in globalThis || tested.includes(name) || name === 'arguments'))
     .sort()

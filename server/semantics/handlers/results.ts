@@ -1,9 +1,9 @@
 /** Turns what a handler returns or throws into data, which a state can hold. */
 import { types } from 'node:util'
-import { isPlainObject } from '../../code/objects.js'
+import { isBytes, isPlainObject } from '../../code/objects.js'
 import { classNameOf, isOpaque } from '../../wire/text/instances.js'
 import { changeableWith, hasItems, partsOf } from '../values/identity/parts.js'
-import { changeable, fieldsOf, isBytes } from '../values/instances/classes.js'
+import { changeable, fieldsOf } from '../values/instances/classes.js'
 import { copyOfKeys, keysIn } from '../values/orders.js'
 import { sourcesOfNode } from '../values/running.js'
 

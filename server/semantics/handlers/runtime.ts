@@ -10,12 +10,12 @@ import type {
   UserCode,
 } from '../../../protocols/model/roles/asyncRuntime.js'
 import { runtimeOfEngine } from '../../../protocols/model/roles/runtimeKey.js'
+import { itemsIn } from '../../code/items.js'
 import { perCheck } from '../../code/perCheck.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { appendTo, getOrMake } from '../../wire/collections.js'
 import { requireTasks } from '../effects/microtasks.js'
 import type { OutsideState } from '../outside/outsideState.js'
-import { itemsIn } from '../values/items.js'
 import { clockReads, hasClock, nodeClock } from '../values/nodeClock.js'
 import { ImpureError } from '../values/purity.js'
 import { sourcesOfNode } from '../values/running.js'

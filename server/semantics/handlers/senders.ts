@@ -3,21 +3,19 @@
  * listener for the end of the process, or an endless `async` loop. Nothing leads from the variable to that code.
  */
 import timers from 'node:timers'
-import { closuresOfCheck } from '../../code/closures.js'
 import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
+import { graphOfCheck } from '../../code/graph/graph.js'
+import { makerOf } from '../../code/graph/makers.js'
+import type { Use } from '../../code/graph/uses.js'
 import { objectsInheriting } from '../../code/inspector.js'
 import { isData } from '../../code/objects.js'
 import { perCheck } from '../../code/perCheck.js'
 import { OutsideState } from '../outside/outsideState.js'
 import { ClientSearch, type RealClient } from '../outside/realClients.js'
-import { makerOf, type Use, usesOf } from '../outside/uses.js'
 import { unguarded } from '../values/purity.js'
 import type { NodeTimer } from './sleep.js'
 
 const { setTimeout, clearTimeout } = timers
-
-/** A timer may lead into a whole application. */
-const max = { functions: 50, parts: 2000 }
 
 function timerCallbacks(): unknown[] {
   const sample = unguarded(() => setTimeout(() => {}))
@@ -44,12 +42,11 @@ function* runners(): Generator<AnyFunction> {
 }
 
 /** A list or a table is a possible queue. An object with methods, such as a logger, is judged by its own code. */
-const isQueue = ({ values: [value] }: Use): boolean => isData(value) && !Object.values(Object(value)).some(isFunction)
+const isQueue = ({ value }: Use): boolean => isData(value) && !Object.values(Object(value)).some(isFunction)
 
-const usesIn = (user: AnyFunction): Use[] => usesOf(user, closuresOfCheck())
+const usesIn = (user: AnyFunction): readonly Use[] => graphOfCheck().at(user).code.uses
 
-const isSame = (one: Use, other: Use): boolean =>
-  one.variable === other.variable && Object.is(one.values[0], other.values[0])
+const isSame = (one: Use, other: Use): boolean => one.variable === other.variable && Object.is(one.value, other.value)
 
 /** @param functions all that the check runs */
 export function findSender(functions: readonly AnyFunction[], ignore: readonly string[]): RealClient | undefined {
@@ -59,10 +56,10 @@ export function findSender(functions: readonly AnyFunction[], ignore: readonly s
   if (queues.length === 0) return undefined
   for (const runner of runners()) {
     if (functions.includes(runner)) continue
-    const { reached } = new OutsideState({ max }).add([runner])
+    const { reached } = new OutsideState().add([runner])
     const uses = [...reached].filter(isFunction).flatMap(usesIn)
-    const queue = queues.find((each) => reached.has(each.values[0] as object) || uses.some((use) => isSame(use, each)))
-    const found = queue && new ClientSearch().findSending(runner, queue)
+    const queue = queues.find((each) => reached.has(each.value as object) || uses.some((use) => isSame(use, each)))
+    const found = queue && new ClientSearch().find([runner], { origin: queue, holder: queue, isIgnored: true })
     if (found) return { ...found, does: `is read by code that runs by itself and ${found.does}` }
   }
   return undefined

@@ -2,12 +2,13 @@
 import { executionAsyncId } from 'node:async_hooks'
 import { withCleanup } from '../../../protocols/model/cleanups.js'
 import type { UserCode } from '../../../protocols/model/roles/asyncRuntime.js'
-import { Closures } from '../../code/closures.js'
 import type { AnyFunction } from '../../code/functions.js'
-import { standInsByPackage } from '../outside/clientPackages.js'
+import { standInsByPackage } from '../../code/graph/clientPackages.js'
+import { Closures } from '../../code/graph/closures.js'
+import { CodeGraph } from '../../code/graph/graph.js'
+import { pointingTo } from '../../code/graph/summary.js'
 import { OutsideState } from '../outside/outsideState.js'
 import { ClientSearch, realClientError } from '../outside/realClients.js'
-import { pointingTo } from '../outside/uses.js'
 import { ImpureError } from '../values/purity.js'
 import { missingGlobalsOf } from './missingGlobals.js'
 import { nativeImportsOf } from './nativeImports.js'
@@ -54,15 +55,15 @@ export class WatchedCode {
   }
 
   /** @returns the functions that the code can reach */
-  #refuseClients(ignore: readonly string[], closures?: Closures): AnyFunction[] {
-    const search = new ClientSearch({ ignore }, closures)
+  #refuseClients(ignore: readonly string[], graph?: CodeGraph): AnyFunction[] {
+    const search = new ClientSearch({ ignore }, graph)
     let found = search.find(this.code.functions)
     // The list grows while the imported modules are searched.
     for (const user of search.functions)
-      for (const { exports, origin } of found ? [] : nativeImportsOf(user)) found ??= search.find(exports, origin)
-    found ??= findSender(search.functions, this.code.ignore)
+      for (const { exports, origin } of found ? [] : nativeImportsOf(user)) found ??= search.find(exports, { origin })
+    found ??= findSender([...search.functions], this.code.ignore)
     if (found) throw realClientError(found, cureFor(found.from))
-    return search.functions
+    return [...search.functions]
   }
 
   #refuseChanges(areOwn: boolean): void {
@@ -71,7 +72,7 @@ export class WatchedCode {
     if (areOwn) this.state.undo()
     const { variable, user } = origin
     // `ignore` is no advice for something that sends its contents on. The variables are read again, as they are now.
-    this.#refuseClients([variable], new Closures())
+    this.#refuseClients([variable], new CodeGraph(new Closures()))
     throw pointingTo(
       origin,
       new ImpureError(

@@ -1,11 +1,12 @@
 /** Errors that machines cause while they run. Each message names the node and the step. */
+
 import { about, type ErrorSubject } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { isMarkedBug, isMarkedRefusal } from '../../../protocols/model/refusal.js'
 import { finished } from '../../../protocols/model/results.js'
 import { cureOf, withCure } from '../../wire/cures.js'
 import { errorMessage, framesOf, withStackOf } from '../../wire/errors.js'
-import type { OutsideVariable } from '../effects/outsideVariable.js'
+import type { OutsideVariable } from '../effects/sharedState.js'
 import { skipSuspects } from '../effects/suspects.js'
 import { ConstantChanged } from '../outside/constants.js'
 import { packageFailures } from '../substitutions.js'

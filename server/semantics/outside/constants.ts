@@ -1,15 +1,14 @@
 /** Refuses a change of an opaque constant. All states share it, so the change would leak into states of other runs. */
+import { classWith } from '../../code/graph/contents.js'
+import { makerOf } from '../../code/graph/makers.js'
 import { opaqueName } from '../../wire/text/instances.js'
-import { classWith } from './contents.js'
 import { OutsideState, type WatchRules } from './outsideState.js'
-import { makerOf } from './uses.js'
 
 /** V8's inspector is consulted after every step up to this count, and then after one step in 16. */
 const maxInspected = 5000
 
 const rules: WatchRules = {
   packageDepth: 2,
-  max: { functions: 100, parts: 20_000 },
   // The classes of packages keep harmless state, such as the flags of a division. `machines.ts` names what changes.
   select(value) {
     const made = classWith(value)

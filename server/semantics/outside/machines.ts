@@ -4,6 +4,7 @@ import type { AnyStateMachine } from 'xstate'
 import { type Machines, type Protocol, ProtocolError, type Role } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { type AnyFunction, isFunction, nodesIn } from '../../code/functions.js'
+import { parentsIn } from '../../code/graph/summary.js'
 import { isBuiltIn, isCollection, itemsOf, propertyOf } from '../../code/objects.js'
 import { sinceLastCheck } from '../../code/perCheck.js'
 import { isTrapped } from '../../code/readOnly.js'
@@ -18,7 +19,6 @@ import { withPatches } from '../patches.js'
 import { isActor, uniquesIn } from '../values/instances/opaque.js'
 import { type Changed, OutsideState } from './outsideState.js'
 import { ClientSearch, realClientError } from './realClients.js'
-import { parentsIn } from './uses.js'
 
 const inMachine =
   'Move its use into a plain action, which a check records and does not run, or give the machine a stub: as its ' +
@@ -66,12 +66,7 @@ class MachineClients {
     const starts = new ClientSearch({ isRun: isCalled })
     const found = steps.find(runBy(machine, role)) ?? starts.find(startersOf(machine, true))
     if (found) throw realClientError(found, inMachine)
-    for (const user of [
-      ...steps.functions,
-      ...starts.functions,
-      ...runBy(machine, role),
-      ...startersOf(machine, true),
-    ]) {
+    for (const user of [...steps.functions, ...starts.functions]) {
       for (const node of nodesIn(user)) {
         if (!/^(MemberExpression|Property|CallExpression|TaggedTemplateExpression)$/.test(node.type)) continue
         if (!isRunAtOnce(node, user)) continue
@@ -90,7 +85,7 @@ class MachineClients {
       // Its methods are XState's, and the machine that it runs is searched by itself.
       else if (isChild(value)) follow(value._snapshot?.context, key)
       else if (this.#isUsed(value, key)) {
-        const found = new ClientSearch().find([value], { variable: key })
+        const found = new ClientSearch().find([value], { origin: { variable: key } })
         if (found) throw realClientError({ ...found, origin: { variable: key } }, inMachine)
         this.#harmless.add(value)
       } else if (!isFunction(value)) {
@@ -119,7 +114,8 @@ const searchedProperties = sinceLastCheck(() => new WeakSet<object>())
 export function refuseClients(machine: AnyStateMachine, role: Pick<Role, 'effects'>, data: object): void {
   const traits = asyncTraitsOf(machine)
   // Nothing is skipped in a handler or a service, so it must not even hold one. `WatchedCode` searches its functions.
-  const held = traits && !traits.store && new ClientSearch().find(uniquesIn(data), { variable: Object.keys(data)[0] })
+  const held =
+    traits && !traits.store && new ClientSearch().find(uniquesIn(data), { origin: { variable: Object.keys(data)[0] } })
   if (held) throw realClientError(held, 'Model that system with service() or a ready-made store.')
   if (traits) return
   const ofMachine = getOrMake(searched(), machine, () => new Map<object | undefined, MachineClients>())
@@ -178,11 +174,7 @@ const codeOf = (role: Role): AnyFunction[] => [...runBy(role.machine, role), ...
 
 function stateOutside(role: Role): OutsideState {
   const { machine, input } = role
-  const state = new OutsideState({
-    packageDepth: Number.POSITIVE_INFINITY,
-    max: { functions: 150, parts: 100_000 },
-    changed,
-  })
+  const state = new OutsideState({ packageDepth: Number.POSITIVE_INFINITY, changed })
   state.add([...codeOf(role), input])
   for (const [variable, value] of Object.entries(machine.config.context ?? {}))
     state.add([...uniquesIn(value)], { variable })

@@ -5,18 +5,25 @@
 
 import { Stream } from 'node:stream'
 import { types } from 'node:util'
-import { type Closures, closuresOfCheck } from '../../code/closures.js'
-import { type AnyFunction, isFunction, isNative, mayContain, nodesIn } from '../../code/functions.js'
+import { type AnyFunction, isFunction, mayContain, nodesIn } from '../../code/functions.js'
+import {
+  areSame,
+  classWith,
+  constructorsOf,
+  contentsOf,
+  hidesState,
+  isWalked,
+  restorerOf,
+} from '../../code/graph/contents.js'
+import { graphOfCheck } from '../../code/graph/graph.js'
+import { makerOf } from '../../code/graph/makers.js'
+import type { Origin } from '../../code/graph/summary.js'
+import { type Code, isOfNode, type Vertex } from '../../code/graph/vertex.js'
 import { privateFieldsOf } from '../../code/inspector.js'
 import { originalOf, wrapperNames } from '../../code/standIns.js'
 import { assignedBy, nameOf } from '../../code/syntax.js'
-import { type Follow, walk } from '../../code/walk.js'
+import type { Follow } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
-import { constructorsOf, hidesState } from '../values/instances/classes.js'
-import { capturesThis, receiversOf } from './arrows.js'
-import { OrmParts } from './clientPackages.js'
-import { accessorsOf, areSame, classWith, contentsOf, isWalked, prototypesOf, restorerOf } from './contents.js'
-import { makerOf, type Origin, usesOf } from './uses.js'
 
 /** How far objects are watched: their own properties, all that properties lead to, or closures as well. */
 export type Depth = 'surface' | 'properties' | 'closures'
@@ -33,8 +40,6 @@ export interface WatchRules {
   readonly select?: (value: object) => object | undefined
   /** Through how many closures the top-level variables of packages are watched. Most are harmless caches. Default: 0. */
   readonly packageDepth?: number
-  /** Limits for each call of `add`, which may lead into a large package. The nearest parts come first. */
-  readonly max?: { readonly functions: number; readonly parts: number }
   /** What has changed once. A later check would start from the changed value, and might see no further change. */
   readonly changed?: Changed
 }
@@ -68,8 +73,6 @@ export class OutsideState {
   readonly reached = new Set<object>()
   readonly #readings: Reading[] = []
   readonly #changed: Changed
-  readonly #ormParts = new OrmParts()
-  #left = { functions: 0, parts: 0 }
 
   constructor(readonly rules: WatchRules = {}) {
     this.#changed = rules.changed ?? refused
@@ -82,8 +85,11 @@ export class OutsideState {
 
   /** @param origin names the roots. Without it, only what their code uses is watched. */
   add(roots: readonly unknown[], origin?: Origin): this {
-    this.#left = { functions: Number.POSITIVE_INFINITY, parts: Number.POSITIVE_INFINITY, ...this.rules.max }
-    this.#walk(roots, origin)
+    const first: Way = { origin, closures: 0 }
+    const unread = graphOfCheck().query<Way>(roots, {
+      visit: (vertex, follow, way = first) => this.#visit(vertex, follow, way),
+    })
+    for (const { way = first } of unread) this.#leaveOut(way)
     return this
   }
 
@@ -116,33 +122,21 @@ export class OutsideState {
     if (differing.every(({ restore }) => restore)) for (const { restore } of differing) restore?.()
   }
 
-  #walk(roots: readonly unknown[], origin: Origin | undefined): void {
-    const closures = closuresOfCheck()
-    const arrows = new Map<AnyFunction, Origin>()
-    walk<Way>(roots, (value, follow, way = { origin, closures: 0 }) => {
-      const selected = originalOf(this.rules.select ? this.rules.select(value) : value)
-      if (selected !== value) return follow(selected, way)
-      if (this.reached.has(value) || wrapperNames.has(value)) return
-      this.reached.add(value)
-      if (this.rules.depth === 'surface') return void this.#watchContents(value, way)
-      if (this.#left.parts-- <= 0) return this.#leaveOut(way)
-      const ofOrm = this.rules.depth !== 'properties' && this.#ormParts.of(value)
-      if (ofOrm) {
-        this.unwatched.add(ofOrm.orm)
-        for (const part of ofOrm.holds) follow(part, way)
-        return
-      }
-      if (isFunction(value) && this.rules.depth !== 'properties') {
-        this.#visitClosure(value, closures, follow, way)
-        if (capturesThis(value)) arrows.set(value, way.origin ?? { variable: 'this', user: value })
-      }
-      this.#visitObject(value, follow, way.isCache || !isToolOfPackage(value) ? way : { ...way, isCache: true })
-    })
-    const origins = [...arrows.values()]
-    for (const [at, receivers] of receiversOf([...arrows.keys()], this.reached).entries()) {
-      if (receivers.length === 0) this.unwatched.add(origins[at].variable)
-      else this.#walk(receivers, origins[at])
+  #visit(vertex: Vertex, follow: Follow<Way>, way: Way): void {
+    const { value } = vertex
+    const { depth = 'closures', select } = this.rules
+    const selected = originalOf(select ? select(value) : value)
+    if (selected !== value) return void follow(selected, way)
+    if (this.reached.has(value) || wrapperNames.has(value)) return
+    this.reached.add(value)
+    if (depth === 'surface') return void this.#watchContents(value, way)
+    if (depth === 'closures' && vertex.orm) {
+      this.unwatched.add(vertex.orm.orm)
+      for (const part of vertex.orm.holds) follow(part, way)
+      return
     }
+    if (depth === 'closures' && isFunction(value)) this.#visitCode(value, vertex.code, follow, way)
+    this.#visitObject(vertex, follow, way.isCache || !isToolOfPackage(value) ? way : { ...way, isCache: true })
   }
 
   #leaveOut({ origin }: Way): void {
@@ -159,14 +153,18 @@ export class OutsideState {
     return first
   }
 
-  #visitObject(object: object, follow: Follow<Way>, way: Way): void {
+  #visitObject(vertex: Vertex, follow: Follow<Way>, way: Way): void {
+    const object = vertex.value
+    const { origin, isCache } = way
     const isProxy = types.isProxy(object)
     const isUnread = !isProxy && isUnreadable(object)
     if (isProxy || isUnread) this.#leaveOut(way)
-    if (isUnread || !isWalked(object) || (isFunction(object) && isOfHost(object))) return
+    if (isUnread || !isWalked(object) || isOfNode(object)) return
+    // A step may have changed the contents since the graph has read them.
     for (const part of this.#watchContents(object, way)) follow(part, way)
     if (isProxy) return
-    for (const part of [...accessorsOf(object), ...prototypesOf(object)]) follow(part, way)
+    for (const { kind, key, to } of vertex.edges)
+      if (kind === 'accessor' || kind === 'prototype' || key === 'prototype') follow(to, way)
     const prototype = isFunction(object) ? (object.prototype ?? null) : Object.getPrototypeOf(object)
     if (!hidesState(prototype)) return
     const read = () => privateFieldsOf(object).flat()
@@ -175,44 +173,30 @@ export class OutsideState {
     // Only the code of a class can assign its private fields.
     const assigns = (code: AnyFunction) =>
       mayContain(code, (node) => assignedBy(node).some((target) => first.includes(nameOf(target))))
-    if (way.origin && first.length > 0 && constructorsOf(prototype).some(assigns))
-      this.#readings.push({
-        owner: object,
-        variable: '',
-        origin: way.origin,
-        first,
-        read,
-        isSlow: true,
-        isCache: way.isCache,
-      })
+    if (origin && first.length > 0 && constructorsOf(prototype).some(assigns))
+      this.#readings.push({ owner: object, variable: '', origin, first, read, isSlow: true, isCache })
   }
 
-  #visitClosure(user: AnyFunction, closures: Closures, follow: Follow<Way>, way: Way): void {
-    if (this.#left.functions-- <= 0) return void this.#leaveOut(way)
+  #visitCode(user: AnyFunction, { uses, maker }: Code, follow: Follow<Way>, way: Way): void {
     const { ignore = [], packageDepth = 0 } = this.rules
     // Only a notebook can tell what Node's own `import()` will give.
     if (importsIn(user) && makerOf(user).kind === 'user') this.unwatched.add('import()')
-    const uses = usesOf(user, closures)
-    if (uses.length === 0) return
-    const { kind, name } = makerOf(user)
+    const { kind, name = '' } = maker ?? {}
+    if (kind === 'host') return
     const entersPackage = way.closures < packageDepth
     if (kind === 'package' && !entersPackage) this.unwatched.add(name)
-    for (const { variable, values, scope, isOfFile, read, isSlow } of uses) {
+    for (const { variable, value, scope, isOfFile, read, load, isSlow } of uses) {
       // The inner scopes of a package's function hold what the user has made with it, such as a limiter or a memo.
       if (kind === 'package' && (!scope || (isOfFile && !entersPackage))) continue
       if (ignore.includes(variable)) continue
-      const own = { variable, user }
-      const origin = kind === 'engine' ? way.origin : (kind !== 'user' && way.origin) || own
-      // A step may have assigned the variable since the check read the closure.
-      const first = isSlow && read ? read() : values
+      const isOwn = kind === 'user' && variable !== 'this'
+      const origin = kind === 'engine' ? way.origin : (!isOwn && way.origin) || { variable, user }
+      const first = load?.() ?? read?.() ?? [value]
       const isCache = kind !== 'user' && (way.isCache || (kind === 'package' && isOfFile))
       if (origin && read) this.#readings.push({ owner: user, variable, origin, first, read, isSlow, isCache })
-      for (const value of first)
-        follow(value, {
-          origin,
-          closures: way.closures + 1,
-          isCache: isCache || (kind === 'package' && isFunction(value)),
-        })
+      const closures = way.closures + 1
+      for (const part of first)
+        follow(part, { origin, closures, isCache: isCache || (kind === 'package' && isFunction(part)) })
     }
   }
 }
@@ -233,7 +217,3 @@ const isUnreadable = (value: object): boolean =>
   value instanceof Stream ||
   Object.prototype.isPrototypeOf.call(iterators, value) ||
   types.isGeneratorObject(value)
-
-/** Node.js keeps its own state in the properties of some functions, such as `require.cache`. */
-const isOfHost = (value: AnyFunction): boolean =>
-  Object.keys(value).length > 0 && !isNative(value) && makerOf(value).kind === 'host'

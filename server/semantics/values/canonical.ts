@@ -1,8 +1,8 @@
 /** Canonical (interned) values: their identity, hashes and string keys. */
 
+import { entriesIn, itemsIn } from '../../code/items.js'
 import { instanceOf, isOpaque, opaqueName } from '../../wire/text/instances.js'
 import { imul, mix, textHashes } from '../interning/hash.js'
-import { entriesIn, itemsIn } from './items.js'
 import { keysIn } from './orders.js'
 
 /** A value in canonical form. */

@@ -1,7 +1,7 @@
+import { entriesIn, itemsIn } from '../../code/items.js'
 import { isPlainObject } from '../../code/objects.js'
 import { isOpaque } from '../../wire/text/instances.js'
 import type { LastingObjects } from './identity/lasting.js'
-import { entriesIn, itemsIn } from './items.js'
 import { hasSymbolKeys, keysIn } from './orders.js'
 
 /**

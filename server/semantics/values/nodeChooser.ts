@@ -1,6 +1,6 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
-import { itemsIn } from './items.js'
+import { itemsIn } from '../../code/items.js'
 import { noteDraw, running } from './running.js'
 
 /** The chooser of checks, simulations and running nodes, for `choose()` and `toss()`. */

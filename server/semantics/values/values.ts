@@ -9,6 +9,7 @@
  * for this, because the texts of long logs are long.
  */
 
+import { entriesIn, itemsIn } from '../../code/items.js'
 import { isPlainObject } from '../../code/objects.js'
 import { noteTrapped, untrapped } from '../../code/readOnly.js'
 import { classNameOf, instanceOf, isOpaque } from '../../wire/text/instances.js'
@@ -33,7 +34,6 @@ import type { LastingObjects } from './identity/lasting.js'
 import { compared, refuseWrite, trapped } from './inPlace/traps.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
 import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
-import { entriesIn, itemsIn } from './items.js'
 import { frozenList, itemsOf } from './longLists.js'
 import { lossOf } from './losses.js'
 import { hasSymbolKeys, keysIn, OrderMatters, watchCollection, watchedKeys } from './orders.js'

@@ -1,4 +1,5 @@
-/** What small work costs: a local step that is new, and the main lessons of the gallery. */
+/** What small work costs: the first check of a process, a local step that is new, and the main lessons of the gallery. */
+import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { meteredRun } from '../../notebooks/gallery/meteredRun.js'
 import { mainLessons } from '../../notebooks/gallery/notebooks.js'
@@ -27,6 +28,11 @@ function lessonIn(build: string, name: string): Costs {
 }
 
 printHeader('Everyday work: CPU time on one thread.', ['work', 'time', ...columnsAgainst])
+if (isSelected('first-check')) {
+  const script = join(import.meta.dirname, 'firstCheck.js')
+  const costs = measured((build) => JSON.parse(execFileSync(process.execPath, [script, build], { encoding: 'utf8' })))
+  print('first-check', costs, { must: 0.6, aim: 0.33 })
+}
 if (isSelected(oneMachine.name)) {
   const costs = measured((build) => runsOf({ ...oneMachine, build }, settings.seconds ?? 60)[0])
   print(oneMachine.name, costs, { must: 0.7, aim: 0.2 })

@@ -6,12 +6,8 @@ import { isRelay } from '../../../server/semantics/actors/relays.js'
 import { isStoredRef, type StoredRef, treeOf } from '../../../server/semantics/actors/tree.js'
 import { Model, type Step } from '../../../server/semantics/index.js'
 import type { Timer } from '../../../server/semantics/timers/timers.js'
-import { maxWalked } from '../../../server/semantics/values/identity/constants.js'
 import { type Facts, type Portrait, type Possible, portraitOf } from './portrait.js'
 import { eventTypes, type Family } from './randomFamily.js'
-
-// These machines compare nothing with a constant object, and asking the inspector for constants would take most of the time.
-maxWalked.functions = 0
 
 /** `step` delivers messages. `search` gives inputs, and runs steps twice as a check does. */
 export type Way = 'step' | 'search'

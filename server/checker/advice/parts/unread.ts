@@ -2,7 +2,7 @@ import type { AnyStateMachine } from 'xstate'
 import type { EnvelopeView } from '../../../../protocols/model/index.js'
 import { type AnyFunction, isFunction, nodesIn, sourceOf, wordsIn } from '../../../code/functions.js'
 import type { AnyNode } from '../../../code/syntax.js'
-import { capturedBy, walk } from '../../../code/walk.js'
+import { walk } from '../../../code/walk.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { Random, type Search } from '../../../search/index.js'
 import {
@@ -12,6 +12,7 @@ import {
   mapSteps,
   type NodeFact,
   pure,
+  readBy,
   Views,
   watchMessages,
   watchNode,
@@ -23,8 +24,6 @@ import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse, with
 /** Number of states whose steps are run, and largest number of these steps. */
 const mostStates = 100
 const mostSteps = 200
-/** Limits a walk that may lead into a large package. */
-const mostFunctions = 500
 
 /** A key of the contexts of a role, or a field of a type of messages. */
 export type PartName =
@@ -105,14 +104,8 @@ export class Readers {
 
   /** Does the source text of any function, or of one that it calls, use the positions in the list that a context key holds? */
   usesPositions(key: string): boolean {
-    const reached = walk(
-      this.#functions.map(({ code }) => code),
-      (code, follow) => {
-        for (const [, value] of capturedBy(code as AnyFunction)) if (isFunction(value)) follow(value)
-      },
-      mostFunctions,
-    )
-    return reached.filter(isFunction).some((code) => nodesIn(code).some((node) => usesPositionsOf(key, node)))
+    const { functions } = readBy(this.#functions.map(({ code }) => code))
+    return functions.some((code) => nodesIn(code).some((node) => usesPositionsOf(key, node)))
   }
 
   /** Does anything read the context key or message field? */

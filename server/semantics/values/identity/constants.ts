@@ -1,10 +1,11 @@
 /** Objects outside a machine or a property that its functions can name, and so compare with a part of a state. */
 import type { AnyStateMachine } from 'xstate'
-import * as xstate from 'xstate'
 import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
 import { type AnyFunction, isFunction, mayContain } from '../../../code/functions.js'
+import { isThisOf } from '../../../code/graph/arrows.js'
+import { graphOfCheck } from '../../../code/graph/graph.js'
 import { argumentsOfBuiltIn, isBuiltIn, isPlainObject, itemsOf } from '../../../code/objects.js'
-import { capturedBy, type Follow, walk } from '../../../code/walk.js'
+import { walk } from '../../../code/walk.js'
 import { appendTo } from '../../../wire/collections.js'
 import { unlessThrown } from '../../../wire/errors.js'
 import type { Canonical } from '../canonical.js'
@@ -12,9 +13,6 @@ import { isAlwaysValue } from '../instances/classes.js'
 import { keysIn } from '../orders.js'
 import { CanonicalValues } from '../values.js'
 import { hasItems, isObject, partsOf } from './parts.js'
-
-/** Limits on the walk, which may lead into a large package. The nearest functions and objects come first. */
-export const maxWalked = { functions: 1000, objects: 100_000 }
 
 const none: readonly never[] = []
 
@@ -43,7 +41,7 @@ export class Constants {
   }
 
   get #all(): ReadonlySet<object> {
-    this.#named ??= new Set(this.reached.filter(isConstant).slice(0, maxWalked.objects))
+    this.#named ??= new Set(this.reached.filter(isConstant))
     return this.#named
   }
 
@@ -87,19 +85,21 @@ export const constantsOfFunction = (value: AnyFunction): Constants => new Consta
 
 /** Is an `async` function among those that a function can call? */
 export const usesAsync = (value: AnyFunction): boolean =>
-  namedIn([[value]]).some((each) => isAuthors(each) && mayContain(each, (node) => 'async' in node && node.async))
+  namedIn([[value]]).some((each) => isFunction(each) && mayContain(each, (node) => 'async' in node && node.async))
 
 /** The declared functions, and what they close over or receive as `params`, transitively. */
 function namedIn(declaration: readonly object[]): object[] {
-  let functions = 0
-  let objects = 0
-  const visit = (value: object, follow: Follow): void => {
-    if (isData(value) && objects++ < maxWalked.objects) for (const part of heldBy(value)) follow(part)
-    else if (!isAuthors(value) || functions++ >= maxWalked.functions) return
-    else if (isBuiltIn(value)) for (const part of rootsIn([value])) follow(part)
-    else for (const [, captured] of capturedBy(value)) follow(captured)
-  }
-  return walk(rootsIn(declaration), visit)
+  const reached: object[] = []
+  graphOfCheck().query(rootsIn(declaration), {
+    visit(vertex, follow) {
+      const { value } = vertex
+      reached.push(value)
+      if (isData(value)) for (const part of heldBy(value)) follow(part)
+      else if (isBuiltIn(value)) for (const part of rootsIn([value])) follow(part)
+      else for (const use of vertex.code.uses) if (!isThisOf(use.value)) follow(use.value)
+    },
+  })
+  return reached
 }
 
 /** The functions and the `params` in a declaration. */
@@ -108,10 +108,6 @@ const rootsIn = (declaration: readonly object[]): unknown[] =>
     if (isBuiltIn(value)) for (const [, part] of argumentsOfBuiltIn(value)) follow(part)
     else if (isData(value)) for (const part of partsOf(value)) follow(part)
   }).flatMap((value) => (isFunction(value) ? [value] : isData(value) && 'params' in value ? [value.params] : []))
-
-const library = new Set<unknown>(Object.values(xstate))
-
-const isAuthors = (value: unknown): value is AnyFunction => isFunction(value) && !library.has(value)
 
 const isConstant = (value: object): boolean =>
   isData(value) ? !isLazy(value) : isObject(value) && isAlwaysValue(value)

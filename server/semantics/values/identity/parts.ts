@@ -2,11 +2,11 @@
  * Treats arrays, objects, Sets, Maps and instances uniformly as lists of parts. This does not count as observing their
  * order.
  */
+import { entriesIn, itemsIn } from '../../../code/items.js'
 import { isTrapped } from '../../../code/readOnly.js'
 import { type Fields, isOpaque } from '../../../wire/text/instances.js'
 import { compared, isCompared, trapped } from '../inPlace/traps.js'
 import { fieldsOf, withFields } from '../instances/classes.js'
-import { entriesIn, itemsIn } from '../items.js'
 import { itemsOf } from '../longLists.js'
 import { keysIn } from '../orders.js'
 

@@ -1,6 +1,6 @@
 /** Detects when a step mutates a frozen value, which several states share. */
+import { isBytes } from '../../../code/objects.js'
 import { isObject, partsOf } from '../identity/parts.js'
-import { isBytes } from '../instances/classes.js'
 import { lend } from './traps.js'
 
 /** Matches the errors that V8 and our collections throw when a frozen value is changed. */

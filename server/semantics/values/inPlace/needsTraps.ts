@@ -5,6 +5,9 @@ import type { AnyStateMachine } from 'xstate'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { builtinName, exportedName, isHarmlessInNode, isOfAssertions } from '../../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
+import { visitReached } from '../../../code/graph/graph.js'
+import { type Maker, makerOf } from '../../../code/graph/makers.js'
+import type { Vertex } from '../../../code/graph/vertex.js'
 import { isMachine, isOfXState } from '../../../code/objects.js'
 import { isCheckRunning, perCheck } from '../../../code/perCheck.js'
 import { untrapped } from '../../../code/readOnly.js'
@@ -12,8 +15,6 @@ import { heedsFreezing, mayWriteSilently } from '../../../code/silentWrites.js'
 import { originalOf } from '../../../code/standIns.js'
 import { memoize } from '../../../code/syntax.js'
 import { getOrMake } from '../../../wire/collections.js'
-import { type Reached, visitReached } from '../../outside/reached.js'
-import { type Maker, makerOf } from '../../outside/uses.js'
 import { CanonicalValues } from '../values.js'
 
 const knownInCheck = perCheck(() => new Map<unknown, boolean>())
@@ -51,15 +52,15 @@ function mayHideWrites(roots: readonly unknown[], machines = new Set<object>()):
  */
 function mayStoreWriter(machine: AnyStateMachine, machines: Set<object>): boolean {
   const stored: unknown[] = [machine.config.context]
-  const unread = visitReached([machine], ({ value, maker, variables = [] }) => {
+  const unread = visitReached([machine], ({ value, code: { maker, uses } }) => {
     if (maker?.kind === 'engine' || maker?.kind === 'host' || !isFunction(value)) return
-    for (const each of variables) if (!each.isCalled) stored.push(each.value)
+    for (const each of uses.flatMap(({ parts }) => parts)) if (!each.isCalled) stored.push(each.value)
     if (mayContain(value, ({ type }) => type === 'ClassBody')) stored.push(value)
   })
   return unread.length > 0 || mayHideWrites(stored, machines)
 }
 
-function isHarmless({ value, hostClass, closure, maker, globals = [] }: Reached): boolean {
+function isHarmless({ value, hostClass, code: { closure, maker, globals } }: Vertex): boolean {
   const name = builtinName(value) ?? builtinName(originalOf(value))
   if (name) return heedsFreezing(name)
   if (types.isProxy(untrapped(value))) return false

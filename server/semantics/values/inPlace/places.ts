@@ -1,9 +1,9 @@
 /** Lists the objects inside a context, each with its path and its likeness. */
-import { isPlainObject } from '../../../code/objects.js'
+import { isBytes, isPlainObject } from '../../../code/objects.js'
 import { untrapped } from '../../../code/readOnly.js'
 import { groupBy } from '../../../wire/collections.js'
 import { changeableWith, hasItems, isObject, partsOf } from '../identity/parts.js'
-import { changeable, fieldsOf, isBytes } from '../instances/classes.js'
+import { changeable, fieldsOf } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
 import { copyOfKeys, keysIn, watchedLike } from '../orders.js'
 import { type Likeness, Likenesses } from './likenesses.js'

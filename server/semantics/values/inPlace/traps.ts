@@ -5,9 +5,9 @@
  * catches the error.
  */
 import { types } from 'node:util'
+import { itemsHeldBy, itemsIn, refill } from '../../../code/items.js'
 import { isTrapped, noteTrapped } from '../../../code/readOnly.js'
 import { classNameOf } from '../../../wire/text/instances.js'
-import { itemsHeldBy, itemsIn, refill } from '../items.js'
 
 let write: TypeError | undefined
 

@@ -3,9 +3,10 @@
 import { getEventListeners } from 'node:events'
 import { types } from 'node:util'
 import { isTemporalValue, temporalKindOf } from '../../../../protocols/model/temporal.js'
-import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
+import { isNative } from '../../../code/functions.js'
+import { constructorsOf, hidesState } from '../../../code/graph/contents.js'
+import { isBytes } from '../../../code/objects.js'
 import { isTrapped } from '../../../code/readOnly.js'
-import { type AnyNode, memberOf, memoize, nameOf } from '../../../code/syntax.js'
 import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../wire/text/instances.js'
 import { compared, isCompared, refuseWrite, trapped } from '../inPlace/traps.js'
 
@@ -119,9 +120,6 @@ const bytes: DataClass<Bytes> = {
   },
 }
 
-/** Is this an object that JavaScript cannot freeze? */
-export const isBytes = (object: object): object is Bytes => types.isTypedArray(object) || types.isArrayBuffer(object)
-
 /**
  * Handles errors, and instances whose whole state is in own properties. An error's stack is copied, but not compared.
  */
@@ -160,15 +158,6 @@ const ofHost = new Map<unknown, DataClass<never>>([
 /** Web API classes, keyed by name rather than by prototype, because Node loads them lazily. */
 const ofWeb = { URL: url, URLSearchParams: query, AbortController: controller, DOMException: exception }
 
-/** Is it the use of a private field, also as compilers write it for older engines? */
-function isPrivateAccess(node: AnyNode): boolean {
-  if (node.type !== 'CallExpression') return node.type === 'MemberExpression' && nameOf(node).startsWith('#')
-  return (
-    node.arguments[0]?.type === 'ThisExpression' &&
-    (memberOf(node.callee) === 'set' || /[pP]rivate/.test(nameOf(node.callee)))
-  )
-}
-
 const known = new WeakMap<object, DataClass | undefined>()
 
 function classOf(instance: object): DataClass | undefined {
@@ -194,15 +183,6 @@ function findClass(instance: object, prototype: object): unknown {
   return isOfHost || hidesState(prototype) || Object.getPrototypeOf(prototype) === null ? undefined : record
 }
 
-/** The class of a prototype, and those that it extends. */
-export const constructorsOf = (prototype: object | null): AnyFunction[] =>
-  prototype === null || Object.getPrototypeOf(prototype) === null
-    ? []
-    : [
-        ...(Object.hasOwn(prototype, 'constructor') ? [prototype.constructor as unknown].filter(isFunction) : []),
-        ...constructorsOf(Object.getPrototypeOf(prototype)),
-      ]
-
 /** Is this the prototype of a class of the host, or of an iterator? */
 function isOfHostClass(prototype: object): boolean {
   const classes = constructorsOf(prototype)
@@ -211,10 +191,6 @@ function isOfHostClass(prototype: object): boolean {
     classes.some((each) => Reflect.get(globalThis, each.name) === each || isNative(each))
   )
 }
-
-export const hidesState = (prototype: object | null): boolean => constructorsOf(prototype).some(usesPrivateFields)
-
-const usesPrivateFields = memoize((value: AnyFunction) => mayContain(value, isPrivateAccess))
 
 /** Fields of a data-only instance; `undefined` for other instances, plain objects and collections. */
 export const fieldsOf = (instance: object): Fields | undefined =>

@@ -3,24 +3,23 @@
  * author's own method, and so may a getter or a conversion. This file looks for such code in the whole protocol.
  */
 import { types } from 'node:util'
-import { builtinName, exportedName } from '../../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf, syntaxOf } from '../../../code/functions.js'
+import { isLeaf } from '../../../code/graph/contents.js'
+import { visitReached } from '../../../code/graph/graph.js'
+import { isOfAuthor } from '../../../code/graph/makers.js'
+import type { Vertex } from '../../../code/graph/vertex.js'
 import { closureOf, scopeWith } from '../../../code/inspector.js'
 import { ownKeysOf } from '../../../code/objects.js'
-import { originals } from '../../../code/standIns.js'
 import {
   type AnyNode,
-  assignedBy,
   declaredIn,
   descendantsOf,
   memberOf,
-  mutators,
   nameOf,
   stringOf,
+  targetsOf,
   variablesIn,
 } from '../../../code/syntax.js'
-import { type Reached, visitReached } from '../../outside/reached.js'
-import { isOfAuthor } from '../../outside/uses.js'
 import { isPureFunction, queries } from './callbacks.js'
 import { ordered, type Use } from './uses.js'
 
@@ -60,10 +59,12 @@ function hiddenEffectsIn(protocol: object): Effects {
   return all.has('found') ? 'found' : all.has('possible') || unread.length > 0 ? 'possible' : 'none'
 }
 
-function effectsOf({ value, closure, maker, variables = [] }: Reached): Effects[] {
-  if (builtinName(value) || originals.has(value) || exportedName(value) || maker?.kind === 'host') return []
+function effectsOf({ value, code: { closure, maker, uses } }: Vertex): Effects[] {
+  if (isLeaf(value) || maker?.kind === 'host') return []
   if (types.isProxy(value)) return ['possible']
-  const named = variables.flatMap((each) => (trusted.has(each.name) && isFunction(each.value) ? each.value : []))
+  const named = uses
+    .flatMap(({ parts }) => parts)
+    .flatMap((each) => (trusted.has(each.name) && isFunction(each.value) ? each.value : []))
   const ofMembers = [...trustedMembersOf(value), ...named].map(effectsOfMember)
   if (!isFunction(value)) return ofMembers
   const isShadowed = (name: string) =>
@@ -123,8 +124,5 @@ const isTrusted = (key: AnyNode): boolean => trusted.has(stringOf(key) ?? nameOf
 function effectsOfDefinition(node: AnyNode | undefined): Effects {
   if (!node) return 'possible'
   if (/^(Literal|(Array|Object)Expression)$/.test(node.type) || isPureFunction(node)) return 'none'
-  return 'params' in node && descendantsOf(node).some(writes) ? 'found' : 'possible'
+  return 'params' in node && descendantsOf(node).flatMap(targetsOf).length > 0 ? 'found' : 'possible'
 }
-
-const writes = (node: AnyNode): boolean =>
-  assignedBy(node).length > 0 || (node.type === 'CallExpression' && mutators.has(memberOf(node.callee)))

@@ -5,8 +5,8 @@
 import { types } from 'node:util'
 import { builtinName, exportedName } from '../../../code/effects/builtins.js'
 import { isFunction, syntaxOf } from '../../../code/functions.js'
+import { mayReach } from '../../../code/graph/graph.js'
 import { type AnyNode, memberOf, operandsOf } from '../../../code/syntax.js'
-import { mayReach } from '../../outside/reached.js'
 
 const errors = ['Error', 'TypeError', 'RangeError']
 const constructors = [
@@ -41,7 +41,7 @@ const harmlessClasses = new Set([...constructors, 'Object', 'Function', 'AsyncFu
  * intercept? Only `false` is conclusive.
  */
 export const mayListUnnoticed = (protocol: object): boolean =>
-  mayReach([protocol], ({ value, hostClass, maker }) => {
+  mayReach([protocol], ({ value, hostClass, code: { maker } }) => {
     if (builtins.has(value) || exportedName(value)) return false
     if (types.isProxy(value) || maker?.kind === 'host') return true
     // The walk does not enter these.

@@ -5,12 +5,13 @@
 import { format, formatWithOptions, inspect, types } from 'node:util'
 import { builtinName, isHarmlessInNode } from '../../../code/effects/builtins.js'
 import { isFunction, isNative, type Reference, sourceOf } from '../../../code/functions.js'
+import { mayReach } from '../../../code/graph/graph.js'
+import { isOfAuthor } from '../../../code/graph/makers.js'
+import type { Vertex } from '../../../code/graph/vertex.js'
 import { patchesOfBuiltIns } from '../../../code/hiddenParts.js'
 import { originalOf, originals } from '../../../code/standIns.js'
 import { inspectSkipsAllTraps } from '../../../code/traps.js'
 import { knownGlobals, rowOf } from '../../../wire/globals.js'
-import { mayReach, type Reached } from '../../outside/reached.js'
-import { isOfAuthor } from '../../outside/uses.js'
 
 /** Native classes whose instances hold nothing but what the walk reads. An iterator is not among them. */
 const readableClass =
@@ -46,14 +47,14 @@ export const mayBypassTraps = (protocol: object): boolean =>
   inspectSkipsAllTraps &&
   mayReach(
     [protocol],
-    ({ value, globals = [] }) =>
+    ({ value, code: { globals } }) =>
       inspecting.has(originalOf(value)) ||
       globals.some(({ name, member }) => /^global(This)?$/.test(name) && !member) ||
       (isFunction(value) && loaders.test(sourceOf(value)) && isOfAuthor(value)),
   )
 
 /** Might it give code something that is not among its parts? */
-function mayHoldMore({ value, hostClass, closure, maker, globals = [] }: Reached): boolean {
+function mayHoldMore({ value, hostClass, code: { closure, maker, globals } }: Vertex): boolean {
   if (value === globalThis || value === process || value === Function) return true
   if (originals.has(value) || builtinName(value) || types.isProxy(value)) return false
   if (isFunction(value) && isNative(value)) return !closure?.bound

@@ -1,7 +1,6 @@
 /** Liveness without dead messages, at full size. */
 import assert from 'node:assert/strict'
 import { check } from '../../../../server/checker/index.js'
-import { maxWalked } from '../../../../server/semantics/values/identity/constants.js'
 import { longTest } from '../../../effort.js'
 import { lwt } from '../../../models/designs/scylla.js'
 import { compareDrawnPaths } from './pathSearches.js'
@@ -16,8 +15,6 @@ longTest('the default check decides the liveness of Scylla with two readers', as
 })
 
 longTest('liveness has the same verdicts without dead messages, in 10,000 random protocols', async (t) => {
-  // These machines compare nothing with a constant object, and asking the inspector for constants takes long.
-  maxWalked.functions = 0
   const tally = await compareDrawnPaths({
     compared: 10_000,
     'fewer states': 6000,

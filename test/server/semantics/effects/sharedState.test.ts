@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
+import { compileFunction } from 'node:vm'
 import { assign, createMachine, enqueueActions, fromTransition, sendTo, spawnChild } from 'xstate'
 import { protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
@@ -110,3 +111,69 @@ test('refused if it gets a client of the context as a parameter', async () => {
   const add: Plain = (_, into) => into.add(1)
   await assert.rejects(checked(machine.provide({ actions: { add } })), /change cart, which the machine reads/)
 })
+
+class Jobs {
+  jobs = [2, 1]
+  reverse(): void {
+    this.jobs.reverse()
+  }
+}
+
+class Queue extends Jobs {
+  readonly #done: number[] = [2, 1]
+  readonly query = new URLSearchParams()
+  sort(): void {
+    this.jobs.sort()
+  }
+  fill(): void {
+    this.jobs.fill(1)
+  }
+  assign(): void {
+    Object.assign(this, { jobs: [] })
+  }
+  alias(): void {
+    const { jobs } = this
+    jobs[0] = 1
+  }
+  unshift(): void {
+    this.jobs.unshift(1)
+  }
+  hidden(): void {
+    this.#done.sort()
+  }
+  inherited(): void {
+    super.reverse()
+  }
+  host(): void {
+    this.query.append('job', '1')
+  }
+  edit(change = (_: number[]) => {}): void {
+    change(this.jobs)
+  }
+  first(): number {
+    return this.#done.sort()[0]
+  }
+  copy(): void {
+    const sorted = [...this.jobs].sort()
+    sorted.push(3)
+  }
+  post(): void {
+    fetch('/jobs', { body: this.jobs as Any })
+  }
+}
+
+const checkedCalling = (method: string, statement = `context.queue.${method}()`) => {
+  const call = compileFunction(`return ({ context }) => { ${statement} }`)()
+  const serve = { actions: assign({ served: ({ context }: Any) => context.queue.jobs[0] }) }
+  return checked(machineOf(call, serve, { context: { pings: 0, served: 0, queue: new Queue() } }))
+}
+for (const method of ['sort', 'reverse', 'fill', 'assign', 'alias', 'unshift', 'hidden', 'inherited', 'host', 'edit']) {
+  test(`refused if a method of a client that an assigner reads may write: ${method}`, () =>
+    assert.rejects(checkedCalling(method), /change queue, which the machine reads/))
+}
+test('refused if an action with another effect uses the result of such a method', () =>
+  assert.rejects(checkedCalling('first', 'fetch(context.queue.first())'), /change queue, which the machine reads/))
+for (const method of ['copy', 'post']) {
+  test(`skipped if a method of such a client only reads: ${method}`, async () =>
+    assert.deepEqual(skippedBy(await checkedCalling(method)), ['entry']))
+}

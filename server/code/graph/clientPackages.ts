@@ -1,14 +1,13 @@
 /** The packages of database clients and ORMs, which are too large to read function by function. */
 import { types } from 'node:util'
 import { borrowsFrom } from '../../../protocols/model/roles/asyncRoles.js'
-import { type AnyFunction, isFunction, isNative, referencesOf, sourceOf } from '../../code/functions.js'
-import { internalsOf, privateFieldsOf } from '../../code/inspector.js'
-import { walk } from '../../code/walk.js'
 import { getOrMake } from '../../wire/collections.js'
-import { channelKindOf } from '../effects/worldGuard.js'
-import { constructorsOf, hidesState } from '../values/instances/classes.js'
-import { contentsOf, isWalked } from './contents.js'
-import { makerOf } from './uses.js'
+import { type AnyFunction, isFunction, isNative, referencesOf, sourceOf } from '../functions.js'
+import { internalsOf, privateFieldsOf } from '../inspector.js'
+import { walk } from '../walk.js'
+import { channelKindOf } from './channels.js'
+import { constructorsOf, contentsOf, hidesState, isWalked } from './contents.js'
+import { makerOf } from './makers.js'
 
 /** The function of `protocol-notebook/drivers` that stands in for each package; `undefined` if there is none. */
 export const standInsByPackage = new Map<string, 'postgres' | 'redis' | undefined>([

@@ -1,13 +1,15 @@
 /** What an object holds, read without running its code. */
 import { AsyncLocalStorage } from 'node:async_hooks'
+import nodeCrypto from 'node:crypto'
+import os from 'node:os'
 import { Stream } from 'node:stream'
 import { inspect, types } from 'node:util'
-import { type AnyFunction, isFunction } from '../../code/functions.js'
-import { ownKeysOf } from '../../code/objects.js'
-import { engineName, originalOf } from '../../code/standIns.js'
-import { isBytes } from '../values/instances/classes.js'
-import { itemsHeldBy, refill } from '../values/items.js'
-import { makerOf } from './uses.js'
+import { builtinName, exportedName } from '../effects/builtins.js'
+import { type AnyFunction, isFunction, mayContain, sourceOf } from '../functions.js'
+import { itemsHeldBy, refill } from '../items.js'
+import { hasBuiltinMethods, isBytes, isPlainObject, ownKeysOf } from '../objects.js'
+import { engineName, originalOf, originals } from '../standIns.js'
+import { type AnyNode, memberOf, memoize, nameOf } from '../syntax.js'
 
 const maxComparedBytes = 20_000
 
@@ -19,6 +21,13 @@ const isOfMachine = (value: object): boolean =>
 /** `process.stdout` or `process.stderr`. Reading these would make them. */
 const isStandardOutput = (value: object): boolean =>
   value instanceof Stream && [1, 2].includes(Object.getOwnPropertyDescriptor(value, 'fd')?.value)
+
+/** Their members are looked up at each call, and lead to much of Node.js. */
+const hosts = new Set<unknown>([globalThis, process, performance, crypto, nodeCrypto, os])
+
+/** Is it known without a look inside? Then it has no edges. */
+export const isLeaf = (value: object): boolean =>
+  hosts.has(value) || originals.has(value) || Boolean(builtinName(value) ?? exportedName(value))
 
 /** Skips objects that the engine or the host changes by itself, and that lead to everything. */
 export const isWalked = (value: object): boolean =>
@@ -53,31 +62,43 @@ export const areSame = (one: readonly unknown[], other: readonly unknown[]): boo
   one.length === other.length &&
   one.every((part, i) => Object.is(part, other[i]) || Object.is(originalOf(part), originalOf(other[i])))
 
-export function accessorsOf(object: object): unknown[] {
-  const accessors: unknown[] = []
-  for (const key of Array.isArray(object) || isBytes(object) ? [] : ownKeysOf(object)) {
-    const { get, set } = Object.getOwnPropertyDescriptor(object, key)!
-    if (get) accessors.push(get)
-    if (set) accessors.push(set)
-  }
-  return accessors
-}
-
 /** The class that a prototype belongs to. */
 export function classWith(prototype: object): AnyFunction | undefined {
   const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value
   return isFunction(made) ? made : undefined
 }
 
-/** The prototypes that hold an object's methods, or those of a class's instances. The host's own are left out. */
-export function prototypesOf(object: object): object[] {
-  if (types.isGeneratorFunction(object)) return []
-  return [Object.getPrototypeOf(object), isFunction(object) && object.prototype].filter((prototype) => {
-    if (Object(prototype) !== prototype) return false
-    const made = classWith(prototype)
-    return !made || makerOf(made).kind !== 'host'
-  })
+/** The class of a prototype, and those that it extends. */
+export const constructorsOf = (prototype: object | null): AnyFunction[] =>
+  prototype === null || Object.getPrototypeOf(prototype) === null
+    ? []
+    : [
+        ...(Object.hasOwn(prototype, 'constructor') ? [prototype.constructor as unknown].filter(isFunction) : []),
+        ...constructorsOf(Object.getPrototypeOf(prototype)),
+      ]
+
+/** Is it the use of a private field, also as compilers write it for older engines? */
+function isPrivateAccess(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression') return node.type === 'MemberExpression' && nameOf(node).startsWith('#')
+  return (
+    node.arguments[0]?.type === 'ThisExpression' &&
+    (memberOf(node.callee) === 'set' || /[pP]rivate/.test(nameOf(node.callee)))
+  )
 }
+
+export const hidesState = (prototype: object | null): boolean => constructorsOf(prototype).some(usesPrivateFields)
+
+const usesPrivateFields = memoize((value: AnyFunction) => mayContain(value, isPrivateAccess))
+
+/** Is it an instance, or an object whose methods use `this`? A prototype is only code. */
+export function hasState(value: object): boolean {
+  if (isFunction(value) || hasBuiltinMethods(value) || Object.hasOwn(value, 'constructor')) return false
+  return !isPlainObject(value) || contentsOf(value).some(isMethod)
+}
+
+/** By convention, the name of a constructor begins with a capital. */
+const isMethod = (value: unknown): boolean =>
+  isFunction(value) && !/^[A-Z]/.test(value.name) && /^(?!class\b).*\bthis\b/s.test(sourceOf(value))
 
 /**
  * Makes a function that gives an object its present contents back.

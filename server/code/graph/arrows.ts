@@ -1,11 +1,10 @@
 /** The `this` of arrow functions. Even the inspector does not show it, so it is found by the class that holds their code. */
 import { types } from 'node:util'
-import { type AnyFunction, isFunction, sourceOf, syntaxOf } from '../../code/functions.js'
-import { allObjects } from '../../code/inspector.js'
-import { type AnyNode, childrenOf, memoize } from '../../code/syntax.js'
-import { constructorsOf } from '../values/instances/classes.js'
-import { contentsOf } from './contents.js'
-import { makerOf } from './uses.js'
+import { type AnyFunction, isFunction, sourceOf, syntaxOf } from '../functions.js'
+import { allObjects } from '../inspector.js'
+import { type AnyNode, childrenOf, memoize } from '../syntax.js'
+import { constructorsOf, contentsOf } from './contents.js'
+import { makerOf } from './makers.js'
 
 function hasThis(node: AnyNode): boolean {
   if (node.type === 'ThisExpression') return true
@@ -24,6 +23,13 @@ export const capturesThis = memoize((value: AnyFunction): boolean => {
     syntax && syntax.type === 'ArrowFunctionExpression' && hasThis(syntax) && makerOf(value).kind === 'user',
   )
 })
+
+/** The target of the edge to an arrow function's `this`. A query finds the objects when it follows that edge. */
+export class ThisOf {
+  constructor(readonly arrow: AnyFunction) {}
+}
+
+export const isThisOf = (value: unknown): value is ThisOf => !types.isProxy(value) && value instanceof ThisOf
 
 const encloses = (code: unknown, arrow: AnyFunction): boolean =>
   isFunction(code) && sourceOf(code) !== sourceOf(arrow) && sourceOf(code).includes(sourceOf(arrow))

@@ -1,0 +1,37 @@
+/** Tells who has written a function. */
+import { givenTo } from '../../../protocols/model/actions/action.js'
+import { getOrMake } from '../../wire/collections.js'
+import { exportedName } from '../effects/builtins.js'
+import { type AnyFunction, isNative } from '../functions.js'
+import { type Closure, isOfYarn, isOurBundle, urlOf } from '../inspector.js'
+import { isOfXState } from '../objects.js'
+import { isOfEngine } from '../scripts.js'
+import { closuresOfCheck } from './closures.js'
+
+/** XState counts as a part of the engine. */
+export interface Maker {
+  readonly kind: 'host' | 'engine' | 'package' | 'user'
+  /** The name of the package, or the URL of the script. */
+  readonly name: string
+}
+
+const makers = new WeakMap<AnyFunction, Maker>()
+const engine: Maker = { kind: 'engine', name: '' }
+
+/** @param closure saves a call of the inspector */
+export function makerOf(value: AnyFunction, closure?: Closure): Maker {
+  return getOrMake(makers, value, (): Maker => {
+    if (isNative(value)) return { kind: 'host', name: '' }
+    if (givenTo(value) || isOfXState(value) || exportedName(value)) return engine
+    const { scopes, script = '' } = closure ?? closuresOfCheck().of(value)
+    if (scopes.some(isOurBundle)) return engine
+    const url = urlOf(script)
+    if (url.startsWith('node:') || isOfYarn(script)) return { kind: 'host', name: url }
+    const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(url)?.[1]
+    if (isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook') return engine
+    return name ? { kind: 'package', name } : { kind: 'user', name: url }
+  })
+}
+
+/** Is it the code of the user, or of a package? */
+export const isOfAuthor = (value: AnyFunction): boolean => ['user', 'package'].includes(makerOf(value).kind)
