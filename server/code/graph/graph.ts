@@ -19,7 +19,7 @@ import { Vertex } from './vertex.js'
 export const max = { functions: 500, values: 200_000 }
 
 /** A `Way` is the query's note on how it has reached a value. */
-export interface Query<Way> {
+interface Query<Way> {
   /** @returns `true` to end the query */
   visit(vertex: Vertex, follow: Follow<Way>, way: Way | undefined): unknown
   /** Must a value be visited again, because this way means more than the earlier one? */
@@ -29,7 +29,7 @@ export interface Query<Way> {
 }
 
 /** What a query has left unread, such as a large package. */
-export interface Unread<Way> {
+interface Unread<Way> {
   readonly name: string
   readonly way: Way | undefined
 }

@@ -46,7 +46,7 @@ export interface Use {
   readonly load?: () => readonly unknown[]
 }
 
-export interface Part {
+interface Part {
   readonly name: string
   readonly value: unknown
   /** Is it a function that is called here, and not passed on? */

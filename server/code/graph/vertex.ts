@@ -16,7 +16,7 @@ import { type Maker, makerOf } from './makers.js'
 import { heldAs, type Use, useOf } from './uses.js'
 
 /** An edge from an object. `hidden`: what V8 keeps in a proxy, a `WeakMap`, a `WeakRef` or a promise. */
-export interface Edge {
+interface Edge {
   readonly kind: 'member' | 'accessor' | 'item' | 'private' | 'hidden' | 'prototype'
   readonly key?: PropertyKey
   readonly to: object

@@ -107,7 +107,7 @@ export class ClientSearch {
       for (const part of vertex.orm?.holds ?? vertex.edges.map(({ to }) => to)) follow(part, held)
       return
     }
-    if (!isWalked(value)) return
+    if (!isWalked(value) || types.isPromise(value)) return
     if (isFunction(value)) this.#visitCode(value, vertex.code, follow, way)
     const made = isFunction(value) || isPlainObject(value) ? undefined : classWith(Object.getPrototypeOf(value))
     const isInPackage = way.isInPackage || (made && makerOf(made).kind === 'package')
