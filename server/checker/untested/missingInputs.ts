@@ -29,11 +29,11 @@ export function withMissingInputs({ nodes, inputs }: Protocol, report: CheckRepo
     const { implementations } = machine
     return [actionsOf(machine), implementations.actions, implementations.actors, actors, effects]
   })
-  visitReached(senders, ({ value, code: { uses, maker } }) => {
-    const parts = uses.flatMap(({ parts }) => parts.map((part) => part.value))
+  visitReached(senders, ({ value, parts, code: { maker } }) => {
     const literals = isFunction(value) && maker?.kind !== 'host' ? nodesIn(value).map(stringOf) : []
     const type = types.isProxy(value) ? undefined : Object.getOwnPropertyDescriptor(value, 'type')?.value
-    for (const each of [...parts, ...literals, type]) if (typeof each === 'string') missing.delete(each)
+    for (const each of [...parts.map((part) => part.value), ...literals, type])
+      if (typeof each === 'string') missing.delete(each)
     return missing.size === 0 ? 'stop' : undefined
   })
   if (missing.size === 0) return report

@@ -69,8 +69,8 @@ function wordsOfCode({ protocol: { nodes, inputs, faults } }: Model): Words {
     return [own, invoked, input, actors, effects]
   })
   const events = Object.values(inputs).flatMap((all) => all.map(({ when: _, ...input }) => input))
-  visitReached([roots, events, faults], ({ value, parts, maker }) => {
-    for (const part of parts) words.addText(part)
+  visitReached([roots, events, faults], ({ value, parts, code: { maker } }) => {
+    for (const part of parts) words.addText(part.value)
     if (!isFunction(value)) words.addKeysOf(value)
     else if (maker?.kind !== 'host' && maker?.kind !== 'package')
       for (const node of nodesIn(value)) {

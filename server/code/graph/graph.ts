@@ -124,7 +124,7 @@ export function visitReached(
       if (next) return next === 'stop'
       for (const part of ofOrm?.holds ?? []) follow(part)
       if (name) return
-      for (const { parts } of vertex.code.uses) for (const part of parts) follow(part.value)
+      for (const part of vertex.parts) follow(part.value)
       for (const { to } of vertex.edges) follow(to)
     },
   })

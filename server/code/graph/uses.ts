@@ -46,7 +46,7 @@ export interface Use {
   readonly load?: () => readonly unknown[]
 }
 
-interface Part {
+export interface Part {
   readonly name: string
   readonly value: unknown
   /** Is it a function that is called here, and not passed on? */

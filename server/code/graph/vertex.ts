@@ -13,7 +13,7 @@ import { clientPackageOf, type OrmPart, type OrmParts } from './clientPackages.j
 import type { Closures } from './closures.js'
 import { classWith, hidesState, isLeaf } from './contents.js'
 import { type Maker, makerOf } from './makers.js'
-import { heldAs, type Use, useOf } from './uses.js'
+import { heldAs, type Part, type Use, useOf } from './uses.js'
 
 /** An edge from an object. `hidden`: what V8 keeps in a proxy, a `WeakMap`, a `WeakRef` or a promise. */
 interface Edge {
@@ -59,6 +59,11 @@ export class Vertex {
     this.#code ??= (isFunction(value) && this.#read(() => codeOf(value, this.closures))) || noCode
     this.maker = this.#code.maker
     return this.#code
+  }
+
+  /** All that a function gets hold of through its variables. */
+  get parts(): readonly Part[] {
+    return this.code.uses.flatMap(({ parts }) => parts)
   }
 
   /** Set if an ORM has made it. Queries then follow only what it holds. */

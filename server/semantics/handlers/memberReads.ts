@@ -18,7 +18,7 @@ function namesReadBy(node: AnyNode): string[] {
 export function functionsReachedBy(roots: readonly unknown[]): AnyFunction[] {
   const search = new ClientSearch()
   search.find(roots)
-  return [...new Set(search.functions)].filter((each) => makerOf(each).kind === 'user')
+  return [...search.functions].filter((each) => makerOf(each).kind === 'user')
 }
 
 export const membersReadBy = (roots: readonly unknown[]): Set<string> =>

@@ -52,9 +52,9 @@ function mayHideWrites(roots: readonly unknown[], machines = new Set<object>()):
  */
 function mayStoreWriter(machine: AnyStateMachine, machines: Set<object>): boolean {
   const stored: unknown[] = [machine.config.context]
-  const unread = visitReached([machine], ({ value, code: { maker, uses } }) => {
+  const unread = visitReached([machine], ({ value, parts, code: { maker } }) => {
     if (maker?.kind === 'engine' || maker?.kind === 'host' || !isFunction(value)) return
-    for (const each of uses.flatMap(({ parts }) => parts)) if (!each.isCalled) stored.push(each.value)
+    for (const each of parts) if (!each.isCalled) stored.push(each.value)
     if (mayContain(value, ({ type }) => type === 'ClassBody')) stored.push(value)
   })
   return unread.length > 0 || mayHideWrites(stored, machines)

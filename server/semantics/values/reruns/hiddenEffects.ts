@@ -59,12 +59,10 @@ function hiddenEffectsIn(protocol: object): Effects {
   return all.has('found') ? 'found' : all.has('possible') || unread.length > 0 ? 'possible' : 'none'
 }
 
-function effectsOf({ value, code: { closure, maker, uses } }: Vertex): Effects[] {
+function effectsOf({ value, parts, code: { closure, maker } }: Vertex): Effects[] {
   if (isLeaf(value) || maker?.kind === 'host') return []
   if (types.isProxy(value)) return ['possible']
-  const named = uses
-    .flatMap(({ parts }) => parts)
-    .flatMap((each) => (trusted.has(each.name) && isFunction(each.value) ? each.value : []))
+  const named = parts.flatMap((each) => (trusted.has(each.name) && isFunction(each.value) ? each.value : []))
   const ofMembers = [...trustedMembersOf(value), ...named].map(effectsOfMember)
   if (!isFunction(value)) return ofMembers
   const isShadowed = (name: string) =>
