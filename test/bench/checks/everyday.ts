@@ -29,7 +29,7 @@ function lessonIn(build: string, name: string): Costs {
 
 printHeader('Everyday work: CPU time on one thread.', ['work', 'time', ...columnsAgainst])
 if (isSelected('first-check')) {
-  const script = join(import.meta.dirname, 'firstCheck.js')
+  const script = join(builds[0], 'test/bench/checks/firstCheck.mjs')
   const costs = measured((build) => JSON.parse(execFileSync(process.execPath, [script, build], { encoding: 'utf8' })))
   print('first-check', costs, { must: 0.6, aim: 0.33 })
 }

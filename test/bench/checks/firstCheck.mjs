@@ -1,14 +1,13 @@
-/** `node firstCheck.js BUILD`: prints what the README's example costs as the first check of a process. */
+/** `node firstCheck.mjs BUILD`: prints what the README's example costs as the first check of a process. */
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import type { Costs } from './against.js'
 
 const load = createRequire(join(process.argv[2], 'package.json'))
-const { setup }: typeof import('xstate') = load('xstate')
-const { broadcast, check, protocol }: typeof import('../../../server/api.js') = load('./dist/api.cjs')
+const { setup } = load('xstate')
+const { broadcast, check, protocol } = load('./dist/api.cjs')
 
 const server = setup({ delays: { timeout: 100 } }).createMachine({
-  context: ({ input }) => input as object,
+  context: ({ input }) => input,
   initial: 'waiting',
   states: {
     waiting: { after: { timeout: 'leading' }, on: { lead: 'following' } },
@@ -28,5 +27,5 @@ const before = process.cpuUsage()
 const { verdict } = await check(election, { threads: 1 })
 const { user, system } = process.cpuUsage(before)
 if (verdict !== 'violated') throw new Error(`The verdict is ${verdict}.`)
-const costs: Costs = { seconds: (user + system) / 1e6, peakBytes: process.resourceUsage().maxRSS * 1024 }
+const costs = { seconds: (user + system) / 1e6, peakBytes: process.resourceUsage().maxRSS * 1024 }
 console.log(JSON.stringify(costs))
