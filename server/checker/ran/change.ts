@@ -1,7 +1,7 @@
 /** A safety property about contexts is tested only if some step changes what it reads. That is one of its premises. */
 import type { KnownProperty } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
-import { type Model, membersReadBy } from '../../semantics/index.js'
+import type { Model } from '../../semantics/index.js'
 import { valueText } from '../../wire/text/values.js'
 import type { Premise } from '../untested/premises.js'
 import { firstStatesOf, type Key, keysReadBy, raised, valueAt } from './keys.js'
@@ -12,10 +12,12 @@ const changing = ['matches', 'hasTag', 'value', 'status', 'can', 'children', 'cl
 
 type Contexts = Readonly<Record<string, readonly { readonly up: boolean; readonly context: object }[]>>
 
-export function changeFor(property: KnownProperty, model: Model): Premise[] {
-  const keys = keysReadBy(property, model)
-  const members = keys.length > 0 ? membersReadBy([property]) : new Set<string>()
+export function changeFor(property: KnownProperty, first: Search): Premise[] {
+  const { model } = first
+  const { keys, members } = keysReadBy(property, model)
   if (keys.length === 0 || changing.some((name) => members.has(name))) return []
+  // Most checks need no premise, and no look at the code of their machines.
+  if (!first.reductions?.macroSteps && isChangedIn(model, keys, members)) return []
   const firstValues = ({ role, path }: Key) => firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
   const isVariable = (key: Key) => {
     const [first, ...others] = firstValues(key)
@@ -37,16 +39,16 @@ export function changeFor(property: KnownProperty, model: Model): Premise[] {
       absence: { kind: 'unchangedKey', name },
       goal: { kind: 'reachable', predicate: hasChanged },
       *occursIn(search, isComplete) {
+        yield
         // Macro steps also try steps that no run takes.
-        if (yield* isChangedIn(search, keys, members)) return search.reductions?.macroSteps ? undefined : true
+        if (isChangedIn(search.model, keys, members)) return search.reductions?.macroSteps ? undefined : true
         return isComplete && !search.distributedResult ? false : undefined
       },
     },
   ]
 }
 
-function* isChangedIn({ model }: Search, keys: readonly Key[], members: ReadonlySet<string>): Generator<void, boolean> {
-  const { localStates, nodes } = model
+function isChangedIn({ localStates, nodes }: Model, keys: readonly Key[], members: ReadonlySet<string>): boolean {
   const first = nodes.map((_, index) => localStates.all.find(({ node, up }) => node === index && up)?.context)
   for (const { taken, next } of localStates.remembered()) {
     const { node, up, context } = localStates.all[next]
@@ -56,7 +58,6 @@ function* isChangedIn({ model }: Search, keys: readonly Key[], members: Readonly
       role === nodes[node].role && !Object.is(valueAt(context, path), valueAt(first[node], path))
     if (keys.some(differs) || Object.keys(context).some((key) => members.has(key) && !(key in first[node]!)))
       return true
-    yield
   }
   return false
 }

@@ -15,9 +15,9 @@ export const valueAt = (context: unknown, path: readonly string[]): unknown =>
   path.reduce((owner, key) => Object(owner)[key], context)
 
 /** Without the keys that record a failure: that `hasGap` stays false is the success. */
-export function keysReadBy(property: KnownProperty, model: Model): Key[] {
-  if (property.demand || property.isGoal || functionsOf(property).length === 0) return []
-  const members = membersReadBy([property])
+export function keysReadBy(property: KnownProperty, model: Model): { keys: Key[]; members: ReadonlySet<string> } {
+  const isSafety = !property.demand && !property.isGoal && functionsOf(property).length > 0
+  const members = membersReadBy(isSafety ? [property] : [])
   const pathsIn = (value: unknown): string[][] =>
     Object.entries(Object(value)).flatMap(([key, part]) => {
       if (!members.has(key)) return []
@@ -26,9 +26,10 @@ export function keysReadBy(property: KnownProperty, model: Model): Key[] {
     })
   const roles = Object.keys(model.protocol.nodes)
   const named = roles.filter((role) => members.has(role))
-  return (named.length > 0 ? named : roles)
+  const keys = (named.length > 0 ? named : roles)
     .flatMap((role) => pathsIn(firstStatesOf(role, model)[0]?.context).map((path) => ({ role, path })))
     .filter((key) => !isAlarm(key, property, model))
+  return { keys, members }
 }
 
 export const firstStatesOf = (role: string, { nodes, localStates }: Model) =>

@@ -36,7 +36,7 @@ export function writesFor(
   model: Model,
   code: ReadonlyMap<string, readonly AnyFunction[]>,
 ): (statement: Statement) => boolean {
-  const keys = keysReadBy(property, model)
+  const { keys } = keysReadBy(property, model)
   const traitsOf = (role: string) => asyncTraitsOf(model.protocol.nodes[role].machine)
   const all = [...code.values()].flat()
   return ({ owner, node }) => {

@@ -1,8 +1,7 @@
-/** The second question of the tick: did the premises of a property ever occur? All searches of a check answer it together. */
+/** Did the premises of a property ever occur, and did the code that could break it run? All searches answer together. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { propertyOf } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
-import type { Model } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
 import type { CheckReport } from '../../wire/report.js'
 import { changeFor } from '../ran/change.js'
@@ -25,7 +24,7 @@ export class Vacuity {
     if (!search.reductions?.macroSteps) this.functionRuns.add(search.model, statistics.complete)
     for (const name of Object.keys(properties)) {
       if (properties[name].verdict === 'violated') continue
-      for (const premise of this.#of(name, search.model)) {
+      for (const premise of this.#of(name, search)) {
         const occurs = this.#occurs.get(premise) || (yield* premise.occursIn(search, statistics.complete))
         // One run overturns an earlier search, which may have had a coarser tick.
         if (occurs !== undefined) this.#occurs.set(premise, occurs)
@@ -72,10 +71,10 @@ export class Vacuity {
     return { ...report, properties, vacuity: { ...report.vacuity, antecedents } }
   }
 
-  #of(name: string, model?: Model): Premise[] {
+  #of(name: string, search?: Search): Premise[] {
     return getOrMake(this.#byProperty, name, () => {
       const property = propertyOf(this.protocol, name)
-      return property ? [...premisesOf(name, property), ...(model ? changeFor(property, model) : [])] : []
+      return property ? [...premisesOf(name, property), ...(search ? changeFor(property, search) : [])] : []
     })
   }
 }
