@@ -88,7 +88,7 @@ export async function checkWith<R extends Machines, P extends string>(
       const found = await loop.run(options.from ? await inTask(() => withFrom(asked)) : asked)
       await refuseLateEvents()
       if (!outsideState) return found
-      const report = withMissingInputs(declared, await asked.vacuity.functionRuns.noteIn(found))
+      const report = withMissingInputs(declared, await asked.vacuity.functionRuns.noteIn(found, declared))
       const { assumed, shared } = outsideState()
       sharedVariables = shared
       return assumed.length > 0 ? withAssumptions(report, assumed) : report

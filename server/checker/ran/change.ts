@@ -4,7 +4,7 @@ import type { Search } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import { valueText } from '../../wire/text/values.js'
 import type { Premise } from '../untested/premises.js'
-import { firstStatesOf, type Key, keysReadBy, raised, valueAt } from './keys.js'
+import { firstStatesOf, isAlarm, type Key, keysReadBy, raised, valueAt } from './keys.js'
 import { mayWriteKey } from './writes.js'
 
 /** The members of a node's view, or of the state, that may change although no context does. */
@@ -26,7 +26,7 @@ export function changeFor(property: KnownProperty, first: Search): Premise[] {
     // A key that starts empty is no constant, even if its only write is misspelt.
     return raised(first) !== undefined || mayWriteKey(model.protocol.nodes[key.role].machine, key.path[0])
   }
-  const name = keys.find(isVariable)?.path.join('.')
+  const name = keys.find((key) => isVariable(key) && !isAlarm(key, property, model))?.path.join('.')
   if (name === undefined) return []
   const starts = keys.map((key) => ({ ...key, texts: firstValues(key).map(valueText) }))
   const hasChanged = (state: Contexts) =>

@@ -36,13 +36,14 @@ export class FunctionRuns {
         if (step.taken) this.#steps.push({ ...each, step, role: model.nodes[each.node].role, after: all[step.next] })
   }
 
-  async noteIn(report: CheckReport): Promise<CheckReport> {
+  /** @param protocol has all properties of the report, unlike the model of a search for some of them */
+  async noteIn(report: CheckReport, protocol: Protocol): Promise<CheckReport> {
     const model = this.#model
     const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
     if (!model || holding.length === 0) return report
-    const code = codeByRole(model.protocol)
+    const code = codeByRole(protocol)
     const statements = await statementsOf(new Set([...code.values()].flat()), distinctRepeats(this.#steps))
-    const handlers = Object.values(model.protocol.nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
+    const handlers = Object.values(protocol.nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
     // Nobody needs every method, and a helper that is never called shows where it would be.
     const called = new Set([...handlers, ...statements.flatMap(({ owner, hasRun }) => (hasRun ? owner : []))])
     const gaps = gapsIn(statements.filter(({ owner }) => called.has(owner)))
@@ -51,9 +52,10 @@ export class FunctionRuns {
       const neverRan = gapsOf(role).map(linesOf)
       return { role, returned: this.#results(role, 'returned'), threw: this.#results(role, 'threw'), neverRan }
     })
-    const ofHandlers = functions.flatMap((each) => this.#ofHandler(each, model.protocol))
+    const ofHandlers = functions.flatMap((each) => this.#ofHandler(each, protocol))
     const found = holding.map((name): [string, Untested[]] => {
-      const mayWrite = writesFor(propertyOf(model.protocol, name)!, model, code)
+      const property = propertyOf(protocol, name)
+      const mayWrite = property ? writesFor(property, model, code) : () => false
       const notes = functions.flatMap(({ role, returned, threw }) =>
         gapsOf(role)
           .filter((gap) => gap.some(mayWrite))

@@ -1,4 +1,5 @@
 /** The parts of contexts that a safety property reads, and which some code has to change if it is to be tested. */
+import { writesOutside } from '../../code/effects/reader.js'
 import { isPlainObject } from '../../code/objects.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { type Model, membersReadBy, pure, tryBriefly } from '../../semantics/index.js'
@@ -14,7 +15,6 @@ export interface Key {
 export const valueAt = (context: unknown, path: readonly string[]): unknown =>
   path.reduce((owner, key) => Object(owner)[key], context)
 
-/** Without the keys that record a failure: that `hasGap` stays false is the success. */
 export function keysReadBy(property: KnownProperty, model: Model): { keys: Key[]; members: ReadonlySet<string> } {
   const isSafety = !property.demand && !property.isGoal && functionsOf(property).length > 0
   const members = membersReadBy(isSafety ? [property] : [])
@@ -26,9 +26,9 @@ export function keysReadBy(property: KnownProperty, model: Model): { keys: Key[]
     })
   const roles = Object.keys(model.protocol.nodes)
   const named = roles.filter((role) => members.has(role))
-  const keys = (named.length > 0 ? named : roles)
-    .flatMap((role) => pathsIn(firstStatesOf(role, model)[0]?.context).map((path) => ({ role, path })))
-    .filter((key) => !isAlarm(key, property, model))
+  const keys = (named.length > 0 ? named : roles).flatMap((role) =>
+    pathsIn(firstStatesOf(role, model)[0]?.context).map((path) => ({ role, path })),
+  )
   return { keys, members }
 }
 
@@ -47,10 +47,15 @@ export function raised(value: unknown): unknown {
 const withRaised = (value: unknown, [key, ...rest]: readonly string[]): unknown =>
   key === undefined ? raised(value) : { ...Object(value), [key]: withRaised(Object(value)[key], rest) }
 
-/** Any change violates the property. Mutual exclusion survives that of one node, and agreement that of all. */
-function isAlarm({ role, path }: Key, property: KnownProperty, model: Model): boolean {
+/**
+ * Does the key only record a failure, as `hasGap` does? Then any change violates the property, and that it has none is
+ * the success. Mutual exclusion survives the change of one node, and agreement that of all.
+ */
+export function isAlarm({ role, path }: Key, property: KnownProperty, model: Model): boolean {
   if (!('predicate' in property) || raised(valueAt(firstStatesOf(role, model)[0].context, path)) === undefined)
     return false
+  // It must not see made-up states if it keeps what it sees.
+  if (writesOutside(property.predicate)) return false
   const viewsOf = (of: string, raisedNodes: number) =>
     firstStatesOf(of, model).map(({ node, context, chart }, index) => ({
       id: model.nodes[node].id,

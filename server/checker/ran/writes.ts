@@ -5,7 +5,7 @@ import { type AnyFunction, nodesIn, wordsIn } from '../../code/functions.js'
 import { type AnyNode, descendantsOf, memberOf, nameOf, targetsOf } from '../../code/syntax.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { actionsOf, functionsReachedBy, type Model } from '../../semantics/index.js'
-import { keysReadBy } from './keys.js'
+import { isAlarm, keysReadBy } from './keys.js'
 import type { Statement } from './statements.js'
 
 const assignedIn = (nodes: readonly AnyNode[]): string[] =>
@@ -46,7 +46,7 @@ export function writesFor(
       for (const word of wordsIn(user, nodes)) words.add(word)
       for (const each of all) if (words.has(each.name) && !parts.has(each)) parts.set(each, nodesIn(each))
     }
-    return keys.some(({ role, path: [key, table] }) => {
+    const written = keys.filter(({ role, path: [key, table] }) => {
       if (!traitsOf(role)?.store)
         return (
           traitsOf(role)?.service && code.get(role)!.some((each) => assignedIn(parts.get(each) ?? []).includes(key))
@@ -54,6 +54,7 @@ export function writesFor(
       const isOtherTable = key === 'tables' && table && ![...words].map(tableName).includes(tableName(table))
       return !isOtherTable && isAsynchronous(node) && [...words].some((word) => writing.test(word))
     })
+    return written.some((key) => !isAlarm(key, property, model))
   }
 }
 

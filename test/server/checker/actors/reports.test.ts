@@ -122,8 +122,7 @@ test('the report says what it assumes of actors', async () => {
 
 test('a silent callback and an option without an actor are warned of', async () => {
   const report = await check(shopWith({ prize: { hangs: true } }))
-  assert.equal(report.warnings?.length, 3)
-  assert.match(report.warnings[2], /^shop\.spare never entered/)
+  assert.equal(report.warnings?.length, 2)
   assert.match(report.warnings[0], /options for "prize".* Did you mean "price"\?$/)
   assert.match(report.warnings[1], /^shop waits for "closed", which.*socket: \{ sends: \[\{ type: 'closed' \}\]/)
   assert.match(reportText(report), /Warning: `actors` of shop/)
