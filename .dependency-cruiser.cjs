@@ -262,6 +262,8 @@ module.exports = {
           '^server/(driver/|semantics/effects/(worldGuard|yarnFiles).ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
           // It reads the author's code as it was loaded, and V8 forgets a script that has left no function behind.
           '^server/code/browserTests.ts$',
+          // It only recognises processes and workers.
+          '^server/code/graph/channels.ts$',
         ],
       },
       to: { path: '^(node:)?(fs|path|child_process|worker_threads)$|vscode-languageserver' },

@@ -21,7 +21,6 @@ export {
 export { CallFreeStates } from './actors/callFreeStates.js'
 export { carriersOf } from './actors/callNumbers.js'
 export { exceedsDeclaredMax } from './actors/children.js'
-export { childViews } from './actors/childViews.js'
 export { missingActors } from './actors/kinds.js'
 export { type Logic, Logics, type Origin } from './actors/logics.js'
 export { outcomeValue } from './actors/relays.js'

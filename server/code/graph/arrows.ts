@@ -34,7 +34,8 @@ export const isThisOf = (value: unknown): value is ThisOf => !types.isProxy(valu
 const encloses = (code: unknown, arrow: AnyFunction): boolean =>
   isFunction(code) && sourceOf(code) !== sourceOf(arrow) && sourceOf(code).includes(sourceOf(arrow))
 
-const isOfItsClass = (object: object, arrow: AnyFunction): boolean =>
+/** Is the arrow written in the object's class or, if it is static, in the class that the object is? */
+const mayBeThisOf = (object: object, arrow: AnyFunction): boolean =>
   isFunction(object)
     ? sourceOf(object).startsWith('class') && /\bstatic\b/.test(sourceOf(object)) && encloses(object, arrow)
     : !Object.hasOwn(object, 'constructor') &&
@@ -51,10 +52,10 @@ export function receiversOf(arrows: readonly AnyFunction[], near: Iterable<objec
   let heap: object[] | undefined
   return arrows.map((arrow) => {
     const hasMethod = (object: object) => contentsOf(object).some((part) => encloses(part, arrow))
-    const known = found.get(arrow) ?? readable(near).filter((each) => isOfItsClass(each, arrow) || hasMethod(each))
+    const known = found.get(arrow) ?? readable(near).filter((each) => mayBeThisOf(each, arrow) || hasMethod(each))
     if (known.length > 0 || found.has(arrow)) return known
     heap ??= readable(allObjects())
-    const instances = heap.filter((object) => isOfItsClass(object, arrow))
+    const instances = heap.filter((object) => mayBeThisOf(object, arrow))
     const holders = instances.filter((object) => contentsOf(object).includes(arrow))
     found.set(arrow, holders.length > 0 ? holders : instances)
     return found.get(arrow) as object[]
