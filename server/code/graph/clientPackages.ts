@@ -7,7 +7,7 @@ import { internalsOf, privateFieldsOf } from '../inspector.js'
 import { walk } from '../walk.js'
 import { channelKindOf } from './channels.js'
 import { constructorsOf, contentsOf, hidesState, isWalked } from './contents.js'
-import { makerOf } from './makers.js'
+import { isDescribed, makerOf } from './makers.js'
 
 /** The function of `protocol-notebook/drivers` that stands in for each package; `undefined` if there is none. */
 export const standInsByPackage = new Map<string, 'postgres' | 'redis' | undefined>([
@@ -30,7 +30,7 @@ const holdsNothing = (value: object): boolean =>
 
 /** Set for a function or an instance of one of these packages. */
 export const clientPackageOf = (value: object): string | undefined =>
-  (holdsNothing(value) ? [] : classesOf(value))
+  (isDescribed(value) || holdsNothing(value) ? [] : classesOf(value))
     .map((each) => makerOf(each).name)
     .find((name) => standInsByPackage.has(name))
 
@@ -81,7 +81,7 @@ export class OrmParts {
     const lender = standInPackageOf(value)
     // The user may have extended its class.
     if (lender) return { orm: lender, holds: classesOf(value).filter(isSubclass) }
-    const orm = holdsNothing(value) ? undefined : this.#ormOf(value)
+    const orm = isDescribed(value) || holdsNothing(value) ? undefined : this.#ormOf(value)
     if (!orm) return undefined
     const holds: object[] = []
     walk([value], (part, follow) => {

@@ -88,7 +88,10 @@ function isPrivateAccess(node: AnyNode): boolean {
 
 export const hidesState = (prototype: object | null): boolean => constructorsOf(prototype).some(usesPrivateFields)
 
-const usesPrivateFields = memoize((value: AnyFunction) => mayContain(value, isPrivateAccess))
+/** The test of the text saves parsing most classes. */
+const usesPrivateFields = memoize(
+  (value: AnyFunction) => /#|[pP]rivate|\bset\b/.test(sourceOf(value)) && mayContain(value, isPrivateAccess),
+)
 
 /** Is it an instance, or an object whose methods use `this`? A prototype is only code. */
 export function hasState(value: object): boolean {

@@ -18,11 +18,14 @@ export interface Maker {
 const makers = new WeakMap<AnyFunction, Maker>()
 const engine: Maker = { kind: 'engine', name: '' }
 
+/** Is it an action of XState or of the library that shows all that the author has given it? Its source is not needed. */
+export const isDescribed = (value: object): boolean => givenTo(value) !== undefined || isOfXState(value)
+
 /** @param closure saves a call of the inspector */
 export function makerOf(value: AnyFunction, closure?: Closure): Maker {
   return getOrMake(makers, value, (): Maker => {
     if (isNative(value)) return { kind: 'host', name: '' }
-    if (givenTo(value) || isOfXState(value) || exportedName(value)) return engine
+    if (isDescribed(value) || exportedName(value)) return engine
     const { scopes, script = '' } = closure ?? closuresOfCheck().of(value)
     if (scopes.some(isOurBundle)) return engine
     const url = urlOf(script)

@@ -16,7 +16,7 @@ import {
   restorerOf,
 } from '../../code/graph/contents.js'
 import { graphOfCheck } from '../../code/graph/graph.js'
-import { makerOf } from '../../code/graph/makers.js'
+import { isDescribed, makerOf } from '../../code/graph/makers.js'
 import type { Origin } from '../../code/graph/summary.js'
 import { type Code, isOfNode, type Vertex } from '../../code/graph/vertex.js'
 import { privateFieldsOf } from '../../code/inspector.js'
@@ -180,7 +180,7 @@ export class OutsideState {
   #visitCode(user: AnyFunction, { uses, maker }: Code, follow: Follow<Way>, way: Way): void {
     const { ignore = [], packageDepth = 0 } = this.rules
     // Only a notebook can tell what Node's own `import()` will give.
-    if (importsIn(user) && makerOf(user).kind === 'user') this.unwatched.add('import()')
+    if (!isDescribed(user) && importsIn(user) && makerOf(user).kind === 'user') this.unwatched.add('import()')
     const { kind, name = '' } = maker ?? {}
     if (kind === 'host') return
     const entersPackage = way.closures < packageDepth

@@ -11,7 +11,7 @@ import { channelKindOf } from '../../code/graph/channels.js'
 import { realClientPackageOf } from '../../code/graph/clientPackages.js'
 import { classWith, hasState, isWalked } from '../../code/graph/contents.js'
 import { graphOfCheck } from '../../code/graph/graph.js'
-import { makerOf } from '../../code/graph/makers.js'
+import { isDescribed, makerOf } from '../../code/graph/makers.js'
 import { type Origin, pointingTo, writesIn } from '../../code/graph/summary.js'
 import { opened, type Use } from '../../code/graph/uses.js'
 import type { Code, Vertex } from '../../code/graph/vertex.js'
@@ -117,7 +117,7 @@ export class ClientSearch {
   }
 
   #visitCode(user: AnyFunction, { uses, maker }: Code, follow: Follow<Way>, way: Way): void {
-    if (!way.isInPackage) this.functions.add(user)
+    if (!way.isInPackage && !isDescribed(user)) this.functions.add(user)
     const { kind, name = '' } = maker ?? {}
     const fetches = uses.some(({ variable, scope }) => variable === 'fetch' && !scope)
     if (way.holder && way.isIgnored && (fetches || /^node:https?$/.test(name))) this.#report(way, 'can make a request')
