@@ -1,4 +1,5 @@
 /** The language server. This file only connects its parts. */
+
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import {
@@ -41,6 +42,7 @@ import { refactorings } from './lsp/refactorings.js'
 import { answer } from './lsp/requests.js'
 import { roleNames } from './lsp/roleNames.js'
 import * as run from './lsp/run.js'
+import type { Server } from './lsp/server.js'
 import { Settings } from './lsp/settings.js'
 import * as statechart from './lsp/statechart.js'
 import { followTheme, stateHover } from './lsp/stateHover.js'
@@ -91,69 +93,65 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   notebooks.onChange((uri) => types.update({ uri, path: notebooks.pathOf(uri), cells: notebooks.cellsOf(uri) }))
   const chartThread = new ChartThread(places.chartWorker)
   exportTrace.register(connection, { viewerPath: places.viewer, layout: (asked) => chartThread.layout(asked) })
-  const settings = new Settings(connection, capabilities)
-  const asker = new Asker(notebooks, types)
-  const publisher = new DiagnosticPublisher(connection, notebooks)
   const texts = new FileTexts()
   const { parts } = typesLayout(typesRoot)
-  const importers = new Importers()
-  const machines = new Machines(notebooks, texts, importers, parts)
-  const edits = new WorkspaceEdits(
-    machines,
+  const machines = new Machines(notebooks, texts, new Importers(), parts)
+  const warn = (message: string) =>
+    void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
+  const server: Server = {
+    connection,
     capabilities,
-    (message) => void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
-  )
-  tracePlaces.register(connection, machines)
-  statechart.register(connection, machines, chartThread)
-  const reports = new LastReports(notebooks)
-  const typedReports = new TypedReports()
-  const unsaved = new UnsavedImports(connection, notebooks)
+    settings: new Settings(connection, capabilities),
+    notebooks,
+    texts,
+    unsaved: new UnsavedImports(connection, notebooks),
+    machines,
+    types,
+    asker: new Asker(notebooks, types),
+    edits: new WorkspaceEdits(machines, capabilities, warn),
+    publisher: new DiagnosticPublisher(connection, notebooks),
+    reports: new LastReports(notebooks),
+    typedReports: new TypedReports(),
+    kernel: {
+      kernelPath: options?.kernelPath ?? places.kernel,
+      memoryLimitBytes: options?.memoryLimit ?? 2 * 1024 ** 3,
+      trusted: followTrust(connection, options?.trusted ?? false, () => texts.changedOnDisk()),
+    },
+  }
+  tracePlaces.register(server)
+  statechart.register(server, chartThread)
   const contributors: readonly Contributor[] = [
     stateHover(machines, followTheme(connection, options?.theme)),
-    machineNames(machines, edits),
-    roleNames(machines, edits),
-    lint.register(connection, machines, edits, publisher, settings, places.rules),
-    refactorings(machines, edits),
-    acceptFindings(machines, edits, reports, typedReports),
+    machineNames(server),
+    roleNames(server),
+    lint.register(server, places.rules),
+    refactorings(server),
+    acceptFindings(server),
   ]
-  diagnostics.register(connection, notebooks, types, publisher, texts)
-  cells.register(connection, asker, edits, settings, contributors)
-  const followFiles = files.register(connection, types, texts, importers, capabilities)
-  const runOptions = {
-    kernelPath: options?.kernelPath ?? places.kernel,
-    memoryLimitBytes: options?.memoryLimit ?? 2 * 1024 ** 3,
-    trusted: followTrust(connection, options?.trusted ?? false, () => texts.changedOnDisk()),
-  }
+  diagnostics.register(server)
+  cells.register(server, contributors)
+  const followFiles = files.register(server)
   handlerNotebook.register(connection)
-  firstNotebook.register(connection, types, runOptions)
-  const assistant = new Assistant({ ...runOptions, parts, root: join(places.rules, '../..'), types: () => types })
+  firstNotebook.register(server)
+  const assistant = new Assistant({ ...server.kernel, parts, root: join(places.rules, '../..'), types: () => types })
   answer(connection, askAssistant, ({ tool, input, ...workspace }, signal) =>
     // The casts are safe: the editor has validated the input against the tool's schema in the manifest.
     assistant.answer(tool as ToolName, input as ToolInputs[ToolName], { workspace, signal, report() {} }),
   )
-  codeLens.register(
-    connection,
-    machines,
-    reports,
-    typedReports,
-    unsaved,
-    publisher,
-    capabilities,
-    options?.translations,
-  )
-  tests.register(connection, machines, reports)
-  transitionCounts.register(connection, machines, reports, unsaved)
+  codeLens.register(server, options?.translations)
+  tests.register(server)
+  transitionCounts.register(server)
   const releaseIn = whenIdle(() => {
     releaseMemory()
     types.releaseMemory()
   })
   notebooks.onChange(() => releaseIn(idleMs.afterEdit))
-  const endSessions = run.register(connection, notebooks, runOptions, reports, texts, () => releaseIn(idleMs.afterRun))
-  doubtMarks.register(machines, reports, publisher)
-  const endLookingAhead = checkAsYouType.register(machines, settings, publisher, typedReports, unsaved, runOptions)
-  cellCode.register(connection, notebooks, texts)
+  const endSessions = run.register(server, () => releaseIn(idleMs.afterRun))
+  doubtMarks.register(server)
+  const endLookingAhead = checkAsYouType.register(server)
+  cellCode.register(server)
   connection.onInitialized(() => {
-    settings.follow()
+    server.settings.follow()
     followFiles()
   })
   notebooks.onClose((uri) => types.close(uri))

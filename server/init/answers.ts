@@ -7,7 +7,7 @@ export const allAnswers: Answers = {
   ...answers,
   firstNotebook: (program, _, choice) => firstNotebookIn(program, choice),
   actions: (program, cell, asked) => [
-    ...answers.actions(program, cell, asked),
+    ...(answers.actions(program, cell, asked) ?? []),
     ...outcomeActions(program, cell, asked),
   ],
 }

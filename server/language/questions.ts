@@ -40,7 +40,7 @@ export interface DocumentChanges {
   /** The document text for which the changes were computed. Their ranges are invalid in any other text. */
   readonly text: string
   /** Changes that do not overlap. */
-  readonly changes: readonly TextChange[]
+  readonly changes: TextChange[]
 }
 
 /** The user's code style preferences. */
@@ -113,7 +113,7 @@ export interface SnippetOffer {
   /** Sort key, comparable with those of the entries. */
   readonly order: string
   /** Other changes of the cell, such as the imports that the body needs. */
-  readonly changes: readonly TextChange[]
+  readonly changes: TextChange[]
 }
 
 export interface Completions {
@@ -135,7 +135,7 @@ export interface NameDescription {
 
 export interface CompletionDetails extends NameDescription {
   /** Other changes of the cell when the user accepts the entry, such as an import. */
-  readonly changes: readonly TextChange[]
+  readonly changes: TextChange[]
 }
 
 export interface HoverDescription extends NameDescription, TextSpan {}
@@ -144,7 +144,7 @@ export interface Signature {
   readonly label: string
   readonly documentation: string
   /** Parameters. `label` is the range of the parameter in the label of the signature. */
-  readonly parameters: readonly { readonly label: readonly [number, number]; readonly documentation: string }[]
+  readonly parameters: readonly { readonly label: [number, number]; readonly documentation: string }[]
 }
 
 export interface SignatureHelp {
@@ -218,7 +218,14 @@ export interface FoldingPart {
   readonly kind?: 'comment' | 'imports' | 'region'
 }
 
-export interface Token extends TextSpan {
+/** A range, linked to the next larger one around it. */
+export interface Selection {
+  readonly range: PositionRange
+  readonly parent?: Selection
+}
+
+export interface Token extends Position {
+  readonly length: number
   /** Index in `tokenTypes`. The bits of `modifiers` have the order of `tokenModifiers`. */
   readonly type: number
   readonly modifiers: number
@@ -242,7 +249,7 @@ export interface Callable extends Target {
 export interface Call {
   readonly other: Callable
   /** Ranges of the calls in the caller. */
-  readonly ranges: readonly PositionRange[]
+  readonly ranges: PositionRange[]
 }
 
 interface At {
@@ -264,7 +271,7 @@ export interface Questions {
   definition: { asked: At; answer: Definition | null }
   typeDefinition: { asked: At; answer: readonly Target[] }
   implementation: { asked: At; answer: readonly Target[] }
-  references: { asked: At & { readonly declaration: boolean }; answer: readonly Place[] }
+  references: { asked: At & { readonly declaration: boolean }; answer: Place[] }
   highlights: { asked: At; answer: readonly Highlight[] }
   prepareRename: { asked: At; answer: Renaming }
   rename: { asked: At & { readonly to: string }; answer: Renamed }
@@ -283,10 +290,10 @@ export interface Questions {
     answer: readonly Action[]
   }
   action: { asked: { readonly action: LaterAction; readonly style?: Style }; answer: ActionDone | null }
-  format: { asked: { readonly span?: TextSpan; readonly style: Style }; answer: readonly TextChange[] }
-  formatTyped: { asked: At & { readonly key: string; readonly style: Style }; answer: readonly TextChange[] }
-  folding: { asked: object; answer: readonly FoldingPart[] }
-  selection: { asked: { readonly offsets: readonly number[] }; answer: readonly (readonly PositionRange[])[] }
+  format: { asked: { readonly span?: TextSpan; readonly style: Style }; answer: TextChange[] }
+  formatTyped: { asked: At & { readonly key: string; readonly style: Style }; answer: TextChange[] }
+  folding: { asked: object; answer: FoldingPart[] }
+  selection: { asked: { readonly positions: readonly Position[] }; answer: Selection[] }
   tokens: { asked: { readonly span?: TextSpan }; answer: readonly Token[] }
   inlayHints: { asked: { readonly span: TextSpan; readonly style?: Style }; answer: readonly InlayHint[] }
   callables: { asked: At; answer: readonly Callable[] }

@@ -60,6 +60,9 @@ export function lastName(node: ts.Node): string | undefined {
   return ts.isPropertyAccessExpression(inner) ? inner.name.text : undefined
 }
 
+/** True if a key with this text needs no quotes. */
+export const isIdentifier = (text: string): boolean => /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(text)
+
 /** True if a variable may have this name. */
 export function isName(text: string): boolean {
   const keyword = ts.identifierToKeywordKind(ts.factory.createIdentifier(text))

@@ -1,4 +1,5 @@
 /** The quick fix at a violated property that accepts one of its findings. */
+
 import type { CodeAction } from 'vscode-languageserver/node'
 import { acceptingEdit } from '../init/acceptFix.js'
 import type { Place } from '../language/machines/reading/place.js'
@@ -6,17 +7,11 @@ import { reportedProtocol } from '../language/machines/stepPlaces.js'
 import type { PropertyReport } from '../wire/report.js'
 import { acceptable, entryText } from '../wire/text/exceptions.js'
 import type { Contributor } from './contributor.js'
-import { editOrReason, type WorkspaceEdits } from './edits.js'
-import type { LastReports, TypedReports } from './lastReports.js'
-import type { Machines } from './machines.js'
+import { editOrReason } from './edits.js'
+import type { Server } from './server.js'
 import { violationPlace } from './violations.js'
 
-export function acceptFindings(
-  machines: Machines,
-  edits: WorkspaceEdits,
-  lastReports: LastReports,
-  typedReports: TypedReports,
-): Contributor {
+export function acceptFindings({ machines, edits, reports: lastReports, typedReports }: Server): Contributor {
   return {
     codeActions({ textDocument: { uri }, range, context: { only } }) {
       const found = machines.notebooks.findCell(uri)

@@ -3,18 +3,16 @@
  * answers its questions about what cells declare and call. Nothing is evaluated.
  */
 
-import type { Connection } from 'vscode-languageserver/node'
 import { unattendedCells } from '../execution/compile/unattended.js'
 import { codeKeys } from '../execution/freshness.js'
 import { factsOf } from '../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../language/cells.js'
 import { cellFacts } from '../wire/editor/cellFacts.js'
 import { cellCode, type NotebookCode } from '../wire/editor/messages.js'
-import type { FileTexts } from './fileTexts.js'
-import type { OpenNotebooks } from './notebooks.js'
 import { answer } from './requests.js'
+import type { Server } from './server.js'
 
-export function register(connection: Connection, notebooks: OpenNotebooks, files: FileTexts): void {
+export function register({ connection, notebooks, texts }: Server): void {
   const analysed = new Map<string, LinkedCell[]>()
   const report = (notebook: string) => {
     const cells = analyseCells(notebooks.cellsOf(notebook), analysed.get(notebook))
@@ -25,7 +23,7 @@ export function register(connection: Connection, notebooks: OpenNotebooks, files
   answer(connection, cellFacts, ({ texts }) => texts.map((text) => factsOf({ id: 'cell', text })))
   notebooks.onChange(report)
   notebooks.onClose((notebook) => analysed.delete(notebook))
-  files.onChange((where) => {
+  texts.onChange((where) => {
     if (where === 'disk') notebooks.all.forEach(report)
   })
 }

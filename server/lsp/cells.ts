@@ -1,16 +1,15 @@
 /** Registers the language features of cells. TypeScript and the contributors answer their requests. */
-import type { Connection, ServerCapabilities } from 'vscode-languageserver/node'
-import type { Asker } from './ask.js'
+
+import type { ServerCapabilities } from 'vscode-languageserver/node'
 import { codeActionCapabilities, registerCodeActions } from './codeActions.js'
 import { completionCapabilities, registerCompletion } from './completion.js'
 import type { Contributor } from './contributor.js'
 import { registerHover, registerInlayHints, registerSignatureHelp } from './descriptions.js'
-import type { WorkspaceEdits } from './edits.js'
 import { registerFormatting } from './formatting.js'
 import { registerCallHierarchy, registerDefinition, registerReferences } from './navigation.js'
 import { registerRename } from './rename.js'
 import { registerSemanticTokens, semanticTokensCapabilities } from './semanticTokens.js'
-import type { Settings } from './settings.js'
+import type { Server } from './server.js'
 import { registerStructure, registerSymbols } from './symbols.js'
 
 export const capabilities: ServerCapabilities = {
@@ -37,24 +36,18 @@ export const capabilities: ServerCapabilities = {
 }
 
 /** @param contributors sources of answers in addition to TypeScript, in the order in which they are asked */
-export function register(
-  connection: Connection,
-  asker: Asker,
-  edits: WorkspaceEdits,
-  settings: Settings,
-  contributors: readonly Contributor[],
-): void {
-  registerCompletion(connection, asker, settings, contributors)
-  registerSignatureHelp(connection, asker)
-  registerHover(connection, asker, contributors)
-  registerDefinition(connection, asker, contributors)
-  registerReferences(connection, asker, contributors)
-  registerRename(connection, asker, edits, contributors)
-  registerSymbols(connection, asker)
-  registerCodeActions(connection, asker, edits, settings, contributors)
-  registerFormatting(connection, asker, settings)
-  registerStructure(connection, asker)
-  registerSemanticTokens(connection, asker)
-  registerInlayHints(connection, asker, settings, contributors)
-  registerCallHierarchy(connection, asker)
+export function register(server: Server, contributors: readonly Contributor[]): void {
+  registerCompletion(server, contributors)
+  registerSignatureHelp(server)
+  registerHover(server, contributors)
+  registerDefinition(server, contributors)
+  registerReferences(server, contributors)
+  registerRename(server, contributors)
+  registerSymbols(server)
+  registerCodeActions(server, contributors)
+  registerFormatting(server)
+  registerStructure(server)
+  registerSemanticTokens(server)
+  registerInlayHints(server)
+  registerCallHierarchy(server)
 }

@@ -2,14 +2,9 @@
  * Checks protocols while the user types. A short check follows after a pause, and a longer one when the editor is idle.
  * All other work comes first.
  */
+
 import { LookAhead } from '../execution/lookAhead.js'
-import type { TypedReports } from './lastReports.js'
-import type { Machines } from './machines.js'
-import type { OpenNotebooks } from './notebooks.js'
-import type { DiagnosticPublisher } from './publisher.js'
-import type { RunOptions } from './run.js'
-import type { Settings } from './settings.js'
-import type { UnsavedImports } from './unsavedImports.js'
+import type { Server } from './server.js'
 import { violationsIn } from './violations.js'
 
 /** Pause in typing before a check starts. Longer than the pause for type checking, which has priority. */
@@ -24,22 +19,14 @@ const defaultBudgetMs = 300
 const maxMemoryBytes = 512 * 2 ** 20
 
 /** @returns a function that stops all background checks */
-export function register(
-  machines: Machines,
-  settings: Settings,
-  publisher: DiagnosticPublisher,
-  reports: TypedReports,
-  unsaved: UnsavedImports,
-  options: RunOptions,
-): () => void {
-  const { notebooks } = machines
+export function register(server: Server): () => void {
+  const { notebooks, texts, unsaved } = server
   const watches = new Map<string, Watch | undefined>()
   notebooks.onChange((notebook) => {
     // Opening a notebook starts no check.
     if (!watches.has(notebook)) watches.set(notebook, undefined)
     else {
-      const watch =
-        watches.get(notebook) ?? new Watch(notebook, machines, settings, publisher, reports, unsaved, options)
+      const watch = watches.get(notebook) ?? new Watch(server, notebook)
       watches.set(notebook, watch)
       watch.edited()
     }
@@ -50,7 +37,7 @@ export function register(
   }
   notebooks.onClose(end)
   unsaved.onChange((notebook) => watches.get(notebook)?.edited())
-  machines.files.onChange((where) => {
+  texts.onChange((where) => {
     if (where === 'editor') return
     for (const watch of watches.values()) watch?.filesChanged()
   })
@@ -61,51 +48,25 @@ export function register(
 
 class Watch {
   readonly #notebook: string
-  readonly #machines: Machines
-  readonly #notebooks: OpenNotebooks
-  readonly #settings: Settings
-  readonly #publisher: DiagnosticPublisher
-  readonly #reports: TypedReports
-  readonly #unsaved: UnsavedImports
-  readonly #trusted: () => boolean
+  readonly #server: Server
   readonly #lookAhead: LookAhead
   #running = new AbortController()
   #timer: NodeJS.Timeout | undefined
 
-  constructor(
-    notebook: string,
-    machines: Machines,
-    settings: Settings,
-    publisher: DiagnosticPublisher,
-    reports: TypedReports,
-    unsaved: UnsavedImports,
-    { kernelPath, memoryLimitBytes, trusted }: RunOptions,
-  ) {
+  constructor(server: Server, notebook: string) {
+    this.#server = server
     this.#notebook = notebook
-    const { notebooks } = machines
-    this.#machines = machines
-    this.#notebooks = notebooks
-    this.#settings = settings
-    this.#publisher = publisher
-    this.#reports = reports
-    this.#unsaved = unsaved
-    this.#trusted = trusted
+    const { kernel, notebooks } = server
     const folder = notebooks.folderOf(notebook)
-    this.#lookAhead = new LookAhead({
-      kernelPath,
-      notebook,
-      folder,
-      memoryLimitBytes: Math.min(memoryLimitBytes, maxMemoryBytes),
-      trusted,
-      background: true,
-    })
+    const memoryLimitBytes = Math.min(kernel.memoryLimitBytes, maxMemoryBytes)
+    this.#lookAhead = new LookAhead({ ...kernel, notebook, folder, memoryLimitBytes, background: true })
   }
 
   /** Cancels the running check, and checks again after a pause in typing. */
   edited(): void {
     this.#running.abort()
     this.#running = new AbortController()
-    if (this.#reports.of(this.#notebook).length > 0) this.#showStandings()
+    if (this.#server.typedReports.of(this.#notebook).length > 0) this.#showStandings()
     this.#after(debounceMs, (signal) => this.#check(1, signal))
   }
 
@@ -117,8 +78,8 @@ class Watch {
     this.#running.abort()
     clearTimeout(this.#timer)
     this.#lookAhead.rest()
-    this.#reports.set(this.#notebook, [])
-    this.#publisher.setInFiles('check', this.#notebook, new Map())
+    this.#server.typedReports.set(this.#notebook, [])
+    this.#server.publisher.setInFiles('check', this.#notebook, new Map())
   }
 
   #after(milliseconds: number, act: (signal: AbortSignal) => void | Promise<void>): void {
@@ -131,34 +92,36 @@ class Watch {
   }
 
   async #check(times: number, signal: AbortSignal): Promise<void> {
-    const { checkAsYouType = {} } = await this.#settings.section('protocolNotebook')
+    const { settings, kernel, unsaved, notebooks, machines } = this.#server
+    const { checkAsYouType = {} } = await settings.section('protocolNotebook')
     const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
     // A kernel would check the saved text of an imported file, which is not the one that the user sees.
-    if (!enabled || !this.#trusted() || this.#unsaved.of(this.#notebook).length > 0) {
-      this.#reports.set(this.#notebook, [])
+    if (!enabled || !kernel.trusted() || unsaved.of(this.#notebook).length > 0) {
+      this.#server.typedReports.set(this.#notebook, [])
       this.#publish(new Map())
       return
     }
     if (signal.aborted) return
     // No watcher reports the saving of a file outside the workspace.
     this.#lookAhead.forgetIfOutdated()
-    const cells = this.#notebooks.cellsOf(this.#notebook)
+    const cells = notebooks.cellsOf(this.#notebook)
     const checking = this.#lookAhead.check(cells, budget * times, times > 1, signal)
     this.#showStandings()
     const known = await checking
     if (!known || signal.aborted) return
     this.#showStandings()
     const isWrong = known.some(({ reports, failure }) => failure || reports.some(({ asExpected }) => !asExpected))
-    this.#publish(isWrong ? violationsIn(this.#machines, this.#notebook, this.#lookAhead.cells, known) : new Map())
+    this.#publish(isWrong ? violationsIn(machines, this.#notebook, this.#lookAhead.cells, known) : new Map())
     if (times === 1 && this.#lookAhead.isOpen) this.#after(idleMs, (later) => this.#check(deeper, later))
     else this.#after(kernelKeepAliveMs, () => this.#lookAhead.rest())
   }
 
   #showStandings(): void {
-    this.#reports.set(this.#notebook, this.#lookAhead.standings(this.#notebooks.cellsOf(this.#notebook)))
+    const { typedReports, notebooks } = this.#server
+    typedReports.set(this.#notebook, this.#lookAhead.standings(notebooks.cellsOf(this.#notebook)))
   }
 
   #publish(found: ReturnType<typeof violationsIn>): void {
-    this.#publisher.setAll('check', this.#notebook, found)
+    this.#server.publisher.setAll('check', this.#notebook, found)
   }
 }

@@ -1,17 +1,13 @@
 /** Quick fixes, refactorings, and actions for imports. */
-import {
-  type CodeAction,
-  type CodeActionParams,
-  CodeActionTriggerKind,
-  type Connection,
-} from 'vscode-languageserver/node'
+
+import { type CodeAction, type CodeActionParams, CodeActionTriggerKind } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import type { Action, LaterAction } from '../language/questions.js'
 import { renameAt } from '../wire/editor/messages.js'
-import { type Asker, spanIn } from './ask.js'
-import { allAnswers, type Contributor } from './contributor.js'
+import { spanIn } from './ask.js'
+import type { Contributor } from './contributor.js'
 import { editOrReason, unlessRefused, type WorkspaceEdits } from './edits.js'
-import type { Settings } from './settings.js'
+import type { Server } from './server.js'
 
 export const codeActionCapabilities = {
   codeActionProvider: {
@@ -28,15 +24,12 @@ interface ActionOrigin {
 }
 
 export function registerCodeActions(
-  connection: Connection,
-  asker: Asker,
-  edits: WorkspaceEdits,
-  settings: Settings,
+  { connection, asker, edits, settings }: Server,
   contributors: readonly Contributor[],
 ): void {
   connection.onCodeAction(async (params, token) => {
     const { textDocument, range, context } = params
-    const contributed = await allAnswers(contributors, (each) => each.codeActions?.(params, token))
+    const contributed = contributors.flatMap((each) => each.codeActions?.(params) ?? [])
     const style = await settings.style()
     const found = await asker.askOfText(
       'actions',

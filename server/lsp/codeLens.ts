@@ -1,7 +1,7 @@
 /** Code lenses: actions above a protocol, verdicts above a property, and the statechart of a machine in a file. */
 
 import { basename } from 'node:path'
-import type { ClientCapabilities, CodeLens, Command, Connection } from 'vscode-languageserver/node'
+import type { CodeLens, Command } from 'vscode-languageserver/node'
 import type { CellStanding } from '../execution/lookAhead.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
 import { placeKey } from '../language/machines/names/occurrences.js'
@@ -11,8 +11,9 @@ import {
   inherits,
 } from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
+import { isAt } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
-import { appendTo } from '../wire/collections.js'
+import { groupBy } from '../wire/collections.js'
 import {
   type CheckProtocol,
   type ChosenProtocol,
@@ -25,26 +26,16 @@ import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../wire/report.js'
 import { scopeNotes } from '../wire/scope.js'
 import { l10n, type Translations } from '../wire/text/l10n.js'
-import type { LastReport, LastReports, TypedReports } from './lastReports.js'
+import type { LastReport } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
-import type { DiagnosticPublisher } from './publisher.js'
-import type { UnsavedImports } from './unsavedImports.js'
+import type { Server } from './server.js'
 
 export const codeLensCapabilities = { codeLensProvider: {} }
 
-export function register(
-  connection: Connection,
-  machines: Machines,
-  reports: LastReports,
-  typed: TypedReports,
-  unsaved: UnsavedImports,
-  publisher: DiagnosticPublisher,
-  { workspace }: ClientCapabilities,
-  translations: Translations = {},
-): void {
-  const { notebooks } = machines
-  const canRefresh = workspace?.codeLens?.refreshSupport === true
+export function register(server: Server, translations: Translations = {}): void {
+  const { connection, capabilities, notebooks, machines, reports, typedReports: typed, unsaved, publisher } = server
+  const canRefresh = capabilities.workspace?.codeLens?.refreshSupport === true
   const refresh = () => canRefresh && void connection.sendRequest('workspace/codeLens/refresh').catch(() => {})
   reports.onChange(refresh)
   typed.onChange(refresh)
@@ -119,16 +110,12 @@ function lensesInFile(machines: Machines, uri: string): CodeLens[] | null {
   const { document, notebook } = found
   const own = machines.of(notebook).index.origins.filter(({ source }) => source === document.uri)
   return onePerPlace(own).map((machine) => {
-    const { variable } = machine
-    const position = document.positionAt(
-      machine.root.body.source === document.uri ? machine.root.body.start : machine.start,
-    )
+    const { variable, root } = machine
+    const position = document.positionAt(root.body.source === document.uri ? root.body.start : machine.start)
     const title = `$(type-hierarchy) ${l10n.t('Statechart')}`
+    const place = variable?.source === document.uri && variable.start < machine.start ? variable : machine
     return {
-      range: rangeOf(
-        document,
-        variable?.source === document.uri && variable.start < machine.start ? variable : machine,
-      ),
+      range: rangeOf(document, place),
       command: { title, command: showStatechart, arguments: [{ uri: document.uri, position }] },
     }
   })
@@ -216,9 +203,8 @@ function verdictLens(
   typed: readonly CellStanding[],
   hasTypeError: boolean,
 ): Command | undefined {
-  const { source, start, name } = property.name
-  const has = ({ properties }: DeclaredProtocol) =>
-    properties.some((each) => each.name.source === source && each.name.start === start)
+  const { name } = property.name
+  const has = ({ properties }: DeclaredProtocol) => properties.some((each) => isAt(each.name, property.name))
   const checkedIn = (cell: string) => index.checks.flatMap((check) => (check.source === cell && check.protocol) || [])
   // While the user types, protocols that no cell checks are checked where they are declared.
   const triedIn = (cell: string) => [
@@ -293,8 +279,7 @@ function lensOf(all: readonly Said[]): Command | undefined {
 }
 
 function counted(results: readonly Said[], noun: 'check' | 'variant'): string[] {
-  const groups = new Map<string, Said[]>()
-  for (const each of results) appendTo(groups, `${each.word} ${each.note}`, each)
+  const groups = groupBy(results, ({ word, note }) => `${word} ${note}`)
   return [...groups.values()].map((group) => {
     const [{ word, note = '' }] = group
     const count = noun === 'check' ? l10n.count(group.length, 'check') : l10n.count(group.length, 'variant')

@@ -1,53 +1,40 @@
 /** Completion of names in cells. */
+
 import {
   type CompletionItem,
   CompletionItemKind,
   CompletionItemTag,
-  type Connection,
   InsertTextFormat,
   MarkupKind,
 } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import type { CompletionEntry, CompletionKey, SnippetOffer } from '../language/questions.js'
-import type { Asker } from './ask.js'
 import { type Contributor, firstAnswer } from './contributor.js'
-import { textEdits } from './edits.js'
 import { rangeOf } from './notebooks.js'
-import type { Settings } from './settings.js'
+import type { Server } from './server.js'
 
 export const completionCapabilities = {
   completionProvider: { triggerCharacters: ['.', '"', "'", '`', '/', '@', '<', '#'], resolveProvider: true },
 }
 
 export function registerCompletion(
-  connection: Connection,
-  asker: Asker,
-  settings: Settings,
+  { connection, asker, settings }: Server,
   contributors: readonly Contributor[],
 ): void {
   connection.onCompletion(async (params, token) => {
     const { textDocument, position, context } = params
-    const contributed = await firstAnswer(contributors, (each) => each.completion?.(params, token))
-    if (contributed?.exclusive) return { isIncomplete: false, items: contributed.items }
+    const contributed = firstAnswer(contributors, (each) => each.completion?.(params))
+    if (contributed) return { isIncomplete: false, items: contributed }
     const style = await settings.style()
-    const trigger = context?.triggerCharacter
-    let origin: ItemOrigin['place'] | undefined
-    const completions = await asker.ask(
-      'completion',
-      textDocument,
-      (document) => {
-        origin = { cell: textDocument.uri, offset: document.offsetAt(position) }
-        return { offset: origin.offset, style, ...(trigger !== undefined && { trigger }) }
-      },
-      token,
-    )
     const document = asker.notebooks.findCell(textDocument.uri)?.document
-    if (!completions || !origin || !document) return contributed?.items ?? null
-    const place = origin
+    if (!document) return null
+    const place = { cell: textDocument.uri, offset: document.offsetAt(position) }
+    const asked = { offset: place.offset, style, trigger: context?.triggerCharacter }
+    const completions = await asker.ask('completion', textDocument, () => asked, token)
+    if (!completions) return null
     return {
       isIncomplete: completions.incomplete,
       items: [
-        ...(contributed?.items ?? []),
         ...completions.entries.map((entry) => itemOf(entry, document, place)),
         ...completions.snippets.map(snippetItem),
       ],
@@ -68,7 +55,7 @@ export function registerCompletion(
       ...item,
       detail: key ? `${item.labelDetails?.description ?? ''}\n${signature}`.trim() : signature,
       ...(documentation && { documentation: { kind: MarkupKind.Markdown, value: documentation } }),
-      ...(changes.length > 0 && { additionalTextEdits: textEdits(changes) }),
+      ...(changes.length > 0 && { additionalTextEdits: changes }),
     }
   })
 }
@@ -105,7 +92,7 @@ const snippetItem = ({ prefix, description, body, order, changes }: SnippetOffer
   sortText: order,
   insertText: body,
   insertTextFormat: InsertTextFormat.Snippet,
-  additionalTextEdits: textEdits(changes),
+  additionalTextEdits: changes,
 })
 
 /** Maps TypeScript's completion kinds to LSP's. */

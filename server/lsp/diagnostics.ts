@@ -1,6 +1,6 @@
 /** Publishes TypeScript's diagnostics of cells, shortly after the last edit. */
+
 import {
-  type Connection,
   type Diagnostic,
   type DiagnosticRelatedInformation,
   DiagnosticSeverity,
@@ -10,11 +10,9 @@ import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { affectedCells } from '../language/affectedCells.js'
 import { analyseCells, type LinkedCell } from '../language/cells.js'
 import type { CellProblem } from '../language/questions.js'
-import type { TypeService } from '../language/types/typeServiceThread.js'
 import { getOrMake } from '../wire/collections.js'
-import type { FileTexts } from './fileTexts.js'
-import { firstDelayMs, type OpenNotebooks, rangeOf } from './notebooks.js'
-import type { DiagnosticPublisher } from './publisher.js'
+import { firstDelayMs, rangeOf } from './notebooks.js'
+import type { Server } from './server.js'
 
 /** Time without typing before a notebook is checked, in milliseconds. */
 const debounceMs = 200
@@ -25,22 +23,10 @@ const maxTries = 3
  * Checks an open notebook when it changes, or when a file changes that its cells may import. The type service has to
  * know of a change before this feature is notified.
  */
-export function register(
-  connection: Connection,
-  notebooks: OpenNotebooks,
-  types: TypeService,
-  publisher: DiagnosticPublisher,
-  texts: FileTexts,
-): void {
+export function register(server: Server): void {
+  const { connection, notebooks, types, texts } = server
   const checks = new Map<string, NotebookCheck>()
-  notebooks.onChange((notebook) => {
-    const check = getOrMake(
-      checks,
-      notebook,
-      () => new NotebookCheck(connection, notebooks, types, publisher, notebook),
-    )
-    check.edited()
-  })
+  notebooks.onChange((notebook) => getOrMake(checks, notebook, () => new NotebookCheck(server, notebook)).edited())
   notebooks.onClose((notebook) => {
     checks.get(notebook)?.close()
     checks.delete(notebook)
@@ -55,10 +41,7 @@ export function register(
 const isLibrary = (specifier: string): boolean => /^(?:(?:protocol-notebook|xstate)(?:\/|$)|node:)/.test(specifier)
 
 class NotebookCheck {
-  readonly #connection: Connection
-  readonly #notebooks: OpenNotebooks
-  readonly #types: TypeService
-  readonly #publisher: DiagnosticPublisher
+  readonly #server: Server
   readonly #notebook: string
   /** Cells whose diagnostics may be outdated, in the order in which they are checked. */
   #outdated = new Set<string>()
@@ -70,17 +53,8 @@ class NotebookCheck {
   #revision = 0
   #tries = 0
 
-  constructor(
-    connection: Connection,
-    notebooks: OpenNotebooks,
-    types: TypeService,
-    publisher: DiagnosticPublisher,
-    notebook: string,
-  ) {
-    this.#connection = connection
-    this.#notebooks = notebooks
-    this.#types = types
-    this.#publisher = publisher
+  constructor(server: Server, notebook: string) {
+    this.#server = server
     this.#notebook = notebook
   }
 
@@ -93,9 +67,9 @@ class NotebookCheck {
 
   edited(): void {
     const before = this.#cells
-    this.#cells = analyseCells(this.#notebooks.cellsOf(this.#notebook), before)
+    this.#cells = analyseCells(this.#server.notebooks.cellsOf(this.#notebook), before)
     const present = new Set(this.#cells.map(({ id }) => id))
-    for (const { id } of before) if (!present.has(id)) this.#publisher.forget(id)
+    for (const { id } of before) if (!present.has(id)) this.#server.publisher.forget(id)
     const waiting = [...this.#outdated].filter((id) => present.has(id))
     // An error may hold back others, also in cells that do not depend on its own.
     const failing = before.findIndex(({ id }) => this.#failing.has(id))
@@ -112,7 +86,7 @@ class NotebookCheck {
   close(): void {
     clearTimeout(this.#timer)
     this.#revision++
-    for (const { id } of this.#cells) this.#publisher.forget(id)
+    for (const { id } of this.#cells) this.#server.publisher.forget(id)
   }
 
   #schedule(delay: number, tries = 0): void {
@@ -126,8 +100,8 @@ class NotebookCheck {
 
   async #check(cell: string, revision: number): Promise<void> {
     try {
-      const problems = await this.#types.diagnostics(this.#notebook, cell)
-      const found = this.#notebooks.findCell(cell)
+      const problems = await this.#server.types.diagnostics(this.#notebook, cell)
+      const found = this.#server.notebooks.findCell(cell)
       if (!found || revision !== this.#revision) return
       if (!problems) {
         if (this.#tries < maxTries) this.#schedule(debounceMs, this.#tries + 1)
@@ -137,9 +111,9 @@ class NotebookCheck {
       if (problems.some(({ severity }) => severity === 'error')) this.#failing.add(cell)
       else this.#failing.delete(cell)
       const diagnostics = problems.map((problem) => this.#diagnostic(found.document, problem))
-      this.#publisher.set('typescript', cell, found.document.version, diagnostics)
+      this.#server.publisher.set('typescript', cell, found.document.version, diagnostics)
     } catch (error) {
-      this.#connection.console.error(`Checking the types of ${cell} failed: ${error}`)
+      this.#server.connection.console.error(`Checking the types of ${cell} failed: ${error}`)
     }
   }
 
@@ -149,7 +123,7 @@ class NotebookCheck {
       ...(problem.deprecated ? [DiagnosticTag.Deprecated] : []),
     ]
     const relatedInformation = problem.related.flatMap(({ cell, message, ...span }): DiagnosticRelatedInformation[] => {
-      const place = this.#notebooks.findCell(cell)
+      const place = this.#server.notebooks.findCell(cell)
       return place ? [{ message, location: { uri: cell, range: rangeOf(place.document, span) } }] : []
     })
     return {

@@ -1,13 +1,14 @@
 /** Shows the findings of `doubt` as diagnostics, for as long as its report is about the present text. */
+
 import { type Diagnostic, DiagnosticSeverity, type Location, uinteger } from 'vscode-languageserver/node'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
 import { appendTo } from '../wire/collections.js'
 import { type DoubtFinding, type DoubtReport, doubtFindings, isFlaw } from '../wire/doubt.js'
-import type { LastReport, LastReports } from './lastReports.js'
+import type { LastReport } from './lastReports.js'
 import type { Machines } from './machines.js'
-import type { DiagnosticPublisher } from './publisher.js'
+import type { Server } from './server.js'
 
-export function register(machines: Machines, reports: LastReports, publisher: DiagnosticPublisher): void {
+export function register({ machines, reports, publisher }: Server): void {
   const mark = (notebook: string) => {
     const found = new Map<string, Diagnostic[]>()
     for (const doubt of reports.doubtsOf(notebook).filter(({ stale }) => !stale)) {

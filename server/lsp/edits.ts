@@ -84,7 +84,7 @@ export class WorkspaceEdits {
       // U+FFFD suggests that the file is not UTF-8, in which case our offsets would not match the editor's.
       if (!isOpen && text.includes('\uFFFD')) return { refusal: `${name} is not in UTF-8. Open it, and try again.` }
       // In LSP, the version `null` means the file's content on disk.
-      edited.push({ uri: document.uri, version: isOpen ? document.version : null, edits: textEdits(each) })
+      edited.push({ uri: document.uri, version: isOpen ? document.version : null, edits: each })
     }
     const edit: WorkspaceEdit = this.#isVersioned
       ? { documentChanges: edited.map(({ uri, version, edits }) => ({ textDocument: { uri, version }, edits })) }
@@ -102,5 +102,3 @@ export function unlessRefused<T extends object>(answer: T | { readonly refusal: 
   if ('refusal' in answer) throw new ResponseError(LSPErrorCodes.RequestFailed, answer.refusal)
   return answer
 }
-
-export const textEdits = (changes: readonly TextChange[]): TextEdit[] => changes.map((change) => ({ ...change }))

@@ -1,11 +1,10 @@
 /** Tracks the open files that cells may import, including their unsaved changes, and asks for their requests. */
+
 import {
-  type ClientCapabilities,
   CodeActionKind,
   CodeActionRequest,
   CodeLensRequest,
   CompletionRequest,
-  type Connection,
   DefinitionRequest,
   DidChangeTextDocumentNotification,
   DidCloseTextDocumentNotification,
@@ -15,11 +14,9 @@ import {
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import type { TypeService } from '../language/types/typeServiceThread.js'
 import { filePath } from '../wire/editor/fileAddress.js'
 import { notebooksOnDisk } from '../wire/editor/importedFiles.js'
-import type { FileTexts } from './fileTexts.js'
-import type { Importers } from './importers.js'
+import type { Server } from './server.js'
 
 const documentSelector: DocumentSelector = [{ scheme: 'file', pattern: '**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs,json}' }]
 
@@ -33,13 +30,7 @@ const code: DocumentSelector = ['typescript', 'typescriptreact', 'javascript', '
 }))
 
 /** @returns a function that asks the editor for the texts. To be called when the editor is ready for requests. */
-export function register(
-  connection: Connection,
-  types: TypeService,
-  texts: FileTexts,
-  importers: Importers,
-  { textDocument }: ClientCapabilities,
-): () => void {
+export function register({ connection, capabilities, types, texts, machines: { importers } }: Server): () => void {
   const documents = new Map<string, TextDocument>()
   const update = (uri: string) => {
     const path = filePath(uri)
@@ -64,7 +55,7 @@ export function register(
     update(uri)
   })
   return () => {
-    if (!textDocument?.synchronization?.dynamicRegistration) return
+    if (!capabilities.textDocument?.synchronization?.dynamicRegistration) return
     const { client } = connection
     void client.register(DidOpenTextDocumentNotification.type, { documentSelector })
     void client.register(DidCloseTextDocumentNotification.type, { documentSelector })

@@ -1,14 +1,9 @@
 /** Shows the findings of the lint as diagnostics, with a link to the page of the rule and with quick fixes. */
+
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import {
-  type CodeAction,
-  CodeActionKind,
-  type Connection,
-  type Diagnostic,
-  DiagnosticSeverity,
-} from 'vscode-languageserver/node'
+import { type CodeAction, CodeActionKind, type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { Causes, type CompilerError } from '../language/lint/causes.js'
 import { inEditor, isIgnored, lookForProblems, type Problem, severitiesFrom } from '../language/lint/lint.js'
@@ -19,11 +14,11 @@ import { fileAddress } from '../wire/editor/fileAddress.js'
 import { type TypeErrorInFile, typeErrorsInFile } from '../wire/editor/importedFiles.js'
 import { brokenImportsIn } from './brokenImports.js'
 import type { Contributor } from './contributor.js'
-import { type Edited, editOrReason, type WorkspaceEdits } from './edits.js'
+import { type Edited, editOrReason } from './edits.js'
 import type { Machines } from './machines.js'
 import { firstDelayMs, rangeOf } from './notebooks.js'
-import type { DiagnosticPublisher, Hides } from './publisher.js'
-import type { Settings } from './settings.js'
+import type { Hides } from './publisher.js'
+import type { Server } from './server.js'
 
 /** Time without typing before the lint runs, in milliseconds. */
 const debounceMs = 300
@@ -41,14 +36,9 @@ interface Linted {
  * @returns the contributor of the quick fixes
  */
 export function register(
-  connection: Connection,
-  machines: Machines,
-  edits: WorkspaceEdits,
-  publisher: DiagnosticPublisher,
-  settings: Settings,
+  { connection, notebooks, machines, edits, publisher, settings }: Server,
   pages: string,
 ): Contributor {
-  const { notebooks } = machines
   const runs = new Map<string, AbortController>()
   const found = new Map<string, Linted>()
   /** Errors of the editor's own TypeScript, by the URI of their file. */

@@ -1,4 +1,5 @@
 /** Completion, definition, references and renaming for names in machines: states, ids, tags, guards, events, ... */
+
 import type { TextDocumentPositionParams } from 'vscode-languageserver'
 import { type CompletionItem, CompletionItemKind, type LocationLink } from 'vscode-languageserver/node'
 import { type Suggestion, type Suggestions, suggestionsAt } from '../language/machines/names/completions.js'
@@ -6,12 +7,14 @@ import type { Occurrence } from '../language/machines/names/occurrences.js'
 import { refusalOf, written } from '../language/machines/names/renaming.js'
 import { encloses, type Place } from '../language/machines/reading/place.js'
 import { summaryAt } from '../language/summary.js'
+import { isIdentifier } from '../language/syntax.js'
 import type { Contributor } from './contributor.js'
-import { unlessRefused, type WorkspaceEdits } from './edits.js'
+import { unlessRefused } from './edits.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
+import type { Server } from './server.js'
 
-export function machineNames(machines: Machines, edits: WorkspaceEdits): Contributor {
+export function machineNames({ machines, edits }: Server): Contributor {
   const nameAt = (params: TextDocumentPositionParams) => {
     const found = machines.at(params)
     const [here] = found?.occurrences.at(params.textDocument.uri, found.offset) ?? []
@@ -29,7 +32,7 @@ export function machineNames(machines: Machines, edits: WorkspaceEdits): Contrib
       const range = rangeOf(document, suggestions.replace)
       const items = suggestions.items.map((item, order) => itemOf(item, suggestions.form, range, order))
       // TypeScript knows no further names here, unless the index cannot follow the machine.
-      return items.length > 0 ? { items, exclusive: true } : undefined
+      return items.length > 0 ? items : undefined
     },
     summary(params) {
       const found = machines.at(params)
@@ -70,7 +73,7 @@ function itemOf(
   range: ReturnType<typeof rangeOf>,
   order: number,
 ): CompletionItem {
-  const newText = form === 'key' && !/^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(name) ? `'${name}'` : name
+  const newText = form === 'key' && !isIdentifier(name) ? `'${name}'` : name
   return {
     label: name,
     kind: kinds[kind],

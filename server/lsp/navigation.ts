@@ -1,20 +1,21 @@
 /** Navigation from a name to its declarations, its uses and its callers. */
+
 import {
   type CallHierarchyItem,
-  type Connection,
   DocumentHighlightKind,
   type Location,
   type LocationLink,
 } from 'vscode-languageserver/node'
 import type { Callable, Target } from '../language/questions.js'
-import { type Asker, at } from './ask.js'
-import { allAnswers, type Contributor, firstAnswer } from './contributor.js'
+import { at } from './ask.js'
+import { type Contributor, firstAnswer } from './contributor.js'
+import type { Server } from './server.js'
 import { symbolKindOf } from './symbols.js'
 
 /** Go to definition, type definition and implementation. */
-export function registerDefinition(connection: Connection, asker: Asker, contributors: readonly Contributor[]): void {
+export function registerDefinition({ connection, asker }: Server, contributors: readonly Contributor[]): void {
   connection.onDefinition(async (params, token) => {
-    const contributed = await firstAnswer(contributors, (each) => each.definition?.(params, token))
+    const contributed = firstAnswer(contributors, (each) => each.definition?.(params))
     // Every editor with notebooks understands LocationLinks.
     if (contributed) return contributed
     const found = await asker.ask('definition', params.textDocument, at(params.position), token)
@@ -37,14 +38,13 @@ const linkOf = ({ uri, range, nameRange }: Target): LocationLink => ({
 const locationOf = ({ uri, nameRange }: Target): Location => ({ uri, range: nameRange })
 
 /** References to a name in all cells and files, and highlights within a cell. */
-export function registerReferences(connection: Connection, asker: Asker, contributors: readonly Contributor[]): void {
+export function registerReferences({ connection, asker }: Server, contributors: readonly Contributor[]): void {
   connection.onReferences(async (params, token) => {
     const { textDocument, position, context } = params
-    const contributed = await allAnswers(contributors, (each) => each.references?.(params, token))
+    const contributed = contributors.flatMap((each) => each.references?.(params) ?? [])
     if (contributed.length > 0) return contributed
     const asked = { declaration: context.includeDeclaration }
-    const found = await asker.ask('references', textDocument, at(position, asked), token)
-    return found ? [...found] : null
+    return asker.ask('references', textDocument, at(position, asked), token)
   })
   connection.onDocumentHighlight(async ({ textDocument, position }, token) =>
     ((await asker.ask('highlights', textDocument, at(position), token)) ?? []).map(({ range, writes }) => ({
@@ -55,7 +55,7 @@ export function registerReferences(connection: Connection, asker: Asker, contrib
 }
 
 /** Call hierarchy: callers and callees of a function. */
-export function registerCallHierarchy(connection: Connection, asker: Asker): void {
+export function registerCallHierarchy({ connection, asker }: Server): void {
   const { callHierarchy } = connection.languages
   callHierarchy.onPrepare(async ({ textDocument, position }, token) => {
     const notebook = asker.notebooks.findCell(textDocument.uri)?.notebook ?? ''
@@ -65,12 +65,12 @@ export function registerCallHierarchy(connection: Connection, asker: Asker): voi
   callHierarchy.onIncomingCalls(async ({ item }, token) => {
     const { notebook, place } = originOf(item)
     const found = await asker.askNotebook('incomingCalls', notebook, { place }, token)
-    return (found ?? []).map(({ other, ranges }) => ({ from: itemOf(other, notebook), fromRanges: [...ranges] }))
+    return (found ?? []).map(({ other, ranges }) => ({ from: itemOf(other, notebook), fromRanges: ranges }))
   })
   callHierarchy.onOutgoingCalls(async ({ item }, token) => {
     const { notebook, place } = originOf(item)
     const found = await asker.askNotebook('outgoingCalls', notebook, { place }, token)
-    return (found ?? []).map(({ other, ranges }) => ({ to: itemOf(other, notebook), fromRanges: [...ranges] }))
+    return (found ?? []).map(({ other, ranges }) => ({ to: itemOf(other, notebook), fromRanges: ranges }))
   })
 }
 

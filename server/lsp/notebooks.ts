@@ -3,7 +3,6 @@ import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import {
   type Connection,
-  type Disposable,
   Emitter,
   type Event,
   type NotebookCell,
@@ -49,27 +48,25 @@ export class OpenNotebooks {
    * Subscribes to the editor's notebook notifications.
    * @param workspace folder for notebooks that are not saved yet
    */
-  listen(connection: Connection, workspace?: string): Disposable[] {
+  listen(connection: Connection, workspace?: string): void {
     if (workspace) this.#workspace = workspace
     const { synchronization } = connection.notebooks
-    return [
-      synchronization.onDidOpenNotebookDocument(({ notebookDocument: { uri, cells }, cellTextDocuments }) => {
-        this.#notebooks.set(uri, [...cells])
-        this.#drawn.set(uri, new Promise((resolve) => setTimeout(resolve, firstDelayMs).unref()))
-        for (const item of cellTextDocuments) this.#open(uri, item)
-        this.#fire(uri)
-      }),
-      synchronization.onDidChangeNotebookDocument(({ notebookDocument: { uri }, change }) => {
-        if (change.cells) this.#edit(uri, change.cells)
-      }),
-      synchronization.onDidCloseNotebookDocument(({ notebookDocument: { uri }, cellTextDocuments }) => {
-        this.#notebooks.delete(uri)
-        this.#drawn.delete(uri)
-        this.#revisions.set(uri, this.revisionOf(uri) + 1)
-        for (const cell of cellTextDocuments) this.#documents.delete(cell.uri)
-        this.#closed.fire(uri)
-      }),
-    ]
+    synchronization.onDidOpenNotebookDocument(({ notebookDocument: { uri, cells }, cellTextDocuments }) => {
+      this.#notebooks.set(uri, [...cells])
+      this.#drawn.set(uri, new Promise((resolve) => setTimeout(resolve, firstDelayMs).unref()))
+      for (const item of cellTextDocuments) this.#open(uri, item)
+      this.#fire(uri)
+    })
+    synchronization.onDidChangeNotebookDocument(({ notebookDocument: { uri }, change }) => {
+      if (change.cells) this.#edit(uri, change.cells)
+    })
+    synchronization.onDidCloseNotebookDocument(({ notebookDocument: { uri }, cellTextDocuments }) => {
+      this.#notebooks.delete(uri)
+      this.#drawn.delete(uri)
+      this.#revisions.set(uri, this.revisionOf(uri) + 1)
+      for (const cell of cellTextDocuments) this.#documents.delete(cell.uri)
+      this.#closed.fire(uri)
+    })
   }
 
   /** Resolves when the editor has probably drawn the notebook. Work that nobody waits for should wait for this. */

@@ -1,4 +1,5 @@
 /** Refactorings of machines and protocols, as code actions. */
+
 import type { CodeAction, Command } from 'vscode-languageserver/node'
 import { positionAt } from '../language/answers/places.js'
 import type { Edit } from '../language/lint/rule.js'
@@ -7,9 +8,9 @@ import { type Refactoring, refactoringsAt } from '../language/refactor/refactori
 import { renameAt } from '../wire/editor/messages.js'
 import type { Contributor } from './contributor.js'
 import { editOrReason, type WorkspaceEdits } from './edits.js'
-import type { Machines } from './machines.js'
+import type { Server } from './server.js'
 
-export function refactorings(machines: Machines, edits: WorkspaceEdits): Contributor {
+export function refactorings({ machines, edits }: Server): Contributor {
   return {
     codeActions({ textDocument: { uri }, range, context: { only } }) {
       const found = machines.find(uri)

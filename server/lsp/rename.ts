@@ -1,17 +1,13 @@
 /** Renaming across cells and files. */
-import type { Connection } from 'vscode-languageserver/node'
-import { type Asker, at } from './ask.js'
-import { type Contributor, firstAnswer } from './contributor.js'
-import { unlessRefused, type WorkspaceEdits } from './edits.js'
 
-export function registerRename(
-  connection: Connection,
-  asker: Asker,
-  edits: WorkspaceEdits,
-  contributors: readonly Contributor[],
-): void {
+import { at } from './ask.js'
+import { type Contributor, firstAnswer } from './contributor.js'
+import { unlessRefused } from './edits.js'
+import type { Server } from './server.js'
+
+export function registerRename({ connection, asker, edits }: Server, contributors: readonly Contributor[]): void {
   connection.onPrepareRename(async (params, token) => {
-    const contributed = await firstAnswer(contributors, (each) => each.prepareRename?.(params, token))
+    const contributed = firstAnswer(contributors, (each) => each.prepareRename?.(params))
     if (contributed) return contributed
     const found = await asker.askOfText('prepareRename', params.textDocument, at(params.position), token)
     if (!found) return null
@@ -19,7 +15,7 @@ export function registerRename(
     return { range, placeholder }
   })
   connection.onRenameRequest(async (params, token) => {
-    const contributed = await firstAnswer(contributors, (each) => each.rename?.(params, token))
+    const contributed = firstAnswer(contributors, (each) => each.rename?.(params))
     if (contributed) return contributed
     const { textDocument, position, newName: to } = params
     const found = await asker.askOfText('rename', textDocument, at(position, { to }), token)

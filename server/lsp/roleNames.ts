@@ -1,12 +1,13 @@
 /** Definition, references and renaming for roles and their nodes. */
+
 import type { TextDocumentPositionParams } from 'vscode-languageserver/node'
 import { roleAt } from '../language/machines/roles/mentions.js'
 import { type RoleEdits, renamedRole } from '../language/machines/roles/renaming.js'
 import type { Contributor } from './contributor.js'
-import { unlessRefused, type WorkspaceEdits } from './edits.js'
-import type { Machines } from './machines.js'
+import { unlessRefused } from './edits.js'
+import type { Server } from './server.js'
 
-export function roleNames(machines: Machines, edits: WorkspaceEdits): Contributor {
+export function roleNames({ machines, edits }: Server): Contributor {
   const at = (params: TextDocumentPositionParams) => {
     const found = machines.at(params)
     const role = found && roleAt(found.index, found.occurrences, params.textDocument.uri, found.offset)

@@ -1,6 +1,7 @@
 /**
  * Runs cells. Passes requests of the editor to the session of the notebook, and events of the session to the editor.
  */
+
 import { type Connection, ErrorCodes, ResponseError } from 'vscode-languageserver/node'
 import { kernelGone, NotebookSession, type SessionListener } from '../execution/session.js'
 import { getOrMake } from '../wire/collections.js'
@@ -18,31 +19,14 @@ import {
   staleCells,
   walk,
 } from '../wire/editor/messages.js'
-import type { FileTexts } from './fileTexts.js'
-import type { LastReports } from './lastReports.js'
-import type { OpenNotebooks } from './notebooks.js'
 import { answer } from './requests.js'
-
-export interface RunOptions {
-  /** File of the kernel's bundle. */
-  readonly kernelPath: string
-  readonly memoryLimitBytes: number
-  /** Returns true if the workspace is trusted. Called at each run. */
-  readonly trusted: () => boolean
-}
+import type { Server } from './server.js'
 
 /**
  * @param ran called after each run
  * @returns a function that ends all sessions, to be called when the server ends
  */
-export function register(
-  connection: Connection,
-  notebooks: OpenNotebooks,
-  options: RunOptions,
-  reports: LastReports,
-  files: FileTexts,
-  ran: () => void,
-): () => void {
+export function register({ connection, notebooks, texts, reports, kernel }: Server, ran: () => void): () => void {
   const sessions = new Map<string, NotebookSession>()
 
   const sessionOf = (notebook: string): NotebookSession => {
@@ -51,10 +35,9 @@ export function register(
         const message = `The notebook ${notebook} is not open; open it in the editor to run its cells.`
         throw new ResponseError(ErrorCodes.InvalidParams, message)
       }
-      const { kernelPath, memoryLimitBytes, trusted } = options
       const folder = notebooks.folderOf(notebook)
       return new NotebookSession(
-        { kernelPath, notebook, folder, memoryLimitBytes, trusted, background: true, lingers: true },
+        { ...kernel, notebook, folder, background: true, lingers: true },
         reports.listening(notebook, listenerFor(connection, notebook)),
       )
     })
@@ -81,7 +64,7 @@ export function register(
   const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.cellsOf(notebook))
   notebooks.onChange(update)
   // The kernel reads the files that cells import from the disk.
-  files.onChange((where) => {
+  texts.onChange((where) => {
     if (where === 'disk') for (const notebook of sessions.keys()) update(notebook)
   })
   notebooks.onClose((notebook) => {

@@ -1,12 +1,13 @@
 /** Semantic highlighting. */
+
 import {
   type CancellationToken,
-  type Connection,
   type Range,
   SemanticTokensBuilder,
   type TextDocumentIdentifier,
 } from 'vscode-languageserver/node'
-import { type Asker, over } from './ask.js'
+import { over } from './ask.js'
+import type { Server } from './server.js'
 
 /** Token types, in the order of TypeScript's classifier with the format `2020`. */
 const tokenTypes = [
@@ -22,28 +23,21 @@ const tokenTypes = [
   'property',
   'function',
   'method',
-] as const
+]
 
 /** Token modifiers, from the lowest bit up. */
-const tokenModifiers = ['declaration', 'static', 'async', 'readonly', 'defaultLibrary', 'local'] as const
+const tokenModifiers = ['declaration', 'static', 'async', 'readonly', 'defaultLibrary', 'local']
 
 export const semanticTokensCapabilities = {
-  semanticTokensProvider: {
-    legend: { tokenTypes: [...tokenTypes], tokenModifiers: [...tokenModifiers] },
-    full: true,
-    range: true,
-  },
+  semanticTokensProvider: { legend: { tokenTypes, tokenModifiers }, full: true, range: true },
 }
 
-export function registerSemanticTokens(connection: Connection, asker: Asker): void {
+export function registerSemanticTokens({ connection, asker }: Server): void {
   const tokensIn = async (textDocument: TextDocumentIdentifier, range: Range | undefined, token: CancellationToken) => {
-    const document = asker.notebooks.findCell(textDocument.uri)?.document
     const found = await asker.askOfText('tokens', textDocument, range ? over(range) : () => ({}), token)
     const builder = new SemanticTokensBuilder()
-    for (const { start, end, type, modifiers } of (document && found) ?? []) {
-      const { line, character } = document?.positionAt(start) ?? { line: 0, character: 0 }
-      builder.push(line, character, end - start, type, modifiers)
-    }
+    for (const { line, character, length, type, modifiers } of found ?? [])
+      builder.push(line, character, length, type, modifiers)
     // Omit `resultId`, which would tell the editor that the server can send token deltas.
     return { data: builder.build().data }
   }

@@ -18,16 +18,15 @@ export class Settings {
   readonly #asks: boolean
   readonly #follows: boolean
   readonly #changed = new Emitter<void>()
-  #known = new Map<string, Promise<Section>>()
+  readonly #known = new Map<string, Promise<Section>>()
 
   constructor(connection: Connection, { workspace }: ClientCapabilities) {
     this.#connection = connection
     this.#asks = workspace?.configuration === true
-    const forget = () => {
-      this.#known = new Map()
+    connection.onDidChangeConfiguration(() => {
+      this.#known.clear()
       this.#changed.fire()
-    }
-    connection.onDidChangeConfiguration(forget)
+    })
     this.#follows = workspace?.didChangeConfiguration?.dynamicRegistration === true
   }
 

@@ -2,9 +2,10 @@
  * Describes a state under the pointer: its place in the chart, its transitions, the messages that it sends and handles,
  * and a small drawing.
  */
-import { type Connection, type Hover, MarkupKind } from 'vscode-languageserver/node'
+
+import type { Connection } from 'vscode-languageserver/node'
 import type { StateNode } from '../language/machines/machine.js'
-import { type Neighbour, type Neighbours, neighboursOf } from '../language/machines/names/stateNeighbours.js'
+import { type Neighbour, type Neighbours, nameOf, neighboursOf } from '../language/machines/names/stateNeighbours.js'
 import { stateChart } from '../language/machines/stateChart.js'
 import { code } from '../language/summary.js'
 import { type ThemeKind, themeChanged } from '../wire/editor/messages.js'
@@ -14,15 +15,13 @@ import type { Machines } from './machines.js'
 /** @param ink returns the current colour of drawings */
 export function stateHover(machines: Machines, ink: () => string): Contributor {
   return {
-    hover(params): Hover | undefined {
+    hover(params) {
       const found = machines.at(params)
       const here = found?.occurrences.at(params.textDocument.uri, found.offset).find(({ state }) => state)
       if (!found || !here?.state) return undefined
       const { state } = here
       const group = found.occurrences.groups.find((each) => each.machines.includes(state.machine))
-      const range = machines.rangeOf(here.name)
-      const value = describe(state, neighboursOf(state, group), ink())
-      return { contents: { kind: MarkupKind.Markdown, value }, ...(range && { range }) }
+      return { markdown: describe(state, neighboursOf(state, group), ink()), range: machines.rangeOf(here.name) }
     },
   }
 }
@@ -77,9 +76,6 @@ function sent({ sends, complete }: Neighbours): string {
   })
   return [...texts, ...more].join(', ')
 }
-
-const nameOf = ({ path, machine }: StateNode): string =>
-  path.length > 0 ? path.join('.') : (machine.variable?.name ?? 'the machine')
 
 // Colours of the drawings in hovers. The drawings are images, which do not know the colours of the editor.
 

@@ -1,5 +1,5 @@
 /** Finds the machine at a place of the source, lays out its chart, and finds the places of a drawn machine's parts. */
-import type { Connection } from 'vscode-languageserver/node'
+
 import type { ChartThread } from '../charts/chartThread.js'
 import type { Machine } from '../language/machines/machine.js'
 import { machineOutline, type Part, partsOf } from '../language/machines/machineOutline.js'
@@ -10,9 +10,9 @@ import { layoutChart, layoutGraph, placeOfPart, statechartAt, statechartOf } fro
 import type { SourceOffset } from '../wire/editor/places.js'
 import type { Machines } from './machines.js'
 import { answer } from './requests.js'
+import type { Server } from './server.js'
 
-export function register(connection: Connection, machines: Machines, thread: ChartThread): void {
-  const { notebooks } = machines
+export function register({ connection, notebooks, machines }: Server, thread: ChartThread): void {
   const isIndexed = (notebook: string) => machines.all.includes(notebook)
   const logFailure = (what: string) => (error: unknown) => {
     connection.console.error(`${what} was not laid out: ${String(error)}`)

@@ -1,17 +1,10 @@
 /** Structure of cells and of the notebook: outline, folding, selection, and search for symbols in all open notebooks. */
-import {
-  type Connection,
-  type DocumentSymbol,
-  type FoldingRange,
-  type SelectionRange,
-  SymbolKind,
-  SymbolTag,
-  type WorkspaceSymbol,
-} from 'vscode-languageserver/node'
-import type { OutlineEntry, PositionRange } from '../language/questions.js'
-import type { Asker } from './ask.js'
 
-export function registerSymbols(connection: Connection, asker: Asker): void {
+import { type DocumentSymbol, SymbolKind, SymbolTag, type WorkspaceSymbol } from 'vscode-languageserver/node'
+import type { OutlineEntry } from '../language/questions.js'
+import type { Server } from './server.js'
+
+export function registerSymbols({ connection, asker }: Server): void {
   connection.onDocumentSymbol(async ({ textDocument }, token) => {
     const found = await asker.ask('outline', textDocument, () => ({}), token)
     return found ? found.map(documentSymbol) : null
@@ -64,26 +57,9 @@ const kinds: { readonly [kind: string]: SymbolKind | undefined } = {
 }
 
 /** Folding ranges and selection ranges. */
-export function registerStructure(connection: Connection, asker: Asker): void {
-  connection.onFoldingRanges(async ({ textDocument }, token) => {
-    const found = await asker.ask('folding', textDocument, () => ({}), token)
-    return found ? found.map((part): FoldingRange => ({ ...part })) : null
-  })
-  connection.onSelectionRanges(async ({ textDocument, positions }, token) => {
-    const found = await asker.ask(
-      'selection',
-      textDocument,
-      (document) => ({ offsets: positions.map((position) => document.offsetAt(position)) }),
-      token,
-    )
-    return found ? found.flatMap((ranges) => nested(ranges) ?? []) : null
-  })
-}
-
-/** The innermost range, linked to the ranges around it. */
-function nested(ranges: readonly PositionRange[]): SelectionRange | undefined {
-  return ranges.reduceRight<SelectionRange | undefined>(
-    (parent, range) => ({ range, ...(parent && { parent }) }),
-    undefined,
+export function registerStructure({ connection, asker }: Server): void {
+  connection.onFoldingRanges(({ textDocument }, token) => asker.ask('folding', textDocument, () => ({}), token))
+  connection.onSelectionRanges(({ textDocument, positions }, token) =>
+    asker.ask('selection', textDocument, () => ({ positions }), token),
   )
 }

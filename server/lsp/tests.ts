@@ -1,6 +1,5 @@
 /** Lists the checks of a notebook as tests, from its text alone, and their coverage of the machines. */
 
-import type { Connection } from 'vscode-languageserver/node'
 import { headingOf } from '../language/cellFacts.js'
 import type { Machine, Transition } from '../language/machines/machine.js'
 import { type Part, partsOf } from '../language/machines/machineOutline.js'
@@ -13,13 +12,13 @@ import { coverageOf, testsIn } from '../wire/editor/messages.js'
 import type { CoveredPart, CoveredText, CoveredTransition, DeclaredTest } from '../wire/editor/tests.js'
 import type { CheckReport } from '../wire/report.js'
 import { sourceText } from '../wire/text/transitions.js'
-import type { LastReport, LastReports } from './lastReports.js'
+import type { LastReport } from './lastReports.js'
 import type { Machines } from './machines.js'
 import type { OpenNotebooks } from './notebooks.js'
 import { answer } from './requests.js'
+import type { Server } from './server.js'
 
-export function register(connection: Connection, machines: Machines, reports: LastReports): void {
-  const { notebooks } = machines
+export function register({ connection, notebooks, machines, reports }: Server): void {
   answer(connection, testsIn, async ({ notebook }) => {
     await opened(notebooks, notebook)
     await notebooks.drawn(notebook)

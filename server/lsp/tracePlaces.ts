@@ -3,7 +3,6 @@
  * trace.
  */
 
-import type { Connection } from 'vscode-languageserver/node'
 import type { Machine } from '../language/machines/machine.js'
 import { triggerName, triggerText } from '../language/machines/names/triggerText.js'
 import type { DeclaredProtocol } from '../language/machines/reading/declaredProtocol.js'
@@ -17,6 +16,7 @@ import { awaitPlaces } from '../wire/trace/awaits.js'
 import type { Trace } from '../wire/trace/trace.js'
 import type { Machines } from './machines.js'
 import { answer } from './requests.js'
+import type { Server } from './server.js'
 
 const locate = <T extends { readonly place: Place }>(machines: Machines, found: readonly T[]) =>
   found.flatMap(({ place, ...about }) => {
@@ -31,7 +31,7 @@ export function locateStep(machines: Machines, protocol: DeclaredProtocol, trace
   return [...awaits, ...locate(machines, declared)]
 }
 
-export function register(connection: Connection, machines: Machines): void {
+export function register({ connection, machines }: Server): void {
   answer(connection, placesOfTrace, ({ notebook, cell, protocol: name, trace }) => {
     if (!machines.notebooks.has(notebook)) return null
     const protocol = reportedProtocol(machines.of(notebook).index, cell, name, trace.property)
@@ -54,9 +54,7 @@ type Found = Omit<BreakpointPlace, 'uri' | 'range'> & { readonly place: Place }
 
 function breakpointPlaces({ roles, faults, settings, properties }: DeclaredProtocol): Found[] {
   const rolesOf = new Map<Machine, string[]>()
-  for (const { name, machine } of roles) {
-    if (machine) appendTo(rolesOf, machine.origin, name.name)
-  }
+  for (const { name, machine } of roles) if (machine) appendTo(rolesOf, machine.origin, name.name)
   return [
     ...[...rolesOf].flatMap(([machine, names]) => placesInMachine(machine, names)),
     ...roles.flatMap(({ methods = [] }) =>

@@ -1,5 +1,5 @@
 /** Shows counts from the last check beside a machine's source: its local states, and the steps of each transition. */
-import type { Connection } from 'vscode-languageserver/node'
+
 import type { Machine } from '../language/machines/machine.js'
 import { placeKey } from '../language/machines/names/occurrences.js'
 import type { Place } from '../language/machines/reading/place.js'
@@ -9,17 +9,12 @@ import { countsChanged, transitionCounts } from '../wire/editor/messages.js'
 import type { CountPlace } from '../wire/editor/places.js'
 import type { CheckReport, ExercisedRole } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
-import type { LastReport, LastReports } from './lastReports.js'
+import type { LastReport } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { answer } from './requests.js'
-import type { UnsavedImports } from './unsavedImports.js'
+import type { Server } from './server.js'
 
-export function register(
-  connection: Connection,
-  machines: Machines,
-  reports: LastReports,
-  unsaved: UnsavedImports,
-): void {
+export function register({ connection, machines, reports, unsaved }: Server): void {
   answer(connection, transitionCounts, ({ notebook }) =>
     unsaved.of(notebook).length > 0
       ? []

@@ -10,6 +10,7 @@ import type { CellReports } from '../execution/lookAhead.js'
 import type { LinkedCell } from '../language/cells.js'
 import { type DeclaredProtocol, inherits } from '../language/machines/reading/declaredProtocol.js'
 import type { Place } from '../language/machines/reading/place.js'
+import { isAt } from '../language/machines/reading/place.js'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
 import { appendTo } from '../wire/collections.js'
 import { endlessText } from '../wire/estimate.js'
@@ -86,7 +87,7 @@ export function violationPlace(
 ): Place | undefined {
   const { properties, title, base, variable } = protocol
   const own = properties.find((each) => each.name.name === property && !inherits(protocol, each))
-  const hasOwnTitle = title?.source !== base?.title?.source || title?.start !== base?.title?.start
+  const hasOwnTitle = title && !isAt(title, base?.title)
   return [own?.name, hasOwnTitle ? title : undefined, variable, protocol].find(
     (each) => each && notebooks.findCell(each.source),
   )

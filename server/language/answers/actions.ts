@@ -1,10 +1,11 @@
 /** Quick fixes, refactorings, and actions for a whole cell, such as "Organize Imports". */
+
 import ts from 'typescript'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { changesOf, ownChanges } from './edits.js'
-import { positionAt, rangeOfText, spanOf } from './places.js'
+import { changesIn, positionAt, spanOf } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 import { problemsOf } from './problems/cellProblems.js'
 import { withExports } from './problems/unusedImports.js'
@@ -14,9 +15,7 @@ import { formatOfNew, preferencesOf } from './style.js'
 export const isWanted = ({ only }: Asked<'actions'>, kind: string): boolean =>
   !only || only.some((each) => each === '' || kind === each || kind.startsWith(`${each}.`))
 
-export function actionsIn(program: NotebookProgram, id: string, asked: Asked<'actions'>): Action[] {
-  const module = program.module(id)
-  if (!module) return []
+export function actionsIn(program: NotebookProgram, module: CellModule, asked: Asked<'actions'>): Action[] {
   const wants = (kind: string) => isWanted(asked, kind)
   return [
     ...(wants('quickfix') ? quickFixes(program, module, asked) : []),
@@ -35,12 +34,9 @@ export function actionsIn(program: NotebookProgram, id: string, asked: Asked<'ac
 /** Computes the edits of an action that {@link actionsIn} offered lazily; `null` if it changes nothing. */
 export function actionDone(
   program: NotebookProgram,
-  id: string,
-  action: LaterAction,
-  style?: Style,
+  module: CellModule,
+  { action, style }: Asked<'action'>,
 ): ActionDone | null {
-  const module = program.module(id)
-  if (!module) return null
   if (action.type === 'fixAll') {
     const changes = fixAll(program, module, action.fixId, style)
     return changes ? { changes } : null
@@ -59,7 +55,7 @@ export function actionDone(
   const rename = found.renameFilename === module.path ? found.renameLocation : undefined
   const own = found.edits.find(({ fileName }) => fileName === module.path)
   if (rename === undefined || !own) return { changes }
-  return { changes, rename: { uri: id, ...positionAt(textAfter(module, own.textChanges), rename) } }
+  return { changes, rename: { uri: module.cell.id, ...positionAt(textAfter(module, own.textChanges), rename) } }
 }
 
 function quickFixes(
@@ -230,7 +226,7 @@ function imports(mode: ts.OrganizeImportsMode): SourceAction['changes'] {
       preferencesOf(program, style),
     )
     const own = (file?.textChanges ?? []).filter(({ span }) => spanOf(span).end <= cell.text.length)
-    const changes = own.map(({ span, newText }) => ({ range: rangeOfText(cell.text, span), newText }))
+    const changes = changesIn(cell.text, own)
     return changes.length > 0 ? { [cell.id]: { text: cell.text, changes } } : undefined
   }
 }

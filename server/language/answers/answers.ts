@@ -1,21 +1,11 @@
 /** The function that answers each kind of request. */
 
 import type { Answer, Asked, QuestionKind } from '../questions.js'
-import type { NotebookProgram } from '../types/notebookProgram.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { actionDone, actionsIn } from './actions.js'
 import { completionDetailsAt, completionsAt, hoverAt, signatureHelpAt } from './descriptions.js'
 import { formatted, formattedAfter } from './formatting.js'
-import {
-  callablesAt,
-  definitionAt,
-  highlightsAt,
-  implementationAt,
-  incomingCalls,
-  outgoingCalls,
-  referencesAt,
-  symbolsNamed,
-  typeDefinitionAt,
-} from './navigation.js'
+import * as navigation from './navigation.js'
 import { problemsOf } from './problems/cellProblems.js'
 import { typeErrorsOf } from './problems/typeErrors.js'
 import { prepareRename, renamed } from './rename.js'
@@ -23,35 +13,43 @@ import { foldingOf, outlineOf, selectionsAt } from './structure.js'
 import { inlayHintsIn, tokensOf } from './tokens.js'
 
 export type Answers = {
-  readonly [K in QuestionKind]: (program: NotebookProgram, cell: string, asked: Asked<K>) => Answer<K>
+  readonly [K in QuestionKind]: (program: NotebookProgram, cell: string, asked: Asked<K>) => Answer<K> | undefined
 }
+
+/** A request about a cell has no answer if the cell has been removed meanwhile. */
+const inCell =
+  <A, T>(answer: (program: NotebookProgram, module: CellModule, asked: A) => T) =>
+  (program: NotebookProgram, cell: string, asked: A): T | undefined => {
+    const module = program.module(cell)
+    return module && answer(program, module, asked)
+  }
 
 /** @throws ts.OperationCanceledException from `diagnostics` if the program's cancellation token is cancelled */
 export const answers: Answers = {
   diagnostics: (program, cell) => problemsOf(program, cell),
   typeErrors: typeErrorsOf,
-  completion: completionsAt,
-  completionDetails: completionDetailsAt,
-  hover: (program, cell, { offset }) => hoverAt(program, cell, offset),
-  signatureHelp: (program, cell, { offset, trigger, again }) => signatureHelpAt(program, cell, offset, trigger, again),
-  definition: (program, cell, { offset }) => definitionAt(program, cell, offset),
-  typeDefinition: (program, cell, { offset }) => typeDefinitionAt(program, cell, offset),
-  implementation: (program, cell, { offset }) => implementationAt(program, cell, offset),
-  references: (program, cell, { offset, declaration }) => referencesAt(program, cell, offset, declaration),
-  highlights: (program, cell, { offset }) => highlightsAt(program, cell, offset),
-  prepareRename: (program, cell, { offset }) => prepareRename(program, cell, offset),
-  rename: (program, cell, { offset, to }) => renamed(program, cell, offset, to),
-  outline: (program, cell) => outlineOf(program, cell),
-  symbols: (program, _, { query }) => symbolsNamed(program, query),
-  actions: actionsIn,
-  action: (program, cell, { action, style }) => actionDone(program, cell, action, style),
-  format: (program, cell, { style, span }) => formatted(program, cell, style, span),
-  formatTyped: (program, cell, { offset, key, style }) => formattedAfter(program, cell, offset, key, style),
-  folding: (program, cell) => foldingOf(program, cell),
-  selection: (program, cell, { offsets }) => selectionsAt(program, cell, offsets),
-  tokens: (program, cell, { span }) => tokensOf(program, cell, span),
-  inlayHints: (program, cell, { span, style }) => inlayHintsIn(program, cell, span, style),
-  callables: (program, cell, { offset }) => callablesAt(program, cell, offset),
-  incomingCalls: (program, _, { place }) => incomingCalls(program, place),
-  outgoingCalls: (program, _, { place }) => outgoingCalls(program, place),
+  completion: inCell(completionsAt),
+  completionDetails: inCell(completionDetailsAt),
+  hover: inCell(hoverAt),
+  signatureHelp: inCell(signatureHelpAt),
+  definition: inCell(navigation.definitionAt),
+  typeDefinition: inCell(navigation.typeDefinitionAt),
+  implementation: inCell(navigation.implementationAt),
+  references: inCell(navigation.referencesAt),
+  highlights: inCell(navigation.highlightsAt),
+  prepareRename: inCell(prepareRename),
+  rename: inCell(renamed),
+  outline: inCell(outlineOf),
+  symbols: (program, _, { query }) => navigation.symbolsNamed(program, query),
+  actions: inCell(actionsIn),
+  action: inCell(actionDone),
+  format: inCell(formatted),
+  formatTyped: inCell(formattedAfter),
+  folding: inCell(foldingOf),
+  selection: inCell(selectionsAt),
+  tokens: inCell(tokensOf),
+  inlayHints: inCell(inlayHintsIn),
+  callables: inCell(navigation.callablesAt),
+  incomingCalls: (program, _, { place }) => navigation.incomingCalls(program, place),
+  outgoingCalls: (program, _, { place }) => navigation.outgoingCalls(program, place),
 }

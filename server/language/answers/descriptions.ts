@@ -1,4 +1,5 @@
 /** Completions, hovers and signature help of a cell. All ranges are in the cell's own text. */
+
 import ts from 'typescript'
 import { abridged, hasInnerTypes } from '../abridged.js'
 import type { TextSpan } from '../cell.js'
@@ -16,29 +17,26 @@ import { summaryOfType } from '../summary.js'
 import { nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { ownChanges } from './edits.js'
-import { rangeOfText, spanOf, within } from './places.js'
+import { changesIn, spanOf, within } from './places.js'
 import { orderOfEntry } from './ranking.js'
 import { formatOfNew, preferencesOf } from './style.js'
 
 export function completionsAt(
   program: NotebookProgram,
-  id: string,
+  module: CellModule,
   { offset, trigger, style }: Asked<'completion'>,
 ): Completions {
-  const module = program.module(id)
   const triggerCharacter = trigger as ts.CompletionsTriggerCharacter | undefined
   const preferences = preferencesOf(program, style)
   // Exclude Node's two thousand names, which would bury the libraries' completions. A quick fix still imports them.
   const autoImportFileExcludePatterns = [...(preferences.autoImportFileExcludePatterns ?? []), ...program.lentTypes]
-  const found =
-    module &&
-    program.service.getCompletionsAtPosition(
-      module.path,
-      within(module, offset),
-      { ...preferences, autoImportFileExcludePatterns, ...(triggerCharacter && { triggerCharacter }) },
-      formatOfNew(program, style),
-    )
-  const file = module && program.program.getSourceFile(module.path)
+  const found = program.service.getCompletionsAtPosition(
+    module.path,
+    within(module, offset),
+    { ...preferences, autoImportFileExcludePatterns, ...(triggerCharacter && { triggerCharacter }) },
+    formatOfNew(program, style),
+  )
+  const file = program.program.getSourceFile(module.path)
   const snippets = file && !trigger ? snippetsAt(module.cell, file, within(module, offset)) : []
   if (!found) return { entries: [], snippets, incomplete: false }
   // Only the word before the position is replaced. The text after the position stays.
@@ -57,21 +55,18 @@ export function completionsAt(
 
 export function completionDetailsAt(
   program: NotebookProgram,
-  id: string,
+  module: CellModule,
   { offset, name, key, style }: Asked<'completionDetails'>,
 ): CompletionDetails | null {
-  const module = program.module(id)
-  const found =
-    module &&
-    program.service.getCompletionEntryDetails(
-      module.path,
-      within(module, offset),
-      name,
-      formatOfNew(program, style),
-      key?.source,
-      preferencesOf(program, style),
-      key?.data as ts.CompletionEntryData | undefined,
-    )
+  const found = program.service.getCompletionEntryDetails(
+    module.path,
+    within(module, offset),
+    name,
+    formatOfNew(program, style),
+    key?.source,
+    preferencesOf(program, style),
+    key?.data as ts.CompletionEntryData | undefined,
+  )
   if (!found) return null
   const textChanges = (found.codeActions ?? []).flatMap(({ changes }) =>
     changes.flatMap((change) => (change.fileName === module.path ? change.textChanges : [])),
@@ -79,31 +74,31 @@ export function completionDetailsAt(
   const checker = program.program.getTypeChecker()
   const symbol = program.service.getCompletionEntrySymbol(module.path, within(module, offset), name, key?.source)
   return {
-    ...describe(module, name, found),
+    signature: declarationOf(module, name, found.displayParts),
     summary: symbol ? summaryOfType(checker, checker.getTypeOfSymbol(symbol)) : '',
     documentation: documentationOf(found),
-    changes: (ownChanges(module, textChanges) ?? []).map(({ span, newText }) => ({
-      range: rangeOfText(module.cell.text, span),
-      newText,
-    })),
+    changes: changesIn(module.cell.text, ownChanges(module, textChanges) ?? []),
   }
 }
 
-export function hoverAt(program: NotebookProgram, id: string, offset: number): HoverDescription | null {
-  const module = program.module(id)
+export function hoverAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'hover'>,
+): HoverDescription | null {
   const infoOf = (length?: number) =>
-    module && program.service.getQuickInfoAtPosition(module.path, within(module, offset), length)
+    program.service.getQuickInfoAtPosition(module.path, within(module, offset), length)
   const first = infoOf()
   // XState's internal types would exhaust the length limit, and TypeScript would truncate what follows them.
   const found = hasInnerTypes(ts.displayPartsToString(first?.displayParts)) ? infoOf(20_000) : first
-  if (!module || !found) return null
+  if (!found) return null
   const span = spanOf(found.textSpan)
   const checker = program.program.getTypeChecker()
   const file = program.program.getSourceFile(module.path)
   return {
     ...span,
     summary: file ? summaryOfType(checker, checker.getTypeAtLocation(nodeAt(file, span.start))) : '',
-    ...describe(module, module.text.slice(span.start, span.end), found),
+    signature: declarationOf(module, module.text.slice(span.start, span.end), found.displayParts),
     documentation: documentationOf(found),
   }
 }
@@ -136,35 +131,22 @@ function entryOf(entry: ts.CompletionEntry, span: TextSpan | undefined, order: s
 /**
  * Declaration of a name. A name from an earlier cell is shown as that cell declares it, without the generated import.
  */
-function describe(
-  { cell }: CellModule,
-  name: string,
-  { displayParts }: { readonly displayParts?: readonly ts.SymbolDisplayPart[] },
-): { signature: string } {
-  const whole = ts.displayPartsToString(displayParts?.slice())
+function declarationOf({ cell }: CellModule, name: string, parts: ts.SymbolDisplayPart[] | undefined): string {
+  const whole = ts.displayPartsToString(parts)
   const shown = abridged(whole)
-  if (shown === whole && cell.declarations.some((declaration) => declaration.name === name && declaration.imported)) {
-    return { signature: shown }
-  }
+  if (shown === whole && cell.declarations.some((declaration) => declaration.name === name && declaration.imported))
+    return shown
   const signature = shown.replace(/^\(alias\) /, '').replace(/\nimport [\w$]+$/, '')
   const isBareCall = signature !== shown && signature.startsWith(name) && /^[(<]/.test(signature.slice(name.length))
-  return { signature: isBareCall ? `function ${signature}` : signature }
+  return isBareCall ? `function ${signature}` : signature
 }
 
-/**
- * Signature help for a call.
- * @param trigger the typed character, if typing it caused the request
- * @param again true if signature help is already shown
- */
+/** `trigger` is the typed character, if typing it caused the request. `again` is true if help is already shown. */
 export function signatureHelpAt(
   program: NotebookProgram,
-  id: string,
-  offset: number,
-  trigger: string | undefined,
-  again = false,
+  module: CellModule,
+  { offset, trigger, again }: Asked<'signatureHelp'>,
 ): SignatureHelp | null {
-  const module = program.module(id)
-  if (!module) return null
   const character = trigger as ts.SignatureHelpTriggerCharacter | undefined
   const triggerReason: ts.SignatureHelpTriggerReason = again
     ? { kind: 'retrigger', ...(character && { triggerCharacter: character }) }
@@ -189,7 +171,7 @@ function signatureOf(item: ts.SignatureHelpItem): Signature {
     if (index > 0) label += words(item.separatorDisplayParts)
     const start = label.length
     label += words(parameter.displayParts)
-    return { label: [start, label.length] as const, documentation: documentationOf(parameter) }
+    return { label: [start, label.length] as [number, number], documentation: documentationOf(parameter) }
   })
   return {
     label: label + words(item.suffixDisplayParts),

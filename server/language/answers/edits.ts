@@ -1,9 +1,10 @@
 /** Converts TypeScript's edits into changes of cells and files. */
+
 import type ts from 'typescript'
 import type { LinkedCell } from '../cell.js'
 import type { Changes, DocumentChanges } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
-import { documentAt, rangeOfText } from './places.js'
+import { changesIn, documentAt } from './places.js'
 
 /**
  * Changes of the program's files, by the URIs of the documents that an editor shows.
@@ -18,7 +19,7 @@ export function changesOf(program: NotebookProgram, files: readonly ts.FileTextC
     const own = module ? ownChanges(module, textChanges) : textChanges
     if (!own) return undefined
     const { uri, text } = document
-    changes[uri] = { text, changes: own.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText })) }
+    changes[uri] = { text, changes: changesIn(text, own) }
   }
   return changes
 }

@@ -1,30 +1,26 @@
 /** Formats a cell. Needs only its syntax. */
-import type { TextSpan } from '../cell.js'
-import type { Style, TextChange } from '../questions.js'
-import type { NotebookProgram } from '../types/notebookProgram.js'
-import { rangeOfText } from './places.js'
+
+import type { Asked, TextChange } from '../questions.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import { changesIn } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 import { formatOf } from './style.js'
 
-/** The edits that format a cell. @param span range to format. Default: the whole cell. */
-export function formatted(program: NotebookProgram, id: string, style: Style, span?: TextSpan): TextChange[] {
-  const text = program.module(id)?.cell.text ?? ''
-  const service = bareService(text)
+/** The edits that format a cell. Without a span, the whole cell is formatted. */
+export function formatted(_: NotebookProgram, { cell }: CellModule, { style, span }: Asked<'format'>): TextChange[] {
+  const service = bareService(cell.text)
   const changes = span
     ? service.getFormattingEditsForRange(barePath, span.start, span.end, formatOf(style))
     : service.getFormattingEditsForDocument(barePath, formatOf(style))
-  return changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
+  return changesIn(cell.text, changes)
 }
 
 /** Formats the code around a typed `;`, `}` or line end. */
 export function formattedAfter(
-  program: NotebookProgram,
-  id: string,
-  offset: number,
-  key: string,
-  style: Style,
+  _: NotebookProgram,
+  { cell }: CellModule,
+  { offset, key, style }: Asked<'formatTyped'>,
 ): TextChange[] {
-  const text = program.module(id)?.cell.text ?? ''
-  const changes = bareService(text).getFormattingEditsAfterKeystroke(barePath, offset, key, formatOf(style))
-  return changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
+  const changes = bareService(cell.text).getFormattingEditsAfterKeystroke(barePath, offset, key, formatOf(style))
+  return changesIn(cell.text, changes)
 }

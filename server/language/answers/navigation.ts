@@ -1,35 +1,53 @@
 /** Declarations, implementations, uses and callers of a name. */
+
 import ts from 'typescript'
 import { filePath } from '../../wire/editor/fileAddress.js'
-import type { Call, Callable, Definition, FoundSymbol, Highlight, Place, PositionRange, Target } from '../questions.js'
-import type { NotebookProgram } from '../types/notebookProgram.js'
+import type {
+  Asked,
+  Call,
+  Callable,
+  Definition,
+  FoundSymbol,
+  Highlight,
+  Place,
+  PositionRange,
+  Target,
+} from '../questions.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { extentOf, offsetAt, placeOf, rangeIn, textOf, within } from './places.js'
 
-export function definitionAt(program: NotebookProgram, id: string, offset: number): Definition | null {
-  const module = program.module(id)
-  const found = module && program.service.getDefinitionAndBoundSpan(module.path, within(module, offset))
+export function definitionAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'definition'>,
+): Definition | null {
+  const found = program.service.getDefinitionAndBoundSpan(module.path, within(module, offset))
   const origin = found && rangeIn(module, found.textSpan)
   return origin ? { origin, targets: targetsOf(program, found.definitions) } : null
 }
 
-export function typeDefinitionAt(program: NotebookProgram, id: string, offset: number): Target[] {
-  const module = program.module(id)
-  return module
-    ? targetsOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
-    : []
+export function typeDefinitionAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'typeDefinition'>,
+): Target[] {
+  return targetsOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
 }
 
-export function implementationAt(program: NotebookProgram, id: string, offset: number): Target[] {
-  const module = program.module(id)
-  return module
-    ? targetsOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
-    : []
+export function implementationAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'implementation'>,
+): Target[] {
+  return targetsOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
 }
 
-/** All references to the name at an offset of a cell. @param declaration true to include declarations */
-export function referencesAt(program: NotebookProgram, id: string, offset: number, declaration: boolean): Place[] {
-  const module = program.module(id)
-  if (!module) return []
+/** All references to the name at an offset of a cell. With `declaration`, its declarations, too. */
+export function referencesAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset, declaration }: Asked<'references'>,
+): Place[] {
   const at = within(module, offset)
   const entries = (program.service.findReferences(module.path, at) ?? []).flatMap(({ references }) => references)
   // TypeScript marks the import of a name as its declaration, so the real declarations are looked up.
@@ -41,9 +59,11 @@ export function referencesAt(program: NotebookProgram, id: string, offset: numbe
   )
 }
 
-export function highlightsAt(program: NotebookProgram, id: string, offset: number): Highlight[] {
-  const module = program.module(id)
-  if (!module) return []
+export function highlightsAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'highlights'>,
+): Highlight[] {
   const found = program.service.getDocumentHighlights(module.path, within(module, offset), [module.path])
   const spans = (found ?? []).flatMap(({ highlightSpans }) => highlightSpans)
   return spans.flatMap(({ textSpan, kind }) => {
@@ -78,26 +98,16 @@ const maxSymbols = 256
 export function symbolsNamed(program: NotebookProgram, query: string): FoundSymbol[] {
   return program.service.getNavigateToItems(query, maxSymbols, undefined, true).flatMap((item): FoundSymbol[] => {
     const place = item.kind === 'alias' ? undefined : placeOf(program, item.fileName, item.textSpan)
-    if (!place) return []
-    return [
-      {
-        ...place,
-        name: item.name,
-        kind: item.kind,
-        container: item.containerName,
-        deprecated: /\bdeprecated\b/.test(item.kindModifiers),
-      },
-    ]
+    const { name, kind, containerName: container, kindModifiers } = item
+    return place ? [{ ...place, name, kind, container, deprecated: /\bdeprecated\b/.test(kindModifiers) }] : []
   })
 }
 
 // Call hierarchy: callers and callees of a function.
 
-export function callablesAt(program: NotebookProgram, id: string, offset: number): Callable[] {
-  const module = program.module(id)
-  const found = module && program.service.prepareCallHierarchy(module.path, within(module, offset))
-  const items = found === undefined ? [] : Array.isArray(found) ? found : [found]
-  return items.flatMap((item) => callableOf(program, item) ?? [])
+export function callablesAt(program: NotebookProgram, module: CellModule, { offset }: Asked<'callables'>): Callable[] {
+  const found = program.service.prepareCallHierarchy(module.path, within(module, offset))
+  return [found ?? []].flat().flatMap((item) => callableOf(program, item) ?? [])
 }
 
 /** The callers of a function. @param callable source range of the function's name */
@@ -134,17 +144,8 @@ function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): Calla
     const name = placeOf(program, item.file, { start: 0, length: 0 })
     return whole && name && { ...whole, nameRange: name.range, name: '(cell)', kind: item.kind, container: '' }
   }
-  const name = placeOf(program, item.file, item.selectionSpan)
-  const whole = extentOf(program, item.file, item.span)
-  if (!name) return undefined
-  return {
-    uri: name.uri,
-    range: whole?.range ?? name.range,
-    nameRange: name.range,
-    name: item.name,
-    kind: item.kind,
-    container: item.containerName ?? '',
-  }
+  const [target] = targetsOf(program, [{ fileName: item.file, textSpan: item.selectionSpan, contextSpan: item.span }])
+  return target && { ...target, name: item.name, kind: item.kind, container: item.containerName ?? '' }
 }
 
 const rangesOf = (program: NotebookProgram, path: string, spans: readonly ts.TextSpan[]): PositionRange[] =>

@@ -1,9 +1,10 @@
 /** Converts TypeScript's spans to the positions of editors. Generated text has no position. */
+
 import type ts from 'typescript'
 import { bisect } from '../../wire/collections.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
 import type { TextSpan } from '../cell.js'
-import type { Place, Position, PositionRange } from '../questions.js'
+import type { Place, Position, PositionRange, TextChange } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 
 /** A span as TypeScript gives it. */
@@ -67,6 +68,9 @@ export function tsSpan({ start, end }: TextSpan): Span {
 export function rangeOfText(text: string, { start, length }: Span): PositionRange {
   return { start: positionAt(text, start), end: positionAt(text, start + length) }
 }
+
+export const changesIn = (text: string, changes: readonly ts.TextChange[]): TextChange[] =>
+  changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
 
 /** Text of a file, from the program, an editor or the disk; `undefined` if it cannot be read. */
 export function textOf(program: NotebookProgram, path: string): string | undefined {

@@ -3,16 +3,18 @@
 import { posix } from 'node:path'
 import ts from 'typescript'
 import { listedBy } from '../imports.js'
-import type { Renamed, Renaming, TextChange } from '../questions.js'
+import type { Asked, Renamed, Renaming, TextChange } from '../questions.js'
 import { isName } from '../syntax.js'
 import { notebookOf } from '../types/importedNotebooks.js'
-import type { NotebookProgram } from '../types/notebookProgram.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { documentAt, isOwn, rangeIn, rangeOfText, textOf, within } from './places.js'
 import { preferencesOf } from './style.js'
 
-export function prepareRename(program: NotebookProgram, id: string, offset: number): Renaming {
-  const module = program.module(id)
-  if (!module) return { refusal: 'There is nothing to rename here.' }
+export function prepareRename(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'prepareRename'>,
+): Renaming {
   const at = within(module, offset)
   const info = program.service.getRenameInfo(module.path, at, preferencesOf(program))
   if (!info.canRename) return { refusal: info.localizedErrorMessage }
@@ -22,13 +24,12 @@ export function prepareRename(program: NotebookProgram, id: string, offset: numb
   return 'refusal' in found ? found : { range, name: info.displayName }
 }
 
-export function renamed(program: NotebookProgram, id: string, offset: number, to: string): Renamed {
-  const ready = prepareRename(program, id, offset)
+export function renamed(program: NotebookProgram, module: CellModule, { offset, to }: Asked<'rename'>): Renamed {
+  const ready = prepareRename(program, module, { offset })
   if ('refusal' in ready) return ready
   if (isName(ready.name) && !isName(to)) return { refusal: `'${to}' cannot be a name in TypeScript.` }
-  const module = program.module(id)
-  const found = module && occurrencesOf(program, module.path, within(module, offset))
-  if (!found || 'refusal' in found) return found ?? { refusal: 'There is nothing to rename here.' }
+  const found = occurrencesOf(program, module.path, within(module, offset))
+  if ('refusal' in found) return found
   const changes: { [uri: string]: { text: string; changes: TextChange[] } } = {}
   for (const { path, span, prefix, suffix } of found.occurrences) {
     const document = documentAt(program, path)

@@ -1,12 +1,13 @@
 /** Folding ranges, selection ranges and outline of a cell. They need only its syntax. */
+
 import ts from 'typescript'
-import type { FoldingPart, OutlineEntry, PositionRange } from '../questions.js'
-import type { NotebookProgram } from '../types/notebookProgram.js'
-import { positionAt, rangeOfText } from './places.js'
+import type { Asked, FoldingPart, OutlineEntry, Selection } from '../questions.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import { offsetAt, positionAt, rangeOfText } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 
-export function foldingOf(program: NotebookProgram, id: string): FoldingPart[] {
-  const text = program.module(id)?.cell.text ?? ''
+export function foldingOf(_: NotebookProgram, { cell }: CellModule): FoldingPart[] {
+  const { text } = cell
   return bareService(text)
     .getOutliningSpans(barePath)
     .flatMap(({ textSpan, kind }): FoldingPart[] => {
@@ -19,22 +20,19 @@ export function foldingOf(program: NotebookProgram, id: string): FoldingPart[] {
     })
 }
 
-/** For each offset, the ranges around it, the innermost first. */
-export function selectionsAt(program: NotebookProgram, id: string, offsets: readonly number[]): PositionRange[][] {
-  const text = program.module(id)?.cell.text ?? ''
-  const service = bareService(text)
-  return offsets.map((offset) => {
-    const ranges: PositionRange[] = []
-    const place = Math.max(0, Math.min(offset, text.length))
-    let at: ts.SelectionRange | undefined = service.getSmartSelectionRange(barePath, place)
-    for (; at; at = at.parent) ranges.push(rangeOfText(text, at.textSpan))
-    return ranges
+/** For each position, the innermost range around it. */
+export function selectionsAt(_: NotebookProgram, { cell }: CellModule, { positions }: Asked<'selection'>): Selection[] {
+  const service = bareService(cell.text)
+  const selectionOf = ({ textSpan, parent }: ts.SelectionRange): Selection => ({
+    range: rangeOfText(cell.text, textSpan),
+    ...(parent && { parent: selectionOf(parent) }),
   })
+  return positions.map((each) => selectionOf(service.getSmartSelectionRange(barePath, offsetAt(cell.text, each))))
 }
 
-export function outlineOf(program: NotebookProgram, id: string): OutlineEntry[] {
-  const text = program.module(id)?.cell.text ?? ''
-  return (bareService(text).getNavigationTree(barePath).childItems ?? []).flatMap((item) => entryOf(text, item))
+export function outlineOf(_: NotebookProgram, { cell }: CellModule): OutlineEntry[] {
+  const { childItems = [] } = bareService(cell.text).getNavigationTree(barePath)
+  return childItems.flatMap((item) => entryOf(cell.text, item))
 }
 
 function entryOf(
@@ -46,16 +44,9 @@ function entryOf(
   // The outline omits imports, and shows the children of an anonymous function or class in its place.
   if (!span || kind === ts.ScriptElementKind.alias || name === '') return []
   if (name === '<function>' || name === '<class>') return children
-  return [
-    {
-      name,
-      kind,
-      deprecated: /\bdeprecated\b/.test(kindModifiers),
-      range: rangeOfText(text, span),
-      nameRange: rangeOfText(text, nameSpan ?? span),
-      children,
-    },
-  ]
+  const deprecated = /\bdeprecated\b/.test(kindModifiers)
+  const range = rangeOfText(text, span)
+  return [{ name, kind, deprecated, range, nameRange: rangeOfText(text, nameSpan ?? span), children }]
 }
 
 const foldingKinds: { readonly [kind: string]: FoldingPart['kind'] } = {

@@ -1,16 +1,15 @@
 /** Semantic highlighting and inlay hints. */
+
 import ts from 'typescript'
-import type { TextSpan } from '../cell.js'
-import type { InlayHint, Style, Token } from '../questions.js'
-import type { NotebookProgram } from '../types/notebookProgram.js'
+import type { Asked, InlayHint, Token } from '../questions.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { positionAt, tsSpan } from './places.js'
 import { preferencesOf } from './style.js'
 
-/** Semantic tokens of a cell. @param span range to highlight. Default: the whole cell. */
-export function tokensOf(program: NotebookProgram, id: string, span?: TextSpan): Token[] {
-  const module = program.module(id)
-  if (!module) return []
-  const { length } = module.cell.text
+/** Semantic tokens of a cell. Without a span, those of the whole cell. */
+export function tokensOf(program: NotebookProgram, module: CellModule, { span }: Asked<'tokens'>): Token[] {
+  const { text } = module.cell
+  const { length } = text
   const wanted = tsSpan(span ? { start: span.start, end: Math.min(span.end, length) } : { start: 0, end: length })
   const { spans } = program.service.getEncodedSemanticClassifications(
     module.path,
@@ -21,14 +20,17 @@ export function tokensOf(program: NotebookProgram, id: string, span?: TextSpan):
   for (let index = 0; index + 2 < spans.length; index += 3) {
     const [start = 0, size = 0, encoded = 0] = spans.slice(index, index + 3)
     const type = (encoded >> 8) - 1
-    if (type >= 0 && start + size <= length) tokens.push({ start, end: start + size, type, modifiers: encoded & 255 })
+    if (type >= 0 && start + size <= length)
+      tokens.push({ ...positionAt(text, start), length: size, type, modifiers: encoded & 255 })
   }
-  return tokens.sort((a, b) => a.start - b.start)
+  return tokens.sort((a, b) => a.line - b.line || a.character - b.character)
 }
 
-export function inlayHintsIn(program: NotebookProgram, id: string, span: TextSpan, style?: Style): InlayHint[] {
-  const module = program.module(id)
-  if (!module) return []
+export function inlayHintsIn(
+  program: NotebookProgram,
+  module: CellModule,
+  { span, style }: Asked<'inlayHints'>,
+): InlayHint[] {
   const { text } = module.cell
   const wanted = tsSpan({ start: span.start, end: Math.min(span.end, text.length) })
   return program.service

@@ -5,6 +5,7 @@ import { shortened } from '../../wire/text/amounts.js'
 import { markup } from '../../wire/text/markup.js'
 import type { StateNode } from './machine.js'
 import type { Neighbour, Neighbours } from './names/stateNeighbours.js'
+import { nameOf } from './names/stateNeighbours.js'
 
 const characterWidthPx = 7
 const rowHeight = 46
@@ -24,7 +25,7 @@ export function stateChart(state: StateNode, { entered, left, initial }: Neighbo
     Math.max(40, ...texts.map((text) => text.length * characterWidthPx + 16))
   const inWidth = ins.length > 0 ? boxWidth(ins.map(({ name }) => name)) : 0
   const inLabels = ins.length > 0 ? boxWidth(ins.map(({ label }) => label)) + bendWidthPx : initial ? 34 : 8
-  const ownWidth = boxWidth([nameOf(state)])
+  const ownWidth = boxWidth([captionOf(state)])
   const outLabels = outs.length > 0 ? boxWidth(outs.map(({ label }) => label)) + bendWidthPx : 8
   const outWidth = outs.length > 0 ? boxWidth(outs.map(({ name }) => name)) : 0
   const rows = Math.max(1, ins.length, outs.length)
@@ -52,7 +53,7 @@ export function stateChart(state: StateNode, { entered, left, initial }: Neighbo
       : []),
     ...(initial && ins.length > 0 ? [`<circle cx="${own.x}" cy="${own.y}" r="4" fill="currentColor"/>`] : []),
     ...(again ? [loop(own.x, own.y, again.label)] : []),
-    box(own.x, own.y, ownWidth, nameOf(state), true),
+    box(own.x, own.y, ownWidth, captionOf(state), true),
   ]
   const marker =
     '<defs><marker id="a" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" markerHeight="7" orient="auto">' +
@@ -70,12 +71,11 @@ function gathered(neighbours: readonly Neighbour[]): { readonly name: string; re
   return [...found].map(([state, labels]) => {
     const unique = [...new Set(labels)]
     const more = unique.length > 1 ? ` +${unique.length - 1}` : ''
-    return { name: nameOf(state), label: shortened(unique[0] ?? '', 30) + more }
+    return { name: captionOf(state), label: shortened(unique[0] ?? '', 30) + more }
   })
 }
 
-const nameOf = ({ path, machine }: StateNode): string =>
-  shortened(path.length > 0 ? path.join('.') : (machine.variable?.name ?? 'the machine'), 28)
+const captionOf = (state: StateNode): string => shortened(nameOf(state), 28)
 
 function box(x: number, y: number, width: number, name: string, own: boolean): string {
   const style = own

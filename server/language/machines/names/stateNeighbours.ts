@@ -47,6 +47,9 @@ export function neighboursOf(state: StateNode, group: Group | undefined): Neighb
   }
 }
 
+export const nameOf = ({ path, machine }: StateNode): string =>
+  path.length > 0 ? path.join('.') : (machine.variable?.name ?? 'the machine')
+
 /** Label of a transition, such as `on vote [granted]`. */
 export function labelOf(transition: Transition): string {
   const on = triggerText(transition)
