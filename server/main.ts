@@ -1,5 +1,4 @@
 /** The language server. This file only connects its parts. */
-
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import {
@@ -14,7 +13,7 @@ import {
 import { Assistant } from './assistants/assistant.js'
 import type { ToolInputs, ToolName } from './assistants/tools.js'
 import { ChartThread } from './charts/chartThread.js'
-import { startTypeService } from './language/types/typeServiceThread.js'
+import { TypeService } from './language/types/typeServiceThread.js'
 import { typesLayout } from './language/types/typesLayout.js'
 import { acceptFindings } from './lsp/acceptFindings.js'
 import { Asker } from './lsp/ask.js'
@@ -82,7 +81,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   if (options?.store) process.env.PROTOCOL_NOTEBOOK_STORE = options.store
   const places = placesBeside(dirname(resolve(process.argv[1] ?? '.')))
   const typesRoot = options?.typesRoot ?? places.typesRoot
-  const types = startTypeService({
+  const types = new TypeService({
     worker: places.typeWorker,
     typesRoot,
     failed: (message) => connection.window.showErrorMessage(message),

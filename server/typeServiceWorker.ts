@@ -21,7 +21,7 @@ import { releaseMemory } from './threads/idleMemory.js'
 import { getOrMake } from './wire/collections.js'
 
 const port = parentPort
-if (!port) throw new Error('typeServiceWorker is the entry of a worker thread; start it with startTypeService()')
+if (!port) throw new Error('typeServiceWorker is the entry of a worker thread; start it with new TypeService()')
 
 const { typesRoot, urgent } = workerData as TypeServiceStart
 const urgentCount = new Int32Array(urgent)

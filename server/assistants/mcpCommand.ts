@@ -1,6 +1,6 @@
 /** The command `mcp`: serves assistants until their client ends. */
 import { importerIn } from '../execution/bundles.js'
-import { startTypeService, type TypeService } from '../language/types/typeServiceThread.js'
+import { TypeService } from '../language/types/typeServiceThread.js'
 import type { CommandLineOptions, McpCommand } from '../terminal/commands.js'
 
 /** Files that only this command needs. */
@@ -22,7 +22,7 @@ export async function serveAssistants(
   const failed = (message: string) => void errors.write(`protocol-notebook: ${message}\n`)
   let service: TypeService | undefined
   const startedTypes = () => {
-    service ??= startTypeService({ ...types, failed })
+    service ??= new TypeService({ ...types, failed })
     return service
   }
   const assistant = new Assistant({

@@ -2,7 +2,7 @@
 import ts from 'typescript'
 import type { Machine } from './machines/machine.js'
 import type { MachineIndex } from './machines/machineIndex.js'
-import { handledTypes, sendingsOf } from './machines/messages.js'
+import { allSendingsOf, handledTypes } from './machines/messages.js'
 import { nodeAt } from './syntax.js'
 
 interface MachineSummary {
@@ -101,9 +101,9 @@ function summaryOf(machine: Machine): MachineSummary {
   return {
     states: states.slice(1).map(({ path }) => path.join('.')),
     receives: [...declared, ...others.map((type) => ({ type, fields: [] }))],
-    sends: states
-      .flatMap((state) => sendingsOf(state, machine))
-      .flatMap(({ how, messages }) => (how === 'raise' || how === 'emit' ? [] : messages.map(({ type }) => type.name))),
+    sends: allSendingsOf(machine).flatMap(({ how, messages }) =>
+      how === 'raise' || how === 'emit' ? [] : messages.map(({ type }) => type.name),
+    ),
     context: setup?.context?.members.map(({ name }) => name.name) ?? [],
   }
 }

@@ -53,6 +53,12 @@ export function calledName(call: ts.CallExpression): string {
   return name.startsWith('#') ? '' : name
 }
 
+export const isCallee = (node: ts.Node): boolean => ts.isCallExpression(node.parent) && node.parent.expression === node
+
+/** True if a node is another one, or lies within it. */
+export const liesIn = (node: ts.Node | undefined, outer: ts.Node | undefined): boolean =>
+  ts.findAncestor(node, (each) => each === outer) !== undefined
+
 /** `votes` for `votes` and for `context.votes`; `undefined` for any other kind of expression. */
 export function lastName(node: ts.Node): string | undefined {
   const inner = unwrapped(node)

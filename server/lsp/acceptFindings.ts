@@ -1,5 +1,4 @@
 /** The quick fix at a violated property that accepts one of its findings. */
-
 import type { CodeAction } from 'vscode-languageserver/node'
 import { acceptingEdit } from '../init/acceptFix.js'
 import type { Place } from '../language/machines/reading/place.js'

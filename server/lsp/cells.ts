@@ -1,5 +1,4 @@
 /** Registers the language features of cells. TypeScript and the contributors answer their requests. */
-
 import type { ServerCapabilities } from 'vscode-languageserver/node'
 import { codeActionCapabilities, registerCodeActions } from './codeActions.js'
 import { completionCapabilities, registerCompletion } from './completion.js'

@@ -2,7 +2,6 @@
  * Checks protocols while the user types. A short check follows after a pause, and a longer one when the editor is idle.
  * All other work comes first.
  */
-
 import { LookAhead } from '../execution/lookAhead.js'
 import type { Server } from './server.js'
 import { violationsIn } from './violations.js'

@@ -1,5 +1,4 @@
 /** Quick fixes, refactorings, and actions for imports. */
-
 import { type CodeAction, type CodeActionParams, CodeActionTriggerKind } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import type { Action, LaterAction } from '../language/questions.js'

@@ -1,5 +1,4 @@
 /** Completion of names in cells. */
-
 import {
   type CompletionItem,
   CompletionItemKind,

@@ -1,5 +1,4 @@
 /** Answers about cells in addition to those of TypeScript. */
-
 import type {
   CodeAction,
   CodeActionParams,

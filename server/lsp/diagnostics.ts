@@ -1,5 +1,4 @@
 /** Publishes TypeScript's diagnostics of cells, shortly after the last edit. */
-
 import {
   type Diagnostic,
   type DiagnosticRelatedInformation,

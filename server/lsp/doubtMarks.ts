@@ -1,5 +1,4 @@
 /** Shows the findings of `doubt` as diagnostics, for as long as its report is about the present text. */
-
 import { type Diagnostic, DiagnosticSeverity, type Location, uinteger } from 'vscode-languageserver/node'
 import { reportedProtocol } from '../language/machines/stepPlaces.js'
 import { appendTo } from '../wire/collections.js'

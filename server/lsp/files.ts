@@ -1,5 +1,4 @@
 /** Tracks the open files that cells may import, including their unsaved changes, and asks for their requests. */
-
 import {
   CodeActionKind,
   CodeActionRequest,

@@ -1,5 +1,4 @@
 /** *Check This Machine*: finds the machines in a file of the project, and proposes a notebook for one of them. */
-
 import { proposeNotebook } from '../init/firstNotebook.js'
 import { machinesInText } from '../init/reading/fileMachines.js'
 import { importersOf } from '../language/importers.js'

@@ -1,5 +1,4 @@
 /** Formatting of cells: a whole cell, a range, or the code around a typed character. */
-
 import { at, over } from './ask.js'
 import type { Server } from './server.js'
 

@@ -1,5 +1,4 @@
 /** Shows the findings of the lint as diagnostics, with a link to the page of the rule and with quick fixes. */
-
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'

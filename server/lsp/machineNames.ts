@@ -1,5 +1,4 @@
 /** Completion, definition, references and renaming for names in machines: states, ids, tags, guards, events, ... */
-
 import type { TextDocumentPositionParams } from 'vscode-languageserver'
 import { type CompletionItem, CompletionItemKind, type LocationLink } from 'vscode-languageserver/node'
 import { type Suggestion, type Suggestions, suggestionsAt } from '../language/machines/names/completions.js'

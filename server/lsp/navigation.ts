@@ -1,5 +1,4 @@
 /** Navigation from a name to its declarations, its uses and its callers. */
-
 import {
   type CallHierarchyItem,
   DocumentHighlightKind,

@@ -1,5 +1,4 @@
 /** Refactorings of machines and protocols, as code actions. */
-
 import type { CodeAction, Command } from 'vscode-languageserver/node'
 import { positionAt } from '../language/answers/places.js'
 import type { Edit } from '../language/lint/rule.js'

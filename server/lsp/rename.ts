@@ -1,5 +1,4 @@
 /** Renaming across cells and files. */
-
 import { at } from './ask.js'
 import { type Contributor, firstAnswer } from './contributor.js'
 import { unlessRefused } from './edits.js'

@@ -1,5 +1,4 @@
 /** Definition, references and renaming for roles and their nodes. */
-
 import type { TextDocumentPositionParams } from 'vscode-languageserver/node'
 import { roleAt } from '../language/machines/roles/mentions.js'
 import { type RoleEdits, renamedRole } from '../language/machines/roles/renaming.js'

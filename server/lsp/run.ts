@@ -1,7 +1,6 @@
 /**
  * Runs cells. Passes requests of the editor to the session of the notebook, and events of the session to the editor.
  */
-
 import { type Connection, ErrorCodes, ResponseError } from 'vscode-languageserver/node'
 import { kernelGone, NotebookSession, type SessionListener } from '../execution/session.js'
 import { getOrMake } from '../wire/collections.js'

@@ -1,5 +1,4 @@
 /** Semantic highlighting. */
-
 import {
   type CancellationToken,
   type Range,

@@ -2,7 +2,6 @@
  * Describes a state under the pointer: its place in the chart, its transitions, the messages that it sends and handles,
  * and a small drawing.
  */
-
 import type { Connection } from 'vscode-languageserver/node'
 import type { StateNode } from '../language/machines/machine.js'
 import { type Neighbour, type Neighbours, nameOf, neighboursOf } from '../language/machines/names/stateNeighbours.js'

@@ -1,5 +1,4 @@
 /** Finds the machine at a place of the source, lays out its chart, and finds the places of a drawn machine's parts. */
-
 import type { ChartThread } from '../charts/chartThread.js'
 import type { Machine } from '../language/machines/machine.js'
 import { machineOutline, type Part, partsOf } from '../language/machines/machineOutline.js'

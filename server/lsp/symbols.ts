@@ -1,5 +1,4 @@
 /** Structure of cells and of the notebook: outline, folding, selection, and search for symbols in all open notebooks. */
-
 import { type DocumentSymbol, SymbolKind, SymbolTag, type WorkspaceSymbol } from 'vscode-languageserver/node'
 import type { OutlineEntry } from '../language/questions.js'
 import type { Server } from './server.js'

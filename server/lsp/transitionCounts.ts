@@ -1,5 +1,4 @@
 /** Shows counts from the last check beside a machine's source: its local states, and the steps of each transition. */
-
 import type { Machine } from '../language/machines/machine.js'
 import { placeKey } from '../language/machines/names/occurrences.js'
 import type { Place } from '../language/machines/reading/place.js'

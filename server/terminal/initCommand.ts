@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { writeNew } from '../execution/files.js'
 import { proposeNotebook } from '../init/firstNotebook.js'
 import { tooDeep } from '../language/cells.js'
-import { startTypeService } from '../language/types/typeServiceThread.js'
+import { TypeService } from '../language/types/typeServiceThread.js'
 import { fault } from '../nodes/commandEnd.js'
 import type { FileMachine, TrialStage } from '../wire/editor/firstNotebook.js'
 import { listed } from '../wire/text/amounts.js'
@@ -31,7 +31,7 @@ export async function init(
     if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new Error(`There is no file ${file}.`)
     if (!/\.([mc]?[jt]s|[jt]sx)$/.test(file))
       throw new Error(`init takes a TypeScript or JavaScript file, not ${file}.`)
-    const service = startTypeService(types)
+    const service = new TypeService(types)
     signal.addEventListener('abort', () => void service.dispose())
     const choice = { path: resolve(file), ...(machine !== undefined && { machine }) }
     const answer = await proposeNotebook(service, choice, {

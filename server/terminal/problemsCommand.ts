@@ -1,5 +1,5 @@
 /** Finds problems in notebooks without running them, for the commands `lint` and `types`. */
-import { startTypeService } from '../language/types/typeServiceThread.js'
+import { TypeService } from '../language/types/typeServiceThread.js'
 import { plural } from '../wire/text/amounts.js'
 import { chosenNotebooks } from './chosenNotebooks.js'
 import type { CommandLineOptions, ProblemsCommand } from './commands.js'
@@ -70,7 +70,7 @@ async function checkTypes(
   examineAll: ExamineAll,
 ): Promise<ExaminedNotebook[]> {
   const failed = (message: string) => screen.notice(`warning: ${message}`)
-  const service = startTypeService({ ...types, failed })
+  const service = new TypeService({ ...types, failed })
   const notebooks = await examineAll(async (file, cells) => {
     const errors = await typeErrors(service, file, cells, signal)
     return signal.aborted ? undefined : errors.map((error) => findingOfError(error))

@@ -1,6 +1,7 @@
 /** Proposes the option `actors`: what the promises, callbacks and observables of a machine and of its children do. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Pause } from '../draft.js'
 import type { AnalysedMachine, MachineAnalysis } from './analysis.js'
 import { canFail } from './canFail.js'
@@ -111,10 +112,8 @@ function startedBy({ code }: MachineAnalysis, { parts }: AnalysedMachine): Map<s
   const add = (source: Value | undefined, otherwise: string): Started | undefined => {
     if (!source) return undefined
     const named = code.text(source)
-    const name = named ?? otherwise
-    if (!found.has(name))
-      found.set(name, { logic: named === undefined ? source : parts.actors.get(named), invokes: [], inputs: [] })
-    return found.get(name)
+    const logic = named === undefined ? source : parts.actors.get(named)
+    return getOrMake(found, named ?? otherwise, () => ({ logic, invokes: [], inputs: [] }))
   }
   for (const { key, fields } of parts.states)
     for (const invoke of code.items(fields.get('invoke'))) {

@@ -1,7 +1,7 @@
 /** Tells whether the body of an actor can fail. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
-import { childrenOf, containsName } from '../../language/syntax.js'
+import { childrenOf, containsName, isLiteralFunction } from '../../language/syntax.js'
 import type { MachineAnalysis } from './analysis.js'
 
 /** Calls that fail for reasons outside of the program, whatever is known of their types. */
@@ -79,12 +79,7 @@ const isPassedOn = (node: ts.Expression): boolean =>
 
 function usesReject({ expression, arguments: args }: ts.NewExpression): boolean {
   const executor = args?.[0]
-  if (
-    expression.getText() !== 'Promise' ||
-    !executor ||
-    !(ts.isArrowFunction(executor) || ts.isFunctionExpression(executor))
-  )
-    return false
+  if (expression.getText() !== 'Promise' || !executor || !isLiteralFunction(executor)) return false
   const name = executor.parameters[1]?.name.getText()
   return name !== undefined && containsName(executor.body, name)
 }

@@ -2,7 +2,7 @@
 import ts from 'typescript'
 import { Follower, type Value } from '../../language/machines/reading/follow.js'
 import { Sources } from '../../language/machines/reading/sources.js'
-import { isReference, operatorOf, plainName, valueNode } from '../../language/syntax.js'
+import { isIdentifier, isReference, operatorOf, plainName, valueNode } from '../../language/syntax.js'
 
 export type Literal = string | number | boolean
 
@@ -131,8 +131,6 @@ export class Code {
 export const isKey = (node: ts.Node | undefined, key: string): boolean =>
   !!node && ts.isPropertyAssignment(node) && plainName(node.name) === key
 
-export const isName = (text: string): boolean => /^[\p{ID_Start}_$][\p{ID_Continue}$]*$/u.test(text)
-
 /** A value as source text. */
 export const written = (value: Literal): string =>
   typeof value === 'string'
@@ -140,7 +138,7 @@ export const written = (value: Literal): string =>
     : String(value)
 
 /** A key of an object as source text. */
-export const writtenKey = (key: string): string => (isName(key) ? key : written(key))
+export const writtenKey = (key: string): string => (isIdentifier(key) ? key : written(key))
 
 /** An object as source text, from the source texts of its values. */
 export const writtenObject = (fields: readonly (readonly [string, string])[]): string =>

@@ -4,9 +4,9 @@ import ts from 'typescript'
 import { listedBy } from '../../language/imports.js'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
 import { hiddenNames } from '../../language/project/hiddenNames.js'
-import { childrenOf, containsName, hasModifier, unwrapped } from '../../language/syntax.js'
+import { childrenOf, containsName, hasModifier, isIdentifier, unwrapped } from '../../language/syntax.js'
 import type { FileMachine } from '../../wire/editor/firstNotebook.js'
-import { Code, isName } from './code.js'
+import { Code } from './code.js'
 import { type MachineCalls, machineCalls } from './machineParts.js'
 
 export interface FoundMachine extends FileMachine {
@@ -110,7 +110,7 @@ function heldBy(code: Code, value: Value): Held[] {
   const actor = (code.callee(call) === 'start' && code.follower.method(call)?.receiver) || call
   const parts = code.callee(actor) === 'createActor' ? new Map([['logic', argumentOf(actor, 0)]]) : code.entries(value)
   return [...parts].flatMap(([key, part]) => {
-    const calls = part && isName(key) && machineCalls(code, part)
+    const calls = part && isIdentifier(key) && machineCalls(code, part)
     return calls ? [{ calls, suffix: `.${key}` }] : []
   })
 }

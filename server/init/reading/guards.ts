@@ -4,7 +4,7 @@
  */
 import ts from 'typescript'
 import type { Value } from '../../language/machines/reading/follow.js'
-import { operatorOf, plainName, unwrapped, valueNode } from '../../language/syntax.js'
+import { liesIn, operatorOf, plainName, unwrapped, valueNode } from '../../language/syntax.js'
 import type { Guard } from '../draft.js'
 import type { AnalysedMachine, MachineAnalysis } from './analysis.js'
 import { listMethods } from './clues.js'
@@ -102,8 +102,7 @@ function isOpaque({ code, checker }: MachineAnalysis, { parts }: AnalysedMachine
   if (environment.test(node.text)) return true
   if (!declared || !parts.config || declared.getSourceFile().isDeclarationFile) return false
   // A variable of the module, or an argument of the factory, of which only one is made up.
-  const isAround = (scope: ts.Node | undefined) =>
-    ts.findAncestor(parts.config!.node, (each) => each === scope) !== undefined
+  const isAround = (scope: ts.Node) => liesIn(parts.config!.node, scope)
   const parameter = ts.findAncestor(declared, ts.isParameter)
   if (parameter) return isAround(parameter.parent)
   const isVariable = ts.isVariableDeclaration(declared) && !(ts.getCombinedNodeFlags(declared) & ts.NodeFlags.Const)

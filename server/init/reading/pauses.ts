@@ -1,7 +1,7 @@
 /** Tells how long an actor takes whose code only waits for timers. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../language/machines/reading/follow.js'
-import { childrenOf, returnsOf, unwrapped } from '../../language/syntax.js'
+import { childrenOf, liesIn, nodesIn, returnsOf, unwrapped } from '../../language/syntax.js'
 import type { Pause } from '../draft.js'
 import type { MachineAnalysis } from './analysis.js'
 import type { Code } from './code.js'
@@ -117,8 +117,7 @@ function resolvingTimer(code: Code, promise: Value): Timer[] | undefined {
   if (!timer || others.length > 0 || code.callee(timer) !== 'setTimeout') return undefined
   const callback = argumentOf(timer, 0)?.node
   const uses = executor.parameters.flatMap(({ name }) => usesOf(name, executor))
-  const isLate = (use: ts.Node) => ts.findAncestor(use, (each) => each === callback) !== undefined
-  const isSure = isUnconditional(timer.node, executor) && uses.length > 0 && uses.every(isLate)
+  const isSure = isUnconditional(timer.node, executor) && uses.length > 0 && uses.every((use) => liesIn(use, callback))
   return [{ delay: isSure ? argumentOf(timer, 1) : undefined }]
 }
 
@@ -148,6 +147,4 @@ const timersIn = (code: Code, value: Value): Value[] =>
   code.reached([value]).filter((each) => /^set(Timeout|Interval)$/.test(code.callee(each) ?? ''))
 
 const usesOf = (name: ts.Node, root: ts.Node): ts.Node[] =>
-  ts.isIdentifier(root) && root !== name && root.text === name.getText()
-    ? [root]
-    : childrenOf(root).flatMap((child) => usesOf(name, child))
+  nodesIn(root).filter((each) => ts.isIdentifier(each) && each !== name && each.text === name.getText())

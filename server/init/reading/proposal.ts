@@ -3,6 +3,7 @@
 import { basename, dirname, join } from 'node:path'
 import ts from 'typescript'
 import { argumentOf } from '../../language/machines/reading/follow.js'
+import { isIdentifier } from '../../language/syntax.js'
 import type { NotebookProgram } from '../../language/types/notebookProgram.js'
 import type { MachineChoice } from '../../wire/editor/firstNotebook.js'
 import type { Draft, DraftAnswer, Source } from '../draft.js'
@@ -11,7 +12,6 @@ import { proposedActors } from './actors.js'
 import { type AnalysedMachine, MachineAnalysis } from './analysis.js'
 import { proposedBounds } from './bounds.js'
 import { isUsed } from './clues.js'
-import { isName } from './code.js'
 import { eventSamples, ignoredEvents, outsideEvents, sentEvents, takenEvents } from './events.js'
 import { type FoundMachine, machinesIn, plainMachine, uses } from './fileMachines.js'
 import { guardsOf } from './guards.js'
@@ -86,7 +86,10 @@ function roleOf(name: string, file: string): string {
       .replace(/((state)?machine(factory)?|(actor)?logic)?\d*$/i, '')
       .replace(/^./, (letter) => letter.toLowerCase()),
   )
-  return candidates.find((role) => isName(role) && !/^(default|index|messages|stabilised|outside)$/.test(role)) ?? 'app'
+  return (
+    candidates.find((role) => isIdentifier(role) && !/^(default|index|messages|stabilised|outside)$/.test(role)) ??
+    'app'
+  )
 }
 
 /** The machine, or the call that returns it. */

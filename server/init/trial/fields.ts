@@ -1,6 +1,7 @@
 /** The fields of a context, and the conditions with which a bound tells that they have changed. */
+import { isIdentifier } from '../../language/syntax.js'
 import type { JsonValue } from '../../wire/trace/trace.js'
-import { isName, written } from '../reading/code.js'
+import { written } from '../reading/code.js'
 
 const maxDepth = 3
 
@@ -26,7 +27,7 @@ function sizeTest(path: readonly string[], initial: object): string {
 export function fieldsIn(initial: JsonValue, above: readonly string[] = []): Field[] {
   return Object.entries(initial ?? {}).flatMap(([name, value]): Field[] => {
     const path = [...above, name]
-    if (!isName(name) || name.startsWith('$')) return []
+    if (!isIdentifier(name) || name.startsWith('$')) return []
     if (value === null || fieldOf(value, '$undefined')) return [{ path, test: `${accessOf(path)} != null` }]
     if (typeof value !== 'object') return [{ path, test: `${accessOf(path)} !== ${written(value)}` }]
     const [key] = Object.keys(value)

@@ -1,5 +1,4 @@
 /** Quick fixes, refactorings, and actions for a whole cell, such as "Organize Imports". */
-
 import ts from 'typescript'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'

@@ -1,5 +1,4 @@
 /** Completions, hovers and signature help of a cell. All ranges are in the cell's own text. */
-
 import ts from 'typescript'
 import { abridged, hasInnerTypes } from '../abridged.js'
 import type { TextSpan } from '../cell.js'

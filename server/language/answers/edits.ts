@@ -1,5 +1,4 @@
 /** Converts TypeScript's edits into changes of cells and files. */
-
 import type ts from 'typescript'
 import type { LinkedCell } from '../cell.js'
 import type { Changes, DocumentChanges } from '../questions.js'

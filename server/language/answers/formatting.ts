@@ -1,5 +1,4 @@
 /** Formats a cell. Needs only its syntax. */
-
 import type { Asked, TextChange } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { changesIn } from './places.js'

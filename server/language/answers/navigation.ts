@@ -1,5 +1,4 @@
 /** Declarations, implementations, uses and callers of a name. */
-
 import ts from 'typescript'
 import { filePath } from '../../wire/editor/fileAddress.js'
 import type {

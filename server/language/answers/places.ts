@@ -1,5 +1,4 @@
 /** Converts TypeScript's spans to the positions of editors. Generated text has no position. */
-
 import type ts from 'typescript'
 import { bisect } from '../../wire/collections.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'

@@ -1,5 +1,4 @@
 /** Folding ranges, selection ranges and outline of a cell. They need only its syntax. */
-
 import ts from 'typescript'
 import type { Asked, FoldingPart, OutlineEntry, Selection } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'

@@ -1,5 +1,4 @@
 /** Semantic highlighting and inlay hints. */
-
 import ts from 'typescript'
 import type { Asked, InlayHint, Token } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'

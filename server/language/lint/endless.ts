@@ -130,7 +130,7 @@ function comesBefore(transition: Transition, other: Transition): boolean {
 
 // Finds the states that a transition exits and enters, by the rules of XState 5.
 
-export interface Move {
+interface Move {
   /** Exited states: the source state and its ancestors, without those that stay active. */
   readonly exited: readonly StateNode[]
   readonly entered: ReadonlySet<StateNode>

@@ -4,7 +4,7 @@ import ts from 'typescript'
 import { getOrMake } from '../../wire/collections.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { type BindingPath, bindingOf } from '../machines/reading/scopes.js'
-import { childrenOf, isReference, isWrapper, returnsOf, unwrapped } from '../syntax.js'
+import { childrenOf, isLiteralFunction, isReference, isWrapper, returnsOf, unwrapped } from '../syntax.js'
 
 type FunctionNode = ts.FunctionDeclaration | ts.FunctionExpression | ts.ArrowFunction | ts.MethodDeclaration
 
@@ -66,10 +66,7 @@ export class Functions {
 }
 
 export const isFunction = (node: ts.Node): node is FunctionNode =>
-  ts.isFunctionDeclaration(node) ||
-  ts.isFunctionExpression(node) ||
-  ts.isArrowFunction(node) ||
-  ts.isMethodDeclaration(node)
+  isLiteralFunction(node) || ts.isFunctionDeclaration(node) || ts.isMethodDeclaration(node)
 
 /** The keys that lead from an argument of `owner` to the value of an expression. */
 export function pathFromArgument(node: ts.Node, owner: ts.Node): BindingPath | undefined {

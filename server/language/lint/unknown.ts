@@ -1,6 +1,7 @@
 /** Findings about unknown names, with suggestions of the names that were probably meant. */
 
 import { isMisspelt, nearest } from '../../../protocols/model/validation/nearest.js'
+import { listed } from '../../wire/text/amounts.js'
 import type { ImplementationKind, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { implementationOf, usesOf } from '../machines/messages.js'
@@ -25,13 +26,8 @@ export function unknownName(
   if (suggestion === undefined || text === undefined || name.form === 'other')
     return { source, start, end, message: `${message} Add it${alternatives(candidates)}.` }
   const edits = [{ source, start, end, text: written(name, suggestion, text) }]
-  return {
-    source,
-    start,
-    end,
-    message: `${message} Did you mean "${suggestion}"?`,
-    fix: { title: `Change to "${suggestion}"`, edits },
-  }
+  const fix = { title: `Change to "${suggestion}"`, edits }
+  return { source, start, end, message: `${message} Did you mean "${suggestion}"?`, fix }
 }
 
 const maxListedNames = 6
@@ -39,7 +35,7 @@ const maxListedNames = 6
 function alternatives(candidates: readonly string[]): string {
   const names = [...new Set(candidates)].map((each) => `"${each}"`)
   if (names.length === 0 || names.length > maxListedNames) return ''
-  return `, or use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names)}`
+  return `, or use ${listed(names, 'or')}`
 }
 
 /** Advice for a name that is meant as an expression. */

@@ -103,12 +103,11 @@ function readState(reading: Reading, value: Value, place: Place, name?: Name, pa
   return state
 }
 
+const stateTypes = ['atomic', 'compound', 'parallel', 'final', 'history'] as const
+
 function typeOf(reader: Reader, value: Value | undefined, hasStates: boolean): StateNode['type'] {
   const name = reader.name(value)?.name
-  if (name === 'parallel' || name === 'final' || name === 'history' || name === 'atomic' || name === 'compound') {
-    return name
-  }
-  return hasStates ? 'compound' : 'atomic'
+  return stateTypes.find((each) => each === name) ?? (hasStates ? 'compound' : 'atomic')
 }
 
 /** Reads `'first'` or `{ target: 'first' }`. */

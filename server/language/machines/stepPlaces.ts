@@ -130,10 +130,7 @@ export function takenTransition({ origin }: Machine, words: string, id?: Transit
     (transition.order === id?.order ? ordered : 0) +
     (guardOf(transition) === guard ? 4 : 0) +
     (targetOf(transition) === target ? 2 : 0)
-  return named.reduce<Transition | undefined>(
-    (best, each) => (best && fitness(best) >= fitness(each) ? best : each),
-    undefined,
-  )
+  return named.sort((a, b) => fitness(b) - fitness(a))[0]
 }
 
 const isOf = (transition: Transition, { state, on }: TransitionId): boolean =>

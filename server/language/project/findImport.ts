@@ -14,7 +14,7 @@ import { assetKindOf, withoutQuery } from './assets.js'
 import { addCommand, foldersFrom } from './packageManager.js'
 import { packageLocator, plugAndPlayFault } from './plugAndPlay.js'
 import { systemFor } from './projectSystem.js'
-import { baseUrlOf, isInstalled, type Tsconfig, tsconfigOf } from './tsconfigs.js'
+import { isInstalled, type Tsconfig, tsconfigOf } from './tsconfigs.js'
 import { isXState, type XStateCopy, xstateAt } from './xstateCopy.js'
 
 /** A file that is compiled. */
@@ -157,7 +157,7 @@ function advice(specifier: string, folder: string, config: Tsconfig | undefined)
   const alias = Object.keys(config?.options.paths ?? {}).find((pattern) => isAliasOf(pattern, specifier, name))
   if (alias)
     return `"paths" in ${config?.path} has the alias "${alias}", which leads to no such file. Correct one of them.`
-  const base = config && baseUrlOf(config.options)
+  const base = config?.options.baseUrl
   if (base !== undefined && hasEntry(base, name.split('/')[0]))
     return `There is no such file under ${base}, the "baseUrl" of ${config?.path}. Correct the path.`
   const fault = plugAndPlayFault(folder)

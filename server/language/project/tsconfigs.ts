@@ -2,6 +2,7 @@
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import ts from 'typescript'
 import { stampOf } from './fileStamp.js'
+import { foldersFrom } from './packageManager.js'
 import { systemFor } from './projectSystem.js'
 
 export interface Tsconfig {
@@ -43,21 +44,15 @@ export function tsconfigOf(file: string, consulted = new Set<string>()): Tsconfi
   }
   // No project includes the file, but it probably uses the aliases of the nearby sources: prefer a project with
   // aliases.
-  const hasAliases = ({ options }: Parsed) => options.paths !== undefined || baseUrlOf(options) !== undefined
+  const hasAliases = ({ options }: Parsed) => options.paths !== undefined || options.baseUrl !== undefined
   return projects.find((each) => dirname(each.path) === dirname(path) && hasAliases(each)) ?? projects[0]
 }
 
 export const isInstalled = (path: string): boolean => /[\\/]node_modules[\\/]/.test(path)
 
-export const baseUrlOf = (options: ts.CompilerOptions): string | undefined => options.baseUrl
-
 function nearest(folder: string, consulted: Set<string>): string | undefined {
-  for (const name of ['tsconfig.json', 'jsconfig.json']) {
-    const path = join(folder, name)
-    consulted.add(path)
-    if (ts.sys.fileExists(path)) return path
-  }
-  return dirname(folder) === folder ? undefined : nearest(dirname(folder), consulted)
+  const paths = foldersFrom(folder).flatMap((each) => [join(each, 'tsconfig.json'), join(each, 'jsconfig.json')])
+  return paths.find((path) => consulted.add(path) && ts.sys.fileExists(path))
 }
 
 function parsed(path: string): Parsed {

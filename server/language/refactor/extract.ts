@@ -1,6 +1,7 @@
 /** Moves an inline guard or action into `setup` and gives it a name. */
 import ts from 'typescript'
 import type { Effect, Guard, Machine } from '../machines/machine.js'
+import { transitionsOf } from '../machines/messages.js'
 import type { Code } from '../machines/reading/place.js'
 import { contains, propertyOf } from '../syntax.js'
 import { inserted, type Refactoring, type Span, touches } from './refactoring.js'
@@ -9,11 +10,10 @@ export function extractToSetup(machine: Machine, span: Span): Refactoring[] {
   const { setup } = machine
   const options = setup && optionsOf(setup.node)
   if (!setup || !options) return []
-  const transitions = machine.states.flatMap((state) => state.transitions)
-  const guards = transitions.flatMap(({ guard }) => (guard ? inlineGuards(guard) : []))
+  const guards = transitionsOf(machine).flatMap(({ guard }) => (guard ? inlineGuards(guard) : []))
   const actions = machine.states
     .flatMap(({ entry, exit }) => [...entry, ...exit])
-    .concat(transitions.flatMap((transition) => transition.actions))
+    .concat(transitionsOf(machine).flatMap((transition) => transition.actions))
     .filter(isInline)
   const events = setup.events?.complete ? setup.events.members.length : Number.POSITIVE_INFINITY
   return [
@@ -55,7 +55,7 @@ function extracted(
 /** Functions in a guard, including the guards that it combines. */
 function inlineGuards(guard: Guard): Code[] {
   if (guard.kind === 'inline') return ts.isFunctionLike(guard.node) ? [guard] : []
-  return guard.kind === 'and' || guard.kind === 'or' || guard.kind === 'not' ? guard.guards.flatMap(inlineGuards) : []
+  return 'guards' in guard ? guard.guards.flatMap(inlineGuards) : []
 }
 
 const isInline = (effect: Effect): boolean =>

@@ -2,20 +2,16 @@
 import ts from 'typescript'
 import type { Fix } from '../lint/rule.js'
 import type { Code } from '../machines/reading/place.js'
-import { plainName } from '../syntax.js'
+import { propertyNamed } from '../syntax.js'
 import { indentAt, inserted } from './refactoring.js'
 
 export const isKeyBesideOn = (name: string): boolean => /^(?:after|always|entry|exit|invoke)$/.test(name)
 
-const entryOf = ({ properties }: ts.ObjectLiteralExpression, key: string) =>
-  properties.find(({ name }) => name && plainName(name) === key)
-
 /** @returns `undefined` if the state has that key already, or if `on` is written elsewhere */
 export function movedOutOfOn({ node: state, source }: Code, key: string): Fix | undefined {
-  if (!ts.isObjectLiteralExpression(state) || entryOf(state, key)) return undefined
-  const on = entryOf(state, 'on')
-  const events = on && ts.isPropertyAssignment(on) ? on.initializer : undefined
-  const entry = events && ts.isObjectLiteralExpression(events) ? entryOf(events, key) : undefined
+  if (!ts.isObjectLiteralExpression(state) || propertyNamed(state, key)) return undefined
+  const on = propertyNamed(state, 'on')
+  const entry = on && ts.isPropertyAssignment(on) && propertyNamed(on.initializer, key)
   if (!on || !entry) return undefined
   const file = state.getSourceFile()
   const title = `Move "${key}" out of "on"`

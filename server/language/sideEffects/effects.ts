@@ -8,7 +8,7 @@ import ts from 'typescript'
 import { traitsOf } from '../../wire/globals.js'
 import { specifierOf } from '../imports.js'
 import { isXState } from '../project/xstateCopy.js'
-import { assignedBy, nodesIn, unwrapped } from '../syntax.js'
+import { assignedBy, liesIn, nodesIn, unwrapped } from '../syntax.js'
 import { type Bindings, baseOf, constantValue } from './bindings.js'
 
 export const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
@@ -108,7 +108,7 @@ export class Effects {
       if (!called) return !this.#isPureGlobal(value)
       if (seen.has(called)) return false
       seen.add(called)
-      const own = isWithin(called, scope) ? scope : called
+      const own = liesIn(called, scope) ? scope : called
       return ts.forEachChild(called, (child) => this.#acts(child, own, seen)) ?? false
     }
     const callee = unwrapped(call.expression)
@@ -132,7 +132,7 @@ export class Effects {
   /** True for a variable of the scope, and for a member of an object that the scope has made. */
   #isOwn({ changed, isObject }: Change, scope: ts.Node): boolean {
     const declared = ts.isIdentifier(changed) ? this.#bindings.declarationOf(changed) : undefined
-    if (!declared || !isWithin(declared, scope)) return isObject && isFresh(changed)
+    if (!declared || !liesIn(declared, scope)) return isObject && isFresh(changed)
     const value = constantValue(declared)
     return !isObject || (value !== undefined && isFresh(value))
   }
@@ -162,12 +162,12 @@ export class Effects {
       return !isFresh(base) && !this.#isPureGlobal(base.expression) && this.#mayBeShared(base.expression, within)
     if (!ts.isIdentifier(base)) return false
     const declared = this.#bindings.declarationOf(base)
-    if (!declared || !isWithin(declared, within)) return true
+    if (!declared || !liesIn(declared, within)) return true
     const holder = ts.findAncestor(declared, (node) => ts.isParameter(node) || ts.isVariableDeclaration(node))
     if (holder && ts.isParameter(holder)) return !ts.isCallExpression(holder.parent.parent)
     const value = holder && ts.isVariableDeclaration(holder) ? holder.initializer : undefined
     // Follow only an initialiser that ends before this use, or `var a = a` would recurse forever.
-    return !value || isWithin(base, value) || value.end > base.pos || this.#mayBeShared(value, within)
+    return !value || liesIn(base, value) || value.end > base.pos || this.#mayBeShared(value, within)
   }
 }
 
@@ -225,5 +225,3 @@ const enclosingFunction = (node: ts.Node): ts.Node | undefined =>
     const callee = ts.isCallExpression(each.parent) ? each.parent.expression : undefined
     return !(callee && ts.isPropertyAccessExpression(callee) && callingMethods.has(callee.name.text))
   })
-
-const isWithin = (node: ts.Node, scope: ts.Node): boolean => !!ts.findAncestor(node, (each) => each === scope)

@@ -11,16 +11,8 @@ export class EditedFiles {
     else this.#files.set(fileKey(path), { text, version: `edited ${++this.#count}` })
   }
 
-  textOf(path: string): string | undefined {
-    return this.#find(path)?.text
-  }
-
-  versionOf(path: string): string | undefined {
-    return this.#find(path)?.version
-  }
-
   // Called for every path that TypeScript probes, so it skips `fileKey` in the usual case that no file is open.
-  #find(path: string) {
+  get(path: string): { readonly text: string; readonly version: string } | undefined {
     return this.#files.size === 0 ? undefined : this.#files.get(fileKey(path))
   }
 }

@@ -325,7 +325,7 @@ export class NotebookProgram {
 
   #textInMemory(path: string): string | undefined {
     if (path === this.#bundlerPath) return bundlerDeclarations
-    return (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#edited.textOf(path)
+    return (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#edited.get(path)?.text
   }
 
   /** Installed files do not change while the server runs. The user's files may. */
@@ -339,7 +339,7 @@ export class NotebookProgram {
     const notebook = this.importedAt(path)?.notebook
     if (notebook !== undefined) return this.#versionOf(notebook)
     if (this.#isInstalled(path)) return this.#emptied(path) ? '0' : '1'
-    return this.#edited.versionOf(path) ?? stampOf(path)
+    return this.#edited.get(path)?.version ?? stampOf(path)
   }
 }
 

@@ -60,10 +60,7 @@ export class RequestQueue {
 
   #remove(matches: (queued: QueuedRequest) => boolean): void {
     for (let i = this.#waiting.length - 1; i >= 0; i--) {
-      const queued = this.#waiting[i]
-      if (!queued || !matches(queued)) continue
-      this.#waiting.splice(i, 1)
-      this.#drop(queued.id)
+      if (matches(this.#waiting[i])) this.#drop(this.#waiting.splice(i, 1)[0].id)
     }
   }
 }
@@ -72,16 +69,11 @@ export class RequestQueue {
  * Kinds of requests that may take long and that nobody waits for. All other requests interrupt them, and they start
  * again afterwards.
  */
-export const canWait: ReadonlySet<QuestionKind> = new Set<QuestionKind>(['diagnostics', 'tokens', 'inlayHints'])
+export const canWait: ReadonlySet<QuestionKind> = new Set(['diagnostics', 'tokens', 'inlayHints'])
 /** Kinds of requests about the caret. Only the newest request of a kind matters, in whichever cell it is. */
-const followsCaret: ReadonlySet<QuestionKind> = new Set<QuestionKind>([
-  'completion',
-  'hover',
-  'signatureHelp',
-  'highlights',
-])
+const followsCaret: ReadonlySet<QuestionKind> = new Set(['completion', 'hover', 'signatureHelp', 'highlights'])
 /** Kinds of requests about a whole cell. Only the newest request of a kind matters for each cell. */
-const showsCell: ReadonlySet<QuestionKind> = new Set<QuestionKind>(['diagnostics', 'outline', 'folding'])
+const showsCell: ReadonlySet<QuestionKind> = new Set(['diagnostics', 'outline', 'folding'])
 
 function overtakes(newer: TypeRequest, older: TypeRequest): boolean {
   if (newer.kind !== older.kind) return false

@@ -16,10 +16,6 @@ export interface TypeServiceOptions {
   readonly advice?: string
 }
 
-export function startTypeService(options: TypeServiceOptions): TypeService {
-  return new TypeService(options)
-}
-
 const maxStarts = 4
 
 /**

@@ -14,30 +14,26 @@ const digests = new WeakMap<ts.SourceFile, string>()
 
 /** What is known for one version of XState. */
 export class Variances {
-  readonly #table: VarianceTable
+  /** Those of XState and of our library, which do not depend on the rest of a project. */
+  readonly table: VarianceTable
   readonly #isOwn: (path: string) => boolean
   readonly #others = new WeakMap<ts.Declaration, readonly number[]>()
 
   /** @param isOwn true for the declaration files of `protocol-notebook` */
   constructor(isOwn: (path: string) => boolean, table: VarianceTable = {}) {
     this.#isOwn = isOwn
-    this.#table = table
-  }
-
-  /** Those of XState and of our library, which do not depend on the rest of a project. */
-  get table(): VarianceTable {
-    return this.#table
+    this.table = table
   }
 
   get(declaration: ts.Declaration): readonly number[] | undefined {
     const key = this.#keyOf(declaration)
-    return key ? this.#table[key] : this.#others.get(declaration)
+    return key ? this.table[key] : this.#others.get(declaration)
   }
 
   set(declaration: ts.Declaration, variances: readonly number[]): void {
     const key = this.#keyOf(declaration)
     const { fileName } = declaration.getSourceFile()
-    if (key) this.#table[key] = variances
+    if (key) this.table[key] = variances
     // A declaration file of the user's may refer to files that change.
     else if (isInstalled(fileName) || /\/lib\.[\w.]+\.d\.ts$/.test(fileName)) this.#others.set(declaration, variances)
   }

@@ -1,6 +1,6 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
 import { bundleOf } from '../../execution/bundles.js'
-import { startTypeService, type TypeService } from '../../language/types/typeServiceThread.js'
+import { TypeService } from '../../language/types/typeServiceThread.js'
 import { appendTo } from '../../wire/collections.js'
 import { ResultCache } from '../cache/resultCache.js'
 import type { CommandLineOptions, DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
@@ -28,7 +28,7 @@ export async function runNotebooks(
   const services: TypeService[] = []
   // Notebooks that run at the same time would wait for each other if they shared one thread of TypeScript.
   const typeService = (job: number) => {
-    services[job] ??= startTypeService({
+    services[job] ??= new TypeService({
       ...types,
       failed: (message) => screen.notice(`warning: ${message}`),
     })

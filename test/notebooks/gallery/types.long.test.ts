@@ -6,14 +6,14 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { parseNotebook } from '../../../notebooks/format/index.js'
-import { startTypeService, type TypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { typeService } from '../../bundles.js'
 import { fileOf, originals } from './notebooks.js'
 
 let types: TypeService
 const failures: string[] = []
 before(() => {
-  types = startTypeService({ ...typeService, failed: (message) => failures.push(message) })
+  types = new TypeService({ ...typeService, failed: (message) => failures.push(message) })
 })
 after(async () => {
   await types.dispose()

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { typeService } from '../../bundles.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
-const types = startTypeService({
+const types = new TypeService({
   ...typeService,
 })
 after(() => types.dispose())

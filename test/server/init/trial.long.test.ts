@@ -7,7 +7,7 @@ import { after, test } from 'node:test'
 import { CellRunner } from '../../../server/init/cellRunner.js'
 import { notebookText } from '../../../server/init/notebookText.js'
 import { repair } from '../../../server/init/trial/repair.js'
-import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { briefReportText } from '../../../server/text/briefReport.js'
 import { plain } from '../../../server/text/style.js'
 import { kernelPath, typeService } from '../../bundles.js'
@@ -16,7 +16,7 @@ import { root } from '../../docs/pages.js'
 const folder = mkdtempSync(join(tmpdir(), 'trial-'))
 cpSync(join(root, 'test/server/init/fixtures'), folder, { recursive: true })
 const path = join(folder, 'all.protocol.md')
-const types = startTypeService(typeService)
+const types = new TypeService(typeService)
 const runner = new CellRunner(path, { kernelPath, memoryLimitBytes: 2 ** 30, trusted: () => true })
 after(async () => {
   await Promise.all([types.dispose(), runner.stop()])

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { runInNewContext } from 'node:vm'
-import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { typeService } from '../../bundles.js'
 
 const calls = [
@@ -43,7 +43,7 @@ function fails(call: string): boolean {
 }
 
 test('a call of a recent built-in has a type error exactly if it fails in this Node.js', async (context) => {
-  const types = startTypeService({ ...typeService, failed: assert.fail })
+  const types = new TypeService({ ...typeService, failed: assert.fail })
   context.after(() => types.dispose())
   const path = join(tmpdir(), 'recent.protocol.md')
   types.update({ uri: path, path, cells: calls.map((text, index) => ({ id: String(index), text })) })
@@ -55,7 +55,7 @@ test('a call of a recent built-in has a type error exactly if it fails in this N
 })
 
 test("Node's modules have the types of this Node.js, also in a project with earlier ones", async (context) => {
-  const types = startTypeService({ ...typeService, failed: assert.fail })
+  const types = new TypeService({ ...typeService, failed: assert.fail })
   const folder = fs.mkdtempSync(join(tmpdir(), 'protocol-notebook-types-'))
   context.after(() => {
     types.dispose()

@@ -6,14 +6,14 @@ import { dirname, join, resolve } from 'node:path'
 import { after, test } from 'node:test'
 import ts from 'typescript'
 import { sampleCell } from '../../../server/language/types/sampleCell.js'
-import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { driversTypes, libraryFolder, typesLayout } from '../../../server/language/types/typesLayout.js'
 import { typeService } from '../../bundles.js'
 
 const checkout = resolve(import.meta.dirname, '../../../..')
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
 process.env.XDG_CACHE_HOME = join(folder, 'cache')
-const types = startTypeService({ ...typeService, failed: assert.fail })
+const types = new TypeService({ ...typeService, failed: assert.fail })
 after(async () => {
   await types.dispose()
   rmSync(folder, { recursive: true })

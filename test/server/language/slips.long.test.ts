@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { startTypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { typeService } from '../../bundles.js'
 import { asyncCode, asyncSlips } from './slips/asyncCode.js'
 import { newcomersSlips } from './slips/newcomers.js'
 import { lineAt, type Underline, underlinedIn } from './slips/underlined.js'
 
-const types = startTypeService({ ...typeService, failed: assert.fail })
+const types = new TypeService({ ...typeService, failed: assert.fail })
 after(() => types.dispose())
 
 const right = `import { assign, setup, enqueueActions, raise } from 'xstate'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { after, before } from 'node:test'
 import type { CellProblem } from '../../../server/language/questions.js'
-import { startTypeService, type TypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/language/types/typeServiceThread.js'
 import { fileAddress } from '../../../server/wire/editor/fileAddress.js'
 import { typeService } from '../../bundles.js'
 import { longTest, scaledTest, test } from '../../effort.js'
@@ -19,7 +19,7 @@ let types: TypeService
 const failures: string[] = []
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), 'protocol-notebook-'))
-  types = startTypeService({ ...typeService, failed: (message) => failures.push(message) })
+  types = new TypeService({ ...typeService, failed: (message) => failures.push(message) })
 })
 after(async () => {
   await types.dispose()
@@ -302,7 +302,7 @@ longTest('a thread that dies is started again, a few times', async () => {
   const givenUp = new Promise<void>((resolve) => {
     last = resolve
   })
-  const dying = startTypeService({
+  const dying = new TypeService({
     worker: new URL('data:text/javascript,throw new Error("out of order")'),
     typesRoot: checkout,
     failed: (message) => {

@@ -30,6 +30,8 @@ const unknownName = new Set([
   18004, // No value exists in scope for the shorthand property '{0}'.
 ])
 
+const plainError = { severity: 'error', unnecessary: false, deprecated: false, related: [] } as const
+
 /**
  * Problems of a cell, in the order of its text.
  * @param errorsOnly true to leave out suggestions, which take time
@@ -43,9 +45,7 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
   const otherXState = otherXStateIn(cell, path)
   if (otherXState) return [otherXState]
   const fault = syntaxFaultOf(cell)
-  const problems: CellProblem[] = fault
-    ? [{ ...fault, severity: 'error', unnecessary: false, deprecated: false, related: [] }]
-    : []
+  const problems: CellProblem[] = fault ? [{ ...fault, ...plainError }] : []
   // TypeScript would complain about the labels and commas of the block.
   if (bareObjectIn(cell)) return problems
   const add = (diagnostic: ts.Diagnostic) => {
@@ -155,11 +155,8 @@ function otherXStateIn({ imports }: LinkedCell, path: string): CellProblem | und
     if (typeOnly || isOwnModule(specifier) || isXState(specifier)) continue
     const found = findImport(specifier, path)
     const message = found.kind === 'file' && xstateRefusalOf(found.path)
-    if (message)
-      return { start, end, message, code, severity: 'error', unnecessary: false, deprecated: false, related: [] }
+    // Runs omit this code from their type errors, and report the import themselves.
+    if (message) return { start, end, message, code: cannotFindModule, ...plainError }
   }
   return undefined
 }
-
-/** TypeScript's "Cannot find module". Runs omit this code from their type errors, and report the import themselves. */
-const code = 2307

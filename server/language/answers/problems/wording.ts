@@ -6,44 +6,14 @@ import ts from 'typescript'
 import { hasInnerTypes } from '../../abridged.js'
 import { nodeAt } from '../../syntax.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
-import {
-  isInAsyncCode,
-  keyOfPrisma,
-  missingAsync,
-  missingSleep,
-  missingState,
-  rejectedHandler,
-  serviceAsClient,
-  thisAsState,
-  unlistedService,
-  untypedEvent,
-  untypedTable,
-  wrongServices,
-  wrongTable,
-} from './wording/asyncCode.js'
+import * as asyncCode from './wording/asyncCode.js'
 import { functionInMessage, needlessCall, needlessNew, wrongArguments } from './wording/calls.js'
 import { fallback } from './wording/fallback.js'
 import { type Found, isCallOfLibrary, type Worded } from './wording/found.js'
 import { repeatedKey, unknownKey } from './wording/keys.js'
 import { misplacedAction, missingInput, missingSender, unknownImplementation } from './wording/machines.js'
-import {
-  absentOwner,
-  destructuredParameters,
-  missingAwait,
-  nodeAsIndex,
-  outerName,
-  positionalParameters,
-  unknownMember,
-} from './wording/members.js'
-import {
-  defaultImport,
-  laterBuiltIn,
-  typeAsValue,
-  unknownExport,
-  unknownModule,
-  unknownName,
-  wrongEventType,
-} from './wording/names.js'
+import * as members from './wording/members.js'
+import * as names from './wording/names.js'
 import { wrongProperties } from './wording/properties.js'
 import { isCallOfExport } from './wording/types.js'
 import { wrongComparison, wrongOperand, wrongStep, wrongValue } from './wording/values.js'
@@ -67,7 +37,7 @@ export function worded(program: NotebookProgram, diagnostic: ts.Diagnostic): ts.
     lines.some((line) => hasInnerTypes(line) || ourTypes.test(line)) ||
     ts.findAncestor(node, (each) => isCallOfLibrary(each) || isCallOfExport(found, each)) !== undefined
   const general = isOurs ? wordings : wordingsOfAnyCode
-  for (const word of isInAsyncCode(node) ? [...wordingsOfAsyncCode, ...general] : general) {
+  for (const word of asyncCode.isInAsyncCode(node) ? [...wordingsOfAsyncCode, ...general] : general) {
     const { message, at } = word(found) ?? {}
     if (message === undefined) continue
     const place = at && { start: at.getStart(), length: at.getWidth() }
@@ -85,34 +55,34 @@ const ourTypes = /\b(?:\w+Report|\w*Statistics|Verdict|Protocol|NodeView)\b/
 type Wording = (found: Found) => Worded
 
 const wordingsOfAnyCode: readonly Wording[] = [
-  laterBuiltIn,
-  unknownName,
-  unknownExport,
-  defaultImport,
-  unknownModule,
-  missingAwait,
-  wrongEventType,
+  names.laterBuiltIn,
+  names.unknownName,
+  names.unknownExport,
+  names.defaultImport,
+  names.unknownModule,
+  members.missingAwait,
+  names.wrongEventType,
   needlessNew,
 ]
 
 /** In handlers and services, these come before the others. */
 const wordingsOfAsyncCode: readonly Wording[] = [
-  missingAsync,
-  rejectedHandler,
-  missingAwait,
-  positionalParameters,
-  unlistedService,
-  serviceAsClient,
-  thisAsState,
-  keyOfPrisma,
-  untypedEvent,
-  missingState,
-  missingSleep,
-  wrongTable,
-  untypedTable,
-  wrongServices,
+  asyncCode.missingAsync,
+  asyncCode.rejectedHandler,
+  members.missingAwait,
+  members.positionalParameters,
+  asyncCode.unlistedService,
+  asyncCode.serviceAsClient,
+  asyncCode.thisAsState,
+  asyncCode.keyOfPrisma,
+  asyncCode.untypedEvent,
+  asyncCode.missingState,
+  asyncCode.missingSleep,
+  asyncCode.wrongTable,
+  asyncCode.untypedTable,
+  asyncCode.wrongServices,
   unknownKey,
-  unknownMember,
+  members.unknownMember,
 ]
 
 /** The first that applies is taken. */
@@ -120,10 +90,10 @@ const wordings: readonly Wording[] = [
   wrongProperties,
   ...wordingsOfAnyCode,
   repeatedKey,
-  typeAsValue,
-  positionalParameters,
-  destructuredParameters,
-  outerName,
+  names.typeAsValue,
+  members.positionalParameters,
+  members.destructuredParameters,
+  members.outerName,
   missingInput,
   missingSender,
   misplacedAction,
@@ -133,9 +103,9 @@ const wordings: readonly Wording[] = [
   unknownImplementation,
   wrongStep,
   unknownKey,
-  unknownMember,
-  nodeAsIndex,
-  absentOwner,
+  members.unknownMember,
+  members.nodeAsIndex,
+  members.absentOwner,
   wrongOperand,
   wrongComparison,
   wrongValue,

@@ -23,7 +23,8 @@ export const unreachableState: Rule = {
       for (const state of machine.states) {
         const { name, parent, type, key } = state
         if (!name || !parent || entered.has(state) || !entered.has(parent) || type === 'history') continue
-        yield unreachable(key, name)
+        const message = `The state "${key}" is never entered: no transition leads to it, and it is not initial. Add a transition to it, or remove the state.`
+        yield { ...name, message }
       }
     }
   },
@@ -31,11 +32,6 @@ export const unreachableState: Rule = {
 
 const hasUnknownTarget = ({ initial, transitions }: StateNode): boolean =>
   initial?.missing === true || transitions.some(({ targets }) => targets.some(({ missing }) => missing))
-
-const unreachable = (key: string, place: Finding | StateNode['place']): Finding => ({
-  ...place,
-  message: `The state "${key}" is never entered: no transition leads to it, and it is not initial. Add a transition to it, or remove the state.`,
-})
 
 /** States that transitions can enter. Guards are ignored. */
 function enteredIn({ root }: Machine): Set<StateNode> {

@@ -38,12 +38,8 @@ const renamedKeys = new Map(
 /** Only a misspelt or renamed key of a state or a transition is surely a mistake. Any other may be the author's data. */
 function harmOf(key: string, known: readonly string[]): Finding['harm'] {
   if (obsoleteKeys.includes(key)) return 'none'
-  const isMistake =
-    known.includes(renamedKeys.get(key) ?? '') ||
-    isMisspelt(
-      key,
-      known.filter((each) => each !== 'parent'),
-    )
+  const candidates = known.filter((each) => each !== 'parent')
+  const isMistake = known.includes(renamedKeys.get(key) ?? '') || isMisspelt(key, candidates)
   return isMistake && known !== invokeKeys ? undefined : 'possible'
 }
 
@@ -97,12 +93,8 @@ export function unknownKeysOf(index: MachineIndex, { states }: Machine): Finding
       const meant = fix ? undefined : meantBy(key.name, free)
       const harm = harmOf(key.name, known)
       if (meant) return { ...unknownName(index, key, problem, known, meant), harm }
-      const advice =
-        fix ??
-        `Use one of ${known
-          .slice(0, maxListedKeys)
-          .map((name) => `\`${name}\``)
-          .join(', ')}.`
+      const usual = known.slice(0, maxListedKeys).map((name) => `\`${name}\``)
+      const advice = fix ?? `Use one of ${usual.join(', ')}.`
       // Keys that belong in the same place lack one pair of braces.
       if (harm && moves.has(advice)) return []
       moves.add(advice)

@@ -1,4 +1,5 @@
 /** Rules about events, implementations, nodes, properties, states and tags that nothing declares. */
+import { isDeepStrictEqual } from 'node:util'
 import ts from 'typescript'
 import { isMisspelt, nearest } from '../../../../protocols/model/validation/nearest.js'
 import type { ImplementationKind, Machine, StateNode } from '../../machines/machine.js'
@@ -189,8 +190,7 @@ const candidatesOf = ({ machines, within }: StateTest): string[] =>
       : states.filter((state) => isBelow(state, within)).map(({ key }) => key),
   )
 
-const isBelow = ({ parent }: StateNode, path: readonly string[]): boolean =>
-  parent !== undefined && parent.path.length === path.length && path.every((key, at) => parent.path[at] === key)
+const isBelow = ({ parent }: StateNode, path: readonly string[]): boolean => isDeepStrictEqual(parent?.path, path)
 
 /** A tag that no state has or that the machine does not declare. */
 export const unknownTag: Rule = {

@@ -35,7 +35,10 @@ export function suggestionsAt(
     name !== undefined && name.source === source && name.start <= offset && offset <= name.end && name.form !== 'other'
   const named = (name: Name, items: readonly Suggestion[]): Suggestions => ({
     items: unique(items),
-    replace: { start: name.start, end: endOf(index, name, offset) },
+    replace: {
+      start: name.start,
+      end: name.form === 'string' ? endOf(index.files.get(source)!, name, offset) : name.end,
+    },
     form: name.form === 'string' ? 'string' : 'key',
   })
   for (const machine of [...index.machines, ...index.parts]) {
@@ -45,7 +48,7 @@ export function suggestionsAt(
     if (machine.origin !== machine) continue
     const group = groups.find(({ machines }) => machines.includes(machine))
     for (const state of machine.states) {
-      const found = inState(state, group, here, named) ?? asKey(index, state, group, source, offset)
+      const found = inState(state, group, here, named) ?? asKey(state, group, source, offset)
       if (found) return found
     }
   }
@@ -75,27 +78,21 @@ function inState(state: StateNode, group: Group | undefined, here: Here, named: 
 }
 
 /** Suggestions for a new or partly written key in the objects of `on` and `after`. */
-function asKey(
-  index: MachineIndex,
-  state: StateNode,
-  group: Group | undefined,
-  source: string,
-  offset: number,
-): Suggestions | undefined {
+function asKey(state: StateNode, group: Group | undefined, source: string, offset: number): Suggestions | undefined {
   const { on, after, machine } = state
   for (const [code, items] of [
     [on, () => events(state, group)],
     [after, () => implementations(machine, 'delay')],
   ] as const) {
     if (code?.source !== source || offset <= code.start || offset >= code.end) continue
-    const key = keyAt(index, code, offset)
+    const key = keyAt(code, offset)
     if (key) return { items: unique(items()), ...key }
   }
   return undefined
 }
 
 /** Range and form of a key at an offset of an object; `undefined` within a value. */
-function keyAt(index: MachineIndex, { node }: Code, offset: number): Omit<Suggestions, 'items'> | undefined {
+function keyAt({ node }: Code, offset: number): Omit<Suggestions, 'items'> | undefined {
   if (!ts.isObjectLiteralExpression(node)) return undefined
   const file = node.getSourceFile()
   for (const property of node.properties) {
@@ -104,8 +101,8 @@ function keyAt(index: MachineIndex, { node }: Code, offset: number): Omit<Sugges
     const { name } = property
     if (!name || offset > name.end) return undefined
     if (ts.isStringLiteralLike(name)) {
-      const at = { source: '', start: start + 1, end: name.end - 1, name: name.text, form: 'string' } as const
-      return { replace: { start: start + 1, end: Math.max(start + 1, endOf(index, at, offset, file)) }, form: 'string' }
+      const end = endOf(file, { start: start + 1, end: name.end - 1 }, offset)
+      return { replace: { start: start + 1, end: Math.max(start + 1, end) }, form: 'string' }
     }
     return { replace: { start, end: name.end }, form: 'key' }
   }
@@ -226,9 +223,6 @@ function unique(items: readonly Suggestion[]): Suggestion[] {
   return [...new Map(items.toReversed().map((item) => [item.name, item])).values()].reverse()
 }
 
-/** End offset of a name. An unterminated string ends at the caret (`offset`), because what follows is other code. */
-function endOf({ files }: MachineIndex, name: Name, offset: number, file = files.get(name.source)): number {
-  if (name.form !== 'string' || !file) return name.end
-  const opening = file.text[name.start - 1]
-  return file.text[name.end] === opening ? name.end : offset
-}
+/** End offset of a string's content. An unterminated one ends at the caret (`offset`), because what follows is other code. */
+const endOf = ({ text }: ts.SourceFile, { start, end }: TextSpan, offset: number): number =>
+  text[end] === text[start - 1] ? end : offset

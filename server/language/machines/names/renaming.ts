@@ -1,5 +1,7 @@
 /** Validates and writes new names in machines. */
 
+import { quotedText } from '../../../wire/text/source.js'
+import { isIdentifier } from '../../syntax.js'
 import type { Name } from '../reading/place.js'
 import type { Occurrence, Occurrences } from './occurrences.js'
 
@@ -38,8 +40,6 @@ export function written({ form, start, name }: Name, to: string, text: string): 
     const quote = text[start - 1] ?? "'"
     return to.replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`)
   }
-  const key = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(to)
-    ? to
-    : `'${to.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`
+  const key = isIdentifier(to) ? to : quotedText(to)
   return form === 'shorthand' ? `${key}: ${name}` : key
 }

@@ -24,7 +24,7 @@ export function stateAt(root: StateNode, name: Name): Target {
 function byId({ machine }: StateNode, name: Name): Target {
   const [first = '', ...path] = pathIn(name.name)
   const id = first.slice(1)
-  const root = machine.root
+  const { root } = machine
   const state = machine.states.find((each) => each.id?.name === id)
   const found = state ?? (!root.id && id === '(machine)' ? root : undefined)
   if (found) return along(found, name, path)

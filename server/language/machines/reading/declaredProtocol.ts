@@ -1,6 +1,6 @@
 /** Types for what static analysis finds in a call of `protocol(...)` or `.with(...)`. */
 import type { Machine, SentMessage } from '../machine.js'
-import type { Code, Name, Place } from './place.js'
+import { type Code, isAt, type Name, type Place } from './place.js'
 
 export interface DeclaredProtocol extends Code {
   /** Variable that holds the protocol, or function that makes it. */
@@ -75,4 +75,4 @@ export interface DeclaredProperty {
 
 /** True if a variant has this property from its base. */
 export const inherits = ({ base }: DeclaredProtocol, { name }: DeclaredProperty): boolean =>
-  base?.properties.some((each) => each.name.source === name.source && each.name.start === name.start) === true
+  base?.properties.some((each) => isAt(each.name, name)) === true

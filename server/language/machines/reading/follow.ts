@@ -3,7 +3,6 @@
  */
 import ts from 'typescript'
 import { isWrapper, operatorOf, plainName, returnsOf, valueNode, withoutParentheses } from '../../syntax.js'
-import type { NameDeclaration } from './scopes.js'
 import type { Meaning, Sources } from './sources.js'
 
 /** An expression, with the call frame in which it is evaluated. */
@@ -148,7 +147,7 @@ export class Follower {
 
   #step({ node, frame }: Value): Value | undefined {
     if (isWrapper(node)) return { node: node.expression, frame }
-    if (ts.isIdentifier(node)) return this.#named(node, frame)
+    if (ts.isIdentifier(node)) return this.#meant(this.meaningOf(node), frame, node)
     if (ts.isPropertyAccessExpression(node)) return this.#member(node.expression, node.name.text, frame)
     if (ts.isElementAccessExpression(node)) {
       const key = this.follow({ node: node.argumentExpression, frame }).node
@@ -159,12 +158,9 @@ export class Follower {
     return undefined
   }
 
-  #named(node: ts.Identifier, frame: Frame | undefined): Value | undefined {
-    const meaning = this.#sources.meaningOf(node)
-    return meaning.kind === 'declared' ? this.#declared(meaning.declaration, frame, node) : undefined
-  }
-
-  #declared(declaration: NameDeclaration, frame: Frame | undefined, use: ts.Node): Value | undefined {
+  #meant(meaning: Meaning, frame: Frame | undefined, use: ts.Node): Value | undefined {
+    if (meaning.kind !== 'declared') return undefined
+    const { declaration } = meaning
     switch (declaration.kind) {
       case 'variable':
         return this.#along({ node: declaration.from, frame: frameFor(declaration.from, frame) }, declaration.path)
@@ -173,16 +169,13 @@ export class Follower {
       case 'parameter': {
         const inside = frameOf(frame, declaration.of)
         const argument = inside?.args[declaration.index]
-        if (inside && argument === undefined) return this.#default(declaration.of.parameters[declaration.index], inside)
+        const { initializer } = declaration.of.parameters[declaration.index]
+        if (inside && !argument) return initializer && { node: initializer, frame: inside }
         return argument && argument.node !== use ? this.#along(argument, declaration.path) : undefined
       }
       default:
         return undefined
     }
-  }
-
-  #default(parameter: ts.ParameterDeclaration | undefined, inside: Frame): Value | undefined {
-    return parameter?.initializer && { node: parameter.initializer, frame: inside }
   }
 
   #along(value: Value, path: readonly (string | number)[]): Value | undefined {
@@ -199,8 +192,7 @@ export class Follower {
         return member?.initializer && { node: member.initializer, frame }
       }
       if (meaning.kind === 'declared' && meaning.declaration.kind === 'import') {
-        const found = this.#sources.memberOf(meaning.declaration, name)
-        return found.kind === 'declared' ? this.#declared(found.declaration, frame, of) : undefined
+        return this.#meant(this.#sources.memberOf(meaning.declaration, name), frame, of)
       }
     }
     return this.part({ node: of, frame }, name)

@@ -7,7 +7,7 @@ import { specifierOf } from '../../imports.js'
 import { isNotebook } from '../../notebookFile.js'
 import { isInstalled } from '../../project/tsconfigs.js'
 import { bySyntax } from '../../syntax.js'
-import { type BindingPath, bindingOf, bindingsOf, exportedFrom, type NameDeclaration } from './scopes.js'
+import { bindingOf, bindingsOf, exportedFrom, type NameDeclaration } from './scopes.js'
 
 /**
  * Returns the text of an imported file. Its id is the URI or path that is used in `Place.source`. For a package it
@@ -37,7 +37,7 @@ export class ParsedTexts {
 /** Meaning of a name: its declaration, or an export of a package. */
 export type Meaning =
   | { readonly kind: 'declared'; readonly declaration: NameDeclaration }
-  | { readonly kind: 'package'; readonly module: string; readonly name: string; readonly path: BindingPath }
+  | { readonly kind: 'package'; readonly module: string; readonly name: string }
   /** The name has no known declaration. It is a global, or its import is not written yet. */
   | { readonly kind: 'unknown' }
 
@@ -124,7 +124,7 @@ export class Sources {
   }
 
   #exported(specifier: string, name: string, importer: ts.SourceFile, depth: number): Meaning {
-    const outside: Meaning = { kind: 'package', module: specifier, name, path: [] }
+    const outside: Meaning = { kind: 'package', module: specifier, name }
     const file = this.#imported(specifier, importer)
     if (!file) return outside
     if (depth > 20) return { kind: 'unknown' }

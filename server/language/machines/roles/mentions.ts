@@ -1,7 +1,7 @@
 /** All places that name a role or one of its nodes. */
 import ts from 'typescript'
 import { getOrMake } from '../../../wire/collections.js'
-import { calledName, nodeAt, nodesIn } from '../../syntax.js'
+import { calledName, liesIn, nodeAt, nodesIn } from '../../syntax.js'
 import type { MachineIndex } from '../machineIndex.js'
 import type { Occurrences } from '../names/occurrences.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
@@ -136,16 +136,15 @@ function roleOf(node: ts.Node, names: readonly string[]): string | undefined {
  */
 function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => readonly DeclaredProtocol[] {
   const direct = new Map<ts.Node, ts.Node[]>()
-  const usedBy = (code: ts.Node): ts.Node[] => {
-    return getOrMake(direct, code, () =>
+  const usedBy = (code: ts.Node): ts.Node[] =>
+    getOrMake(direct, code, () =>
       nodesIn(code).flatMap((node) => {
         const meaning = ts.isIdentifier(node) && isUse(node) ? reader.follower.meaningOf(node) : undefined
         if (meaning?.kind !== 'declared') return []
         const declared = nodeOf(meaning.declaration)
-        return declared.parent && !contains(code, declared) ? [statementOf(declared)] : []
+        return declared.parent && !liesIn(declared, code) ? [statementOf(declared)] : []
       }),
     )
-  }
   const reached = (code: ts.Node): Set<ts.Node> => {
     const found = new Set([code])
     for (const each of found) for (const used of usedBy(each)) found.add(used)
@@ -157,7 +156,7 @@ function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => reado
   return (node) => {
     const statement = statementOf(node)
     const choices = [
-      protocols.filter((protocol) => contains(protocol.node, node)),
+      protocols.filter((protocol) => liesIn(node, protocol.node)),
       protocols.filter((protocol) => parts.get(protocol)?.has(statement)),
       among(reached(statement)),
       all.filter((each) => each.has(statement)).flatMap(among),
@@ -165,9 +164,6 @@ function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => reado
     return choices.find(({ length }) => length > 0) ?? []
   }
 }
-
-const contains = (outer: ts.Node, inner: ts.Node): boolean =>
-  ts.findAncestor(inner, (each) => each === outer) !== undefined
 
 /** True if an identifier refers to a variable; false if it is a key or a member name. */
 const isUse = (name: ts.Identifier): boolean =>

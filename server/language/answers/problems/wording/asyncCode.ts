@@ -17,12 +17,14 @@ export const isInAsyncCode = (node: ts.Node): boolean => !!ts.findAncestor(node,
 
 const functionOf = (node: ts.Node) => ts.findAncestor(node, ts.isFunctionLike)
 
-const isSecondArgument = (node: ts.Node, callee: string): boolean =>
-  ts.isCallExpression(node.parent) && calledName(node.parent) === callee && node.parent.arguments[1] === node
+const isArgument = (node: ts.Node, callee: string, index: number): boolean => {
+  const { parent } = node
+  return !!parent && ts.isCallExpression(parent) && calledName(parent) === callee && parent.arguments[index] === node
+}
 
 function isMethodOfService(node: ts.Node): boolean {
   const member = keyOf(node) ? node.parent : node
-  return ts.isFunctionLike(node) && ts.isObjectLiteralElement(member) && isSecondArgument(member.parent, 'service')
+  return ts.isFunctionLike(node) && ts.isObjectLiteralElement(member) && isArgument(member.parent, 'service', 1)
 }
 
 /** TypeScript marks each `await`, and the function for returning no promise. All get the same message. */
@@ -44,7 +46,7 @@ export function missingAsync({ node, cause }: Found): Worded {
  */
 export function rejectedHandler(found: Found): Worded {
   const { checker, node } = found
-  const event = isLiteralFunction(node) && isSecondArgument(node, 'fromAsync') && node.parameters[1]
+  const event = isLiteralFunction(node) && isArgument(node, 'fromAsync', 1) && node.parameters[1]
   if (!event) return undefined
   if (!checker.getTypeAtLocation(event).getProperty('type'))
     return {
@@ -74,7 +76,7 @@ function wrongOption(found: Found, value: ts.Expression): Worded {
 export function unlistedService({ checker, node, cause }: Found): Worded {
   const handler = cause.includes('does not exist on') && ts.isBindingElement(node.parent) && functionOf(node)
   const clients = node.parent.parent
-  if (!handler || !isSecondArgument(handler, 'fromAsync') || handler.parameters[0]?.name !== clients) return undefined
+  if (!handler || !isArgument(handler, 'fromAsync', 1) || handler.parameters[0]?.name !== clients) return undefined
   const name = node.getText()
   const listed = keysOf(checker, checker.getTypeAtLocation(clients))
   const isDeclared = checker.resolveName(name, handler.parent, ts.SymbolFlags.Variable, true)
@@ -177,15 +179,8 @@ export function missingSleep({ node, cause }: Found): Worded {
   }
 }
 
-const isFirstArgument = (node: ts.Node, callee: string): boolean =>
-  !!node.parent &&
-  ts.isCallExpression(node.parent) &&
-  calledName(node.parent) === callee &&
-  node.parent.arguments[0] === node
-
 export function wrongServices({ node, cause }: Found): Worded {
-  if (!isFirstArgument(node, 'fromAsync') || ts.isObjectLiteralExpression(node) || unknownNameIn(cause))
-    return undefined
+  if (!isArgument(node, 'fromAsync', 0) || ts.isObjectLiteralExpression(node) || unknownNameIn(cause)) return undefined
   const clients = (node.parent as ts.CallExpression).arguments.find(isLiteralFunction)?.parameters[0]?.name
   const services = clients && ts.isObjectBindingPattern(clients) ? quoted(clients) : '{ db }'
   return {
@@ -196,7 +191,7 @@ export function wrongServices({ node, cause }: Found): Worded {
 
 export function wrongTable({ node, lines }: Found): Worded {
   if (!lines.some((line) => line.includes('{ readonly id: string | number; }'))) return undefined
-  if (!ancestorsOf(node).some((each) => isFirstArgument(each, 'rowStore'))) return undefined
+  if (!ancestorsOf(node).some((each) => isArgument(each, 'rowStore', 0))) return undefined
   return {
     message: 'A table is a list of rows, and each row needs an `id`. Write `rowStore({ table: [{ id: 1, ... }] })`.',
   }
@@ -210,7 +205,7 @@ export function untypedTable({ checker, node, cause }: Found): Worded {
   if (!name || !checker.typeToString(checker.getTypeAtLocation(table)).endsWith('<never>')) return undefined
   const declared = nodesIn(node.getSourceFile())
     .filter(ts.isPropertyAssignment)
-    .find((each) => plainName(each.name) === name && isFirstArgument(each.parent, 'rowStore'))
+    .find((each) => plainName(each.name) === name && isArgument(each.parent, 'rowStore', 0))
   return {
     at: declared?.name,
     message: `The table starts empty, so its columns are unknown. In \`rowStore\`, write \`${name}: [] as { id: string; ... }[]\`.`,

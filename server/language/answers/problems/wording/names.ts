@@ -3,7 +3,7 @@ import ts from 'typescript'
 import { nearest } from '../../../../../protocols/model/validation/nearest.js'
 import { meantBy, synonymOf } from '../../../../../protocols/model/validation/synonyms.js'
 import { literalsOf } from '../../../summary.js'
-import { isLiteralFunction, nodesIn, plainName } from '../../../syntax.js'
+import { isCallee, isLiteralFunction, nodesIn, plainName } from '../../../syntax.js'
 import { advice } from './advice.js'
 import {
   ancestorsOf,
@@ -42,8 +42,7 @@ export function laterBuiltIn({ cause }: Found): Worded {
 /** The name is part of what a function around it gets. */
 export function fromArgument({ checker, node }: Found, name: string): string | undefined {
   for (const around of functionsAround(node)) {
-    const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node
-    const path = pathTo(checker, argumentAt(checker, around), name, isCalled ? 1 : 2)
+    const path = pathTo(checker, argumentAt(checker, around), name, isCallee(node) ? 1 : 2)
     if (!path) continue
     const first = around.parameters[0]?.name
     if (first && ts.isIdentifier(first)) return `Write \`${[first.text, ...path].join('.')}\`.`
@@ -62,8 +61,7 @@ function fromLibrary(found: Found, name: string): string | undefined {
 
 /** The name of a state, a guard or a node, without its quotes. */
 function asText({ checker, node }: Found, name: string): string | undefined {
-  const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node
-  if (isCalled && ['guards', 'actions'].some((group) => implementedAround(node, group).includes(name)))
+  if (isCallee(node) && ['guards', 'actions'].some((group) => implementedAround(node, group).includes(name)))
     return `What \`setup\` declares is not called, but named: write \`'${name}'\` as the guard or the action.`
   const expected = expectedAt(checker, node)
   if (!expected || !checker.isTypeAssignableTo(checker.getStringLiteralType(name), expected)) return undefined
@@ -76,11 +74,10 @@ function asText({ checker, node }: Found, name: string): string | undefined {
 
 function asKindOfProperty(found: Found, name: string): string | undefined {
   const { checker, node } = found
-  const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node
-  if (!isCalled && !ts.isImportSpecifier(node.parent)) return undefined
+  if (!isCallee(node) && !ts.isImportSpecifier(node.parent)) return undefined
   const kinds = namesOf(fieldsOf(checker, libraryType(found, 'PropertyKinds')))
-  const isProperty = isCalled && keyOf(functionsAround(node)[0] ?? node)?.getText() === 'properties'
-  const kind = isProperty || !isCalled ? synonymOf(name, kinds) : kinds.find((each) => each === name)
+  const isProperty = isCallee(node) && keyOf(functionsAround(node)[0] ?? node)?.getText() === 'properties'
+  const kind = isProperty || !isCallee(node) ? synonymOf(name, kinds) : kinds.find((each) => each === name)
   if (!kind) return isProperty ? advice(name, kinds).trim() : undefined
   return `${kind === name ? 'Take it' : `Did you mean '${kind}'? Take it`} from the argument of \`properties\`: \`properties: ({ ${kind} }) => ({ name: ${kind}(...) })\`.`
 }
@@ -111,12 +108,11 @@ function asTypo(found: Found, name: string): string | undefined {
   const own = checker
     .getSymbolsInScope(node, meaning | ts.SymbolFlags.Alias)
     .filter(({ declarations }) => declarations?.[0]?.getSourceFile() === node.getSourceFile())
-  const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node
   const declared = nearest(name, namesOf(own).sort(), Math.floor(name.length / 4))
   if (declared) return `Did you mean '${declared}'?`
   if (!ts.findAncestor(node, (each) => isCallOfLibrary(each) || isCallOfExport(found, each)))
-    return isCalled ? similarExport(found, name) : undefined
-  return (isCalled && similarExport(found, name)) || 'Declare or import it in this cell, or in one above.'
+    return isCallee(node) ? similarExport(found, name) : undefined
+  return (isCallee(node) && similarExport(found, name)) || 'Declare or import it in this cell, or in one above.'
 }
 
 function similarExport(found: Found, name: string): string | undefined {
