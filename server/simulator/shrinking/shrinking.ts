@@ -21,6 +21,7 @@ import { toMicros, toMillis } from '../run/time.js'
 import { type Options, Setting } from '../setting.js'
 import type { Effort } from './effort.js'
 import { momentsOf, renumbered } from './possible.js'
+import { repairsIn } from './repairs.js'
 import { type Schedule, scheduleOf, type Taken } from './schedule.js'
 import { shownRun } from './shownRun.js'
 
@@ -207,12 +208,25 @@ function* withFewerFaults(
   if (!(yield* attempt(chances, timeline))) return first
   const chaos = Object.keys(chances).length > 0 && (yield* attempt({}, timeline)) ? {} : chances
   if (timeline.length === 0 || effort.isOver || (yield* attempt(chaos, []))) return best
-  let faults: readonly TimedFault[] = timeline
+  // If a fault lasts for ever, a right design may miss a goal too. So a repair goes only with its fault.
+  const repairs = repairsIn(mayBeOverdue(first, property) ? timeline : [])
+  const ends = new Set(repairs.values())
+  const withRepairs = (some: readonly TimedFault[]) => {
+    const kept = new Set(some.flatMap((fault) => [fault, repairs.get(fault)]))
+    return timeline.filter((entry) => kept.has(entry))
+  }
+  let faults: readonly TimedFault[] = timeline.filter((entry) => !ends.has(entry))
   for (const rest of shorterLists(() => faults, 'backward')) {
     if (effort.isOver) break
-    if (rest.length > 0 && (yield* attempt(chaos, rest))) faults = rest
+    if (rest.length > 0 && (yield* attempt(chaos, withRepairs(rest)))) faults = rest
   }
   return best
+}
+
+/** May a run violate the property by what fails to happen? A deadline is no property of the protocol. */
+function mayBeOverdue({ setting: { protocol } }: Recorded, property: string): boolean {
+  const known = propertyOf(protocol, property)
+  return !known || known.kind === 'monitor' || known.decidedBy === 'path' || known.decidedBy === 'deadlock'
 }
 
 /**
