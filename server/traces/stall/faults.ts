@@ -2,7 +2,7 @@
 import { actionTraits } from '../../wire/actionKinds.js'
 import { appendTo, groupBy } from '../../wire/collections.js'
 import { actionName, messagesOf } from '../../wire/trace/actions.js'
-import type { Trace, TraceMessage } from '../../wire/trace/trace.js'
+import type { Trace, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
 import { code } from '../reason/words.js'
 import type { Recurs } from './progress.js'
 
@@ -13,7 +13,12 @@ export interface Fault {
   readonly text: string
   /** Id of the message that it hits, if any. */
   readonly message?: string
+  /** Number of the step that ends a crash or a partition, if one does. */
+  readonly end?: number | undefined
 }
+
+/** What happens in a step, as a clause. */
+export const faultText = ({ text }: TraceStep): string => text.replace(/^The /, 'the ').replace(/;.*/s, '')
 
 /** Is a message missed from a step on? */
 type IsMissed = (message: TraceMessage, step: number) => boolean
@@ -46,7 +51,7 @@ export function lastingFaults(trace: Trace, isMissed: IsMissed): Fault[] {
     if (action.type === 'event') return [{ step, text }]
     const { isFault, subject } = actionTraits(actionName(action))
     if (action.type === 'partition' && step < lastHeal) return []
-    if (isFault && subject !== 'message') return [{ step, text: text.replace(/^The /, 'the ').replace(/;.*/s, '') }]
+    if (isFault && subject !== 'message') return [{ step, text: faultText(trace.steps[index]) }]
     const missed = (action.type === 'lose' ? [action.message] : lost)
       .map((id) => messages.get(id)!)
       .find((message) => isMissed(message, step))

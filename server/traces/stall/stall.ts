@@ -2,10 +2,12 @@
 import { groupBy } from '../../wire/collections.js'
 import { listed, moment, plural } from '../../wire/text/amounts.js'
 import { stateText } from '../../wire/text/values.js'
+import { messagesOf } from '../../wire/trace/actions.js'
 import { numbersText } from '../../wire/trace/mergedTicks.js'
 import type { Trace } from '../../wire/trace/trace.js'
 import { code, isLong, shortValue } from '../reason/words.js'
 import { type Fault, lastingFaults, missedIn, unheardMessages } from './faults.js'
+import { type Outage, outagesOf } from './outages.js'
 import { ownChanges, type Progress, pausesBetween, progressOf, type Recurs, recursUntil } from './progress.js'
 import { type Round, roundAfter } from './round.js'
 
@@ -22,7 +24,8 @@ export function withLassoStall(trace: Trace, loop: number): Trace {
   const recurs: Recurs = (steps) => steps.at(-1)! > loop
   const matters = ({ step }: { readonly step: number }) => step <= loop && trace.steps[step - 1].inCone !== false
   const progress = progressOf(trace, recurs).findLast(matters)
-  const faults = nearest(trace, lastingFaults(trace, missedIn(trace, recurs)).filter(matters), progress)
+  const outages = outagesAround(outagesOf(trace).filter(matters), progress, recurs)
+  const faults = withOutages(trace, lastingFaults(trace, missedIn(trace, recurs)).filter(matters), outages, progress)
   if (!progress && faults.length === 0) return trace
   const repeated = Array.from(trace.steps.slice(loop), (_, index) => loop + index + 1)
   const stall = {
@@ -46,9 +49,10 @@ export function withTimedStall(trace: Trace, endMs: number): Trace {
   if (steps.length === 0 || endMs - times.at(-1)! <= 2 * longPause(times)) return trace
   const progress = all.at(-1)
   const isMissed = missedIn(trace, recurs)
-  const lasting = nearest(trace, lastingFaults(trace, isMissed), progress)
+  const outages = outagesAround(outagesOf(trace), progress, recurs)
+  const lasting = withOutages(trace, lastingFaults(trace, isMissed), outages, progress)
   const faults = lasting.length > 0 ? lasting : nearest(trace, unheardMessages(trace, isMissed), progress)
-  const round = roundAfter(trace, Math.max(progress?.step ?? 0, ...faults.map(({ step }) => step)), recurs)
+  const round = roundAfter(trace, Math.max(progress?.step ?? 0, ...faults.flatMap(stepsOf)), recurs)
   const stall = {
     progress: progress?.step ?? 0,
     text: `${onsetText(trace, progress, faults)} ${round ? roundText(trace, round) : restText(trace)}`.trim(),
@@ -74,6 +78,38 @@ function nearest({ steps }: Trace, faults: readonly Fault[], progress: Progress 
   return [...latest.slice(-maxFaults), ...near.slice(earlier.length, earlier.length + maxFaults)]
 }
 
+/** Those that are in force at the last progress, or come after it. If these keep coming, they are part of the loop. */
+function outagesAround(all: readonly Outage[], progress: Progress | undefined, recurs: Recurs): Outage[] {
+  const at = progress?.step ?? 0
+  const later = all.filter(({ step }) => step >= at)
+  const keepComing = later.length > maxFaults && recurs(later.map(({ step }) => step))
+  return all.filter(({ step, end }) => (step < at ? end === undefined || end > at : !keepComing))
+}
+
+/** The outages and the nearest other faults, in order. Of an outage's losses one is named, and none if it lasts. */
+function withOutages(
+  trace: Trace,
+  faults: readonly Fault[],
+  outages: readonly Outage[],
+  progress: Progress | undefined,
+): Fault[] {
+  const messages = messagesOf(trace)
+  const causeOf = ({ step, message }: Fault) =>
+    outages.find(
+      (outage) =>
+        message && outage.step < step && step < (outage.end ?? step + 1) && outage.blocks(messages.get(message)!),
+    )
+  const telling = faults.filter((fault) => {
+    const cause = causeOf(fault)
+    return !cause || cause.end !== undefined
+  })
+  const near = nearest(trace, telling, progress).filter(({ step }) => !outages.some((outage) => outage.step === step))
+  const byCause = groupBy(near, (fault) => causeOf(fault) ?? fault)
+  return [...outages, ...[...byCause.values()].map(([first]) => first)].sort((a, b) => a.step - b.step)
+}
+
+const stepsOf = ({ step, end }: Fault): number[] => (end === undefined ? [step] : [step, end])
+
 /** The steps that explain a stall, with those that sent the messages that its faults hit. */
 function shownSteps(
   { steps }: Trace,
@@ -87,12 +123,13 @@ function shownSteps(
   const start = at <= maxWholeStart ? Array.from({ length: at }, (_, index) => index + 1) : [at]
   // Folding a single step of the loop saves no room.
   const between = repeated.flatMap((step) => (repeated.includes(step + 2) ? step + 1 : []))
-  const shown = new Set([...start, ...senders, ...faults.map(({ step }) => step), ...repeated, ...between])
+  const shown = new Set([...start, ...senders, ...faults.flatMap(stepsOf), ...repeated, ...between])
   return [...shown].sort((a, b) => a - b)
 }
 
 function onsetText(trace: Trace, progress: Progress | undefined, faults: readonly Fault[]): string {
-  const clauseOf = ({ step, text }: Fault) => `${text} (step ${step})`
+  const clauseOf = ({ step, end, text }: Fault) =>
+    `${text} (step ${step}${end && trace.steps[step - 1].action.type === 'partition' ? `, until step ${end}` : ''})`
   if (!progress) return faults.length > 0 ? `Before any progress, ${listed(faults.map(clauseOf))}.` : ''
   const lead = `The last progress is in ${stepText(trace, progress.step)}, where ${changeText(trace, progress)}.`
   const byTime = groupBy(faults, ({ step }) => (step < progress.step ? 'Before that' : 'Afterwards'))
