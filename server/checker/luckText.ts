@@ -1,7 +1,7 @@
 /** What a verdict on paths says about chance. */
 import type { Fairness } from '../../protocols/model/index.js'
-import { drawsDelays, type FairViolation } from '../search/index.js'
-import { anyTime, firstRange, type Model } from '../semantics/index.js'
+import { drawsDelays, type FairViolation, type Search } from '../search/index.js'
+import { anyTime, findStep, firstRange, type Model, pure } from '../semantics/index.js'
 import { number, plural } from '../wire/text/amounts.js'
 
 const option = "`fairness: { chance: 'fair' }`"
@@ -11,12 +11,8 @@ const option = "`fairness: { chance: 'fair' }`"
  *
  * @param isComplete were all runs judged?
  */
-export function luckText(
-  model: Model,
-  { chance }: Fairness,
-  { luck, loop }: FairViolation,
-  isComplete: boolean,
-): string {
+export function luckText(search: Search, { chance }: Fairness, violation: FairViolation, isComplete: boolean): string {
+  const { luck, loop } = violation
   if (luck?.kind === 'bad') {
     const lead = ' This loop needs bad luck each time'
     if (!luck.isOnlyCause) return `${lead}; ${option} shows a run that does not.`
@@ -25,10 +21,24 @@ export function luckText(
       : `${lead}; ${option} rules that out.`
   }
   if (chance !== 'fair' || loop.length === 0) return ''
+  const choice = pure(() => hasChoice(search, violation)) ? chooseText : ''
+  if (choice && !luck) return `${choice}${delaysText(search.model, false)}`
   const lead = luck
     ? ` No luck helps: whatever is drawn, the run can be kept in a set of ${plural(luck.states, 'state')}.`
     : ' No luck helps: chance decides nothing in this loop.'
-  return `${lead}${delaysText(model, luck !== undefined)}`
+  return `${lead}${choice}${delaysText(search.model, luck !== undefined)}`
+}
+
+const chooseText =
+  ' The scheduler decides each `choose` in this loop, and need not be fair. For chance, use `toss` or `randomInt`.'
+
+function hasChoice(search: Search, { loop, run }: FairViolation): boolean {
+  const states = run ?? search
+  return loop.some(({ from, action }) => {
+    states.load(from)
+    const found = findStep(states.successors, action, (step) => ({ step }))
+    return found?.step?.choices?.some(({ isChance, options }) => !isChance && options.length > 1)
+  })
 }
 
 /** Says so where a random delay has less power in the model than in reality. */

@@ -55,7 +55,7 @@ export function pathVerdict(
     const overload = violation.loop.some(({ action }) => isRejection(action))
       ? " A full queue rejects messages for ever; `fairness: { rejections: 'finite' }` assumes that none does."
       : ''
-    const luck = luckText(search.model, fairness, violation, isUncut())
+    const luck = luckText(search, fairness, violation, isUncut())
     const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
     const trace = lassoTraceOf(search, violation, text, isShortest)
     const length = hasStem ? distanceText(trace) : ''

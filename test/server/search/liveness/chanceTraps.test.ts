@@ -212,6 +212,12 @@ test('a verdict says that it holds with probability 1, and a counterexample show
   const { reason, steps } = (await verdictOf(futile, endsAlmostSurely)).trace!
   assert.match(reason!, /No luck helps: whatever is drawn, the run can be kept in a set of 2 states/)
   assert.deepEqual(new Set(steps.flatMap(({ chosen = [] }) => chosen)), new Set([true, false]))
+  assert.doesNotMatch(reason!, /`choose`/)
+  const { text } = await verdictOf(
+    trying(() => choose(true, false)),
+    endsAlmostSurely,
+  )
+  assert.match(text, /The scheduler decides each `choose` in this loop.*`toss` or `randomInt`/)
 })
 
 test('growing does not hide that the odds of a coin shrink', async () => {
