@@ -623,7 +623,7 @@ export const caveats: Table = {
   unknownField: {
     note: ({ name }) => l10n.t('there is no field “{0}”', name),
     warning: ({ name }) =>
-      `\`${name}\` is always \`undefined\`. A node has its data in \`context\`, and its state in \`value\` and \`matches\`.`,
+      `\`${name}\` is always \`undefined\`. ${name.startsWith('event.') ? 'No message or input has it.' : 'A node has its data in `context`, and its state in `value` and `matches`.'}`,
     takesTick: true,
   },
   unknownValue: { note: ({ name }) => l10n.t('nothing has the value “{0}”', name), takesTick: true },
@@ -646,6 +646,7 @@ export const caveats: Table = {
     takesTick: true,
   },
   unseenObservation: { note: ({ name }) => l10n.t('“{0}” is never observed', name), takesTick: true },
+  unenteredState: { note: ({ name }) => l10n.t('“{0}” is never entered', name), takesTick: true },
   unchangedKey: { note: ({ name }) => l10n.t('“{0}” never changes', name), takesTick: true },
   almostSure: { note: () => l10n.t('with probability 1') },
   orderedStarts: {
@@ -677,7 +678,7 @@ export const caveats: Table = {
   acceptedErrors: { note: ({ messages }) => l10n.t('may fail with {0}', cited(messages)) },
 
   // Code that never ran.
-  loneRole: { note: ({ role }) => l10n.t('no message to or from {0}', role) },
+  loneRole: { note: ({ role }) => l10n.t('no message to or from {0}', role), takesTick: true },
   lostMessage: { note: ({ name }) => l10n.t('“{0}” never reaches a machine that takes it', name) },
   idleNode: { note: ({ name }) => l10n.t('{0} never runs its machine', name) },
   silentActor: { note: ({ name }) => l10n.t('“{0}” never sends anything', name) },
@@ -692,7 +693,7 @@ export const caveats: Table = {
     warning: ({ name }) =>
       `\`${name}\` changes its context in place. In XState, the next actor of that machine starts with the changed object, but in a check it does not. Make \`context\` a function, or use \`assign\`.`,
   },
-  idleInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
+  idleInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name), takesTick: true },
   refusedInput: { note: ({ name }) => l10n.t('a guard always refuses the input “{0}”', name) },
   unrunCode: {
     note: ({ place, isOpen }) => (isOpen ? l10n.t('{0} was not seen to run', place) : l10n.t('{0} never ran', place)),
@@ -764,7 +765,6 @@ export const caveats: Table = {
   noObservation: { note: () => l10n.t('nothing was observed') },
   noRead: { note: () => l10n.t('no operation reads') },
   noReadingWriter: { note: () => l10n.t('no process both writes and reads'), takesTick: true },
-  unenteredState: { note: ({ name }) => l10n.t('“{0}” is never entered', name) },
 }
 
 export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => caveats[kind]

@@ -44,7 +44,7 @@ export function raised(value: unknown): unknown {
   return Array.isArray(value) && value.length === 0 ? [{}] : undefined
 }
 
-const withRaised = (value: unknown, [key, ...rest]: readonly string[]): unknown =>
+export const withRaised = (value: unknown, [key, ...rest]: readonly string[]): unknown =>
   key === undefined ? raised(value) : { ...Object(value), [key]: withRaised(Object(value)[key], rest) }
 
 /**

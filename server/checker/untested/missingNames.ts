@@ -1,12 +1,13 @@
 /** The first question of the tick: does a property read something that no run has, and no code provides? */
 import type { AnyStateMachine } from 'xstate'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { type AnyFunction, nodesIn } from '../../code/functions.js'
-import { memberOf, nameOf, stringOf } from '../../code/syntax.js'
+import { type AnyNode, memberOf, nameOf, stringOf } from '../../code/syntax.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { unprepared } from '../../search/index.js'
-import { type Model, membersReadBy } from '../../semantics/index.js'
+import { decidersOf, type Model, membersReadBy } from '../../semantics/index.js'
 import { functionsOf } from '../../traces/index.js'
 import type { Untested } from '../../wire/untested.js'
 import { missingStates } from './missingStates.js'
@@ -21,11 +22,14 @@ export class MissingNames {
     this.#vocabulary = new Vocabulary(model)
   }
 
-  /** What `within` or a `when` lacks concerns every property. */
+  /** What `within`, a `when` or a machine lacks concerns every property. */
   of(property: KnownProperty): Untested[] {
     const { protocol, inputs } = this.model
     const bounds = new Set([unprepared(protocol).within, protocol.initially, ...inputs.map(({ when }) => when)])
-    this.#ofBounds ??= [...bounds].flatMap((bound) => (bound ? this.#readBy(bound) : []))
+    this.#ofBounds ??= [
+      ...[...bounds].flatMap((bound) => (bound ? this.#readBy(bound) : [])),
+      ...this.#comparedByMachines(),
+    ]
     return [
       ...functionsOf(property).flatMap(([, own]) =>
         property.judges === 'pairs' ? this.#comparedBy(own) : this.#readBy(own),
@@ -67,12 +71,33 @@ export class MissingNames {
   #comparedBy(read: AnyFunction): Untested[] {
     const vocabulary = this.#vocabulary
     return nodesIn(read).flatMap((node): Untested | [] => {
+      const isSearch = node.type === 'CallExpression' && ['includes', 'has'].includes(memberOf(node.callee))
+      const item = isSearch && node.arguments[0] && stringOf(node.arguments[0])
+      // The name of a state is no value in a context.
+      if (item && vocabulary.isOnlyState(item) && !membersReadBy([read]).has('value'))
+        return { kind: 'unknownValue', name: item }
       if (node.type !== 'BinaryExpression' || !/^[!=]==?$/.test(node.operator)) return []
       const [field, literal] = stringOf(node.left) ? [node.right, node.left] : [node.left, node.right]
       const [key, name] = [nameOf(field.type === 'ChainExpression' ? field.expression : field), stringOf(literal)]
       const isOfState = name && (key === 'type' || key === 'value' || vocabulary.ofRuns.keys.has(key))
       if (!isOfState || vocabulary.has('texts', name)) return []
-      return suggesting({ kind: 'unknownValue', name }, name, vocabulary.ofRuns.texts)
+      return suggesting({ kind: 'unknownValue', name }, name, [...vocabulary.ofRuns.texts, ...vocabulary.states])
+    })
+  }
+
+  /** A guard such as `context.retries > 0` is never true. An optional field is tested by itself, or against a literal. */
+  #comparedByMachines(): Untested[] {
+    const { protocol, localStates, envelopes, inputs } = this.model
+    const machines = Object.values(protocol.nodes).flatMap(({ machine }) => (asyncTraitsOf(machine) ? [] : machine))
+    const nodes = machines.flatMap((machine) => [...decidersOf(machine, () => false)]).flatMap((each) => nodesIn(each))
+    return nodes.flatMap(operandsCompared).flatMap((node): Untested | [] => {
+      const [owner, key] = node.type === 'MemberExpression' ? [nameOf(node.object), memberOf(node)] : []
+      if (!key || (owner !== 'context' && owner !== 'event') || suppliedFields.includes(key)) return []
+      const events = () => [...envelopes.all.map(({ sent }) => sent), ...inputs.map(({ event }) => event)]
+      const isSeen =
+        owner === 'event' ? events().some((each) => key in each) : localStates.all.some(({ context }) => key in context)
+      if (isSeen || this.#vocabulary.has('keys', key)) return []
+      return owner === 'event' ? { kind: 'unknownField', name: `event.${key}` } : { kind: 'unknownKey', name: key }
     })
   }
 
@@ -93,6 +118,16 @@ const writtenQuestions = (read: AnyFunction): Question[] =>
     const [argument] = node.arguments.map(stringOf)
     return argument ? { method: memberOf(node.callee), argument } : []
   })
+
+/** The fields that the network or XState gives to an event. */
+const suppliedFields = ['from', 'output', 'error', 'data']
+
+function operandsCompared(node: AnyNode): AnyNode[] {
+  if (node.type !== 'BinaryExpression') return []
+  const operands = [node.left, node.right]
+  const areMembers = operands.every(({ type }) => type === 'MemberExpression')
+  return /^[<>]=?$/.test(node.operator) || (areMembers && /^[!=]==?$/.test(node.operator)) ? operands : []
+}
 
 /** The candidates are sorted, because the order in which a search meets them depends on its threads. */
 function suggesting<T extends Untested>(untested: T, name: string, candidates: Iterable<string>): T {

@@ -2,6 +2,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { otherNames } from '../../../protocols/model/fairness.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { sourceOf } from '../../code/functions.js'
 import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../properties/index.js'
 import type { Search } from '../../search/index.js'
@@ -17,6 +18,7 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
     ...(asksForDuplicates(property, model) ? [{ kind: 'noDuplicateStep' } as const] : []),
     ...(property.kind === 'noDeadlock' ? restlessTimers(model) : []),
     ...byzantineRoles(property, model),
+    ...loneRoles(property, model),
     ...(property.kind === 'eventually' ? trueAtStart(name, property, search) : []),
   ]
 }
@@ -55,6 +57,17 @@ function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Un
   )
   const members = roles.length > 0 ? membersReadBy([property]) : undefined
   return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
+}
+
+/** A role that takes no part matters if the property reads it and it never moves, or if `with` has misspelt its name. */
+function loneRoles(property: KnownProperty, { nodes, envelopes, localStates, protocol }: Model): Untested[] {
+  const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
+  const moves = (role: string) =>
+    localStates.all.filter(({ node, up }) => up && nodes[node].role === role).length > (protocol.nodes[role].count ?? 1)
+  return Object.keys(protocol.nodes)
+    .filter((role) => talking.size > 0 && !talking.has(role))
+    .filter((role) => nearest(role, [...talking], 1) || (!moves(role) && membersReadBy([property]).has(role)))
+    .map((role) => ({ kind: 'loneRole', role }))
 }
 
 function ofMonitor(monitor: AnyStateMachine, { model, successors }: Search): Untested[] {

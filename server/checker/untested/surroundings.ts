@@ -21,7 +21,6 @@ export function untestedAround(
   const found = [
     ...idleInputs(search),
     ...(options.only ? hiddenErrors(search) : []),
-    ...loneRoles(model),
     ...lostMessages(model),
     ...idleMembership(model),
     ...partialIsolation(model),
@@ -91,13 +90,6 @@ function hiddenErrors(search: Search): Untested[] {
       if (model.localStates.all[locals[node]].chart?.status === 'error') roles.add(role)
   }
   return [...roles].sort().map((role) => ({ kind: 'hiddenError', role }))
-}
-
-/** As when `with` has added a role, because its name was misspelt. */
-function loneRoles({ nodes, envelopes }: Model): Untested[] {
-  const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
-  const lone = new Set(nodes.flatMap(({ role }) => (talking.has(role) ? [] : role)))
-  return talking.size > 0 ? [...lone].map((role) => ({ kind: 'loneRole', role })) : []
 }
 
 function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {

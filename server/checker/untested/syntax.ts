@@ -10,6 +10,7 @@ export function slipsInCallbacks(value: AnyFunction): Untested[] {
   const nodes = nodesIn(value)
   const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
   return nodes.flatMap((node): Untested[] => {
+    if (comparesItself(node)) return [{ kind: 'condition', text: 'its two sides differ' }]
     const callback = node.type === 'CallExpression' && node.arguments[0]
     if (!callback || !isFunction(callback)) return []
     const method = methodOf(node)
@@ -25,6 +26,15 @@ export function slipsInCallbacks(value: AnyFunction): Untested[] {
 }
 
 const isFunction = (node: AnyNode) => node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression'
+
+/** As when `after` is written for `before`. `x !== x` is the old test for NaN. */
+const comparesItself = (node: AnyNode): boolean =>
+  node.type === 'BinaryExpression' &&
+  /^(===?|[<>]=?)$/.test(node.operator) &&
+  shapeOf(node.left) === shapeOf(node.right)
+
+const shapeOf = (node: AnyNode): string =>
+  JSON.stringify(node, (key, part) => (key === 'start' || key === 'end' || typeof part === 'bigint' ? undefined : part))
 
 const isFalse = (node: AnyNode): boolean => node.type === 'Literal' && node.value === false
 

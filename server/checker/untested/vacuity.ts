@@ -6,6 +6,7 @@ import { getOrMake } from '../../wire/collections.js'
 import type { CheckReport } from '../../wire/report.js'
 import { changeFor } from '../ran/change.js'
 import { FunctionRuns } from '../ran/functionRuns.js'
+import { ingredientsOf } from '../ran/ingredients.js'
 import { type Premise, premisesOf } from './premises.js'
 
 export class Vacuity {
@@ -74,7 +75,9 @@ export class Vacuity {
   #of(name: string, search?: Search): Premise[] {
     return getOrMake(this.#byProperty, name, () => {
       const property = propertyOf(this.protocol, name)
-      return property ? [...premisesOf(name, property), ...(search ? changeFor(property, search) : [])] : []
+      if (!property) return []
+      const ofRuns = search ? [...changeFor(property, search), ...ingredientsOf(property, search.model)] : []
+      return [...premisesOf(name, property), ...ofRuns]
     })
   }
 }

@@ -27,10 +27,22 @@ export class Vocabulary {
   #ofRuns: Words | undefined
   #ofCode: Words | undefined
 
-  constructor(readonly model: Model) {}
+  readonly states: readonly string[]
+
+  constructor(readonly model: Model) {
+    this.states = model.nodes.flatMap(({ stepper }) => stateNodes(stepper.machine.root).map(({ key }) => key))
+  }
+
+  has(kind: 'keys' | 'texts', word: string): boolean {
+    return this.states.includes(word) || this.#hasData(kind, word)
+  }
+
+  isOnlyState(word: string): boolean {
+    return this.states.includes(word) && !this.#hasData('texts', word)
+  }
 
   /** The code is read only if no run has the word. */
-  has(kind: 'keys' | 'texts', word: string): boolean {
+  #hasData(kind: 'keys' | 'texts', word: string): boolean {
     return this.ofRuns[kind].has(word) || (this.#ofCode ??= wordsOfCode(this.model))[kind].has(word)
   }
 
@@ -41,13 +53,12 @@ export class Vocabulary {
 
 function wordsOfRuns({ localStates, envelopes, nodes, coverage }: Model): Words {
   const words = new Words()
-  const states = nodes.flatMap(({ stepper }) => stateNodes(stepper.machine.root).map(({ key }) => key))
   // A set is iterated to its end while it grows.
-  const values = new Set<unknown>([...Object.keys(ActionKind), ...statuses, ...states, ...coverage.emitted])
+  const values = new Set<unknown>([...Object.keys(ActionKind), ...statuses, ...coverage.emitted])
   for (const { id } of nodes) values.add(id)
   for (const { sent } of envelopes.all) values.add(sent)
   for (const { context, chart } of localStates.all) {
-    values.add(context).add(chart?.value)
+    values.add(context)
     for (const { ref, snapshot } of treeOf(chart)?.actors ?? [])
       values.add(ref.id).add(snapshot.context).add(snapshot.output)
   }

@@ -50,7 +50,7 @@ export function watchReads(model: Model, read: AnyFunction): Pick<Watcher, 'fail
 }
 
 /** The nodes advance together in the first half, and apart in the second. All messages are in flight. */
-function sampleStates(model: Model): object[] {
+export function sampleStates(model: Model): object[] {
   const { nodes, localStates, envelopes, surroundings, width } = model
   const views = new Views(model)
   const byNode = nodes.map((): number[] => [])

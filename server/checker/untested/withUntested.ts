@@ -36,14 +36,16 @@ export function withUntested(protocol: Protocol, report: CheckReport, sharedVari
   return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
 }
 
-/** Without any result, there is no stale one either. And a key that is misread need not change. */
-const causes: Partial<Record<Untested['kind'], Untested['kind']>> = {
-  noStaleRead: 'noOperation',
-  unchangedKey: 'unknownKey',
+/** A line names the cause, and not what follows from it: without any result, there is no stale one either. */
+const causes: Partial<Record<Untested['kind'], readonly Untested['kind'][]>> = {
+  noStaleRead: ['noOperation'],
+  unchangedKey: ['unknownKey', 'condition'],
+  unenteredState: ['condition'],
+  loneRole: ['noStaleRead', 'unchangedKey'],
 }
 
 const withoutConsequences = (all: readonly Untested[]): readonly Untested[] =>
-  all.filter((each) => !all.some(({ kind }) => kind === causes[each.kind]))
+  all.filter((each) => !all.some(({ kind }) => causes[each.kind]?.includes(kind)))
 
 const withoutRepeats = (all: readonly Untested[]): Untested[] => [
   ...new Map(all.map((each) => [JSON.stringify(each), each])).values(),

@@ -20,7 +20,9 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     wrong('growing(3, 5)', { larger: 'growing(5, 7)' }, 'election safety', { needsHunt: true }),
   ],
   checkout: [
-    right('safe', 'checkout', ['declared', 'declared', 'limit']),
+    right('safe', 'checkout', ['declared', 'declared', 'limit'], {
+      only: ['no order is charged twice', 'what is paid is charged', 'all can pay'],
+    }),
     wrong('shop', 'checkout', 'no order is charged twice'),
     wrong('shop.with({ nodes: { checkout: { machine: freshKeys } } })', 'checkout', 'no order is charged twice'),
     wrong('safe.with({ nodes: { checkout: { machine: hasty } } })', 'checkout', 'what is declined is not charged'),

@@ -29,7 +29,7 @@ test('a fault that cannot happen, or that meets no message, is named in the line
 
 test('an input that its machine does not know is named', async () => {
   const inputs = { buyer: [...pay, { event: { type: 'payment' }, max: 1 }] }
-  assert.match(await lineOf(({ buyer }) => buyer[0].up, { inputs }), /^✓ .* · the input “payment” never happens$/)
+  assert.match(await lineOf(({ buyer }) => buyer[0].up, { inputs }), /^\? .* · the input “payment” never happens$/)
 })
 
 test('a `oneOf` inside an input is refused', async () => {
@@ -48,7 +48,7 @@ longTest('a role that takes no part, and a fast clock that `skew` ties to the ot
     on: { pay: {} },
   })
   const nodes = { buyer: { machine: talking, count: 2 }, buyers: { machine: talking } }
-  assert.match(await lineOf(isUp, { nodes }), /^✓ .* · no message to or from buyers$/)
+  assert.match(await lineOf(isUp, { nodes }), /^\? .* · no message to or from buyers$/)
   const faults = { clockSkew: { drift: 0.5, nodes: ['buyer1'] } }
   const withSkew = (skew: number) =>
     lineOf(isUp, { nodes: { buyer: nodes.buyer }, faults, timing: synchronous({ delta: 10, skew }) })
