@@ -21,14 +21,6 @@ export type Untested =
   | { readonly kind: 'constant' }
   /** The condition of an implication was never true. */
   | { readonly kind: 'condition'; readonly text: string }
-  /** A looser model has decided the property, and only there was the condition of an implication seen to be true. */
-  | { readonly kind: 'looserCondition' }
-  /** The property judges observations or operations, and no run has one for it. */
-  | { readonly kind: 'noObservation' | 'noOperation' }
-  /** All operations of a history are writes. */
-  | { readonly kind: 'noRead' }
-  /** For `readYourWrites`: no role both writes and reads. */
-  | { readonly kind: 'noReadingWriter' }
   /** The operations of a type were invoked, and never got a result. */
   | { readonly kind: 'unansweredOperation'; readonly name: string }
   /** The machine of a monitor has no state with the tag `violation` or `pending`. */
@@ -69,14 +61,10 @@ export type Untested =
   | { readonly kind: 'unseenObservation'; readonly name: string; readonly meant?: string }
   /** The monitor reads `from`, and gets the id of the node in place of this observation's own field. */
   | { readonly kind: 'replacedSender'; readonly name: string }
-  /** In a `fifo` network, a message that is kept holds up those behind it. */
-  | { readonly kind: 'blockedLinks' }
   /** The property asks for a state that no node ever enters. */
   | { readonly kind: 'unenteredState'; readonly name: string }
   /** A safety property reads only keys of contexts that never change. `name` is one of them. */
   | { readonly kind: 'unchangedKey'; readonly name: string }
-  /** The nodes of a role send when they start, and no crash comes before that. `midStep` would allow one. */
-  | { readonly kind: 'certainStart'; readonly role: string }
   /** A node or a child is absent for ever, or all nodes of a role that the property reads are Byzantine. */
   | { readonly kind: 'idleNode'; readonly name: string }
   /** A node that joins again would get new storage, but none ever leaves. */
@@ -85,12 +73,8 @@ export type Untested =
   | { readonly kind: 'silentActor'; readonly name: string }
   /** That only the differences of `growing` numbers, or of times, matter was tested on samples. */
   | { readonly kind: 'probedGrowth' | 'probedDate' }
-  /** Under partial synchrony, the bounds on clocks hold from the start. */
-  | { readonly kind: 'earlyClocks' }
   /** `skew: 0` leaves no room for the declared `drift`. */
   | { readonly kind: 'idleDrift' }
-  /** Machines wait for messages, and no node ever sends one. */
-  | { readonly kind: 'noMessage' }
   /** An entry of `actors` applies to nothing. */
   | { readonly kind: 'unknownActor'; readonly name: string }
   /** A promise has no `rejects`, and a guard of its `onError` never accepts the made-up error. */
@@ -107,8 +91,6 @@ export type Untested =
   | { readonly kind: 'overlongDelay'; readonly name: string }
   /** Several nodes make observations when they start, and no other order of their starts is tried. */
   | { readonly kind: 'orderedStarts' }
-  /** The same, if only the first operations of a history are concerned. */
-  | { readonly kind: 'overlappingStarts' }
   /** The machine of a monitor or a refinement stays in its initial state. */
   | { readonly kind: 'idleObserver' }
   /** A process invokes an operation again before its result, so the two count as different operations. */
@@ -160,8 +142,6 @@ export type Untested =
   | { readonly kind: 'overlappingRounds'; readonly role: string }
   /** Messages may be lost, but no call of a handler can reject. */
   | { readonly kind: 'endlessCall'; readonly role: string }
-  /** With a timing, a failed call rejects only after `timeoutMs`, or one second. */
-  | { readonly kind: 'slowFailures'; readonly role: string }
   /** A service has the method `disconnected`, but the network has no connections. */
   | { readonly kind: 'unconnectedService'; readonly role: string }
   /** The role of a handler or a service has several inputs, which only a machine can read. */
@@ -174,19 +154,6 @@ export type Untested =
   | { readonly kind: 'missingGlobals'; readonly name: string }
   /** An array has had a hole, which `every` and `forEach` would skip. */
   | { readonly kind: 'filledHoles' }
-  /** With one payload of this input, every run of a handler throws before its first call. */
-  | { readonly kind: 'throwingInput'; readonly name: string }
-  /** A column of a `rowStore` reads as `undefined` where PostgreSQL gives `null`, or keeps what PostgreSQL converts. */
-  | { readonly kind: 'undeclaredColumn'; readonly name: string }
-  /** A handler runs only at its start, so its first call never reaches the service `name` after a restart of that. */
-  | { readonly kind: 'earlyStart'; readonly role: string; readonly name: string }
-  /** Most states of a machine were never entered: `states`, out `of` so many. */
-  | {
-      readonly kind: 'unenteredStates'
-      readonly roles: readonly string[]
-      readonly states: readonly string[]
-      readonly of: number
-    }
   /** The list `except` of the property has these states. */
   | { readonly kind: 'acceptedEnds' | 'acceptedUnreachable'; readonly states: readonly string[] }
   /** The property is about states, and does not look into these child machines. */
@@ -201,6 +168,26 @@ export type Untested =
   | { readonly kind: 'partialIsolation'; readonly name: string }
   /** No partition cuts a link that a message takes. */
   | { readonly kind: 'idlePartition' }
+  // Only the reports of earlier releases have these.
+  | { readonly kind: 'slowFailures'; readonly role: string }
+  | { readonly kind: 'earlyStart'; readonly role: string; readonly name: string }
+  | { readonly kind: 'undeclaredColumn'; readonly name: string }
+  | { readonly kind: 'earlyClocks' }
+  | { readonly kind: 'blockedLinks' }
+  | { readonly kind: 'noMessage' }
+  | { readonly kind: 'throwingInput'; readonly name: string }
+  | {
+      readonly kind: 'unenteredStates'
+      readonly roles: readonly string[]
+      readonly states: readonly string[]
+      readonly of: number
+    }
+  | { readonly kind: 'overlappingStarts' }
+  | { readonly kind: 'looserCondition' }
+  | { readonly kind: 'noObservation' | 'noOperation' }
+  | { readonly kind: 'noRead' }
+  | { readonly kind: 'noReadingWriter' }
+  | { readonly kind: 'certainStart'; readonly role: string }
 
 /** A phrase, and the texts that stand for its `{0}`. */
 export type Note = readonly [phrase: string, ...texts: string[]]

@@ -59,6 +59,8 @@ const occursIn = ({ localStates, nodes }: Model, { role, isIn }: Pick<Ingredient
 
 const unenteredStatesOf = (property: KnownProperty, { protocol, coverage, nodes }: Model): Ingredient[] =>
   Object.keys(protocol.nodes).flatMap((role) => {
+    // An empty list of inputs leaves the role alone on purpose, and the verdict names that as a bound.
+    if (protocol.inputs[role]?.length === 0) return []
     const unentered = coverage.unentered(nodes.find((node) => node.role === role)!.stepper.machine)
     const texts = functionsReachedBy(unentered.length > 0 ? [property] : []).flatMap((each) =>
       nodesIn(each).map(stringOf),

@@ -39,7 +39,11 @@ export class StaleReads {
     const { history, sequential } = this
     const twin = this.#twins.get(state)
     if (twin === undefined) return false
-    return sequential.outcomes(sequential.initial, history.waitingOf(twin, process)!).some(({ result }) => {
+    const operation = history.waitingOf(twin, process)!
+    const stale = sequential.outcomes(sequential.initial, operation)
+    // An operation such as an increment also shows by its own result that a retry has applied it twice.
+    const repeated = stale.flatMap((outcome) => sequential.outcomes(outcome.state, operation))
+    return [...stale, ...repeated].some(({ result }) => {
       const next = history.respond(twin, process, sequential.resultAt(result))
       // Only reads that go on can violate eventual consistency.
       return history.mistake ? history.mistake(next) > 0 && history.hasRead!(twin) : next === unexplained
