@@ -61,9 +61,9 @@ export type Untested =
   | { readonly kind: 'unseenObservation'; readonly name: string; readonly meant?: string }
   /** The monitor reads `from`, and gets the id of the node in place of this observation's own field. */
   | { readonly kind: 'replacedSender'; readonly name: string }
-  /** The property asks for a state that no node ever enters. */
+  /** A violation needs a state that no node ever enters. */
   | { readonly kind: 'unenteredState'; readonly name: string }
-  /** A safety property reads only keys of contexts that never change. `name` is one of them. */
+  /** A safety property reads only keys of contexts that never change, or one that is never filled. */
   | { readonly kind: 'unchangedKey'; readonly name: string }
   /** A node or a child is absent for ever, or all nodes of a role that the property reads are Byzantine. */
   | { readonly kind: 'idleNode'; readonly name: string }

@@ -10,7 +10,7 @@ export function slipsInCallbacks(value: AnyFunction): Untested[] {
   const nodes = nodesIn(value)
   const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
   return nodes.flatMap((node): Untested[] => {
-    if (comparesItself(node)) return [{ kind: 'condition', text: 'its two sides differ' }]
+    if (comparesItself(node)) return [{ kind: 'condition', text: 'the two sides of its comparison differ' }]
     const callback = node.type === 'CallExpression' && node.arguments[0]
     if (!callback || !isFunction(callback)) return []
     const method = methodOf(node)
