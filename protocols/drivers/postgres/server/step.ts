@@ -34,8 +34,8 @@ export class Failure {
   constructor(readonly error: SqlError) {}
 }
 
-export function raise(code: string, message: string, more: Partial<SqlError> = {}): never {
-  throw new Failure({ code, message, ...more })
+export function raise(code: string, message: string): never {
+  throw new Failure({ code, message })
 }
 
 export const concurrentUpdate = (): never => raise('40001', 'could not serialize access due to concurrent update')
