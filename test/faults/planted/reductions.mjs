@@ -2,6 +2,13 @@
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const reductions = {
+  openPremiseGetsTick: {
+    file: 'server/checker/untested/vacuity.ts',
+    replace: '!this.#occurs.get(premise)',
+    by: 'this.#occurs.get(premise) === false',
+    trap: 'test/server/checker/untested/questions.test.ts',
+    test: 'a premise that a limit leaves open takes the tick',
+  },
   deadMessagesUnverified: {
     file: 'server/search/reductions/macroSteps/macroSteps.ts',
     replace: ' || assumed.dead.isRefuted()',
