@@ -14,11 +14,9 @@ import {
   endlessSeconds,
   estimateOf,
   type Finding,
-  isNetworkCut,
   isOfPathsIn,
   type Liveness,
   mayPend,
-  networkLimits,
   type Search,
   type SearchOptions,
   type ShownRun,
@@ -127,7 +125,7 @@ export function reportOf(
     }
   }
   // If a limit keeps states out, the sizes of the levels say nothing about the whole state space.
-  const isUncut = search.shortest && !counts.cutByDepth && !isNetworkCut(counts)
+  const isUncut = search.shortest && !counts.cutByDepth && !counts.cutByInFlight
   const estimate =
     isUncut && limits.length > 0 && !search.done && !ended.growing
       ? estimateOf([0, ...levelEnds], counts.distinct, seconds > 0 ? counts.distinct / seconds : 0)
@@ -356,14 +354,14 @@ function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitRe
 function limitsMet(search: Search, options: CheckOptions, ended: Ended | undefined, isDiskFull = false): LimitReport[] {
   const met: LimitReport[] = []
   const { counts } = search.result
-  const { depth, states, memory = defaultMemory } = options
+  const { depth, states, inFlight, memory = defaultMemory } = options
   const seconds = secondsOf(search, options)
   if (counts.cutByDepth) {
     met.push({ limit: 'depth', value: depth, cut: counts.cutByDepth, advice: `Raise \`depth\` above ${depth}.` })
   }
-  for (const { name, counter } of networkLimits) {
-    const advice = `Raise \`${name}\` above ${options[name]}, or bound the model with \`within\`.`
-    if (counts[counter]) met.push({ limit: name, value: options[name], cut: counts[counter], advice })
+  if (counts.cutByInFlight) {
+    const advice = `Raise \`inFlight\` above ${inFlight}, or bound the model with \`within\`.`
+    met.push({ limit: 'inFlight', value: inFlight, cut: counts.cutByInFlight, advice })
   }
   if (search.cutByStates) {
     const advice = `Raise \`states\` above ${states}, or bound the model with \`within\`.`

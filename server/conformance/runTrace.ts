@@ -3,6 +3,7 @@
 import type { TakenStep } from '../following/index.js'
 import { judgedHistory, type StateSpace } from '../properties/index.js'
 import { explained, lanesOf, Replay } from '../traces/index.js'
+import { runToEnd } from '../wire/collections.js'
 import { number, plural } from '../wire/text/amounts.js'
 import { removedBy } from '../wire/trace/actions.js'
 import type { NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
@@ -35,11 +36,7 @@ type Caption = Pick<Trace, 'purpose' | 'property' | 'text'>
 
 /** Trace of a short run. */
 export function traceOf(states: StateSpace, steps: readonly TakenStep[], caption: Caption): Trace {
-  const work = traceSteps(states, steps, caption)
-  for (;;) {
-    const next = work.next()
-    if (next.done) return next.value
-  }
+  return runToEnd(traceSteps(states, steps, caption))
 }
 
 /**

@@ -83,11 +83,9 @@ export class Covering {
         'node' in action ? taken.map((id) => keyOf(roles.get(action.node)!, id)) : [],
       ),
     )
-    return new Set(
-      this.goals.filter(
-        (goal) => goal.type === 'transition' && keys.has(keyOf(goal.role, transitionId(goal.transition))),
-      ),
-    )
+    const isShown = (goal: Goal) =>
+      goal.type === 'transition' && keys.has(keyOf(goal.role, transitionId(goal.transition)))
+    return new Set(this.goals.filter(isShown))
   }
 
   /**

@@ -14,6 +14,7 @@ import {
   transitionsOf,
   transitionText,
 } from '../semantics/index.js'
+import { countIn } from '../wire/collections.js'
 import { branchText } from '../wire/text/transitions.js'
 
 interface Transition {
@@ -51,13 +52,10 @@ export const goalsOf = (model: Model, guards: ReadonlyMap<string, readonly strin
     if (nodes.length === 0) return []
     const [{ stepper, durable }] = nodes
     // What every node does at the start needs no trace.
-    const first = new Set(
-      nodes.flatMap(({ number, inputs }) =>
-        inputs.flatMap((_, input) =>
-          outcomesOf(model.localStates.initial(number, input)).flatMap(({ transitions }) => transitions),
-        ),
-      ),
+    const starts = nodes.flatMap(({ number, inputs }) =>
+      inputs.map((_, input) => model.localStates.initial(number, input)),
     )
+    const first = new Set(starts.flatMap(outcomesOf).flatMap(({ transitions }) => transitions))
     const transitions = stateNodes(stepper.machine.root)
       .flatMap(transitionsOf)
       .filter((transition) => !first.has(transition))
@@ -79,8 +77,7 @@ function wordsOf(transition: AnyTransition): string {
 function numbered(goals: readonly Goal[]): Goal[] {
   const counts = new Map<string, number>()
   return goals.map((goal) => {
-    const count = (counts.get(goal.words) ?? 0) + 1
-    counts.set(goal.words, count)
+    const count = countIn(counts, goal.words)
     return count === 1 ? goal : { ...goal, words: `${goal.words} (${count})` }
   })
 }

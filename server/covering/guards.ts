@@ -32,12 +32,9 @@ export class Guards {
       if (!roles.includes(role)) return [role, declared]
       const all = Object.entries((declared.machine.implementations.guards ?? {}) as { readonly [name: string]: Guard })
       // XState looks into the functions of and(), or() and not(), so these stay as they are.
-      const own = all.filter(([, guard]) => typeof guard === 'function' && !('check' in guard))
-      this.names.set(
-        role,
-        own.map(([name]) => name),
-      )
-      const guards = own.map(([name, guard]) => [
+      const own = Object.fromEntries(all.filter(([, guard]) => typeof guard === 'function' && !('check' in guard)))
+      this.names.set(role, Object.keys(own))
+      const guards = Object.entries(own).map(([name, guard]) => [
         name,
         (...args: unknown[]) => Boolean(guard(...args)) || this.#passes(`${role} ${name}`),
       ])

@@ -15,6 +15,7 @@ import {
   picksOf,
   type Step,
 } from '../semantics/index.js'
+import { chainTo } from '../wire/collections.js'
 import type { CoveringSearch, Goal, Occurrence } from './goals.js'
 import { type Guards, twinStep } from './guards.js'
 
@@ -151,7 +152,7 @@ export class Twins {
         return told === undefined
       },
     })
-    return told && [...stepsTo(place), told]
+    return told && [...chainTo(place).map(({ last }) => last), told]
   }
 
   /** Number of the state after an action. */
@@ -170,9 +171,3 @@ export class Twins {
 /** Does the node send something that its twin would not send? */
 export const tells = ({ sent }: Step, twin: TwinStep | undefined): boolean =>
   sent.length > 0 && (sent.length !== twin?.sent.length || sent.some((message, at) => message !== twin.sent[at]))
-
-function stepsTo(place: Place): readonly CodedStep[] {
-  const steps: CodedStep[] = []
-  for (let at: Place | undefined = place; at; at = at.before) steps.unshift(at.last)
-  return steps
-}

@@ -4,6 +4,7 @@ import { type Protocol, ProtocolError, type RunStep } from '../../protocols/mode
 import { type CheckOptions, checkWith } from '../checker/index.js'
 import { Followed, hiddenStepsOf } from '../following/index.js'
 import { ImpureError, inTask, Model, now, pure, showsBug, tryBriefly } from '../semantics/index.js'
+import { unlessThrown } from '../wire/errors.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import type { CheckReport } from '../wire/report.js'
 import { plural } from '../wire/text/amounts.js'
@@ -165,13 +166,8 @@ const isRefusal = (error: unknown): boolean => error instanceof ProtocolError ||
 
 function replayed(protocol: Protocol, names: readonly string[], runs: NonNullable<Task['runs']>): string | undefined {
   if (runs.length === 0 || protocol.growing) return undefined
-  try {
-    return tryBriefly(() => firstViolated(protocol, names, runs))
-  } catch (error) {
-    // The error may lie beyond the bound, so the search decides.
-    if (isRefusal(error)) return undefined
-    throw error
-  }
+  // An error may lie beyond the bound, so the search decides.
+  return unlessThrown(() => tryBriefly(() => firstViolated(protocol, names, runs)), ProtocolError, ImpureError)
 }
 
 function resultOf(report: CheckReport): Result {

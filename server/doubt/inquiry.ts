@@ -79,14 +79,8 @@ export class Inquiry {
       ...varies(added),
       ...tries('comparison'),
     ])
-    await team.run([
-      ...added.map(
-        (index): Job =>
-          (examine) =>
-            this.#hunt(examine, index),
-      ),
-      ...varies(bounds),
-    ])
+    const hunts: Job[] = added.map((index) => (examine) => this.#hunt(examine, index))
+    await team.run([...hunts, ...varies(bounds)])
     // An idle mutant gets its fate without a search, and only a mutant with a fate is tried with a wider bound.
     await team.run(all.filter((index) => this.#isIdle(index)).map((index) => (examine) => this.#try(examine, index)))
     await team.run([...widens(true), ...tries('action')])
@@ -138,10 +132,7 @@ export class Inquiry {
 
   async #search(examine: Examine, machines: number, states: number, variation?: number): Promise<Result> {
     const runs = getOrMake(this.#runs, variation, () => [])
-    const options = {
-      ...(variation === undefined ? this.options : this.#withoutGoals),
-      states,
-    }
+    const options = { ...(variation === undefined ? this.options : this.#withoutGoals), states }
     const result = await examine({ machines, variation, runs: runs.slice(0, mostRuns), options })
     if (result.run && !result.needsMessages) runs.unshift(result.run)
     return result

@@ -4,6 +4,7 @@
  */
 import type { Protocol } from '../../protocols/model/index.js'
 import { type AnyNode, descendantsOf, writtenText } from '../code/syntax.js'
+import { unlessThrown } from '../wire/errors.js'
 import { copyOf, opaque, type Rewrite } from './code/copy.js'
 import { type Code, CodeGraph } from './code/graph.js'
 
@@ -52,15 +53,9 @@ export function joined(within: Within, moved: readonly MovedBound[], widening: S
   }
 }
 
-function admits({ within }: MovedBound, state: Parameters<Within>[0]): boolean {
-  try {
-    return within(state)
-  } catch (error) {
-    // The comparison may have protected an access, as in `log.length > 0 && log[0].isNew`.
-    if (error instanceof TypeError) return false
-    throw error
-  }
-}
+const admits = ({ within }: MovedBound, state: Parameters<Within>[0]): boolean =>
+  // The comparison may have protected an access, as in `log.length > 0 && log[0].isNew`.
+  unlessThrown(() => within(state), TypeError) ?? false
 
 function constantOf(node: AnyNode, code: Code): unknown {
   if (node.type === 'Literal') return node.value

@@ -9,13 +9,13 @@ const maxStarts = 200
 
 /** Initial states from which the user can choose; empty if there is only one. */
 export function initialStatesOf(space: StateSpace): InitialState[] {
-  const { model, successors, states, configurations, networks, initialCount } = space
+  const { model, successors, initialCount } = space
   if (initialCount === 1) return []
   const found = new Map<number, InitialState>()
   for (const start of successors.starts) {
     const chosen = chosenAtStart(model, successors.initialise(start))
     const vectors = loadedVectors(space)
-    const state = states.find(configurations.intern(vectors.locals), networks.intern(vectors.network))
+    const state = space.numberOf(successors)
     // `within` may exclude an initial state.
     if (state < 0 || found.has(state)) continue
     found.set(state, { text: initialText(model, model.starts.inputs(start), chosen, vectors), state })

@@ -106,10 +106,7 @@ const withMessages = (known: Branch['messages'], sent: readonly TraceMessage[]):
   sent.length === 0 ? known : new Map([...known, ...sent.map((message) => [message.id, message] as const)])
 
 const messagesIn = ({ initial, steps }: GivenRun): Branch['messages'] =>
-  withMessages(
-    new Map(),
-    [initial, ...steps].flatMap(({ sent }) => sent),
-  )
+  new Map([initial, ...steps].flatMap(({ sent }) => sent.map((message) => [message.id, message])))
 
 function startsFor(space: StateSpace, { initial }: GivenRun): Scored[] {
   const wanted = keyOfStart(initial)

@@ -57,14 +57,8 @@ export class EntriesAbout {
       .filter((name) => name !== 'type' && isSimple(event[name]))
       .sort()
     const key = JSON.stringify([type, from, fields])
-    const shape = getOrMake(this.#shapes[node], key, () => ({
-      type,
-      from,
-      fields,
-      entries: new Map<string, number[]>(),
-    }))
-    const values = valuesOf(event, fields)
-    appendTo(shape.entries, values, index)
+    const shape = getOrMake(this.#shapes[node], key, () => ({ type, from, fields, entries: new Map() }))
+    appendTo(shape.entries, valuesOf(event, fields), index)
   }
 }
 

@@ -154,12 +154,8 @@ export class Followed {
     const ends: number[] = []
     let place = this.#places[at]
     for (; place.before !== undefined; place = this.#places[place.before]) {
-      const { entry } = place
-      steps.push({
-        from: this.#places[place.before].state,
-        action: place.action!,
-        ...(entry !== undefined && { entry }),
-      })
+      const { before, action, entry } = place
+      steps.push({ from: this.#places[before].state, action: action!, ...(entry !== undefined && { entry }) })
       ends.push(place.state)
     }
     return { start: place.state, steps: steps.reverse(), ends: ends.reverse() }

@@ -10,14 +10,10 @@ export const keyOf = (...parts: unknown[]): string =>
   new CanonicalValues().of(fromJson(JSON.parse(JSON.stringify(parts)))).sortedKey
 
 /** A key that distinguishes the steps out of one state. What only a whole trace can know, such as `deciding`, is no part. */
-export const keyOfStep = ({ action, nodes, sent, clocks, chosen }: TraceStep): string =>
-  keyOf(
-    action,
-    nodes,
-    sent.map(({ id, from, to, event }) => [id, from, to, event]),
-    clocks,
-    chosen,
-  )
+export function keyOfStep({ action, nodes, sent, clocks, chosen }: TraceStep): string {
+  const messages = sent.map(({ id, from, to, event }) => [id, from, to, event])
+  return keyOf(action, nodes, messages, clocks, chosen)
+}
 
 export const keyOfStart = ({ nodes, clocks, chosen }: Trace['initial']): string => keyOf(nodes, clocks, chosen)
 

@@ -4,7 +4,7 @@
  */
 import type { RunStep } from '../../protocols/model/index.js'
 import type { Model } from '../semantics/index.js'
-import { bisect, getOrMake } from '../wire/collections.js'
+import { bisect, countIn, getOrMake } from '../wire/collections.js'
 import { EntriesAbout } from './entriesAbout.js'
 import type { EntryPaths, PathStep } from './entryPaths.js'
 
@@ -57,8 +57,7 @@ export class Surplus implements Unneeded {
     const counts = new Map<number, number>()
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const envelope = mailboxes.at(mailbox, position)
-      const count = (counts.get(envelope) ?? 0) + 1
-      counts.set(envelope, count)
+      const count = countIn(counts, envelope)
       const needed = this.#countLaterEntries(envelope, from)
       // In a queue it matters which of several equal messages is lost. So they are lost only if none of them is needed.
       if (mailboxes.discipline === 'fifo' ? needed === 0 : count > needed) found.push(position)

@@ -73,7 +73,7 @@ export function judge(
   operations: readonly Operation[],
   work = mostWork + workPerOperation * operations.length,
 ): HistoryReport {
-  const parts = partsOf(sequential, operations)
+  const parts = [...groupBy(operations, ({ operation }) => sequential.keyOf(operation)).values()]
   const orders: Operation[][] = parts.map(() => [])
   const searches = new Map<number, Linearization | undefined>(parts.map((_, index) => [index, undefined]))
   let left = work
@@ -105,11 +105,6 @@ const searchOf = (sequential: Sequential, operations: readonly Operation[]): Lin
 function failingPrefix(sequential: Sequential, part: readonly Operation[], { reached }: Linearization): Operation[] {
   const work = { left: mostWork / 10 + workPerOperation * part.length }
   return shortestFailing(part, (some) => searchOf(sequential, some).search(work) === false, reached)
-}
-
-/** Groups operations by the part of the object on which they work. */
-function partsOf(sequential: Sequential, operations: readonly Operation[]): Operation[][] {
-  return [...groupBy(operations, (operation) => sequential.keyOf(operation.operation)).values()]
 }
 
 function refusal(sequential: Sequential, operations: readonly Operation[]): HistoryReport {

@@ -12,6 +12,7 @@ import {
   type States,
   type StateVectors,
   type Successors,
+  type VectorPair,
   type Vectors,
   type Views,
 } from '../semantics/index.js'
@@ -29,13 +30,12 @@ export interface Finding {
 /** Numbered states with their successors and a judge: enough to replay a run through them. */
 export type ReplayableStates = Pick<
   JudgedStates,
-  'judge' | 'model' | 'successors' | 'configurations' | 'networks' | 'states' | 'load'
+  'judge' | 'model' | 'successors' | 'configurations' | 'states' | 'load' | 'numberOf'
 >
 
 /** Numbered states, and the findings of their judge. Each subclass stores the states in its own way. */
 export abstract class JudgedStates {
   abstract readonly configurations: Vectors
-  abstract readonly networks: Vectors
   abstract readonly states: States
   readonly judge: Judge
   readonly findings: Finding[] = []
@@ -62,10 +62,10 @@ export abstract class JudgedStates {
   }
 
   /** Copies a state into two vectors. */
-  readState(state: number, locals: Int32Array, network: Int32Array): void {
-    this.configurations.read(this.states.configuration(state), locals)
-    this.networks.read(this.states.network(state), network)
-  }
+  abstract readState(state: number, locals: Int32Array, network: Int32Array): void
+
+  /** @returns the id of a state; -1 if it is unknown */
+  abstract numberOf(state: VectorPair): number
 
   /**
    * Copies each initial state into the vectors of `successors`, one after the other. Equal ones may occur several

@@ -14,12 +14,10 @@ export const isOwedAtStart = ({ prefixRuns, protocol }: Model, name: string): bo
  * @param instance see `PrefixRun.owes`
  */
 export function prefixRunsByEnd(space: ReplayableStates, name = '', instance?: number): Map<number, PrefixRun> {
-  const { model, states, configurations, networks } = space
   const found = new Map<number, PrefixRun>()
-  for (const run of model.prefixRuns ?? []) {
-    const { configuration, network } = run.states.at(-1)!
+  for (const run of space.model.prefixRuns ?? []) {
     // The stored state may differ from this one in absolute times, or in numbers that only grow.
-    const end = states.find(configurations.intern(configuration), networks.intern(network))
+    const end = space.numberOf(run.states.at(-1)!)
     const known = found.get(end)
     if (!known || (!known.owes(name, instance) && run.owes(name, instance))) found.set(end, run)
   }

@@ -1,4 +1,12 @@
-import { type CodedAction, type Model, StateTable, Successors, TupleTree, vectorsOf } from '../semantics/index.js'
+import {
+  type CodedAction,
+  type Model,
+  StateTable,
+  Successors,
+  TupleTree,
+  type VectorPair,
+  vectorsOf,
+} from '../semantics/index.js'
 import { JudgedStates } from './judgedStates.js'
 
 /**
@@ -33,6 +41,15 @@ export class StateSpace extends JudgedStates {
   /** Size of all tables, in bytes. */
   get bytes(): number {
     return this.states.bytes + this.configurations.bytes + this.networks.bytes + this.model.bytes
+  }
+
+  readState(state: number, locals: Int32Array, network: Int32Array): void {
+    this.configurations.read(this.states.configuration(state), locals)
+    this.networks.read(this.states.network(state), network)
+  }
+
+  numberOf({ configuration, network }: VectorPair): number {
+    return this.states.find(this.configurations.intern(configuration), this.networks.intern(network))
   }
 
   /**

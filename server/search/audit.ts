@@ -2,7 +2,6 @@
 import { unlessThrown } from '../wire/errors.js'
 import { invariant } from '../wire/invariant.js'
 import { assertPrepared } from './incidents.js'
-import { isNetworkCut } from './limits.js'
 import type { Search } from './search.js'
 
 /** Number of stored states that are judged and expanded again. The first and the last are among them. */
@@ -47,4 +46,4 @@ function auditState(search: Search, state: number): void {
 }
 
 const leavesOutSuccessors = (search: Search): boolean =>
-  search.reducers.length > 0 || search.outside > 0 || search.cutByDepth > 0 || isNetworkCut(search.cuts)
+  search.reducers.length > 0 || search.outside > 0 || search.cutByDepth > 0 || search.cutByInFlight > 0

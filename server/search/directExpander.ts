@@ -1,5 +1,5 @@
 import type { CodedAction, Step, SuccessorSink, VectorPair } from '../semantics/index.js'
-import { exceededLimit, limitsNetwork } from './limits.js'
+import { exceedsInFlight } from './limits.js'
 import type { Expander } from './parts.js'
 import type { Search } from './search.js'
 import type { TableStore } from './storage/tableStore.js'
@@ -17,7 +17,6 @@ export class DirectExpander implements Expander, SuccessorSink {
   /** Flags that let the inner loop skip the calls for reductions and limits if none looks at successors. */
   #isReduced = false
   #isFiltered = false
-  #limitsNetwork = false
   #mostStates = Number.POSITIVE_INFINITY
 
   constructor(
@@ -28,8 +27,7 @@ export class DirectExpander implements Expander, SuccessorSink {
   begin(): void {
     const { reducers, model, limits } = this.search
     this.#isReduced = reducers.some(({ represent, noteBound }) => represent || noteBound)
-    this.#limitsNetwork = limitsNetwork(limits)
-    this.#isFiltered = this.#isReduced || model.protocol.within !== undefined || this.#limitsNetwork
+    this.#isFiltered = this.#isReduced || model.protocol.within !== undefined || limits.inFlight !== undefined
     this.#mostStates = limits.states ?? this.#mostStates
   }
 
@@ -109,9 +107,9 @@ export class DirectExpander implements Expander, SuccessorSink {
       search.outside++
       for (const each of search.reducers) each.verifyCut?.(state)
     }
-    const exceeded = isInside && this.#limitsNetwork && exceededLimit(search, state.network)
-    if (exceeded) search.cuts[exceeded.counter]++
-    return isInside && !exceeded
+    const isCut = isInside && exceedsInFlight(search, state.network)
+    if (isCut) search.cutByInFlight++
+    return isInside && !isCut
   }
 
   #judge(state: VectorPair, configuration: number): void {

@@ -40,7 +40,7 @@ export {
   type Path,
   stepsOf,
 } from './leastPaths.js'
-export { isNetworkCut, type Limits, limitsNetwork, networkLimits } from './limits.js'
+export type { Limits } from './limits.js'
 export { blindSpotsOf } from './liveness/blindSpots.js'
 export type { DeadEnd, StateOfNode } from './liveness/deadEnds.js'
 export { type FairGraph, Level } from './liveness/fairGraph.js'

@@ -12,6 +12,7 @@ import {
   kindsWith,
   type Model,
 } from '../semantics/index.js'
+import { chainTo } from '../wire/collections.js'
 
 /** A step out of a state of the search. */
 export interface CodedStep {
@@ -55,11 +56,7 @@ export function merge(labels: Map<number, Label>, state: number, path: Path, fau
 }
 
 /** Steps of a path, from the initial state on. */
-export function stepsOf(path: Path): CodedStep[] {
-  const steps: CodedStep[] = []
-  for (let at: Path | undefined = path; at?.step; at = at.before) steps.push(at.step)
-  return steps.reverse()
-}
+export const stepsOf = (path: Path): CodedStep[] => chainTo(path).flatMap(({ step }) => step ?? [])
 
 /** Number of nodes that act on a path. */
 export function nodesOf({ acted }: Path): number {

@@ -18,21 +18,9 @@ export const limitFields: Fields<Limits> = { depth: limit, states: limit, inFlig
 /** Order in which a search visits states. Default of a check: `breadth-first`. */
 export type SearchOrder = 'breadth-first' | 'depth-first' | 'random' | 'priority' | 'hunt'
 
-/** Limits that cut each successor whose network measures more. Checkpoints hold the names of their counters. */
-export const networkLimits = [{ name: 'inFlight', counter: 'cutByInFlight', measure: messagesIn }] as const
-
-/** Number of successors that each limit on the network has cut. */
-export type NetworkCuts = Record<(typeof networkLimits)[number]['counter'], number>
-
-export const noCuts: Readonly<NetworkCuts> = { cutByInFlight: 0 }
-
-export const limitsNetwork = (limits: Limits): boolean => networkLimits.some(({ name }) => limits[name] !== undefined)
-
-export const isNetworkCut = (cuts: NetworkCuts): boolean => networkLimits.some(({ counter }) => cuts[counter] > 0)
-
-/** The first limit that a network exceeds. */
-export const exceededLimit = ({ model, limits }: { model: Model; limits: Limits }, network: Int32Array) =>
-  networkLimits.find(({ name, measure }) => limits[name] !== undefined && measure(model, network) > limits[name])
+/** Does a network hold more messages than `inFlight` allows? */
+export const exceedsInFlight = ({ model, limits }: { model: Model; limits: Limits }, network: Int32Array): boolean =>
+  limits.inFlight !== undefined && messagesIn(model, network) > limits.inFlight
 
 export function messagesIn({ mailboxes }: Model, network: Int32Array): number {
   let count = 0

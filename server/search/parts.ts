@@ -6,14 +6,12 @@ import type { CodedAction, States, SuccessorSink, VectorPair, Vectors } from '..
 import type { HuntReport } from '../wire/hunt.js'
 import type { ProofReport } from '../wire/proof.js'
 import type { ReductionReport } from '../wire/report.js'
-import type { NetworkCuts } from './limits.js'
 import type { RecordFiles } from './storage/recordFiles.js'
 import type { StateTest } from './vectorPairs.js'
 
 /** Stores the visited states. It numbers them in the order of discovery. */
 export interface StateStore extends States {
   readonly configurations: Vectors
-  readonly networks: Vectors
   readonly files: RecordFiles
   readonly bytes: number
   /** Has the store reached its largest size, whatever the memory limit is? */
@@ -178,12 +176,13 @@ export interface Schedule {
   advance(): void
 }
 
-export interface Counts extends Readonly<NetworkCuts> {
+export interface Counts {
   readonly distinct: number
   readonly generated: number
   readonly depth: number
   readonly outside: number
   readonly cutByDepth: number
+  readonly cutByInFlight: number
   readonly configurations: number
   readonly localSteps: number
 }

@@ -15,7 +15,7 @@ import type { ReductionReport, StorageReport } from '../wire/report.js'
 import { workDone } from '../wire/workDone.js'
 import { Border } from './bounds/border.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
-import { type Limits, noCuts } from './limits.js'
+import type { Limits } from './limits.js'
 import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore, StoredPath } from './parts.js'
 import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
@@ -67,7 +67,7 @@ export class Search<
   hasStartOutside = false
   /** Number of states at the depth limit that have successors. */
   cutByDepth = 0
-  readonly cuts = { ...noCuts }
+  cutByInFlight = 0
   /** Did the state limit stop the search? */
   cutByStates = false
   stopped = false
@@ -109,10 +109,6 @@ export class Search<
 
   get configurations(): Vectors {
     return this.store.configurations
-  }
-
-  get networks(): Vectors {
-    return this.store.networks
   }
 
   get states(): States {
@@ -196,9 +192,9 @@ export class Search<
   }
 
   countsNow(): Counts {
-    const { states, generated, schedule, outside, cutByDepth, cuts, configurations, model } = this
+    const { states, generated, schedule, outside, cutByDepth, cutByInFlight, configurations, model } = this
     return {
-      ...{ distinct: states.size, generated, depth: schedule.depth, outside, cutByDepth, ...cuts },
+      ...{ distinct: states.size, generated, depth: schedule.depth, outside, cutByDepth, cutByInFlight },
       ...{ configurations: configurations.size, localSteps: model.localStates.computed },
     }
   }
@@ -295,8 +291,12 @@ export class Search<
     this.model.relative?.gaps?.note(this.successors)
   }
 
-  override readState(state: number, locals: Int32Array, network: Int32Array): void {
+  readState(state: number, locals: Int32Array, network: Int32Array): void {
     this.store.read(state, locals, network)
+  }
+
+  numberOf(state: VectorPair): number {
+    return this.store.numberOf(state)
   }
 
   /** @param after the successor itself, not its representative */

@@ -19,11 +19,8 @@ export interface Vectors {
 export interface States {
   readonly size: number
   configuration(state: number): number
-  network(state: number): number
   /** The state from which this one was found first; -1 for an initial state. */
   predecessor(state: number): number
-  /** @returns the id of the state; -1 if it is unknown */
-  find(configuration: number, network: number): number
 }
 
 /** States that can be loaded into the vectors of `successors`. */

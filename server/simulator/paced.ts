@@ -57,9 +57,9 @@ export class PacedRuns {
 
   /** @param chosenAtStart see {@link RunData} */
   begin(seed: number, chosenAtStart?: RunData['chosenAtStart']): Run {
-    const data = { coverage: this.#machines, detail: 'in full', recorded: [] } as const
+    const data: RunData = { coverage: this.#machines, detail: 'in full', recorded: [], chosenAtStart }
     return pure(() => {
-      const run = new Run(this.#setting, seed, this.options.stop, { ...data, recorded: [], chosenAtStart })
+      const run = new Run(this.#setting, seed, this.options.stop, data)
       // Schedule a no-op past the end: a run with no pending events would end early, but a program may still send.
       run.later(this.#setting.duration + 1, () => {})
       return run

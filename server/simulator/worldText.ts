@@ -3,7 +3,7 @@
 import type { Arrivals, Chaos, Distribution, Entry, NodeOptions, Workload } from '../../protocols/model/index.js'
 import { actorAssumptions } from '../checker/index.js'
 import { assumptionText } from '../wire/assumptions.js'
-import { appendTo, groupBy } from '../wire/collections.js'
+import { groupBy } from '../wire/collections.js'
 import { listed, number, percent, plural, rounded } from '../wire/text/amounts.js'
 import { countOfRole } from '../wire/text/names.js'
 import type { Setting } from './setting.js'
@@ -41,11 +41,7 @@ export function worldOf(setting: Setting): string[] {
 
 /** Named delays: `timeout 500 ms, pause1 and pause2 0 ms`. */
 function delayTexts(delays: { readonly [name: string]: Distribution }): string[] {
-  const byTime = new Map<string, string[]>()
-  for (const [name, delay] of Object.entries(delays)) {
-    const time = timeText(delay)
-    appendTo(byTime, time, name)
-  }
+  const byTime = groupBy(Object.keys(delays), (name) => timeText(delays[name]))
   return [...byTime].map(([time, names]) => `${listed(names)} ${time}`)
 }
 

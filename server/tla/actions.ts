@@ -13,8 +13,10 @@ const networks = {
     deliverable: 'BagToSet(network)',
     without: 'network (-) SetToBag({m})',
     losses: 'BagToSet(network)',
-    lost: 'Without(l)',
+    lost: 'network (-) SetToBag({l})',
     sent: 'net (+) messages',
+    shown:
+      '[m \\in {Messages[m] : m \\in BagToSet(network)} |-> CopiesIn(CHOOSE i \\in BagToSet(network) : Messages[i] = m, network)]',
   },
   set: {
     empty: '{}',
@@ -25,6 +27,7 @@ const networks = {
     losses: 'network',
     lost: 'network \\ {l}',
     sent: 'net \\cup messages',
+    shown: '{Messages[m] : m \\in network}',
   },
   // A delivered message stays as a duplicate, encoded by a number above all message ids.
   marked: {
@@ -35,6 +38,8 @@ const networks = {
     losses: 'network',
     lost: 'network \\ {l}',
     sent: '(net \\ {m + Len(Messages) : m \\in messages}) \\cup messages',
+    shown:
+      '{IF m > Len(Messages) THEN "duplicate of " \\o Messages[m - Len(Messages)] ELSE Messages[m] : m \\in network}',
   },
   fifo: {
     empty: '[l \\in Links |-> <<>>]',
@@ -45,6 +50,7 @@ const networks = {
     lost: '[network EXCEPT ![l[1]] = SubSeq(@, 1, l[2] - 1) \\o SubSeq(@, l[2] + 1, Len(@))]',
     sent: `IF messages = <<>> THEN net
   ELSE Sent([net EXCEPT ![<<From[Head(messages)], To[Head(messages)]>>] = Append(@, Head(messages))], Tail(messages))`,
+    shown: '{[i \\in 1..Len(network[l]) |-> Messages[network[l][i]]] : l \\in Links}',
   },
 } as const
 
@@ -62,8 +68,7 @@ export class Actions {
     const { model, tables } = this
     const { network, faults } = model.protocol
     const { discipline, marksArrivals } = model.mailboxes
-    const collection = marksArrivals ? 'marked' : discipline
-    const forms = networks[collection]
+    const forms = networks[marksArrivals ? 'marked' : discipline]
     const names: string[] = []
     const add = (name: string, ...conjuncts: string[]) => {
       names.push(name)
@@ -73,11 +78,9 @@ export class Actions {
       `local' = [local EXCEPT ![n] = ${row}[${next}]]`,
       `network' = Sent(${net}, ${row}[${Number(next) + 1}])`,
     ]
-    const takes = (node: string) =>
-      `\\E m \\in Deliverable : \\E n \\in {To[m]} : \\E s \\in OnMessage[${node}][local[${node}]] :`
     const delivery = (net: string, more: string[] = []) =>
       [
-        takes('n'),
+        '\\E m \\in Deliverable : \\E n \\in {To[m]} : \\E s \\in OnMessage[n][local[n]] :',
         '     /\\ s[1] = m',
         '     /\\ s[2] # 0',
         ...[...more, ...step('s', '2', net)].map((each) => `     /\\ ${each}`),
@@ -98,16 +101,16 @@ export class Actions {
         ? add(
             'Lose',
             this.#may('losses', network.loss),
-            `\\E l \\in ${forms.losses} : network' = ${forms.lost.replace('Without(l)', 'network (-) SetToBag({l})')}`,
+            `\\E l \\in ${forms.losses} : network' = ${forms.lost}`,
             'UNCHANGED <<local, cut>>',
           )
         : []),
       ...add('Timer', ofNode('OnTimer', '1'), 'UNCHANGED <<left, cut>>'),
-      ...model.inputs.flatMap(({ event, when, budget }, input) => [
+      ...model.inputs.flatMap(({ event, when, budget, declared }, input) => [
         `\\* ${stringText(eventText(event)).slice(1, -1)}`,
         ...add(
           `Input${input + 1}`,
-          this.#may(`input${budget - slot.inputs + 1}`, this.#inputBudget(input)),
+          this.#may(`input${budget - slot.inputs + 1}`, declared),
           when ? `MayInput${input + 1}` : '',
           ofNode('OnInput', '2', [`s[1] = ${input + 1}`]),
           'UNCHANGED cut',
@@ -117,10 +120,7 @@ export class Actions {
         ? [
             ...add(
               'Crash',
-              this.#may(
-                'crashes',
-                faults.crash.max === Number.POSITIVE_INFINITY ? 'unbounded' : { max: faults.crash.max },
-              ),
+              this.#may('crashes', faults.crash),
               "\\E n \\in Nodes : \\E next \\in OnCrash[n][local[n]] : local' = [local EXCEPT ![n] = next]",
               'UNCHANGED <<network, cut>>',
             ),
@@ -142,6 +142,7 @@ export class Actions {
     ]
     const progress = names.filter((name) => !['Duplicate', 'Lose', 'Crash', 'Part'].includes(name))
     const blocked = model.partitions.map(({ links }) => setOf(links.map(([from, to]) => tuple([from + 1, to + 1]))))
+    const shown = `[nodes |-> [n \\in Nodes |-> NodeNames[n] \\o ": " \\o States[n][local[n]]], network |-> ${forms.shown}, left |-> left, cut |-> cut]`
     return [
       '\\* local: the local state of each node. network: the messages in flight. left: how often faults and inputs may',
       '\\* still happen. cut: the partition in force, or 0.',
@@ -149,9 +150,7 @@ export class Actions {
       '',
       ...(discipline === 'fifo' ? [defined('Links', setOf(tables.links)), 'RECURSIVE Sent(_, _)'] : []),
       defined('Sent(net, messages)', forms.sent),
-      ...(discipline === 'fifo' || discipline === 'multiset' || discipline === 'set'
-        ? [defined('Without(m)', forms.without)]
-        : []),
+      defined('Without(m)', forms.without),
       defined('Blocked', tuple(blocked), 'By partition: the links that it cuts, as pairs of nodes.'),
       defined('IsCut(m)', 'cut # 0 /\\ <<From[m], To[m]>> \\in Blocked[cut]'),
       defined('Deliverable', `{m \\in ${forms.deliverable} : IsUp[To[m]][local[To[m]]] /\\ ~IsCut(m)}`),
@@ -187,20 +186,16 @@ export class Actions {
         'Do the tables have a step for every message that can arrive?',
       ),
       '',
-      defined('Shown', this.#shown(collection), 'A state as TLC shows it.'),
+      defined('Shown', shown, 'A state as TLC shows it.'),
       '',
     ]
   }
 
-  #inputBudget(input: number): Budget {
-    const { max } = this.model.inputs[input].declared
-    return max === 'unbounded' ? max : { max }
-  }
-
   /** Conjuncts that spend a budget. */
-  #may(name: string, budget: Budget | undefined): string {
-    if (budget === 'unbounded') return 'UNCHANGED left'
-    this.#left.set(name, budget?.max ?? 0)
+  #may(name: string, budget: Budget | { readonly max: number | 'unbounded' } | undefined): string {
+    const max = typeof budget === 'object' ? budget.max : (budget ?? 0)
+    if (max === 'unbounded' || max === Number.POSITIVE_INFINITY) return 'UNCHANGED left'
+    this.#left.set(name, max)
     return `left.${name} > 0 /\\ left' = [left EXCEPT !.${name} = @ - 1]`
   }
 
@@ -209,18 +204,6 @@ export class Actions {
     return tables.found.initial.map(({ locals, sent }) =>
       tuple([tuple(locals.map((local) => tables.localIndex(local))), tables.sentText(sent)]),
     )
-  }
-
-  #shown(collection: keyof typeof networks): string {
-    const inFlight = {
-      multiset:
-        '[m \\in {Messages[m] : m \\in BagToSet(network)} |-> CopiesIn(CHOOSE i \\in BagToSet(network) : Messages[i] = m, network)]',
-      set: '{Messages[m] : m \\in network}',
-      marked:
-        '{IF m > Len(Messages) THEN "duplicate of " \\o Messages[m - Len(Messages)] ELSE Messages[m] : m \\in network}',
-      fifo: '{[i \\in 1..Len(network[l]) |-> Messages[network[l][i]]] : l \\in Links}',
-    }[collection]
-    return `[nodes |-> [n \\in Nodes |-> NodeNames[n] \\o ": " \\o States[n][local[n]]], network |-> ${inFlight}, left |-> left, cut |-> cut]`
   }
 }
 

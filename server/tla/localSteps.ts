@@ -93,11 +93,9 @@ export function localStepsOf(
 /** Visits all states. */
 function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostStates: number): LocalSteps {
   const successors = new Successors(model)
-  const [configurations, networks, states] = [
-    new TupleTree(model.width),
-    new TupleTree(model.nodes.length),
-    new StateTable(),
-  ]
+  const configurations = new TupleTree(model.width)
+  const networks = new TupleTree(model.nodes.length)
+  const states = new StateTable()
   const steps = new Map<number, StepsFrom>()
   const decisions = new Map([...predicates].map(([name, predicate]) => [name, new Decisions(model, name, predicate)]))
   const within = decisions.get('within')
@@ -124,9 +122,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
     configurations.read(states.configuration(state), successors.configuration)
     networks.read(states.network(state), successors.network)
     before.set(successors.configuration)
-    const from = (node: number): StepsFrom => {
-      return getOrMake(steps, before[node], () => new StepsFrom())
-    }
+    const from = (node: number) => getOrMake(steps, before[node], () => new StepsFrom())
     for (let node = 0; node < model.nodes.length; node++) noteWaiting(model, from(node), successors, node)
     successors.expand({
       successor: (kind, a, b, step) => {
@@ -134,9 +130,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
           case ActionKind.deliver:
           case ActionKind.duplicate: {
             const { to, content } = model.envelopes.all[a]
-            const outcomes = from(to).onMessage.get(content) ?? []
-            outcomes[outcomeIn(b)] = stepOf(step!)
-            from(to).onMessage.set(content, outcomes)
+            getOrMake(from(to).onMessage, content, () => [])[outcomeIn(b)] = stepOf(step!)
             break
           }
           case ActionKind.timer:

@@ -107,19 +107,12 @@ export function tlaOf(protocol: Protocol, mostStates = 1_000_000): TlaModule {
     ...goals.map(({ invariant }) => `\\* INVARIANT ${invariant}`),
     '',
   ].join('\n')
-  return {
-    ...{ name, text, config, states: found.states, properties: properties.map(({ text: _, ...rest }) => rest) },
-    leftOut: Object.entries(protocol.properties).flatMap(([property, { kind }]) =>
-      kept.some(([each]) => each === property)
-        ? []
-        : [
-            {
-              name: property,
-              reason: readsMessages(property) ? 'it reads the contents of messages' : `it is of the kind ${kind}`,
-            },
-          ],
-    ),
-  }
+  const leftOut = Object.entries(protocol.properties).flatMap(([property, { kind }]) => {
+    const reason = readsMessages(property) ? 'it reads the contents of messages' : `it is of the kind ${kind}`
+    return kept.some(([each]) => each === property) ? [] : [{ name: property, reason }]
+  })
+  const exported = properties.map(({ text: _, ...rest }) => rest)
+  return { name, text, config, states: found.states, properties: exported, leftOut }
 }
 
 const conditionName = (input: number) => `the condition of input ${input + 1}`

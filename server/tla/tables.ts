@@ -1,7 +1,7 @@
 /** The tables of the module: local states, messages, and the steps of each node in each of its local states. */
 import { indexIn, type Model, nodeStateOf } from '../semantics/index.js'
 import { fullEventText, nodeText, valueText } from '../wire/text/values.js'
-import type { LocalSteps, NodeStep, StepsFrom } from './localSteps.js'
+import { type LocalSteps, type NodeStep, StepsFrom } from './localSteps.js'
 import { type AnswerIndices, defined, setOf, stringText, tuple } from './syntax.js'
 
 export class Tables implements AnswerIndices {
@@ -76,23 +76,18 @@ export class Tables implements AnswerIndices {
     const step = (before: readonly number[], { next, sent }: NodeStep) =>
       tuple([...before, this.localIndex(next), this.sentText(sent)])
     const waiting = (message: number) => tuple([message, 0, this.sentText([])])
-    const table = (name: string, comment: string, rows: (from: StepsFrom) => readonly (string | number)[]) => [
-      defined(
-        name,
-        nested(this.#locals.map((locals) => locals.map((local) => setOf(this.#rows(local, rows))))),
-        comment,
-      ),
-      '',
-    ]
+    const byLocal = (textOf: (local: number) => string) => nested(this.#locals.map((locals) => locals.map(textOf)))
+    const table = (name: string, comment: string, rows: (from: StepsFrom) => readonly (string | number)[]) => {
+      const formula = byLocal((local) => setOf(rows(this.found.steps.get(local) ?? new StepsFrom())))
+      return [defined(name, formula, comment), '']
+    }
+    const states = byLocal((local) => stringText(this.#localText(local)))
+    const isUp = byLocal((local) => (this.#model.localStates.all[local].isReachable ? 'TRUE' : 'FALSE'))
     return [
       defined('Nodes', `1..${ids.length}`),
       defined('NodeNames', tuple(ids.map(stringText))),
       '',
-      defined(
-        'States',
-        nested(this.#locals.map((locals) => locals.map((local) => stringText(this.#localText(local))))),
-        'By node: its local states.',
-      ),
+      defined('States', states, 'By node: its local states.'),
       '',
       defined('Messages', `\n  ${lines(this.#messages.map((message) => stringText(messageText(all[message]))))}`),
       defined('From', tuple(this.#messages.map((message) => all[message].from + 1))),
@@ -116,21 +111,9 @@ export class Tables implements AnswerIndices {
       ...table('OnRestart', 'Next local state, and messages sent.', ({ onRestart }) =>
         onRestart.map((next) => step([], next)),
       ),
-      defined(
-        'IsUp',
-        nested(
-          this.#locals.map((locals) =>
-            locals.map((local) => (this.#model.localStates.all[local].isReachable ? 'TRUE' : 'FALSE')),
-          ),
-        ),
-      ),
+      defined('IsUp', isUp),
       '',
     ]
-  }
-
-  #rows(local: number, rows: (from: StepsFrom) => readonly (string | number)[]): readonly (string | number)[] {
-    const from = this.found.steps.get(local)
-    return from ? rows(from) : []
   }
 
   #localText(local: number): string {

@@ -1,3 +1,4 @@
+import { envelopesIn } from '../search/index.js'
 import {
   ActionKind,
   type CodedAction,
@@ -75,10 +76,8 @@ export class MessagesInFlight {
 
   /** Registers the messages already in flight when a trace starts mid-run. @param network the mailbox of each node */
   resume(network: Int32Array): TraceMessage[] {
-    const { mailboxes } = this.model
     return this.#mailboxes.flatMap((mailbox, node) =>
-      Array.from({ length: mailboxes.count(network[node]) }, (_, position) => {
-        const envelope = mailboxes.at(network[node], position)
+      envelopesIn(this.model, network[node]).map((envelope) => {
         const id = `m${++this.#count}`
         mailbox.push({ envelope, id })
         return this.#messageOf(envelope, id)

@@ -12,15 +12,7 @@ import {
   type ReplayableStates,
   type TraceObservation,
 } from '../properties/index.js'
-import {
-  ContentOrder,
-  type FairViolation,
-  type Finding,
-  isNetworkCut,
-  pathTo,
-  type Search,
-  type ShownRun,
-} from '../search/index.js'
+import { ContentOrder, type FairViolation, type Finding, pathTo, type Search, type ShownRun } from '../search/index.js'
 import {
   ActionKind,
   actionOf,
@@ -85,7 +77,7 @@ export function traceOf(
   shown: ShownRun | undefined,
 ): Trace {
   // If the limit on messages in flight cut off some runs, one of them may be shorter than this trace.
-  const mayBeShortest = !isNetworkCut(searched.result.counts)
+  const mayBeShortest = searched.result.counts.cutByInFlight === 0
   return traceOfRun(shown ?? pure(() => searched.runTo(found)), purpose, text, mayBeShortest)
 }
 
@@ -325,9 +317,8 @@ export class Replay implements Replayed {
     const { successors } = search
     const found: { action: CodedAction }[] = []
     const collect = (kind: number, a: number, b: number) => {
-      const configuration = search.configurations.intern(successors.configuration)
       const isCut = model.relative?.gaps?.cuts(successors)
-      const same = !isCut && search.states.find(configuration, search.networks.intern(successors.network)) === after
+      const same = !isCut && search.numberOf(successors) === after
       if (same) found.push({ action: { kind, a, b } })
       return same
     }
@@ -368,11 +359,8 @@ export class Replay implements Replayed {
     const { step, vectorsAfter = vectorsBefore } = taken ?? {}
     const was = vectorsBefore.locals
     const became = vectorsAfter.locals
-    if (after !== undefined) {
-      const { configurations, networks, states } = search
-      const arrived = states.find(configurations.intern(became), networks.intern(vectorsAfter.network))
-      if (arrived !== after) throw this.#repeatError()
-    }
+    if (after !== undefined && search.numberOf({ configuration: became, network: vectorsAfter.network }) !== after)
+      throw this.#repeatError()
     if (step) repeat(model, was, coded, step)
     if (coded.kind === ActionKind.tick) this.#passTick(loadBefore, coded.a)
     const { action, text } = this.#show(coded, step, was, became)

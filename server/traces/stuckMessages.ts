@@ -1,6 +1,6 @@
 /** Finds out why the messages that are left at the end of a run never arrive. */
 import { propertyOf } from '../properties/index.js'
-import { ActionKind, copyInto, Successors, slot, tryBriefly } from '../semantics/index.js'
+import { ActionKind, type CodedAction, Successors, slot, stepsFrom, tryBriefly } from '../semantics/index.js'
 import { unlessThrown } from '../wire/errors.js'
 import type { Trace, TraceMessage } from '../wire/trace/trace.js'
 import type { Replayed } from './explain/replayed.js'
@@ -35,19 +35,12 @@ function endsAtRest({ loop, steps, purpose }: Trace, { model, property }: Run): 
 function stuckIn({ model, states, messages }: Run): Map<string, Stuck> {
   const { locals, network } = states[states.length - 1]
   const { envelopes, localStates, mailboxes, nodes, partitions, protocol, surroundings } = model
-  const successors = new Successors(model)
-  const deliverable = new Set<number>()
-  copyInto(successors, { configuration: locals, network })
-  successors.expand({
-    successor(kind, envelope) {
-      if (kind === ActionKind.deliver) deliverable.add(envelope)
-      return true
-    },
-  })
+  const isDelivery = ({ kind }: CodedAction) => kind === ActionKind.deliver
+  const deliveries = stepsFrom(new Successors(model), { configuration: locals, network }, isDelivery)
   const inForce = surroundings.at(locals[nodes.length], slot.partition)
   const causeOf = (envelope: number, earlier: readonly { readonly envelope: number }[]): Stuck => {
     const { from, to, event } = envelopes.all[envelope]
-    if (deliverable.has(envelope)) return {}
+    if (deliveries.some(({ action }) => action.a === envelope)) return {}
     if (!localStates.all[locals[to]].isReachable) return { stuck: 'down' }
     if (inForce > 0 && partitions[inForce - 1].blocks(from, to)) return { stuck: 'cutOff' }
     const isBehind = earlier.some((other) => envelopes.all[other.envelope].from === from)

@@ -32,6 +32,28 @@ export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K,
   return groups
 }
 
+/** Counts a key once more. @returns its count */
+export function countIn<K>(counts: Map<K, number>, key: K): number {
+  const count = (counts.get(key) ?? 0) + 1
+  counts.set(key, count)
+  return count
+}
+
+/** The links of a chain, from the first to the given one. */
+export function chainTo<T extends { readonly before?: T | undefined }>(last: T): T[] {
+  const links: T[] = []
+  for (let at: T | undefined = last; at; at = at.before) links.push(at)
+  return links.reverse()
+}
+
+/** Runs a generator to its end, without pauses. */
+export function runToEnd<T>(work: Iterator<unknown, T>): T {
+  for (;;) {
+    const { done, value } = work.next()
+    if (done) return value
+  }
+}
+
 export function sumOf<T>(items: Iterable<T>, amountOf: (item: T) => number): number {
   let sum = 0
   for (const item of items) sum += amountOf(item)

@@ -2,12 +2,17 @@
 
 export const errorMessage = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown))
 
-/** The result of `work`; `undefined` if it throws. @param kind other errors than these are passed on */
-export function unlessThrown<T>(work: () => T, kind?: abstract new (...args: never[]) => unknown): T | undefined {
+/** The result of `work`; `undefined` if it throws. @param kinds other errors than these are passed on */
+export function unlessThrown<T>(
+  work: () => T,
+  ...kinds: (abstract new (
+    ...args: never[]
+  ) => unknown)[]
+): T | undefined {
   try {
     return work()
   } catch (error) {
-    if (kind && !(error instanceof kind)) throw error
+    if (kinds.length > 0 && !kinds.some((kind) => error instanceof kind)) throw error
     return undefined
   }
 }

@@ -161,7 +161,7 @@ async function levels(kind: SearchKind, protocol: Protocol, { ordered: answer, l
         generated: search.generated,
         depth: search.schedule.depth,
         outside: search.outside,
-        cut: [search.cutByDepth, search.cuts.cutByInFlight],
+        cut: [search.cutByDepth, search.cutByInFlight],
         lengths: lengths(search),
       },
       {

@@ -1,5 +1,5 @@
 /** Says what makes a search large, and where that is in the source: a value that grows, or parts that multiply the states. */
-import { type Advisor, isNetworkCut, type Search, workOf } from '../../search/index.js'
+import { type Advisor, type Search, workOf } from '../../search/index.js'
 import { placeOf } from '../../traces/index.js'
 import type { Growing } from '../../wire/estimate.js'
 import type { LargeParts } from '../../wire/largeParts.js'
@@ -84,8 +84,8 @@ export class SizeAdvisor implements Advisor {
 
   /** As {@link findGrowth}, for a search that a limit has ended. */
   #growingAtEnd(search: Search): Growing | undefined {
-    const { done, isConsistent, cutByDepth, cuts } = search
-    if (done && !cutByDepth && !isNetworkCut(cuts)) return undefined
+    const { done, isConsistent, cutByDepth, cutByInFlight } = search
+    if (done && !cutByDepth && !cutByInFlight) return undefined
     const growing = done ? undefined : this.findGrowth(search)
     if (!isConsistent) return growing
     const found = growing?.endless ? growing : (endlessGrowthIn(search) ?? growing)
@@ -94,8 +94,8 @@ export class SizeAdvisor implements Advisor {
 
   /** Parts of the protocol that multiply the states of a search that has ended; `undefined` if it was short. */
   #largeParts(search: Search, growing: Growing | undefined, isLate: () => boolean): LargeParts | undefined {
-    const { states, done, cutByDepth, cuts, result } = search
-    const isCut = !done || cutByDepth > 0 || isNetworkCut(cuts)
+    const { states, done, cutByDepth, cutByInFlight, result } = search
+    const isCut = !done || cutByDepth > 0 || cutByInFlight > 0
     if (result.endedInLevel || states.size <= (isCut ? large.cut : large.complete)) return undefined
     const earlier = this.#large
     const parts = this.#measure(search, growing, this.#workWith(search) < thoroughAfterWork, isLate)

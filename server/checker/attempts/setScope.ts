@@ -1,7 +1,7 @@
 /** Which checks and properties a search of message sets can decide. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../properties/index.js'
-import { type CheckOptions, limitsNetwork, mayPend } from '../../search/index.js'
+import { type CheckOptions, mayPend } from '../../search/index.js'
 import { callCarriersOf, Model } from '../../semantics/index.js'
 import type { AnyMessagesObstacle } from '../../wire/assumptions.js'
 
@@ -13,7 +13,7 @@ export function obstacleToSets(protocol: Protocol, options: CheckOptions): AnyMe
   if (protocol.growing) return 'growing'
   if (callCarriersOf(protocol)) return 'calls'
   if (options.depth !== undefined) return 'depth'
-  return limitsNetwork(options) ? 'inFlight' : undefined
+  return options.inFlight === undefined ? undefined : 'inFlight'
 }
 
 /** The option that asks for a search of all states, so that no other search may take its place. */

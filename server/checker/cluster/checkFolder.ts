@@ -1,6 +1,7 @@
 /** The folder of one check in the store: shards and pages, which never change, and the checkpoint. */
 import { createHash, createHmac } from 'node:crypto'
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { groupBy } from '../../wire/collections.js'
 import type { Store } from './tasks.js'
 
 /** Folder of all checks. Nothing outside of it is read or removed. */
@@ -76,13 +77,8 @@ export class CheckFolder {
   /** Removes the folders of other checks in which nothing was written for a long time. */
   async removeAbandoned(): Promise<void> {
     const failure = 'Folders of abandoned checks could not be removed'
-    const folders = new Map<string, { name: string; modified: number }[]>()
-    await this.#orWarn(failure, async () => {
-      for (const file of await this.store.list(root)) {
-        const path = file.name.split('/', 2).join('/')
-        if (!folders.get(path)?.push(file)) folders.set(path, [file])
-      }
-    })
+    const all = await this.store.list(root).catch(({ message }) => this.warn(failure, message))
+    const folders = groupBy(all ?? [], ({ name }) => name.split('/', 2).join('/'))
     for (const [path, files] of folders) {
       const isAbandoned = files.every(({ modified }) => Date.now() - modified > lifetime)
       if (isAbandoned && path !== this.path) await this.#orWarn(failure, () => this.#removeFiles(path, files))

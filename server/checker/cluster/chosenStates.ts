@@ -1,7 +1,7 @@
 import { type Dictionary, type DirectSearch, type Finding, Least, pairIn, ShardReader } from '../../search/index.js'
-import { OrderMatters, pure } from '../../semantics/index.js'
+import { pure } from '../../semantics/index.js'
 import type { CheckFolder } from './checkFolder.js'
-import type { Levels, PlacedFinding } from './levels.js'
+import { type Levels, type PlacedFinding, raiseOrders } from './levels.js'
 import type { ChoiceResult, Question, SharedState } from './tasks.js'
 
 /** States of a run by level, from the initial ones on. A level has several if they have the same rank. */
@@ -25,8 +25,7 @@ export async function chosenStates(
     const questions = Array.from(chains, ([property, [targets]]) => ({ property, targets }))
     if (questions.length === 0) continue
     const results = await ask(level, questions)
-    for (const { orderMatters } of results ?? [])
-      if (orderMatters) throw new OrderMatters(orderMatters.moved, orderMatters.read)
+    raiseOrders(results ?? [])
     if (!results?.every(({ answers }) => answers)) return new Map()
     for (const [at, { property }] of questions.entries()) {
       const least = new Least<SharedState>()

@@ -163,7 +163,7 @@ export class Levels {
   }
 }
 
-function raiseOrders(stages: readonly Stage[]): void {
+export function raiseOrders(stages: readonly Pick<Stage, 'orderMatters'>[]): void {
   for (const { orderMatters } of stages) if (orderMatters) throw new OrderMatters(orderMatters.moved, orderMatters.read)
 }
 

@@ -32,7 +32,7 @@ export function impossibleFaults(protocol: Protocol, searched: Reasons = {}): Im
   })
 }
 
-const allows = (budget: Budget | Faults['crash']): boolean => budget === 'unbounded' || Boolean(budget?.max)
+export const allows = (budget: Budget | Faults['crash']): boolean => budget === 'unbounded' || Boolean(budget?.max)
 
 function declaredFaults(protocol: Protocol): Record<Fault, boolean> {
   const { network, faults, membership } = protocol

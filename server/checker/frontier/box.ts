@@ -1,12 +1,13 @@
 /** The *box* of a frontier: all combinations of budgets (*points*), from no fault to the largest (the *corner*). */
 
-import { type Budget, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
 import { type Budgets, budgetEntries, budgetText } from '../../wire/frontier.js'
 import type { Scope } from '../../wire/scope.js'
 import { number } from '../../wire/text/amounts.js'
 import { actionName } from '../../wire/trace/actions.js'
 import type { Trace, TraceAction } from '../../wire/trace/trace.js'
+import { allows } from '../faults/declared.js'
 
 /** One budget for each kind of fault, input or timer, in the order of the box's `#kinds`. */
 export type Point = readonly number[]
@@ -190,12 +191,11 @@ const total = (point: Point): number => point.reduce((sum, amount) => sum + amou
 function defaultBox({ network, faults }: Protocol): Budgets {
   const { loss, duplication } = network
   const { crash, partition, byzantine } = faults
-  const isPossible = (budget: Budget | typeof crash) => budget === 'unbounded' || Boolean(budget?.max)
   return {
-    ...(isPossible(crash) && { crash: defaultMost }),
-    ...(isPossible(loss) && { loss: defaultMost }),
-    ...(isPossible(duplication) && { duplication: defaultMost }),
-    ...(isPossible(partition) && { partition: defaultMost }),
+    ...(allows(crash) && { crash: defaultMost }),
+    ...(allows(loss) && { loss: defaultMost }),
+    ...(allows(duplication) && { duplication: defaultMost }),
+    ...(allows(partition) && { partition: defaultMost }),
     ...(byzantine && { byzantine: defaultMost }),
   }
 }

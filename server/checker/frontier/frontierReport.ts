@@ -91,12 +91,8 @@ function judged(
   }))
   const safe = known.greatestMisses.map((point) => box.budgets(point))
   const wanted = expected?.map((budgets) => box.pointOf(budgets))
-  const met =
-    wanted === undefined ||
-    equal(
-      wanted,
-      least.map(({ point }) => point),
-    )
+  const found = least.map(({ point }) => point)
+  const met = wanted === undefined || equal(wanted, found)
   const isGoal = traitsOf(kind).isGoal === true
   const verdict: Verdict =
     least.length > 0 ? (isGoal ? 'holds' : 'violated') : unknown.length > 0 ? 'unknown' : isGoal ? 'violated' : 'holds'
@@ -143,10 +139,8 @@ function sentence(
   }
   const isLeast = isGoal ? 'smaller budgets do not reach it' : 'smaller budgets do not break it'
   const least = minimal.every((one) => one.least) ? isLeast : 'smaller budgets may be enough'
-  return `${verb} by ${alternatives(
-    minimal.map(({ name }) => name),
-    'by',
-  )}; ${least}.${open}`
+  const names = minimal.map(({ name }) => name)
+  return `${verb} by ${alternatives(names, 'by')}; ${least}.${open}`
 }
 
 /** Joins names: `1 crash, or by 2 losses`. @param by words before each name but the first */

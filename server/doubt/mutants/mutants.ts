@@ -4,6 +4,7 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { isMachine } from '../../code/objects.js'
 import { placeOf } from '../../traces/index.js'
+import { countIn } from '../../wire/collections.js'
 import { quoted } from '../code/copy.js'
 import type { Code, CodeGraph } from '../code/graph.js'
 import { Literals } from '../code/literals.js'
@@ -31,13 +32,9 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
   const positionsIn = (value: unknown) => graph.codeIn(value).map(({ position }) => position!)
   const declared = () => placeOf(protocol.declaredAt)
   const siteOf = new Map<Code, string>()
-  for (const [
-    machine,
-    {
-      path: [role, ...below],
-    },
-  ] of graph.parts) {
+  for (const [machine, part] of graph.parts) {
     if (!isMachine(machine) || asyncTraitsOf(machine)) continue
+    const [role, ...below] = part.path
     const actor = below.findLast((key) => !/^(src|invoke|\d+)$/.test(key))?.replace('$', '')
     const { effects = {} } = protocol.nodes[role]
     const hasMeaning = (name: string) => Boolean(effects[`${actor}.${name}`] ?? effects[name])
@@ -99,8 +96,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
   return kinds
     .flatMap((kind) => all.filter((each) => each.kind === kind))
     .map((mutant) => {
-      const count = (counts.get(mutant.name) ?? 0) + 1
-      counts.set(mutant.name, count)
+      const count = countIn(counts, mutant.name)
       return count === 1 ? mutant : { ...mutant, name: `${mutant.name} #${count}` }
     })
 }

@@ -122,16 +122,9 @@ export class Mutator {
       sites
         .filter((site) => site.machine === machine)
         .reduce((all, { index, path, kind, forced }) => {
+          const noting = assign(() => note(index) ?? {})
           const probing = (old: never) =>
-            kind === 'guard'
-              ? (forced ? or : and)([old, () => note(index) ?? !forced])
-              : [
-                  named(
-                    'probe',
-                    assign(() => note(index) ?? {}),
-                  ),
-                  old,
-                ]
+            kind === 'guard' ? (forced ? or : and)([old, () => note(index) ?? !forced]) : [named('probe', noting), old]
           return replaced(all, path, probing) as typeof own
         }, own)
     return this.#with(protocol, { rewrites, config, probe, tick })

@@ -1,4 +1,5 @@
 import type { Change, TransactionStep as Step } from '../../semantics/index.js'
+import { countIn } from '../../wire/collections.js'
 import type { Shape } from './shapes.js'
 import {
   type Access,
@@ -162,8 +163,7 @@ export class ListKey implements TracedKey {
     const { shape } = this
     const counts = new Map<number, number>()
     for (const id of this.#idsOf(step)) {
-      const count = (counts.get(id) ?? 0) + 1
-      counts.set(id, count)
+      const count = countIn(counts, id)
       if (count <= (this.#appends.get(id)?.length ?? 0)) continue
       const other = this.steps.find(
         (one) => one.transaction.status === 'failed' && shape.idOf(shape.valueOf(one)) === id,

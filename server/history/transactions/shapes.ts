@@ -2,6 +2,7 @@
 import type { Outcome } from '../../../protocols/model/index.js'
 import type { Sequential, TransactionStep as Step } from '../../semantics/index.js'
 import { getOrMake } from '../../wire/collections.js'
+import { unlessThrown } from '../../wire/errors.js'
 
 /** How the specification treats the operations that a history has on one key. */
 export class Shape {
@@ -90,13 +91,9 @@ export class Shape {
    * If the specification throws, the key is left to the search, which reports the error if a real order leads to it.
    */
   #apply(state: unknown, operation: number): Outcome | undefined {
-    try {
-      const given = this.single.spec.apply(state, this.single.operationAt(operation))
-      if (!Array.isArray(given)) return given as Outcome
-      return given.length === 1 ? given[0] : undefined
-    } catch {
-      return undefined
-    }
+    const given = unlessThrown(() => this.single.spec.apply(state, this.single.operationAt(operation)))
+    if (!Array.isArray(given)) return given as Outcome | undefined
+    return given.length === 1 ? given[0] : undefined
   }
 }
 

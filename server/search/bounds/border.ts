@@ -1,10 +1,8 @@
-import { ProtocolError } from '../../../protocols/model/index.js'
 import { propertiesOf, StatePredicate } from '../../properties/index.js'
 import {
   copyOf,
   isPure,
   type Model,
-  OrderMatters,
   pure,
   RoleViews,
   Speculation,
@@ -13,7 +11,7 @@ import {
   Views,
 } from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
-import { apartBound, Cuts } from './cuts.js'
+import { apartBound, Cuts, unlessFailing } from './cuts.js'
 import { MessageBound } from './messageBound.js'
 import { Survey, type SurveyedSearch, type SurveyFacts } from './survey.js'
 
@@ -168,12 +166,8 @@ function factAbout(
   state: VectorPair,
   number: number,
 ): 'violated' | 'unjudged' | undefined {
-  try {
-    if (predicate.at(number, state.configuration, state.network) === decisive) return 'violated'
-    return predicate.knownValue(number) === undefined ? 'unjudged' : undefined
-  } catch (error) {
-    // A predicate may rely on the bound, so its failure beyond it is no fault.
-    if (error instanceof ProtocolError || error instanceof OrderMatters) return 'unjudged'
-    throw error
-  }
+  // A predicate may rely on the bound, so its failure beyond it is no fault.
+  const value = unlessFailing(() => predicate.at(number, state.configuration, state.network))
+  if (value === decisive) return 'violated'
+  return value === undefined || predicate.knownValue(number) === undefined ? 'unjudged' : undefined
 }

@@ -13,6 +13,7 @@ import {
   withMessages,
 } from '../../semantics/index.js'
 import type { BoundReport } from '../../wire/bounds.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { listed, plural } from '../../wire/text/amounts.js'
 import { unprepared } from '../incidents.js'
 import { declaredWithin, MessageBound } from './messageBound.js'
@@ -127,11 +128,4 @@ export const timerBound = (name: string, max: number): BoundReport => ({
 })
 
 /** Machines and predicates may rely on the bound, so their failure beyond it is no fault. */
-export function unlessFailing<T>(work: () => T): T | undefined {
-  try {
-    return work()
-  } catch (error) {
-    if (error instanceof ProtocolError || error instanceof OrderMatters) return undefined
-    throw error
-  }
-}
+export const unlessFailing = <T>(work: () => T): T | undefined => unlessThrown(work, ProtocolError, OrderMatters)

@@ -9,6 +9,7 @@ import { closureOf, scopeWith, urlOf } from '../../code/inspector.js'
 import { type AnyNode, rewritten } from '../../code/syntax.js'
 import type { BoundReport } from '../../wire/bounds.js'
 import { getOrMake } from '../../wire/collections.js'
+import { unlessThrown } from '../../wire/errors.js'
 import { Conditions, isQuantifier } from './conditions.js'
 import { boundOf, type Condition, sourceBound } from './partTexts.js'
 
@@ -59,12 +60,8 @@ export class WithinParts {
   /** @param state one that `within` excludes */
   excluding(state: object): BoundReport {
     this.#failed = undefined
-    try {
-      return (!this.#copy?.(state) && this.#failed) || this.whole
-    } catch {
-      // The original has not thrown, so the copy lacks something, such as its `this`.
-      return this.whole
-    }
+    // The original has not thrown, so a copy that throws lacks something, such as its `this`.
+    return unlessThrown(() => !this.#copy?.(state) && this.#failed) || this.whole
   }
 
   #evaluate = (index: number, evaluate: () => unknown, constants: () => unknown[]): unknown => {

@@ -60,11 +60,11 @@ export class CoreImage implements Resumable {
   }
 
   save(): SavedSearch {
-    const { store, expander, schedule, reducers, findings, generated, outside, cuts } = this.search
+    const { store, expander, schedule, reducers, findings, generated, outside, cutByInFlight } = this.search
     const { level, levelEnds, levelCounts: whole } = schedule
     const scalars: Scalars = {
       ...{ cursor: expander.cursor, level, levelEnds, whole, findings, room: store.moves.room },
-      counts: [generated - this.#initial.generated, outside - this.#initial.outside, cuts.cutByInFlight],
+      counts: [generated - this.#initial.generated, outside - this.#initial.outside, cutByInFlight],
       reductions: reducers.map((each) => each.save?.() ?? []),
     }
     const arrays = [Int32Array.from(store.moves.journal.words!), store.components.save(), store.memory.image()]
@@ -79,7 +79,7 @@ export class CoreImage implements Resumable {
     this.#restoreTables(saved)
     search.generated += counts[0]
     search.outside += counts[1]
-    search.cuts.cutByInFlight = counts[2]
+    search.cutByInFlight = counts[2]
     Object.assign(schedule, { level, levelEnds: [...levelEnds], levelCounts: whole })
     if (schedule.depth > (search.limits.depth ?? Number.POSITIVE_INFINITY)) throw new OtherCheck()
     // States at a depth limit were only probed, which records no moves and counts no successors. So they are visited again.
@@ -152,8 +152,7 @@ export class CoreImage implements Resumable {
    */
   *#expandAgain(): Generator<void, boolean> {
     const { search } = this
-    const { expander, store, generated, outside } = search
-    const cuts = { ...search.cuts }
+    const { expander, store, generated, outside, cutByInFlight } = search
     const { cursor } = expander
     const { size, memory } = store
     const postpones = memory.get(field.postpones)
@@ -168,8 +167,7 @@ export class CoreImage implements Resumable {
         if (store.size > size || search.cutByStates) return false
         next = expander.cursor
         expander.cursor = cursor
-        Object.assign(search, { generated, outside })
-        Object.assign(search.cuts, cuts)
+        Object.assign(search, { generated, outside, cutByInFlight })
         yield
       }
     }

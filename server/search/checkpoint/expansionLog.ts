@@ -1,10 +1,8 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { mixPair, now, PairMemo, type Step, type SuccessorSink, type VectorPair } from '../../semantics/index.js'
-import { sumOf } from '../../wire/collections.js'
 import { unlessFailing } from '../contentRuns/endings.js'
 import { OtherSteps } from '../core/journal.js'
 import type { DirectExpander } from '../directExpander.js'
-import { networkLimits } from '../limits.js'
 import { Spool } from '../storage/recordFiles.js'
 import { pairIn } from '../vectorPairs.js'
 import { OtherCheck, type Resumable, type SavedSearch } from './fileFormat.js'
@@ -147,12 +145,11 @@ export class ExpansionLog implements Resumable, SuccessorSink {
 
   /** A number that grows whenever an expansion does more than look up what is cached, or leaves out a successor. */
   #novelty(): number {
-    const { model, outside, cuts } = this.expander.search
-    const cut = sumOf(networkLimits, ({ counter }) => cuts[counter])
+    const { model, outside, cutByInFlight } = this.expander.search
     const { localStates, mailboxes, queues } = model
     const flags = Number(queues?.hasOverflowed ?? 0) + Number(localStates.table.timerLists.ties.found)
     const values = localStates.all.length + mailboxes.size
-    return PairMemo.additions + localStates.computed + this.#steps.size + values + flags + outside + cut
+    return PairMemo.additions + localStates.computed + this.#steps.size + values + flags + outside + cutByInFlight
   }
 
   #mix(words: ArrayLike<number>): void {

@@ -18,6 +18,7 @@ import {
   emptyMailbox,
   isAboutMessage,
   type Model,
+  mapSteps,
   mix,
   mixPair,
   outcomeIn,
@@ -152,12 +153,7 @@ export class Dictionary {
     const { configuration, network } = successors
     configuration.set(state.slice(0, configuration.length))
     network.set(state.slice(configuration.length))
-    const outcomes: Outcome[] = []
-    successors.expand({
-      successor: (kind, a, b, step) =>
-        outcomes.push({ action: { kind, a, b }, parts: [...configuration, ...(step?.sent ?? [])] }) > 0,
-    })
-    return outcomes
+    return mapSteps(successors, (action, step) => ({ action, parts: [...configuration, ...(step?.sent ?? [])] }))
   }
 
   /** @throws ProtocolError if none of the outcomes has the action */

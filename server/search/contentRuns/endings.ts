@@ -14,8 +14,7 @@ import {
 } from '../../semantics/index.js'
 import { unlessThrown } from '../../wire/errors.js'
 import { ContentOrder, faultsOf } from '../leastPaths.js'
-import type { Limits } from '../limits.js'
-import { exceededLimit } from '../limits.js'
+import { exceedsInFlight, type Limits } from '../limits.js'
 import { PropertyTest } from './propertyTest.js'
 
 /** End of a run that decides a property: its last step, or no step if the last state is stuck. */
@@ -79,7 +78,7 @@ export class Endings {
   }
 
   #isWithin({ configuration, locals, network }: StateVectors): boolean {
-    return !exceededLimit(this, network) && (this.#bound?.inside(configuration, locals, network) ?? true)
+    return !exceedsInFlight(this, network) && (this.#bound?.inside(configuration, locals, network) ?? true)
   }
 }
 

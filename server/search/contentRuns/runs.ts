@@ -16,9 +16,10 @@ interface Searched extends Pick<Run, 'model' | 'shortest'> {
 /** A run with a store of its own, which has no states yet. */
 export function emptyRun({ model, shortest }: Searched): { readonly run: Run; readonly store: TableStore } {
   const states = new TableStore(new Successors(model))
-  const { configurations, networks, successors } = states
+  const { configurations, successors } = states
   const load = (state: number) => states.load(state)
-  const run = { model, judge: new Judge(model), successors, configurations, networks, states, load, shortest }
+  const numberOf = (state: VectorPair) => states.numberOf(state)
+  const run = { model, judge: new Judge(model), successors, configurations, states, load, numberOf, shortest }
   return { run, store: states }
 }
 

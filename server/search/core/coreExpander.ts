@@ -1,6 +1,5 @@
 import { now, slice } from '../../semantics/index.js'
-import { sumOf } from '../../wire/collections.js'
-import { exceededLimit } from '../limits.js'
+import { exceedsInFlight } from '../limits.js'
 import type { Expander, RecordedEdges } from '../parts.js'
 import type { Search } from '../search.js'
 import type { CoreJudging } from './coreJudging.js'
@@ -115,7 +114,7 @@ export class CoreExpander implements Expander {
     this.#counted[thread] = counts
     this.search.generated += generated
     this.search.outside += outside
-    this.search.cuts.cutByInFlight += cutByInFlight
+    this.search.cutByInFlight += cutByInFlight
   }
 
   #advanceAlone(to: number): void {
@@ -275,7 +274,7 @@ export class CoreExpander implements Expander {
       search.successors.expand({
         successor: (kind, a, b) => {
           const configuration = search.configurations.intern(locals)
-          if (search.judge.inside(configuration, locals, network) && !exceededLimit(search, network))
+          if (search.judge.inside(configuration, locals, network) && !exceedsInFlight(search, network))
             search.judgeStepTo(state, { kind, a, b }, { configuration, locals, network })
           return !search.stopped
         },
@@ -300,13 +299,8 @@ export function closeGaps(
   size: number,
   moveLast: (to: number) => void,
 ): (state: number) => number {
-  const gaps = new Int32Array(sumOf(lists, ({ length }) => length))
-  let end = 0
-  for (const list of lists) {
-    gaps.set(list, end)
-    end += list.length
-  }
-  gaps.sort()
+  const gaps = Int32Array.from(lists.flatMap((list) => [...list])).sort()
+  let end = gaps.length
   const sizeAfter = size - gaps.length
   const moved = new Int32Array(gaps.length)
   // The first gaps are filled first, because a state that moves to a gap near the end would have to move again.

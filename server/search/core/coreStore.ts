@@ -1,4 +1,4 @@
-import { copyOf, type Successors, TupleTree, type VectorPair, type Vectors } from '../../semantics/index.js'
+import type { Successors, VectorPair, Vectors } from '../../semantics/index.js'
 import type { StateStore } from '../parts.js'
 import { Components } from './components.js'
 import { CoreMemory, field } from './coreMemory.js'
@@ -12,7 +12,7 @@ const predecessorFile = 0
 const statesForOne = { queued: 256, configuration: 64 }
 
 /**
- * Stores states in the memory of the core, as a key and a predecessor each. Configurations and networks get numbers only
+ * Stores states in the memory of the core, as a key and a predecessor each. Configurations get numbers only
  * on demand. Once compact, only fingerprints stay in memory; those of keys with at most 64 bits are exact.
  */
 export class CoreStore implements StateStore {
@@ -22,7 +22,6 @@ export class CoreStore implements StateStore {
   readonly files = this.memory.files
   readonly components: Components
   readonly configurations: Vectors
-  readonly networks: TupleTree
   readonly moves: MoveLists
   /** Address of the table of states. */
   readonly table: number
@@ -33,7 +32,6 @@ export class CoreStore implements StateStore {
   #fetchedEnd = 0
   /** Size of the store when states were last spilled to disk. */
   #spilledSize = 0
-  readonly #vectors: VectorPair
 
   /** Checkpoints are images of the memory, so the order of these allocations is part of their format. */
   constructor(successors: Successors) {
@@ -41,7 +39,6 @@ export class CoreStore implements StateStore {
     const { model } = successors
     const components = new Components(memory, model)
     this.components = components
-    this.#vectors = copyOf(successors)
     memory.set(field.components, components.count)
     memory.set(field.configuration, model.width)
     memory.set(field.nodes, model.nodes.length)
@@ -51,7 +48,6 @@ export class CoreStore implements StateStore {
     this.table = memory.table(memory.get(field.keyBytes), 'predecessor')
     memory.set(field.states, this.table)
     this.moves = new MoveLists(model, successors, memory, components)
-    this.networks = new TupleTree(model.nodes.length)
     this.configurations = {
       get size() {
         return memory.core.size(memory.get(field.configurations))
@@ -69,7 +65,7 @@ export class CoreStore implements StateStore {
   }
 
   get bytes(): number {
-    return this.#coreBytes + this.components.bytes + this.networks.bytes
+    return this.#coreBytes + this.components.bytes
   }
 
   /** The core's memory cannot shrink. So after it was full, its free blocks do not count. */
@@ -94,11 +90,6 @@ export class CoreStore implements StateStore {
     return this.memory.core.configurationOf(state)
   }
 
-  network(state: number): number {
-    this.read(state, this.#vectors.configuration, this.#vectors.network)
-    return this.networks.intern(this.#vectors.network)
-  }
-
   predecessor(state: number): number {
     return this.memory.core.predecessorOf(state)
   }
@@ -106,12 +97,6 @@ export class CoreStore implements StateStore {
   read(state: number, locals: Int32Array, network: Int32Array): void {
     this.memory.core.readState(state)
     this.components.shown(locals, network)
-  }
-
-  find(configuration: number, network: number): number {
-    this.configurations.read(configuration, this.#vectors.configuration)
-    this.networks.read(network, this.#vectors.network)
-    return this.numberOf(this.#vectors)
   }
 
   numberOf({ configuration, network }: VectorPair): number {

@@ -273,13 +273,7 @@ export class MoveLists {
 
   /** Records the moves of an input whose condition is true. */
   #ofInput(node: number, local: number, surroundings: number, input: number): void {
-    const list: number[] = []
-    this.successors.expandInput(
-      node,
-      input,
-      this.#sinkInto(() => list, node),
-    )
-    this.addReceivers()
+    const list = this.#listOf(node, (sink) => this.successors.expandInput(node, input, sink))
     this.#remember(this.#own, local, surroundings, (input + 1) * nodesOfKey + node, [list])
   }
 
@@ -290,13 +284,7 @@ export class MoveLists {
     const mailbox = this.#mailboxes[node]
     const positions = successors.rejectable(node)
     for (const position of positions) {
-      const list: number[] = []
-      successors.expandRejection(
-        node,
-        position,
-        this.#sinkInto(() => list, node),
-      )
-      this.addReceivers()
+      const list = this.#listOf(node, (sink) => successors.expandRejection(node, position, sink))
       const word = (model.mailboxes.at(mailbox, position) << envelopeShift) | isRejected
       this.#remember(this.#messages, local, word, surroundings, [list])
     }
@@ -313,11 +301,8 @@ export class MoveLists {
    */
   #ofMailbox(node: number): number[][] {
     const { successors, model } = this
-    const [lies, time]: number[][] = [[], []]
-    successors.expandLies(
-      node,
-      this.#sinkInto(() => lies, node),
-    )
+    const lies = this.#listOf(node, (sink) => successors.expandLies(node, sink))
+    const time: number[] = []
     const after = model.clock && successors.timeOf(node)
     if (after) time.push(0, this.#mailbox(node, after.mailbox), 0, this.#numberOf(node, after.local), 0, 0)
     this.addReceivers()
@@ -326,13 +311,7 @@ export class MoveLists {
 
   /** Records the moves of the message at a position of a node's mailbox. */
   #ofMessage(node: number, local: number, surroundings: number, position: number): void {
-    const list: number[] = []
-    this.successors.expandMessage(
-      node,
-      position,
-      this.#sinkInto(() => list, node),
-    )
-    this.addReceivers()
+    const list = this.#listOf(node, (sink) => this.successors.expandMessage(node, position, sink))
     const word = this.memory.at(this.#placeOf(node, this.#mailboxes[node], position))
     this.#remember(this.#messages, local, word, surroundings, [list])
   }
@@ -400,6 +379,14 @@ export class MoveLists {
         return true
       },
     }
+  }
+
+  /** The moves of a node that `expand` finds, in one list. */
+  #listOf(node: number, expand: (sink: SuccessorSink) => void): number[] {
+    const list: number[] = []
+    expand(this.#sinkInto(() => list, node))
+    this.addReceivers()
+    return list
   }
 
   /** Records the receivers of new envelopes. */

@@ -92,9 +92,7 @@ export class MessageBits {
   }
 
   intern(bits: number[]): number {
-    const text = bits.sort((a, b) => a - b).join()
-    if (!this.#byText.has(text)) this.#byText.set(text, this.lists.push(bits) - 1)
-    return this.#byText.get(text)!
+    return getOrMake(this.#byText, bits.sort((a, b) => a - b).join(), () => this.lists.push(bits) - 1)
   }
 
   joined(one: number, other: number): number {

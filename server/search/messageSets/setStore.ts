@@ -19,7 +19,6 @@ export class SetStore implements StateStore {
   readonly mayMiss = false
   readonly fingerprintBytes = 0
   readonly configurations: TupleTree
-  readonly networks: TupleTree
   /** The real initial states, which have the first numbers. */
   readonly starts: VectorPair[] = []
   readonly sets = new Rows()
@@ -31,10 +30,7 @@ export class SetStore implements StateStore {
   readonly #heads = new Rows()
 
   constructor(readonly model: Model) {
-    const { width, nodes } = model
-    this.configurations = new TupleTree(width)
-    this.networks = new TupleTree(nodes.length)
-    this.networks.intern(new Int32Array(nodes.length))
+    this.configurations = new TupleTree(model.width)
   }
 
   get bytes(): number {
@@ -56,14 +52,6 @@ export class SetStore implements StateStore {
 
   isKept(state: number): boolean {
     return this.#states.get(state, column.next) !== covered
-  }
-
-  network(): number {
-    return 0
-  }
-
-  find(): number {
-    return -1
   }
 
   numberOf(): number {

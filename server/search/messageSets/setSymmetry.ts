@@ -1,4 +1,5 @@
 import { PairMemo, type VectorPair } from '../../semantics/index.js'
+import { getOrMake } from '../../wire/collections.js'
 import type { Permutation } from '../reductions/symmetry/symmetricNodes.js'
 import type { Symmetry } from '../reductions/symmetry/symmetry.js'
 import type { MessageBits } from './messageBits.js'
@@ -42,8 +43,6 @@ export class SetSymmetry {
   }
 
   #numberOf(to: Permutation): number {
-    const text = to.join()
-    if (!this.#numbers.has(text)) this.#numbers.set(text, this.permutations.push([...to]) - 1)
-    return this.#numbers.get(text)!
+    return getOrMake(this.#numbers, to.join(), () => this.permutations.push([...to]) - 1)
   }
 }

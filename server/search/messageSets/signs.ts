@@ -1,5 +1,6 @@
 /** Signs in a search of all states that message sets would do better. */
 import { areEqual, type Model, mix, type VectorPair } from '../../semantics/index.js'
+import { countIn, sumOf } from '../../wire/collections.js'
 import type { Search } from '../search.js'
 import { envelopesIn, pairOf } from '../vectorPairs.js'
 
@@ -79,12 +80,6 @@ export function networksPerConfiguration(search: Search): number {
   const { size } = search.states
   const sample = new Set(Array.from({ length: sampled }, (_, i) => (mix(i) >>> 0) % size))
   const seen = new Map<string, number>()
-  let pairs = 0
-  for (const state of sample) {
-    const key = pairOf(search, state).configuration.join()
-    const earlier = seen.get(key) ?? 0
-    pairs += earlier
-    seen.set(key, earlier + 1)
-  }
+  const pairs = sumOf(sample, (state) => countIn(seen, pairOf(search, state).configuration.join()) - 1)
   return 1 + (2 * pairs * size) / sample.size ** 2
 }

@@ -13,6 +13,7 @@ import {
   Successors,
   type VectorPair,
 } from '../../semantics/index.js'
+import { chainTo } from '../../wire/collections.js'
 import { Endings, unlessFailing } from '../contentRuns/endings.js'
 import { runOf } from '../contentRuns/runs.js'
 import type { ShownRun } from '../parts.js'
@@ -113,8 +114,7 @@ export class Repair {
 
   #runTo(visit: Visit, last: CodedAction, after: VectorPair): ShownRun {
     const { search, property } = this
-    const states: VectorPair[] = []
-    for (let at: Visit | undefined = visit; at; at = at.before) states.unshift(at)
+    const states = chainTo(visit)
     const isOfStep = this.#endings.test.property.decidedBy === 'step'
     return isOfStep ? runOf(search, states, { property, last }) : runOf(search, [...states, after], { property })
   }

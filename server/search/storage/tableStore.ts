@@ -150,12 +150,6 @@ export class TableStore implements StateStore {
     return isNew
   }
 
-  find(configuration: number, network: number): number {
-    this.configurations.read(configuration, this.#vectors.configuration)
-    this.networks.read(network, this.#vectors.network)
-    return this.numberOf(this.#vectors)
-  }
-
   numberOf({ configuration, network }: VectorPair): number {
     this.select({ configuration, network })
     return this.selectedNumber

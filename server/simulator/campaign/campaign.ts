@@ -97,9 +97,9 @@ export class Campaign {
       const failing = this.#tally.violations[0]?.plan
       // After a cancellation, the first run is reported as far as it got, and no other run starts.
       const isFirst = failing === undefined || failing.number === 0 || signal?.aborted
-      const record = isFirst ? first : await this.#own.record(failing)
+      const record = isFirst ? first : await this.#own.perform(this.#work.record(failing))
       const plan = failing ?? { number: 0, seed: this.#seed }
-      const shown = showsRun && !signal?.aborted ? await this.#own.closeUp(plan, record) : record
+      const shown = showsRun && !signal?.aborted ? await this.#own.perform(this.#work.closeUp(plan, record)) : record
       const runners = [this.#own, ...this.#others]
       const { setting } = this.#work
       const causes = await causesOf(setting.protocol, this.options, this.#tally, runners, (property, searched) =>
@@ -262,7 +262,7 @@ class Dispatcher {
     })
     for (const runner of runners) this.join(runner)
     const done = async () => {
-      for (let count = 0; count < this.#active.length; count++) await this.#active[count]
+      for (const work of this.#active) await work
     }
     await Promise.race([done(), failed])
   }

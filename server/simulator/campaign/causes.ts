@@ -5,7 +5,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { directlyBefore } from '../../traces/index.js'
 import { actionTraits } from '../../wire/actionKinds.js'
-import { groupBy } from '../../wire/collections.js'
+import { countIn, groupBy } from '../../wire/collections.js'
 import type { Cause, ShorterRun } from '../../wire/simulation/campaign.js'
 import { messagesOf } from '../../wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
@@ -125,11 +125,7 @@ function merged(all: readonly Grouped[]): Cause[] {
 function inTurn(violations: readonly Shrinking[]): Shrinking[] {
   const counts = new Map<string, number>()
   return violations
-    .map((each) => {
-      const turn = counts.get(each.property) ?? 0
-      counts.set(each.property, turn + 1)
-      return { each, turn }
-    })
+    .map((each) => ({ each, turn: countIn(counts, each.property) }))
     .sort((a, b) => a.turn - b.turn)
     .map(({ each }) => each)
 }
@@ -236,14 +232,13 @@ const causeOf = (
  * skeleton
  */
 function skeletonOf(trace: Trace, inOrder: boolean): string {
-  const roles = new Map(trace.nodes.map(({ id, role }) => [id, role]))
   const before = directlyBefore(trace, inOrder)
   /** For each step: digest of its label and of everything that happened before it. */
   const pasts: string[] = []
   const inside: string[] = []
   trace.steps.forEach((step, index) => {
     const past = before[index].map((earlier) => pasts[earlier]).sort()
-    pasts.push(digest([labelOf(step, roles, trace), ...past].join('\n')))
+    pasts.push(digest([labelOf(step, trace), ...past].join('\n')))
     if (step.inCone !== false) inside.push(pasts[index])
   })
   return digest(inside.sort().join('\n'))
@@ -251,28 +246,19 @@ function skeletonOf(trace: Trace, inOrder: boolean): string {
 
 /** Digest of the kinds of steps in a trace, regardless of their order. */
 function eventsOf(trace: Trace): string {
-  const roles = new Map(trace.nodes.map(({ id, role }) => [id, role]))
-  return digest(
-    trace.steps
-      .map((step) => labelOf(step, roles, trace))
-      .sort()
-      .join('\n'),
-  )
+  const labels = trace.steps.map((step) => labelOf(step, trace))
+  return digest(labels.sort().join('\n'))
 }
 
 /** The kinds of faults in a trace, each once. */
-function faultsOf({ steps, nodes }: Trace): string {
-  const roles = new Map(nodes.map(({ id, role }) => [id, role]))
-  const all = steps.flatMap(({ action }) =>
-    actionTraits(action.type).isDisruption || action.type === 'event'
-      ? [`${action.type} ${'node' in action ? roles.get(action.node) : ''}`]
-      : [],
-  )
+function faultsOf(trace: Trace): string {
+  const faults = trace.steps.filter(({ action }) => actionTraits(action.type).isDisruption || action.type === 'event')
+  const all = faults.map(({ action }) => `${action.type} ${roleOf(action, trace)}`)
   return [...new Set(all)].sort().join()
 }
 
-function labelOf({ action, sent, transitions }: TraceStep, roles: ReadonlyMap<string, string>, trace: Trace): string {
-  const role = 'node' in action ? roles.get(action.node) : ''
+function labelOf({ action, sent, transitions }: TraceStep, trace: Trace): string {
+  const role = roleOf(action, trace)
   switch (action.type) {
     case 'deliver':
     case 'duplicate':
@@ -288,6 +274,9 @@ function labelOf({ action, sent, transitions }: TraceStep, roles: ReadonlyMap<st
       return `${action.type} ${role}`
   }
 }
+
+const roleOf = (action: TraceStep['action'], { nodes }: Trace): string | undefined =>
+  'node' in action ? nodes.find(({ id }) => id === action.node)?.role : ''
 
 /** Hash of a text with 64 bits, in hexadecimal. */
 const digest = (text: string): string =>

@@ -25,7 +25,12 @@ import type { StepCache } from '../run/memory.js'
 const kinds = ['states', 'transitions', 'steps', 'localStates'] as const
 
 /** Numbers of newly covered states, transitions, kinds of steps and local states. */
-export type Counts = Record<(typeof kinds)[number], number>
+export type Counts = Record<Kind, number>
+
+type Kind = (typeof kinds)[number]
+
+const byKind = <T>(make: (kind: Kind) => T) =>
+  Object.fromEntries(kinds.map((kind) => [kind, make(kind)])) as Record<Kind, T>
 
 export class Coverage {
   readonly #known = noneKnown()
@@ -40,8 +45,7 @@ export class Coverage {
 
   /** Adds the next run. @returns the number of new items of each kind */
   add(fresh: Fresh): Counts {
-    const counts: Counts = { states: 0, transitions: 0, steps: 0, localStates: 0 }
-    for (const kind of kinds) {
+    const counts = byKind((kind) => {
       const known = this.#known[kind]
       const before = known.size
       for (const number of fresh[kind]) {
@@ -49,8 +53,8 @@ export class Coverage {
         if (kind === 'localStates' && known.size >= maxLocalStates) break
         known.add(number)
       }
-      counts[kind] = known.size - before
-    }
+      return known.size - before
+    })
     this.#news.push(counts)
     if (counts.states + counts.transitions + counts.steps > 0) this.#lastNew = this.#news.length
     return counts
@@ -77,13 +81,7 @@ export class Coverage {
       localStates: this.#known.localStates.size,
       steps: this.#known.steps.size,
       nothingNew: this.nothingNew,
-      curve: {
-        runs,
-        states: curve('states'),
-        transitions: curve('transitions'),
-        steps: curve('steps'),
-        localStates: curve('localStates'),
-      },
+      curve: { runs, ...byKind(curve) },
     }
   }
 
@@ -93,11 +91,8 @@ export class Coverage {
       const [of, text] = split(name)
       return of === role ? [{ text, isReached: known.has(number) }] : []
     })
-    return {
-      reached: own.filter(({ isReached }) => isReached).length,
-      all: own.length,
-      missing: own.filter(({ isReached }) => !isReached).map(({ text }) => text),
-    }
+    const missing = own.filter(({ isReached }) => !isReached).map(({ text }) => text)
+    return { reached: own.length - missing.length, all: own.length, missing }
   }
 }
 
@@ -131,12 +126,7 @@ export interface Fresh {
 /** Maximum number of local states. After that, no local state counts as new. */
 const maxLocalStates = 1_000_000
 
-const noneKnown = (): Record<keyof Fresh, NumberSet> => ({
-  states: new NumberSet(),
-  transitions: new NumberSet(),
-  steps: new NumberSet(),
-  localStates: new NumberSet(),
-})
+const noneKnown = () => byKind(() => new NumberSet())
 
 const none = (): Fresh => ({ states: [], transitions: [], steps: [], localStates: [] })
 

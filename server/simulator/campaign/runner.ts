@@ -4,7 +4,7 @@ import type { Protocol, SimulationOptions } from '../../../protocols/model/index
 import { pure, Slices } from '../../semantics/index.js'
 import type { Handler } from '../../threads/channel.js'
 import type { Pool } from '../../threads/pool.js'
-import type { RunRecord } from '../../wire/simulation/simulation.js'
+import { runToEnd } from '../../wire/collections.js'
 import { HdrHistogram, type PackedHistogram } from '../metrics/histogram.js'
 import { mergedOptions } from '../setting.js'
 import { type Plan, type Result, type Shrinking, type Shrunken, Work } from './work.js'
@@ -71,15 +71,12 @@ export class LocalRunner implements Runner {
   }
 
   shrink(shrinking: Shrinking, steps: number): Promise<Shrunken> {
-    return this.#inTurn(() => this.#slices.run(this.work.shrink(shrinking, steps)))
+    return this.perform(this.work.shrink(shrinking, steps))
   }
 
-  record(plan: Plan): Promise<RunRecord> {
-    return this.#inTurn(() => this.#slices.run(this.work.record(plan)))
-  }
-
-  closeUp(plan: Plan, record: RunRecord): Promise<RunRecord> {
-    return this.#inTurn(() => this.#slices.run(this.work.closeUp(plan, record)))
+  /** Does a piece of work in slices, after all that was asked for earlier. */
+  perform<T>(work: Generator<undefined, T>): Promise<T> {
+    return this.#inTurn(() => this.#slices.run(work))
   }
 
   /** Runs share their tables, so they run one at a time. */
@@ -113,13 +110,7 @@ function runAll(work: Work, plans: readonly Plan[], afresh = false): PackedResul
 }
 
 /** Does work without pauses, because the thread has nothing else to do. */
-const finish = <T>(work: Generator<undefined, T>): T =>
-  pure(() => {
-    for (;;) {
-      const next = work.next()
-      if (next.done) return next.value
-    }
-  })
+const finish = <T>(work: Generator<undefined, T>): T => pure(() => runToEnd(work))
 
 /** @param ask sends a task to {@link serveRunner} */
 export const remoteRunner = (ask: (task: Task) => Promise<object>): Runner => ({

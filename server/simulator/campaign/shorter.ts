@@ -38,12 +38,8 @@ export async function shorterRun(
   const { property } = trace
   const known = timeless?.actions ?? actions
   const isTimed = protocol.timing.kind !== 'asynchronous'
-  if (known.length <= 1) {
-    const answer = timeless
-      ? enough(timeless.trace, isTimed)
-      : ({ found: 'none', text: 'No run can be shorter.' } as const)
-    return { answer, states: 0 }
-  }
+  const answerOr = (other: ShorterRun) => (timeless ? enough(timeless.trace, isTimed) : other)
+  if (known.length <= 1) return { answer: answerOr({ found: 'none', text: 'No run can be shorter.' }), states: 0 }
   const report = await check(boundedBy(protocol, property, known), {
     states,
     // With several threads, which states are visited before the limit would vary from run to run.
@@ -60,15 +56,12 @@ export async function shorterRun(
   })
   if (typeof report === 'string') {
     const text = `The checker cannot look for a shorter run, because ${report}.`
-    return { answer: timeless ? enough(timeless.trace, isTimed) : { found: 'unknown', text }, states: 0 }
+    return { answer: answerOr({ found: 'unknown', text }), states: 0 }
   }
   const { trace: found } = report.properties[property]
   const distinct = report.statistics.distinct
   if (found && lengthOf(found) < known.length) return { answer: enough(found, isTimed), states: distinct }
-  return {
-    answer: timeless ? enough(timeless.trace, isTimed) : withoutShorter(report, found, isTimed),
-    states: distinct,
-  }
+  return { answer: answerOr(withoutShorter(report, found, isTimed)), states: distinct }
 }
 
 function withoutShorter({ limits, statistics }: CheckReport, found: Trace | undefined, isTimed: boolean): ShorterRun {

@@ -80,11 +80,8 @@ export class Tally {
     this.merged.addRun(summary)
     const isEarly = endedEarly(summary, this.duration)
     if (isEarly) this.early++
-    for (const property of summary.open ?? []) {
-      const known = this.unjudged.get(property) ?? { early: 0, whole: 0 }
-      known[isEarly ? 'early' : 'whole']++
-      this.unjudged.set(property, known)
-    }
+    for (const property of summary.open ?? [])
+      getOrMake(this.unjudged, property, () => ({ early: 0, whole: 0 }))[isEarly ? 'early' : 'whole']++
     for (const property of Object.keys(summary.reached)) hit(this.reached, property, summary)
     for (const { property } of summary.violations) {
       const { count } = hit(this.violated, property, summary)

@@ -106,18 +106,9 @@ export class Work {
     yield* this.#follow(run)
     if (isFirst) {
       this.first = recordOf(run)
-      for (const { property, at, text, actions } of run.violations) {
-        if (actions)
-          this.#known.set(property, {
-            setting,
-            start: run.start,
-            timeline: run.timeline,
-            actions,
-            prefixLength: run.prefixLength,
-            at,
-            text,
-          })
-      }
+      const { start, timeline, prefixLength } = run
+      for (const { property, at, text, actions } of run.violations)
+        if (actions) this.#known.set(property, { setting, start, timeline, actions, prefixLength, at, text })
     }
     return resultOf(run, plan, this.coverage)
   }
@@ -178,17 +169,15 @@ export class Work {
 export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
   const numbers = numbersOf(run)
   const summary = { ...summaryOf(run, numbers), ...(plan.chaos && { chaos: { ...plan.chaos } }) }
-  const { measured } = numbers
-  const warnings = skippedWarnings(run.memory.model.nodes)
-  const standIns = substitutionsOf(run.memory.model).filter(isStandIn)
+  const { model } = run.memory
   return {
     plan,
     summary,
-    measured,
-    warnings,
-    standIns,
-    reach: reachOf(run.memory.model.nodes),
-    columns: columnUsesOf(run.memory.model.nodes),
+    measured: numbers.measured,
+    warnings: skippedWarnings(model.nodes),
+    standIns: substitutionsOf(model).filter(isStandIn),
+    reach: reachOf(model.nodes),
+    columns: columnUsesOf(model.nodes),
     histograms: run.meter?.histograms ?? [],
     fresh: coverage.taken(),
   }

@@ -163,7 +163,9 @@ export class Faults {
   #mend(fault: FaultOf<'mend' | 'cure' | 'heal'>, ids: readonly string[]): void {
     for (const id of ids) {
       this.run.traffic.links.mend(id)
-      this.#cured(id)
+      const band = this.#open.get(id)
+      // The run itself records when cut links are healed.
+      if (band?.fault === 'poison') this.#recordChange(band.nodes[0], `${band.text} is over`)
       this.#finish(id)
     }
     this.#note(fault)
@@ -217,12 +219,6 @@ export class Faults {
   /** Records a change of the environment that is not a step of a node. */
   #recordChange(node: string, text: string): void {
     this.run.log.recorded?.push({ at: this.run.now, type: 'world', node: this.#number(node), text })
-  }
-
-  /** Records the end of a link fault (a toxic). The run itself records when cut links are healed. */
-  #cured(id: string): void {
-    const band = this.#open.get(id)
-    if (band?.fault === 'poison') this.#recordChange(band.nodes[0], `${band.text} is over`)
   }
 
   #begin(key: string, fault: string, text: string, nodes: readonly string[], cutOff?: readonly string[]): void {

@@ -87,10 +87,13 @@ export class Timeline {
 
   /** Faults of a command, each with the fault that ends it. */
   #faults(command: Command<string, never>): (readonly [Fault, Fault?])[] {
-    const choose = (who: Parameters<NodeChooser['nodes']>[0]) => this.#chooser.nodes(who)
     const { nodes } = this.run.memory.model
     const id = (node: number) => nodes[node].id
     const everybody = nodes.map((_, node) => node)
+    const choose = (who: Who) => this.#chooser.nodes(who)
+    const chooseOrAll = (who: Who | undefined) => (who === undefined ? everybody : choose(who))
+    const linksOf = (from: readonly number[], to: readonly number[]) =>
+      from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [link(id(a), id(b))])))
     switch (command.kind) {
       case 'crash':
         return choose(command.who).map((node) => [
@@ -98,9 +101,7 @@ export class Timeline {
           { fault: 'restart', node: id(node) },
         ])
       case 'restart':
-        return (command.who === undefined ? everybody : choose(command.who)).map((node) => [
-          { fault: 'restart', node: id(node) },
-        ])
+        return chooseOrAll(command.who).map((node) => [{ fault: 'restart', node: id(node) }])
       case 'join':
       case 'leave':
         return choose(command.who).map((node) => [
@@ -111,13 +112,11 @@ export class Timeline {
         const groups = groupsOf(command.groups).map((group) => [...new Set(group.flatMap(choose))])
         const rest = everybody.filter((node) => !groups.some((group) => group.includes(node)))
         const all = rest.length > 0 ? [...groups, rest] : groups
-        const links = separated(all).map(([from, to]) => link(id(from), id(to)))
-        return links.length > 0 ? [this.#cut(links)] : []
+        return this.#cut(separated(all).map(([from, to]) => link(id(from), id(to))))
       }
       case 'cut': {
-        const to = command.to === undefined ? everybody : choose(command.to)
-        const links = choose(command.from).flatMap((a) => to.flatMap((b) => (a === b ? [] : [link(id(a), id(b))])))
-        return links.length > 0 ? [this.#cut(links)] : []
+        const to = chooseOrAll(command.to)
+        return this.#cut(linksOf(choose(command.from), to))
       }
       case 'heal':
         return [[{ fault: 'heal' }]]
@@ -133,26 +132,18 @@ export class Timeline {
       case 'input':
         return choose(command.who).map((node) => [{ fault: 'input', node: id(node), event: command.event }])
       case 'poison': {
-        const from = command.from === undefined ? everybody : choose(command.from)
-        const to = command.to === undefined ? everybody : choose(command.to)
-        const links = from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [link(id(a), id(b))])))
+        const links = linksOf(chooseOrAll(command.from), chooseOrAll(command.to))
         const name = `toxic ${++this.#cuts}`
-        return [
-          [
-            { fault: 'poison', id: name, links, toxic: command.toxic },
-            { fault: 'cure', id: name },
-          ],
-        ]
+        const poison: Fault = { fault: 'poison', id: name, links, toxic: command.toxic }
+        return [[poison, { fault: 'cure', id: name }]]
       }
     }
   }
 
-  #cut(links: readonly Link[]): readonly [Fault, Fault] {
-    const id = `cut ${++this.#cuts}`
-    return [
-      { fault: 'cut', id, links },
-      { fault: 'mend', id },
-    ]
+  #cut(links: readonly Link[]): (readonly [Fault, Fault])[] {
+    if (links.length === 0) return []
+    const cut = { fault: 'cut', id: `cut ${++this.#cuts}`, links } as const
+    return [[cut, { fault: 'mend', id: cut.id }]]
   }
 }
 

@@ -30,11 +30,11 @@ export class Emitted {
   }
 
   /** @param warm whether the warm-up is over */
-  measured(measured: Measured, node: number, now: number, warm: boolean): void {
-    const { metric, name, value } = measured
+  measured({ metric, name, value, together }: Measured, node: number, now: number, warm: boolean): void {
     if (metric === 'counter') this.#count(this.#counted, '<counter>', name, value)
-    else if (metric === 'gauge') this.#gauge(measured).set(node, value, now)
-    else if (warm) this.#histogram(name).add(value)
+    else if (metric === 'gauge')
+      getOrMake(this.#gauges, name, () => new Gauge(name, together, this.nodes, this.series)).set(node, value, now)
+    else if (warm) getOrMake(this.#histograms, name, () => new HdrHistogram(['<histogram>', name])).add(value)
   }
 
   /** Ends the gauges of a node that is absent. */
@@ -68,14 +68,6 @@ export class Emitted {
     if (count) count.value += more
     else counts.set(name, { value: more, track: new Track(this.series, { metric: [metric, name] }) })
   }
-
-  #gauge({ name, together }: Measured): Gauge {
-    return getOrMake(this.#gauges, name, () => new Gauge(name, together, this.nodes, this.series))
-  }
-
-  #histogram(name: string): HdrHistogram {
-    return getOrMake(this.#histograms, name, () => new HdrHistogram(['<histogram>', name]))
-  }
 }
 
 /** Maximum number of nodes whose values are reported one by one. */
@@ -101,9 +93,7 @@ class Gauge {
     readonly nodes: readonly NodeOfRole[],
     readonly series: SeriesSet,
   ) {
-    if (together) {
-      this.#together = { level: new Level(), track: new Track(series, { metric: ['<gauge>', name] }) }
-    }
+    if (together) this.#together = { level: new Level(), track: new Track(series, { metric: ['<gauge>', name] }) }
   }
 
   /** @param value `NaN` if the node is absent */

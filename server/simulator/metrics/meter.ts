@@ -107,9 +107,7 @@ export class Meter {
     this.#followed = this.#counters.flatMap(({ counter, metric }) =>
       hasSeries(metric) ? [{ counter, track: new Track(series, { metric }) }] : [],
     )
-    if (has('messages')) {
-      this.#inFlight = new Track(series, { metric: 'messages in flight' })
-    }
+    if (has('messages')) this.#inFlight = new Track(series, { metric: 'messages in flight' })
   }
 
   /** The id of a state's name. */
@@ -219,11 +217,7 @@ export class Meter {
 
   /** Latencies of operations over time; if there are none, times that messages are in flight. */
   get heat(): HeatOverTime | undefined {
-    for (const each of this.#heats) {
-      const heat = each.toJSON(this.series.times)
-      if (heat) return heat
-    }
-    return undefined
+    return this.#heats.map((each) => each.toJSON(this.series.times)).find(Boolean)
   }
 
   /** Histograms that have values. */

@@ -1,5 +1,6 @@
 /** Turns a run into its summary and its full record. */
 
+import { sumOf } from '../../wire/collections.js'
 import type { RecordedFault, RunRecord, RunSummary } from '../../wire/simulation/simulation.js'
 import { undecidedIn } from '../judging/judging.js'
 import { HdrHistogram } from '../metrics/histogram.js'
@@ -38,10 +39,8 @@ export function summaryOf(run: Run, { all }: Numbers): RunSummary {
 function addUnavailability({ unavailable, meter, setting }: Run, all: Numbers): void {
   if (setting.available === undefined && !meter?.chosen.has('operations')) return
   const lengths = unavailable.map(({ from, to }) => to - from)
-  all.add(
-    'unavailable',
-    lengths.reduce((sum, length) => sum + length, 0),
-  )
+  const total = sumOf(lengths, (length) => length)
+  all.add('unavailable', total)
   all.add('longest unavailable', Math.max(0, ...lengths))
 }
 

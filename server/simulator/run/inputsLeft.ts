@@ -3,6 +3,7 @@ import type { EventObject } from 'xstate'
 import { truthOf } from '../../../protocols/model/results.js'
 import { propertiesOf } from '../../properties/index.js'
 import { evaluate } from '../../semantics/index.js'
+import { countIn } from '../../wire/collections.js'
 import { same } from '../shrinking/same.js'
 import type { VisibleWorld } from './world.js'
 
@@ -21,7 +22,7 @@ export class InputsLeft {
     const { inputs, nodes } = this.run.memory.model
     const fitting = inputs.filter((input) => input.role === nodes[node].role && same(input.event, event))
     const spent = fitting.find(({ budget }) => !this.#isSpent(budget)) ?? fitting[0]
-    if (spent) this.#used.set(spent.budget, (this.#used.get(spent.budget) ?? 0) + 1)
+    if (spent) countIn(this.#used, spent.budget)
   }
 
   get isAnyLeft(): boolean {

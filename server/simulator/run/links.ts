@@ -94,11 +94,9 @@ export class Links {
     const kind = this.#common ?? this.#between(from, to)
     if (kind.duplication > 0 && random.unit() < kind.duplication) return true
     const poisons = this.#states.get(from * this.#nodes + to)?.poisons
-    return (
-      poisons?.some(
-        ({ toxic }) => toxic.type === 'duplication' && hits(toxic, random) && random.unit() < toxic.probability,
-      ) ?? false
-    )
+    const isCopied = ({ toxic }: ActiveToxic) =>
+      toxic.type === 'duplication' && hits(toxic, random) && random.unit() < toxic.probability
+    return poisons?.some(isCopied) ?? false
   }
 
   /** Decides whether a message that has reached the end of its link passes, waits or is lost. */
@@ -147,12 +145,11 @@ export class Links {
 
   /** Ids of all active cuts and toxics. */
   get ids(): string[] {
-    const ids = new Set<string>()
-    for (const { cuts, poisons } of this.#states.values()) {
-      for (const id of cuts.keys()) ids.add(id)
-      for (const { id } of poisons) ids.add(id)
-    }
-    return [...ids]
+    const ids = [...this.#states.values()].flatMap(({ cuts, poisons }) => [
+      ...cuts.keys(),
+      ...poisons.map(({ id }) => id),
+    ])
+    return [...new Set(ids)]
   }
 
   /** Directed links that are cut, ordered by sender and receiver. */

@@ -30,12 +30,8 @@ export class Because {
     switch (kind) {
       case 'and':
       case 'or':
-        // An `and` that is true needs all its parts, and so does an `or` that is false. Otherwise the
-        // last evaluated part decides.
-        return this.#joined(
-          truth === (kind === 'and') ? this.#parts(row, frame) : this.#parts(row, frame).slice(-1),
-          frame,
-        )
+        // A true `and` needs all its parts, and so does a false `or`. Otherwise the last evaluated part decides.
+        return this.#joined(this.#parts(row, frame).slice(truth === (kind === 'and') ? 0 : -1), frame)
       case 'not':
         return this.#joined(this.#parts(row, frame), frame) || this.#plain(row, value)
       case 'if':
@@ -58,11 +54,10 @@ export class Because {
 
   /** Parts of an expression that were evaluated, in the order of the source. */
   #parts(row: number, frame: Frame): number[] {
-    const parts: number[] = []
-    for (const [index, each] of this.#rows.entries()) {
-      if (each.parent === row && each.owner === this.#rows[row].owner && frame.values.has(index)) parts.push(index)
-    }
-    return parts
+    const { owner } = this.#rows[row]
+    return this.#rows.flatMap((each, at) =>
+      each.parent === row && each.owner === owner && frame.values.has(at) ? at : [],
+    )
   }
 
   #joined(rows: readonly number[], frame: Frame): string {

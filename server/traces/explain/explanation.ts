@@ -56,10 +56,8 @@ export function partsAlong(name: string, replayed: Replayed): ExplainedExpressio
   const { model, states, actions, coded } = replayed
   const property = decidedIn(name === replayed.property ? replayed : { model, property: name, states, actions, coded })
   const judged = property ? judgedAlong(property, replayed) : []
-  return allExpressions(
-    judged,
-    judged.map(({ recording }) => new Because(recording)),
-  )
+  const because = judged.map(({ recording }) => new Because(recording))
+  return allExpressions(judged, because)
 }
 
 function judgedAlong(property: Property<never>, replayed: Replayed): Judged[] {

@@ -3,7 +3,7 @@
  * that it calls.
  */
 import { isFunction, isNative } from '../../code/functions.js'
-import { appendTo } from '../../wire/collections.js'
+import { appendTo, groupBy } from '../../wire/collections.js'
 import { shortened } from '../../wire/text/amounts.js'
 import { codeText } from '../../wire/text/values.js'
 import { type Instrumented, instrumentedOf, type SubExpression, type ValueReporter } from './instrumented.js'
@@ -64,8 +64,7 @@ export class Recording {
 
   /** Indices of all sub-expressions in source order, each before the expressions nested in it. */
   inOrder(): number[] {
-    const children = new Map<number, number[]>()
-    for (const [row, { parent }] of this.rows.entries()) appendTo(children, parent, row)
+    const children = groupBy(this.rows.keys(), (row) => this.rows[row].parent)
     const below = (row: number): number[] => (children.get(row) ?? []).flatMap((child) => [child, ...below(child)])
     return below(-1)
   }

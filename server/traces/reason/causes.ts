@@ -178,12 +178,10 @@ class Slice {
     const { model } = this.story.replayed
     const trials = new StepTrials(model, local, event, { keys: [], fieldsOfType })
     const entries = trials.isPossible() ? Object.entries(model.localStates.all[local].context) : []
-    const read = entries.filter(([key, value]) => variantsOf(value).some((other) => trials.turnsWithKey(key, other)))
-    if (read.length > 0)
-      this.read.set(
-        step,
-        read.map(([key]) => key),
-      )
+    const read = entries.flatMap(([key, value]) =>
+      variantsOf(value).some((other) => trials.turnsWithKey(key, other)) ? key : [],
+    )
+    if (read.length > 0) this.read.set(step, read)
     this.#trials += trials.count
   }
 

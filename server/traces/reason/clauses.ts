@@ -45,10 +45,9 @@ const mostClauses = 3
 /** The facts as the body of a sentence. Empty if there is nothing to say. */
 export function clausesOf(facts: readonly Fact[], scene: Scene): string {
   const last = scene.states.at(-1)!
-  const told = groupsOf(
-    facts.filter(({ node }) => node),
-    ({ node }) => node!.id,
-  ).map((own) => ({ node: own[0].node!, own, phrases: phrasesOf(own, facts, scene) }))
+  const ofNodes = facts.filter(({ node }) => node)
+  const byNode = groupsOf(ofNodes, ({ node }) => node!.id)
+  const told = byNode.map((own) => ({ node: own[0].node!, own, phrases: phrasesOf(own, facts, scene) }))
   const nobody = groupsOf(told, ({ node }) => node.role).flatMap((group) => {
     const lacked = group.map(({ own }) => lackedStates(own, scene))
     const isAll = group.length > 1 && group.length === last[group[0].node.role].length
@@ -70,12 +69,7 @@ export function clausesOf(facts: readonly Fact[], scene: Scene): string {
       ]),
   )
   const clauses = [
-    ...groups.slice(0, mostClauses).map((group) =>
-      clauseOf(
-        group.map(({ node }) => node.id),
-        group[0].phrases,
-      ),
-    ),
+    ...groups.slice(0, mostClauses).map(clauseOf),
     ...nobody.map(({ role, lacked }) => `no ${role} ${scene.tense === 'for ever' ? 'is ever' : 'is'} ${lacked[0]}`),
     ...networkClauses(facts, scene),
   ]
@@ -84,9 +78,10 @@ export function clausesOf(facts: readonly Fact[], scene: Scene): string {
   return clauses.join(clauses.length === 2 ? ', while ' : '; ')
 }
 
-function clauseOf(ids: readonly string[], phrases: readonly Phrase[]): string {
+function clauseOf(group: readonly { readonly node: NodePlace; readonly phrases: readonly Phrase[] }[]): string {
+  const ids = group.map(({ node }) => node.id)
   const all = ids.length === 2 ? 'both' : 'all'
-  const texts = phrases.map(([one, many, rest], index) => {
+  const texts = group[0].phrases.map(([one, many, rest], index) => {
     const verb = ids.length === 1 ? one : index > 0 ? many : many === 'are' ? `are ${all}` : `${all} ${many}`
     return `${verb} ${rest}`.trim()
   })
@@ -96,12 +91,8 @@ function clauseOf(ids: readonly string[], phrases: readonly Phrase[]): string {
 /** If a node's facts only say which states it is not in, lists those states; otherwise `undefined`. */
 function lackedStates(own: readonly Fact[], { tense, states }: Scene): string | undefined {
   const isLack = (fact: Fact) => fact.kind === 'matches' && !fact.valueIn(states[0])
-  return tense !== 'step' && own.every(isLack)
-    ? few(
-        own.map(({ name }) => code(name)),
-        'or',
-      )
-    : undefined
+  const names = own.map(({ name }) => code(name))
+  return tense !== 'step' && own.every(isLack) ? few(names, 'or') : undefined
 }
 
 const isAboutPlace = ({ kind, name }: Fact): boolean =>

@@ -12,12 +12,13 @@ import {
   indexIn,
   isRejection,
   type Model,
+  mapSteps,
   Successors,
   TupleTree,
   type VectorPair,
   Views,
 } from '../../semantics/index.js'
-import { getOrMake } from '../../wire/collections.js'
+import { getOrMake, runToEnd } from '../../wire/collections.js'
 import { forbiddenAmong, type PathProperty } from '../explain/forbiddenAmong.js'
 
 export interface Move {
@@ -64,13 +65,9 @@ export class KnownSteps {
   from(state: VectorPair): readonly KnownStep[] {
     return getOrMake(this.#byState, keyOf(state), () => {
       const successors = this.#successors
-      const found: KnownStep[] = []
       copyInto(successors, state)
-      successors.expand({
-        successor: (kind, a, b) =>
-          found.push({ action: { kind, a, b }, end: copyOf(successors), place: found.length }) > 0,
-      })
-      return this.#order.sorted(found)
+      let place = 0
+      return this.#order.sorted(mapSteps(successors, (action) => ({ action, end: copyOf(successors), place: place++ })))
     })
   }
 }
@@ -99,7 +96,7 @@ export function outlookFrom(
   let next = 0
   for (; next < graph.size && graph.expanded.size < most; next++) if (among(next)) graph.edgesOf(next)
 
-  const lasso = resultOf(
+  const lasso = runToEnd(
     new FairPaths(graph).lasso({
       among: (state) => graph.expanded.has(state),
       ...(visiting && { visiting }),
@@ -123,13 +120,6 @@ export function outlookFrom(
 /** The same for steps that are alike: all of one kind, such as losses, but inputs one by one. */
 const habitOf = ({ kind, a, b }: CodedAction): string =>
   kind === ActionKind.input ? `${kind} ${a} ${indexIn(b)}` : `${kind}`
-
-function resultOf<T>(work: Generator<void, T>): T {
-  for (;;) {
-    const { done, value } = work.next()
-    if (done) return value
-  }
-}
 
 interface Edge {
   readonly action: CodedAction

@@ -1,6 +1,6 @@
-import type { Search } from '../../../search/index.js'
+import { envelopesIn, type Search } from '../../../search/index.js'
 import { faultBudgets, type Model, slot } from '../../../semantics/index.js'
-import { getOrMake, groupBy } from '../../../wire/collections.js'
+import { countIn, getOrMake, groupBy } from '../../../wire/collections.js'
 import type { Growing } from '../../../wire/estimate.js'
 import type { LargePart, LargeParts, Size } from '../../../wire/largeParts.js'
 import { type Rest, Rests } from './rest.js'
@@ -147,23 +147,21 @@ function contentsOf({ localStates, nodes, values }: Model): Map<string, Contents
     const known = getOrMake(roles, role, () => ({ keys: new Map(), timers: new Set<string>() }))
     for (const { name } of timers) known.timers.add(name)
     for (const [key, value] of Object.entries(context)) {
-      const different = known.keys.get(key) ?? new Set()
-      known.keys.set(key, different.add(values.of(value)))
+      getOrMake(known.keys, key, () => new Set()).add(values.of(value))
     }
   }
   return roles
 }
 
 /** Largest number of messages of each type that wait for one node. */
-function mostInFlight({ mailboxes, envelopes }: Model): Map<string, number> {
+function mostInFlight(model: Model): Map<string, number> {
   const most = new Map<string, number>()
-  for (let mailbox = 0; mailbox < mailboxes.size; mailbox++) {
+  for (let mailbox = 0; mailbox < model.mailboxes.size; mailbox++) {
     const counts = new Map<string, number>()
-    for (let position = 0; position < mailboxes.count(mailbox); position++) {
-      const { type } = envelopes.all[mailboxes.at(mailbox, position)].sent
-      counts.set(type, (counts.get(type) ?? 0) + 1)
+    for (const envelope of envelopesIn(model, mailbox)) {
+      const { type } = model.envelopes.all[envelope].sent
+      most.set(type, Math.max(countIn(counts, type), most.get(type) ?? 0))
     }
-    for (const [type, count] of counts) most.set(type, Math.max(count, most.get(type) ?? 0))
   }
   return most
 }

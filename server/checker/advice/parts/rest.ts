@@ -113,8 +113,7 @@ export class Rests {
       if (sent.type !== type) return envelope
       const others = Object.entries(sent).flatMap(([key, value]) => (key === field ? [] : [this.#numberOf(value)]))
       const text = [field === 'from' || from, to, left, arrived, ...others].join()
-      if (!numbers.has(text)) numbers.set(text, envelope)
-      return numbers.get(text)!
+      return getOrMake(numbers, text, () => envelope)
     })
     return this.#ofMailboxes(type, likeOf)
   }

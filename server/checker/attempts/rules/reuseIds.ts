@@ -66,11 +66,8 @@ function* decideLoop(
   const asked = unprepared(attempt.protocol)
   const search = (more: readonly Incident[], overrides?: SearchOptions, names?: readonly string[]) => {
     // The implied property is not among the declared ones. It comes back with its incident.
-    const chosen = only(
-      asked,
-      names?.filter((name) => name in asked.properties),
-    )
-    const protocol = prepared(chosen, attempt.declared, [...incidents, ...more])
+    const own = names?.filter((name) => name in asked.properties)
+    const protocol = prepared(only(asked, own), attempt.declared, [...incidents, ...more])
     const options = { seconds: secondsLeft(), ...overrides }
     return propose({ purpose: 'incident', protocol, options, evidence: noEvidence(protocol) })
   }

@@ -4,7 +4,6 @@ import {
   defaultMemory,
   fitsMacroSteps,
   isOfPathsIn,
-  limitsNetwork,
   MacroStepsRefused,
   MacroTask,
   obstacleToPaths,
@@ -30,7 +29,7 @@ export function obstacleInOptions(options: SearchOptions): string | undefined {
   const { order = 'breadth-first', complete, depth } = options
   const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
   if (option) return `\`${option}\` asks for all states`
-  if (depth !== undefined || limitsNetwork(options))
+  if (depth !== undefined || options.inFlight !== undefined)
     return 'a limit on the depth or on messages asks about single steps'
   return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
 }

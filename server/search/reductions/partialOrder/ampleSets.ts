@@ -251,7 +251,6 @@ export class AmpleSets {
    */
   #leaders(each: NodeAction, isOpen: () => boolean): Leader[] {
     const leaders: Leader[] = []
-    if (each.action.kind === ActionKind.crash) return leaders
     this.expand([each], {
       successor: (kind) => {
         const isLoss = kind === ActionKind.lose && this.#losesWithoutLimit

@@ -46,7 +46,7 @@ export class Assumptions {
     const sets = new PersistentSets(model)
     this.properties = PropertyReads.ofProperties(model)
     this.bound = PropertyReads.ofBound(model)
-    this.#links = symmetry ? undefined : UsedLinks.of(model)
+    this.#links = !symmetry && model.mailboxes.discipline === 'fifo' ? new UsedLinks(model) : undefined
     const visibilityOf = (reads: PropertyReads) =>
       symmetry
         ? new SymmetricVisibility(reads.predicates, sets.actions, symmetry)
@@ -117,7 +117,7 @@ class ReadVisibility implements Visibility {
       action.kind === ActionKind.deliver ||
       // Predicates also see the messages that wait to leave a node.
       pairs.some((pair) => pair.some((local) => all[local].isSending)) ||
-      locals[node].some((local) => this.#sends(local, { node, action }))
+      locals[node].some((local) => this.actions.outcomes(local, action).some(({ sent }) => sent.length > 0))
     const onlyMessages = messages ? this.unseenLoss(node, locals) : []
     if (!onlyMessages) return undefined
     const moving = pairs.filter(([before, after]) => before !== after)
@@ -130,10 +130,6 @@ class ReadVisibility implements Visibility {
     const [local] = locals[node]
     const change = { before: local, after: local, messages: true }
     return this.reads.isBlindTo(change) ? [change] : undefined
-  }
-
-  #sends(local: number, { action }: NodeAction): boolean {
-    return this.actions.outcomes(local, action).some(({ sent }) => sent.length > 0)
   }
 }
 
@@ -281,7 +277,7 @@ class PossibleStates {
       let depth = 0
       const view = this.#view(possible, (at, fact) => {
         if (at === node) facts.push(fact)
-        const groups = this.#groups(possible[at], fact)
+        const groups = [...groupBy(possible[at], (local) => this.#valueOf(local, fact)).values()]
         if (groups.length > 1) {
           choices[depth] ??= { group: 0, groups: groups.length }
           possible[at] = groups[choices[depth++].group]
@@ -327,11 +323,6 @@ class PossibleStates {
       )
     })
     return view
-  }
-
-  /** Groups of local states in which a fact is the same. */
-  #groups(locals: readonly number[], fact: NodeFact): number[][] {
-    return [...groupBy(locals, (local) => this.#valueOf(local, fact)).values()]
   }
 
   #valueOf(local: number, fact: NodeFact): string {

@@ -184,13 +184,8 @@ export class UsedLinks {
   /** Number of envelopes whose links are in `#senders`. */
   #envelopes = 0
 
-  private constructor(readonly model: Model) {
+  constructor(readonly model: Model) {
     this.#senders = model.nodes.map(() => 0)
-  }
-
-  /** @returns `undefined` if messages may overtake each other */
-  static of(model: Model): UsedLinks | undefined {
-    return model.mailboxes.discipline === 'fifo' ? new UsedLinks(model) : undefined
   }
 
   /** Has a step used a new link since the last call? */

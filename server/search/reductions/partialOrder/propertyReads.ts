@@ -77,9 +77,9 @@ export class PropertyReads {
           return []
         case 'observations':
           // Ample sets keep the order of observations. But `causally` also observes every message.
-          return property.judges === 'pairs' ? refuse(name, 'observations') : []
+          return property.judges === 'pairs' ? refuse(name, 'follows every message, so no step is invisible to it') : []
         default:
-          return refuse(name, 'step')
+          return refuse(name, 'is about single steps, and in another order the steps are different')
       }
     })
     return new PropertyReads(model, predicates)
@@ -239,15 +239,9 @@ function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet
   return { reads, unread: new Set([...taken].filter((id) => !read.has(id))) }
 }
 
-/** Reasons why a reduction does not preserve the verdict of a property. */
-const reasons = {
-  step: 'is about single steps, and in another order the steps are different',
-  observations: 'follows every message, so no step is invisible to it',
-}
-
-function refuse(name: string, decidedBy: keyof typeof reasons): never {
+function refuse(name: string, reason: string): never {
   throw new ReductionRefused(
     'partialOrder',
-    `"${name}" ${reasons[decidedBy]}. Check it separately without this reduction, with \`only\`.`,
+    `"${name}" ${reason}. Check it separately without this reduction, with \`only\`.`,
   )
 }

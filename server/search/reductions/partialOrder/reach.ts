@@ -187,10 +187,7 @@ export class Reach {
 
   /** Does an action wait? In a fifo network, a waiting message also holds up those behind it. */
   #waits(node: number, action: LocalAction): boolean {
-    const waiting = this.#waiting[node]
-    if (waiting.length === 0) return false
-    if (waiting.includes(action)) return true
-    return waiting.some((each) => this.#isOfSameLink(each, action))
+    return this.#waiting[node].some((each) => each === action || this.#isOfSameLink(each, action))
   }
 
   /** Are both actions deliveries from one queue of a fifo network? The receiver must be the same. */

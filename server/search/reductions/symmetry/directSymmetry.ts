@@ -13,7 +13,6 @@ import {
 } from '../../../semantics/index.js'
 import type { ReductionReport } from '../../../wire/report.js'
 import type { DirectExpander } from '../../directExpander.js'
-import { limitsNetwork } from '../../limits.js'
 import type { Reduction } from '../../parts.js'
 import type { StateTest } from '../../vectorPairs.js'
 import { NumberedPairs } from '../numbered.js'
@@ -50,7 +49,7 @@ export class DirectSymmetry implements Reduction {
     this.report = { symmetry: symmetry.report }
     this.#plain = new PlainOrbits(model, symmetry.nodes, symmetry.renaming)
     this.#actions = new LikeActions(model, symmetry.nodes, symmetry.renaming)
-    this.#skipsLikeActions = !judge.judgesSteps && model.protocol.within === undefined && !limitsNetwork(limits)
+    this.#skipsLikeActions = !judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
     this.#before = copyOf(successors)
   }
 

@@ -5,7 +5,7 @@
  */
 import type { EventObject } from 'xstate'
 import type { Model } from '../../../semantics/index.js'
-import { appendTo, getOrMake } from '../../../wire/collections.js'
+import { getOrMake, groupBy } from '../../../wire/collections.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 /** The part of `Renaming` that works on plain values. */
@@ -26,7 +26,7 @@ export class RenamedInputs {
   /** For each input, the symmetric nodes that its event names. */
   readonly named: readonly (readonly number[])[]
   /** Inputs that name nodes, by {@link #keyOf}. An input may be declared several times. */
-  readonly #byKey = new Map<string, number[]>()
+  readonly #byKey: ReadonlyMap<string, number[]>
   readonly #isRenamed: readonly boolean[]
   /** Renamed inputs, by the input and the new names of its nodes. */
   readonly #images = new Map<string, number>()
@@ -39,10 +39,7 @@ export class RenamedInputs {
     const { inputs, surroundings } = model
     this.named = inputs.map(({ event }) => values.nodesIn(event))
     const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
-    for (const input of naming) {
-      const key = this.#keyOf(input)
-      appendTo(this.#byKey, key, input)
-    }
+    this.#byKey = groupBy(naming, (input) => this.#keyOf(input))
     const kindOf = (input: number): string => `${inputs[input].role} ${inputs[input].event.type}`
     const lopsided = new Set(
       naming.filter((input) => generators.some((to) => this.#counterpart(input, to) === undefined)).map(kindOf),
@@ -67,12 +64,8 @@ export class RenamedInputs {
   event(id: string, event: EventObject, to: Permutation): EventObject {
     const { inputs, nodes } = this.model
     const role = nodes.find((node) => node.id === id)?.role
-    return inputs[
-      this.of(
-        inputs.findIndex((input) => input.role === role && input.event === event),
-        to,
-      )
-    ].event
+    const own = inputs.findIndex((input) => input.role === role && input.event === event)
+    return inputs[this.of(own, to)].event
   }
 
   /** Does the input name a node, although it is not renamed with the nodes? */

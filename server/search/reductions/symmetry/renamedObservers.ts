@@ -8,6 +8,7 @@
 
 import { type Model, PairMemo } from '../../../semantics/index.js'
 import { sumOf } from '../../../wire/collections.js'
+import { unlessThrown } from '../../../wire/errors.js'
 import { instanceOf, isOpaque } from '../../../wire/text/instances.js'
 import { valueText } from '../../../wire/text/values.js'
 import { NumberedPairs, NumberedTexts } from '../numbered.js'
@@ -98,8 +99,7 @@ export class RenamedObservers {
 
   /** Renames the observations of a step. */
   observations(number: number, to: Permutation): number {
-    if (number === 0) return 0
-    return this.#observations.of(number, to)
+    return number === 0 ? 0 : this.#observations.of(number, to)
   }
 
   #renamedObservations(number: number, to: Permutation): number {
@@ -134,7 +134,7 @@ export class RenamedObservers {
       for (const to of this.nodes.fewest) {
         const state = this.state(observer, edge.state, to)
         const observations = this.observations(edge.observations, to)
-        if (this.state(observer, after, to) !== this.#after(observer, state, observations))
+        if (this.state(observer, after, to) !== unlessThrown(() => observers.after(observer, state, observations)))
           this.#refuse(observer, edge.observations, to)
         if (compared.get(state, observations) >= 0) continue
         compared.add(state, observations, 0)
@@ -156,15 +156,6 @@ export class RenamedObservers {
         )
       }
     })
-  }
-
-  /** Next state of an observer; -1 if the observer fails. */
-  #after(observer: number, state: number, observations: number): number {
-    try {
-      return this.model.observers.after(observer, state, observations)
-    } catch {
-      return -1
-    }
   }
 
   #lookAt(observer: number, state: number): Known {

@@ -46,11 +46,10 @@ export function erasedKey(value: unknown, erase: (text: string) => string | unde
     const entries = [...value].map(([key, item]) => `${erasedKey(key, erase)}:${erasedKey(item, erase)}`)
     return `M[${entries.sort().join()}]`
   }
-  if (value instanceof Set)
-    return `S[${[...value]
-      .map((item) => erasedKey(item, erase))
-      .sort()
-      .join()}]`
+  if (value instanceof Set) {
+    const items = [...value].map((item) => erasedKey(item, erase))
+    return `S[${items.sort().join()}]`
+  }
   const entries = Object.entries(value as object).map(([key, item]) => `${text(key)}:${erasedKey(item, erase)}`)
   return `{${entries.sort().join()}}`
 }

@@ -98,23 +98,22 @@ export class SymmetricNodes {
   #refuseUnknown(): void {
     const { faults, network, membership } = this.model.protocol
     const ids = this.classes.flat().map((node) => this.model.nodes[node].id)
+    const refuseNamed = (option: string, names: readonly unknown[] = []) => {
+      const named = names.find((name) => ids.includes(name as never))
+      if (named) refuse(`${option} names ${named}, so it differs from the others of its role.`)
+    }
     const { crash, partition, storage, clockSkew, byzantine } = faults
     // A fault belongs here only if a renaming covers all that it stores about nodes.
     const renamed = { crash, partition, storage, clockSkew, byzantine } satisfies Record<keyof Faults, unknown>
     const groups = { faults: renamed, membership: { join: membership?.join, leave: membership?.leave } }
     for (const [group, options] of Object.entries(groups)) {
-      for (const [name, option] of Object.entries<{ nodes?: readonly string[] } | undefined>(options)) {
-        const named = option?.nodes?.find((target) => ids.includes(target))
-        if (named !== undefined)
-          refuse(`${group}.${name}.nodes names ${named}, so it differs from the others of its role.`)
-      }
+      for (const [name, option] of Object.entries<{ nodes?: readonly string[] } | undefined>(options))
+        refuseNamed(`${group}.${name}.nodes`, option?.nodes)
     }
-    const connected = network.connections?.between?.flat().find((end) => ids.includes(end))
-    if (connected) refuse(`network.connections.between names ${connected}, so it differs from the others of its role.`)
-    const accepting = ids.find((id) => [network.connections?.overlap].flat().includes(id))
-    if (accepting) refuse(`network.connections.overlap names ${accepting}, so it differs from the others of its role.`)
-    const linked = (network.links ?? []).flatMap(({ from, to }) => [from, to]).find((end) => ids.includes(end as never))
-    if (linked !== undefined) refuse(`network.links names ${linked}, so it differs from the others of its role.`)
+    const linked = network.links?.flatMap(({ from, to }) => [from, to])
+    refuseNamed('network.connections.between', network.connections?.between?.flat())
+    refuseNamed('network.connections.overlap', [network.connections?.overlap].flat())
+    refuseNamed('network.links', linked)
   }
 }
 

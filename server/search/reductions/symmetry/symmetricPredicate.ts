@@ -50,9 +50,7 @@ class SymmetricPredicate {
   }
 
   get bytes(): number {
-    let bytes = 0
-    for (const [projection, keys] of this.#verified) bytes += projection.bytes + 16 * keys.size
-    return bytes
+    return sumOf(this.#verified, ([projection, keys]) => projection.bytes + 16 * keys.size)
   }
 
   /**

@@ -13,6 +13,7 @@ import {
   type Successors,
   type VectorPair,
 } from '../../../semantics/index.js'
+import { chainTo } from '../../../wire/collections.js'
 import { Endings } from '../../contentRuns/endings.js'
 import { runOf } from '../../contentRuns/runs.js'
 import type { ShownRun } from '../../parts.js'
@@ -103,7 +104,7 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
   let best: Path | undefined
   for (const rest of shorterLists(() => needed, search.sampled ? 'thorough' : 'forward')) {
     const shorter = attempt(rest)
-    if (shorter) [best, needed] = [shorter, prefixesOf(shorter).slice(1)]
+    if (shorter) [best, needed] = [shorter, chainTo(shorter).slice(1)]
     yield
   }
   const actions = needed.map(({ action }) => action!)
@@ -119,7 +120,7 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
   }
   if (!best) return found
   const last = finding.last && best.action
-  const path = prefixesOf(last ? best.before! : best).map(({ state }) => state)
+  const path = chainTo(last ? best.before! : best).map(({ state }) => state)
   return runOf(search, path, { property: finding.property, last })
 }
 
@@ -144,10 +145,4 @@ function stepBetween(successors: Successors, before: VectorPair, state: VectorPa
 function comesOf(action: CodedAction, kind: number, a: number, b: number): boolean {
   if (action.a !== a || (isDelivery(action.kind) ? ActionKind.deliver : action.kind) !== kind) return false
   return isAboutMessage(kind) || kind === ActionKind.crash || indexIn(action.b) === b
-}
-
-function prefixesOf(path: Path): Path[] {
-  const all: Path[] = []
-  for (let at: Path | undefined = path; at; at = at.before) all.push(at)
-  return all.reverse()
 }

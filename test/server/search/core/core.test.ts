@@ -14,6 +14,7 @@ import { Components } from '../../../../server/search/core/components.js'
 import type { Limits } from '../../../../server/search/limits.js'
 import { planOf } from '../../../../server/search/plan.js'
 import type { Search } from '../../../../server/search/search.js'
+import { pairOf } from '../../../../server/search/vectorPairs.js'
 import type { CodedAction } from '../../../../server/semantics/actions.js'
 import { ActionKind, Model, pure } from '../../../../server/semantics/index.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
@@ -50,14 +51,14 @@ function outcome(create: SearchKind, protocol: Protocol, limits: Limits, complet
   } catch (error) {
     return { fault: String(error) }
   }
-  const { generated, outside, cutByDepth, cuts, cutByStates, done, findings } = search
+  const { generated, outside, cutByDepth, cutByInFlight, cutByStates, done, findings } = search
   const { depth } = search.schedule
   const states = Array.from({ length: search.states.size }, (_, state) => {
-    const number = search.states.find(search.states.configuration(state), search.states.network(state))
+    const number = search.numberOf(pairOf(search, state))
     return [number, search.states.predecessor(state), described(search, state)]
   })
   return {
-    ...{ generated, outside, cutByDepth, cuts, cutByStates, depth, done },
+    ...{ generated, outside, cutByDepth, cutByInFlight, cutByStates, depth, done },
     findings: findings.map(({ last, ...finding }) => ({ ...finding, last: last && actionOf(search, last) })),
     states,
   }

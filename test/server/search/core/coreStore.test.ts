@@ -35,13 +35,13 @@ scaledTest('every state is found under its number and read as it was, however th
   fc.assert(
     fc.property(vectors, (all) => {
       const states = new CoreStore(new Successors(model))
-      const { configurations, networks } = states
+      const { configurations } = states
       const expected: number[][] = []
       for (const vector of all) {
         const locals = Int32Array.from(vector.slice(0, model.width))
         const network = Int32Array.from(vector.slice(model.width))
         const known = expected.findIndex((other) => other.join() === vector.join())
-        assert.equal(states.find(configurations.intern(locals), networks.intern(network)), known)
+        assert.equal(states.numberOf({ configuration: locals, network }), known)
         states.add({ configuration: locals, network })
         if (known < 0) expected.push(vector)
         assert.equal(states.size, expected.length)
@@ -52,9 +52,8 @@ scaledTest('every state is found under its number and read as it was, however th
         states.read(state, locals, network)
         assert.deepEqual([...locals, ...network], vector)
         configurations.read(states.configuration(state), locals)
-        networks.read(states.network(state), network)
         assert.deepEqual([...locals, ...network], vector)
-        assert.equal(states.find(states.configuration(state), states.network(state)), state)
+        assert.equal(states.numberOf({ configuration: locals, network }), state)
         assert.equal(states.predecessor(state), -1)
       }
     }),

@@ -13,6 +13,7 @@ import { CoreImage } from '../../../../server/search/checkpoint/coreImage.js'
 import { Components } from '../../../../server/search/core/components.js'
 import { CoreExpander } from '../../../../server/search/core/coreExpander.js'
 import type { Search } from '../../../../server/search/search.js'
+import { pairOf } from '../../../../server/search/vectorPairs.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { ranks } from '../../../models/counters.js'
 import { described } from '../../checker/described.js'
@@ -35,7 +36,7 @@ function outcome(search: Search) {
   const { generated, outside } = search
   const { depth } = search.schedule
   const states = Array.from({ length: search.states.size }, (_, state) => {
-    assert.equal(search.states.find(search.states.configuration(state), search.states.network(state)), state)
+    assert.equal(search.numberOf(pairOf(search, state)), state)
     return described(search, state)
   })
   return { generated, outside, depth, states: states.sort() }

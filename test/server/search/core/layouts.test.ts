@@ -6,6 +6,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CoreSearch } from '../../../../server/search/assemble.js'
 import { coreSearch } from '../../../../server/search/assemble.js'
 import { Components } from '../../../../server/search/core/components.js'
+import { pairOf } from '../../../../server/search/vectorPairs.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { longTest, test } from '../../../effort.js'
 import { counters } from '../../../models/counters.js'
@@ -69,8 +70,7 @@ for (const threads of [1, 2, 3]) {
       const told = (of: CoreSearch) => Array.from({ length: of.states.size }, (_, state) => described(of, state)).sort()
       assert.deepEqual(told(search), told(atOnce))
       for (let state = 0; state < search.states.size; state += 97) {
-        const { states } = search
-        assert.equal(states.find(states.configuration(state), states.network(state)), state)
+        assert.equal(search.numberOf(pairOf(search, state)), state)
       }
     } finally {
       Components.packedAtOnce = packedAtOnce

@@ -9,6 +9,7 @@ import { Components } from '../../../../server/search/core/components.js'
 import type { Limits } from '../../../../server/search/limits.js'
 import { Liveness } from '../../../../server/search/liveness/liveness.js'
 import type { Search } from '../../../../server/search/search.js'
+import { pairOf } from '../../../../server/search/vectorPairs.js'
 import { Model, pure } from '../../../../server/semantics/index.js'
 import { Minimiser } from '../../../../server/traces/explain/minimise.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
@@ -32,18 +33,18 @@ function made<S extends Search>(create: SearchKind<S>, protocol: Protocol, limit
 
 /** Parts of a result that must not depend on the number of threads, in a fixed order. */
 function outcome(search: Search) {
-  const { generated, outside, cutByDepth, cuts, findings } = search
+  const { generated, outside, cutByDepth, cutByInFlight, findings } = search
   const { depth } = search.schedule
   const level = (state: number): number => {
     const before = search.states.predecessor(state)
     return before < 0 ? 1 : level(before) + 1
   }
   const states = Array.from({ length: search.states.size }, (_, state) => {
-    assert.equal(search.states.find(search.states.configuration(state), search.states.network(state)), state)
+    assert.equal(search.numberOf(pairOf(search, state)), state)
     return `${level(state)} ${described(search, state)}`
   })
   const decided = findings.map(({ property, state, last }) => `${property} ${level(state)} ${last !== undefined}`)
-  const counts = { generated, outside, cutByDepth, cuts, depth }
+  const counts = { generated, outside, cutByDepth, cutByInFlight, depth }
   return { decided: decided.sort(), counts, states: states.sort() }
 }
 

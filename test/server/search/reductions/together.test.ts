@@ -28,7 +28,7 @@ function searched(create: SearchKind, protocol: Protocol) {
     if (model.mailboxes.discipline !== 'set')
       onStuck(search, ({ configuration, network }) => stuck.add(orbitText(model, configuration, network)))
     search.run(() => 0, 1)
-    if (search.cutByStates || search.cuts.cutByInFlight) return undefined
+    if (search.cutByStates || search.cutByInFlight) return undefined
     const found = search.findings.map(({ property }) => property).sort()
     return { found, stuck: [...stuck].sort(), states: search.states.size, isCut: search.outside > 0 }
   })

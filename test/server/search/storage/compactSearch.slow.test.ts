@@ -26,7 +26,7 @@ import { searchedCompactly } from './compactSearches.js'
 
 /** Parts of a result that depend neither on the storage nor on the number of threads. */
 function outcome(search: Search) {
-  const { generated, outside, cutByDepth, cuts, findings } = search
+  const { generated, outside, cutByDepth, cutByInFlight, findings } = search
   const { depth } = search.schedule
   const levels: number[] = []
   const states = Array.from({ length: search.states.size }, (_, state) => {
@@ -39,7 +39,7 @@ function outcome(search: Search) {
     for (let state = found.state; state >= 0; state = run.states.predecessor(state)) length++
     return `${finding.property} ${length}`
   })
-  return { generated, outside, cutByDepth, cuts, depth, decided: decided.sort(), states: states.sort() }
+  return { generated, outside, cutByDepth, cutByInFlight, depth, decided: decided.sort(), states: states.sort() }
 }
 
 function plainOutcome(protocol: Protocol, limits: Limits = {}) {
