@@ -379,21 +379,19 @@ export class Replay implements Replayed {
     const ended = { ...this.#awaits.of(action, given?.event), ...this.#awaits.failed(given, was, became) }
     const { sent: linked, ...calls } = { ...ended, ...this.#awaits.follow(was, became, sent) }
     const chosen = step?.choices && chosenIn(step)
+    const byId = <T>(of: (node: number) => T) =>
+      Object.fromEntries(changed.map((node) => [model.nodes[node].id, of(node)]))
+    const changesOf = (node: number) => [
+      ...shownChanges(model, was[node], became[node]),
+      ...(coded.kind === ActionKind.tick ? [] : clockChange(model, was[node], became[node])),
+    ]
     return {
       action,
       text: `${text}${chosenText(shownChoices(chosen, calls))}${lostText(lost)}${awaitsText(calls)}`,
       ...calls,
       ...(chosen && { chosen }),
-      nodes: Object.fromEntries(changed.map((node) => [model.nodes[node].id, shownState(model, became[node])])),
-      changes: Object.fromEntries(
-        changed.map((node) => [
-          model.nodes[node].id,
-          [
-            ...shownChanges(model, was[node], became[node]),
-            ...(coded.kind === ActionKind.tick ? [] : clockChange(model, was[node], became[node])),
-          ],
-        ]),
-      ),
+      nodes: byId((node) => shownState(model, became[node])),
+      changes: byId(changesOf),
       sent: linked,
       ...(lost.length > 0 && { lost: lost.map(({ id }) => id) }),
       observed: step?.observed.map(toJson) ?? [],

@@ -30,7 +30,6 @@ import {
   OtherDerivations,
   optionsFor,
   runThrough,
-  type Search,
   type ShownRun,
   stepFactsOf,
 } from '../../search/index.js'
@@ -128,7 +127,8 @@ export async function checkOnCluster(
 class ClusterCheck {
   readonly #id = randomUUID()
   /** Local search that stores only the initial states and, at the end, the runs to the findings. */
-  readonly #search: DirectSearch
+  /** It has the initial states, and what the partitions have noticed. */
+  readonly search: DirectSearch
   readonly #dictionary: Dictionary
   readonly #levels: Levels
   readonly #progress: ClusterProgress
@@ -168,7 +168,7 @@ class ClusterCheck {
   ) {
     const { complete = false } = options
     const search = pure(() => directSearch(model, optionsFor('cluster', options)))
-    this.#search = search
+    this.search = search
     this.#dictionary = new Dictionary(search)
     this.#localSteps = [model.localStates.computed]
     this.#partitions = checkpoint.partitions
@@ -183,13 +183,8 @@ class ClusterCheck {
     this.#progress = new ClusterProgress(model, this.#levels)
   }
 
-  /** It has the initial states, and what the partitions have noticed. */
-  get search(): Search {
-    return this.#search
-  }
-
   get borderFacts(): BorderFacts[] {
-    return [this.#search.border.facts, ...this.#levels.results.flat().flatMap(({ border }) => border ?? [])]
+    return [this.search.border.facts, ...this.#levels.results.flat().flatMap(({ border }) => border ?? [])]
   }
 
   get #seconds(): number {
@@ -277,7 +272,7 @@ class ClusterCheck {
       const states = chain.map((level) => level.map((entries) => this.#dictionary.stateOf(entries)))
       this.#runs.set(
         property,
-        pure(() => runThrough(this.#search, property, states.map(isOneOf))),
+        pure(() => runThrough(this.search, property, states.map(isOneOf))),
       )
     }
   }
@@ -374,7 +369,7 @@ class ClusterCheck {
     const [limit, searched] = [options.seconds ?? Number.POSITIVE_INFINITY, this.#searched]
     if (seconds >= (searched === undefined ? limit : secondsForChoosing(limit, searched)))
       this.#stop.abort('seconds' satisfies Ended)
-    if (searched === undefined && seconds >= endlessSeconds && progress.growing && isUnlimited(this.#search, options))
+    if (searched === undefined && seconds >= endlessSeconds && progress.growing && isUnlimited(this.search, options))
       this.#stop.abort('endless' satisfies Ended)
     const { workers } = this.cluster
     options.progress?.({
@@ -392,7 +387,7 @@ class ClusterCheck {
     await this.#read(Math.max(0, ...levels.findings.map(({ level }) => level - 1)))
     const localSteps = this.#localSteps[(end?.decidedIn ?? 0) - 1] ?? this.#localSteps.at(-1)!
     await this.#addFindings()
-    const search = this.#search
+    const { search } = this
     search.distributedResult = levels.totals(end, localSteps)
     for (const { judging } of levels.results.flat()) if (judging) learnJudging(search, judging)
     const ended = {
@@ -409,7 +404,7 @@ class ClusterCheck {
 
   /** Adds the findings to the local search, and builds a run for each one that has none yet. */
   async #addFindings(): Promise<void> {
-    const [search, levels, { signal }] = [this.#search, this.#levels, this.options]
+    const [search, levels, { signal }] = [this.search, this.#levels, this.options]
     const near = levels.findings.filter((found) => this.#isNear(found)).map(({ property }) => property)
     const work = minimiseFirstLevels(search, near, this.#runs)
     const untilCancelled = function* () {
@@ -417,11 +412,7 @@ class ClusterCheck {
     }
     await new Slices().run(untilCancelled())
     const { decided } = levels
-    search.findings.splice(
-      0,
-      Number.POSITIVE_INFINITY,
-      ...search.findings.filter(({ property }) => decided.includes(property)),
-    )
+    search.setFindings(search.findings.filter(({ property }) => decided.includes(property)))
     for (const found of levels.findings) {
       if (search.findings.some(({ property }) => property === found.property)) continue
       const chosen = this.#runs.get(found.property)?.finding

@@ -9,7 +9,6 @@ import {
   type StateVectors,
   Successors,
   stepsFrom,
-  type VectorPair,
   Views,
 } from '../../semantics/index.js'
 import { PropertyTest } from '../contentRuns/propertyTest.js'
@@ -137,7 +136,7 @@ export class BeyondSearch {
     const { successors } = this.#store
     for (const start of successors.starts) {
       successors.initialise(start)
-      const state = this.#number(copyOf(successors))
+      const state = this.#store.numbered(copyOf(successors))
       this.#visit(-1, state, (test) => test.property.decidedBy === 'state' && test.isDecidedAt(state))
     }
   }
@@ -146,7 +145,7 @@ export class BeyondSearch {
     const { successors } = this.#store
     const { relative, timerBudgets } = this.model
     const pair = pairOf(this.#store, state)
-    const before = this.#number(pair)
+    const before = this.#store.numbered(pair)
     const steps = this.#unlessFailing(() =>
       stepsFrom(successors, pair, () => !this.task.isRelative || relative!.isInside(successors)),
     )
@@ -156,7 +155,7 @@ export class BeyondSearch {
       this.#record(from, before, false, (test) => test.isOfStuckStates && test.isDecidedIn(before))
     }
     for (const step of this.#order.sorted(steps)) {
-      const after = this.#number(step)
+      const after = this.#store.numbered(step)
       this.#visit(state, after, (test) => test.isDecidedBy(before, step.action, after), step.action)
     }
   }
@@ -194,7 +193,7 @@ export class BeyondSearch {
         test.property.decidedBy === 'step'
           ? runOf(searched, earlier, { property, last: action })
           : runOf(searched, path, { property })
-      const staysWithin = path.every((each) => this.#admits('declared', this.#number(each)))
+      const staysWithin = path.every((each) => this.#admits('declared', this.#store.numbered(each)))
       this.#runs.set(property, { shown, exceeds: isExcused ? 'declared' : staysWithin ? 'children' : 'messages' })
     }
   }
@@ -213,10 +212,6 @@ export class BeyondSearch {
 
   #add(from: number, { locals, network }: StateVectors): void {
     this.#store.add({ configuration: locals, network }, from)
-  }
-
-  #number({ configuration: locals, network }: VectorPair): StateVectors {
-    return { configuration: this.#store.configurations.intern(locals), locals, network }
   }
 
   /** Machines and predicates may rely on the bound, so their failure beyond it is no fault. */

@@ -89,7 +89,7 @@ export class FailureSearch {
       this.#addIfInside(copyOf(successors), -1)
     }
     for (let state = 0; state < this.#store.size; state++) {
-      const initial = this.#number(pairOf(this.#store, state))
+      const initial = this.#store.numbered(pairOf(this.#store, state))
       for (const test of this.#invariantTests) if (test.isDecidedAt(initial)) this.#report(test, state, initial)
     }
   }
@@ -97,7 +97,7 @@ export class FailureSearch {
   #expand(state: number): void {
     const { successors } = this.#store
     const { relative, timerBudgets } = this.model
-    const before = this.#number(pairOf(this.#store, state))
+    const before = this.#store.numbered(pairOf(this.#store, state))
     this.#store.load(state)
     const steps = mapSteps(successors, (action, step) =>
       !this.task.isRelative || relative!.isInside(successors) ? [{ action, step, pair: copyOf(successors) }] : [],
@@ -117,7 +117,7 @@ export class FailureSearch {
   }
 
   #addIfInside(pair: VectorPair, from: number): StateVectors | undefined {
-    const state = this.#number(pair)
+    const state = this.#store.numbered(pair)
     if (!this.#judge.inside(state.configuration, state.locals, state.network)) return undefined
     this.#store.add(pair, from)
     return state
@@ -134,9 +134,5 @@ export class FailureSearch {
       return runOf({ model: this.model, limits: {}, shortest: false }, path, { property, last: last?.action })
     }
     this.task.onFailure({ property, locals, last, makeRun })
-  }
-
-  #number({ configuration: locals, network }: VectorPair): StateVectors {
-    return { configuration: this.#store.configurations.intern(locals), locals, network }
   }
 }

@@ -96,8 +96,7 @@ export class Conditions {
     const { memory, components } = this.store
     const parts = [...reads.parts]
     while (parts.length === 0 || parts.length % 2 !== 0) parts.push(components.count + 1)
-    const address = memory.allocateWords(1 + parts.length)
-    memory.write(address, [parts.length, ...parts])
+    const address = memory.store([parts.length, ...parts])
     Atomics.store(memory.words, (this.#block >>> 2) + 1 + input, address)
     reads.listed = { size: reads.parts.size, parts, address }
     return reads.listed

@@ -355,6 +355,13 @@ export class CoreMemory {
     return at
   }
 
+  /** Writes numbers into a new block. @returns its address */
+  store(numbers: readonly number[]): number {
+    const at = this.allocateWords(numbers.length)
+    this.write(at, numbers)
+    return at
+  }
+
   /**
    * Creates a table.
    *

@@ -104,12 +104,8 @@ export class MoveLists {
     const { queues } = model
     if (!queues) return
     this.#rejected = memory.memo()
-    const block = memory.allocateWords(1 + model.nodes.length)
-    memory.write(block, [
-      this.#rejected,
-      ...model.nodes.map((_, node) => Math.min(queues.fullOf(node) ?? 2 ** 30, 2 ** 30)),
-    ])
-    memory.set(field.queues, block)
+    const fullAt = model.nodes.map((_, node) => Math.min(queues.fullOf(node) ?? 2 ** 30, 2 ** 30))
+    memory.set(field.queues, memory.store([this.#rejected, ...fullAt]))
   }
 
   /** Writes the contents of the mailboxes in an initial state, which is in the vectors of `successors`. */

@@ -4,6 +4,7 @@ import {
   copyOf,
   type Relative,
   StateTable,
+  type StateVectors,
   type Successors,
   TupleTree,
   type VectorPair,
@@ -153,6 +154,11 @@ export class TableStore implements StateStore {
   numberOf({ configuration, network }: VectorPair): number {
     this.select({ configuration, network })
     return this.selectedNumber
+  }
+
+  /** A state with the id of its configuration, as a judge takes it. */
+  numbered({ configuration: locals, network }: VectorPair): StateVectors {
+    return { configuration: this.configurations.intern(locals), locals, network }
   }
 
   /** @returns `true` if the state is new */

@@ -2,16 +2,14 @@
 
 import type { Chaos, Distribution, Fault, Link, PartitionShape } from '../../../protocols/model/index.js'
 import type { Random } from '../../search/index.js'
-import type { Node } from '../../semantics/index.js'
+import { mayHit, type Node } from '../../semantics/index.js'
 import { samplerOf } from '../chance/sampling.js'
 import { toMicros } from '../run/time.js'
 import type { FaultableWorld } from '../run/world.js'
 
 /** Nodes that may crash at random. */
 const mayCrash = ({ crash }: Chaos, all: readonly Node[]): number[] =>
-  all.flatMap(({ id, role, byzantine }, node) =>
-    !byzantine && (!crash?.nodes || crash.nodes.includes(id) || crash.nodes.includes(role)) ? [node] : [],
-  )
+  all.flatMap((node, number) => (!node.byzantine && mayHit(crash?.nodes, node) ? [number] : []))
 
 /** Maximum number of nodes that random crashes may have down at the same time. */
 export const maxDown = (chaos: Chaos, all: readonly Node[]): number =>
@@ -46,22 +44,18 @@ export class ChaosSource {
         this.#cut(links, samplerOf(partition.lasts)(random))
       })
     }
-    if (oneWay) {
-      this.#repeat('oneWay', oneWay.every, (random) => {
-        this.#cut(this.#split(random, 'one-way'), samplerOf(oneWay.lasts)(random))
-      })
-    }
+    if (oneWay)
+      this.#repeat('oneWay', oneWay.every, (random) =>
+        this.#cut(this.#split(random, 'one-way'), samplerOf(oneWay.lasts)(random)),
+      )
     if (delay) {
       this.#repeat('delay', delay.every, (random) => {
         const node = any(random)
         const links = this.#nodes.flatMap(({ id }) => (id === node ? [] : bothWays(id, node)))
         const id = `chaos ${++this.#count}`
         const latency = samplerOf(delay.by)(random)
-        this.#during(
-          { fault: 'poison', id, links, toxic: { type: 'latency', latency } },
-          { fault: 'cure', id },
-          samplerOf(delay.lasts)(random),
-        )
+        const poison: Fault = { fault: 'poison', id, links, toxic: { type: 'latency', latency } }
+        this.#during(poison, { fault: 'cure', id }, samplerOf(delay.lasts)(random))
       })
     }
     if (slow) {

@@ -17,7 +17,6 @@ export interface Moments {
 /** Common form of all deadlines: after `whenever` holds, `until` must hold within `time`. */
 interface Claim {
   readonly name: string
-  readonly kind: string
   /** Length of the deadline, in microseconds. */
   readonly time: number
   /** Index in `StepCache.conditions` of the condition that must become true. */
@@ -50,22 +49,17 @@ export class Deadlines {
     const place = (name: string, predicate: Condition['predicate'], values?: Map<string, number>) =>
       this.conditions.push({ name, predicate, ...(values && { values }) }) - 1
     for (const [name, { time, predicate, whenever }] of Object.entries<Deadline<never>>(deadlines)) {
-      this.claims.push({
-        ...{ name, kind: 'deadline', time: toMicros(time), until: place(name, predicate) },
-        whenever: whenever && place(name, whenever),
-        mode: whenever ? 'each' : 'once',
-      })
+      const until = place(name, predicate)
+      const mode = whenever ? 'each' : 'once'
+      this.claims.push({ name, time: toMicros(time), until, whenever: whenever && place(name, whenever), mode })
     }
     for (const [name, property] of propertiesOf(protocol)) {
       const bound = limitOf(liveness, name)
       if (bound === undefined || property.decidedBy !== 'path' || property.demand === 'possible') continue
       for (const each of instancesOf(property)) {
         const until = each.demand === 'one value' ? place(name, each.value, new Map()) : place(name, each.predicate)
-        this.claims.push({
-          ...{ name, kind: each.kind, time: toMicros(bound), until },
-          whenever: each.demand === 'each' ? place(name, each.antecedent) : undefined,
-          mode: each.demand,
-        })
+        const whenever = each.demand === 'each' ? place(name, each.antecedent) : undefined
+        this.claims.push({ name, time: toMicros(bound), until, whenever, mode: each.demand })
       }
     }
   }

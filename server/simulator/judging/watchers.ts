@@ -1,6 +1,12 @@
 /** Properties that are judged by the observations of nodes: monitors, histories of operations, and causality. */
 import type { AnyStateMachine, EventObject } from 'xstate'
-import { nodesOf, type Property, type Protocol, type SimulationOptions } from '../../../protocols/model/index.js'
+import {
+  idsByRole,
+  nodesOf,
+  type Property,
+  type Protocol,
+  type SimulationOptions,
+} from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
 import {
   disagreementOf,
@@ -115,11 +121,8 @@ export class Watchers {
   readonly causalities: Causalities | undefined
 
   constructor(protocol: Protocol, liveness?: SimulationOptions['liveness']) {
-    const all = nodesOf(protocol)
-    const ids = all.map(({ id }) => id)
-    const nodes = Object.fromEntries(
-      Object.keys(protocol.nodes).map((role) => [role, all.filter((node) => node.role === role).map(({ id }) => id)]),
-    )
+    const ids = nodesOf(protocol).map(({ id }) => id)
+    const nodes = idsByRole(protocol)
     const causal: Causalities['properties'][number][] = []
     for (const [name, property] of propertiesOf(protocol)) {
       if (property.decidedBy !== 'observations') continue

@@ -14,7 +14,7 @@ import type { ExplainedExpression, ExplainedValue, Explanation } from '../../wir
 import type { Trace } from '../../wire/trace/trace.js'
 import { Because } from './because.js'
 import { decidedIn } from './instance.js'
-import { instrumentedOf, isAnyInstrumented, placeOf } from './instrumented.js'
+import { instrumentedOf, isAnyInstrumented } from './instrumented.js'
 import { functionsOf } from './propertyFunctions.js'
 import { type Frame, Recording, shownValue } from './recording.js'
 import type { Replayed } from './replayed.js'
@@ -201,12 +201,13 @@ function expressionsOf({ recording, frames, role }: Judged, because: Because, fi
   const places = new Map(order.map((row, index) => [row, first + index]))
   const depths = new Map<number, number>()
   return order.map((row) => {
-    const { text, uri, parent } = recording.rows[row]
+    const { text, uri, parent, at } = recording.rows[row]
+    const [line, column, endLine, endColumn] = at
     const depth = parent < 0 ? 0 : depths.get(parent)! + 1
     depths.set(row, depth)
     return {
       text,
-      at: placeOf(recording.rows[row], uri),
+      at: { uri, line, column, endLine, endColumn },
       ...(parent >= 0 ? { parent: places.get(parent)! } : role && { role }),
       depth,
       decides: because.decisive.has(row),

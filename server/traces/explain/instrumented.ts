@@ -4,7 +4,6 @@
  */
 
 import { getOrMake } from '../../wire/collections.js'
-import type { ExplainedExpression } from '../../wire/trace/explanation.js'
 
 /** Kind of an expression, as far as it matters for an explanation. */
 export type ExpressionKind =
@@ -92,11 +91,3 @@ export function instrumentedOf(called: unknown): Instrumented | undefined {
   const rows = getOrMake(parsed, key, () => JSON.parse(rowsJson) as readonly SubExpression[])
   return { rows, make, uri }
 }
-
-/** Source range of a sub-expression, in the format that reports use. */
-export const placeOf = (
-  { at: [line, column, endLine, endColumn] }: SubExpression,
-  uri: string,
-): ExplainedExpression['at'] => ({
-  ...{ uri, line, column, endLine, endColumn },
-})

@@ -203,18 +203,12 @@ export class Minimiser {
         const next = search.find()
         const isAhead = next >= after.from && next < after.to
         const mayDecide = targets.length > 0 && (isAhead || (next < 0 && this.#isWithin(configuration)) || ofSteps)
-        const met = mayDecide
-          ? targets.filter(
-              ({ test }) =>
-                !test.isOfStuckStates &&
-                (next >= 0 || this.#isWithin(configuration)) &&
-                test.isDecidedBy(before, action, {
-                  configuration,
-                  locals: successors.configuration,
-                  network: successors.network,
-                }),
-            )
-          : []
+        const vectors = { configuration, locals: successors.configuration, network: successors.network }
+        const decides = ({ test }: Target) =>
+          !test.isOfStuckStates &&
+          (next >= 0 || this.#isWithin(configuration)) &&
+          test.isDecidedBy(before, action, vectors)
+        const met = mayDecide ? targets.filter(decides) : []
         const ahead = isAhead && after.labels ? next : undefined
         const decided = met.length > 0 ? { targets: met, configuration } : undefined
         if (ahead !== undefined || decided) found.push({ action, ahead, decided })

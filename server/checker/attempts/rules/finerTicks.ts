@@ -125,10 +125,8 @@ class TickRefinement {
     const options = laterOptions(this.attempt, this.report, maxStates)
     const protocol = only(variant, names)
     const evidence = { ...noEvidence(protocol), grain }
-    return [
-      yield* catchProtocolError(propose({ purpose: 'finerTick', protocol, options, evidence })),
-      evidence,
-    ] as const
+    const report = yield* catchProtocolError(propose({ purpose: 'finerTick', protocol, options, evidence }))
+    return [report, evidence] as const
   }
 
   /**

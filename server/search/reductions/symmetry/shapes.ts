@@ -39,7 +39,7 @@ export class Shapes {
     const firsts = listOf(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
     const places = nodes.flatMap((node) => [node, components.width + node])
     this.#setup = [...firsts, nodes.length, this.#shapes, this.#images, ...places]
-    memory.set(field.symmetry, this.#written(this.#setup))
+    memory.set(field.symmetry, memory.store(this.#setup))
     this.#record = {
       shape: moves.journal.kind(([component, number]) => {
         if (!memory.core.remembered(this.#shapes, component, number, 0)) this.describe(component, number)
@@ -69,7 +69,7 @@ export class Shapes {
     const place = owner < 0 ? component : -1 - parts.kind
     const weightOf = (cell: number, at: number) =>
       mixPair(place, parts.weight(value, at === 0 && owner >= 0 ? -1 : 31 - Math.clz32(cell)))
-    const shape = this.#written([
+    const shape = memory.store([
       ...listOf(this.#nodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
       ...this.#hashOf(component, value),
       this.#families.of(parts.kind, parts.root(value)),
@@ -105,14 +105,6 @@ export class Shapes {
     const { all, first } = this.symmetry.model.observers
     const content = all[component - first]?.content(value)
     return content ? hashOf(erasedKey(content, () => undefined)) : this.#hashes.of(component, value)
-  }
-
-  /** Copies words into the core's memory, and returns their address. */
-  #written(words: readonly number[]): number {
-    const { memory } = this.moves
-    const address = memory.allocateWords(words.length)
-    memory.write(address, words)
-    return address
   }
 }
 

@@ -158,9 +158,7 @@ export class Catalogue extends ContentIndex {
       list = memory.allocateWords(1)
       memory.remember(this.#anchors, local, anchor, surroundings, list)
     }
-    const link = memory.allocateWords(2)
-    memory.write(link, [memory.at(list), address])
-    memory.put(list, link)
+    memory.put(list, memory.store([memory.at(list), address]))
   }
 }
 

@@ -50,7 +50,6 @@ const counting = 0.7
  * delivers messages until none is left, so that elections and commits come about, while a cut keeps some nodes out.
  */
 export class Walk {
-  readonly #rates: Rates
   readonly #weights = new Map<Name, number>()
   readonly #flights: Flights
   #cut = noCut
@@ -70,12 +69,11 @@ export class Walk {
    */
   constructor(
     readonly hunt: HuntContext,
-    rates: Rates,
+    readonly rates: Rates,
     length: number,
     private depth: number,
     from?: Place,
   ) {
-    this.#rates = rates
     this.#flights = new Flights(hunt.model, from?.flights)
     this.#now = from?.now ?? 0
     this.#end = this.#now + length
@@ -104,9 +102,9 @@ export class Walk {
     if (search.reducers.length > 0) expander.expandLoaded({ successor: () => true })
     this.#flights.update(search.successors.network, (content) => this.#plan(content))
     if (this.#takeSequel() || this.#lose()) return
-    const isHurried = this.#draw(this.#rates.hurry)
+    const isHurried = this.#draw(this.rates.hurry)
     if (!isHurried && this.#deliver()) return
-    if (!isHurried && this.#draw(this.#rates.cutAtRest)) this.#changeCut(-1)
+    if (!isHurried && this.#draw(this.rates.cutAtRest)) this.#changeCut(-1)
     if (this.hunt.seeksDeadlocks && search.successors.isStuck()) search.judgeStuck(state)
     if (this.#takeSequel() || this.#cause() || this.#deliver()) return
     this.#isIdle = true
@@ -115,14 +113,14 @@ export class Walk {
   }
 
   #plan(content: number): Flight {
-    const { loss, lateness } = this.#rates
+    const { loss, lateness } = this.rates
     const flight = { content, sentAt: this.#now, dueAt: this.#draw(lateness) ? this.#later() : 0 }
     return this.#draw(loss) ? { ...flight, isDoomed: true } : flight
   }
 
   #later(): number {
     const { random, model } = this.hunt
-    return this.#now + 1 + random.below(this.#rates.delay * model.nodes.length)
+    return this.#now + 1 + random.below(this.rates.delay * model.nodes.length)
   }
 
   /** Decides the fate of messages that meet the cut or a crashed node, and loses one that is doomed. */
@@ -133,7 +131,7 @@ export class Walk {
       for (let position = 0; position < flights.length; position++) {
         let flight = flights[position]
         if (!flight.hasWaited && flight.dueAt <= this.#now && this.#isBlocked(flight)) {
-          flight = { ...flight, hasWaited: true, isDoomed: this.#draw(this.#rates.lossAtCut) }
+          flight = { ...flight, hasWaited: true, isDoomed: this.#draw(this.rates.lossAtCut) }
           flights[position] = flight
         }
         if (!flight.isDoomed) continue
@@ -180,7 +178,7 @@ export class Walk {
 
   /** Index of the message whose turn it is. */
   #nextOf(due: readonly Message[]): number {
-    const { order } = this.#rates
+    const { order } = this.rates
     const first = this.hunt.random.below(due.length)
     if (order === 'any') return first
     const rank = ({ node, position }: Message) =>
@@ -204,11 +202,11 @@ export class Walk {
     const flights = this.#flights.all[node]
     const flight = flights[position]
     const mayWait = !this.#isIdle && flight.dueAt === 0
-    if (mayWait && isNeedless(model, kind, action.step) && this.#draw(this.#rates.patience)) {
+    if (mayWait && isNeedless(model, kind, action.step) && this.#draw(this.rates.patience)) {
       flights[position] = { ...flight, dueAt: this.#later() }
       return false
     }
-    const isRepeated = kind === ActionKind.deliver && this.#draw(this.#rates.duplication)
+    const isRepeated = kind === ActionKind.deliver && this.#draw(this.rates.duplication)
     if (isRepeated)
       action = possible.find((each) => each.kind === ActionKind.duplicate && each.b === action.b) ?? action
     if (!this.#take(action, expand)) return false
@@ -251,9 +249,9 @@ export class Walk {
       const name = this.#nameOf(kind, a, b)
       if (admits?.(kind, a, name) === false) return
       const make = () => {
-        const weight = name === '' ? weightOfSending : getOrMake(this.#weights, name, () => this.#rates.weight(kind))
+        const weight = name === '' ? weightOfSending : getOrMake(this.#weights, name, () => this.rates.weight(kind))
         const isRepeated = name === this.#lastKind && kind !== ActionKind.tick && name !== ''
-        return { name, weight: isRepeated ? weight * this.#rates.repetition : weight, actions: [] }
+        return { name, weight: isRepeated ? weight * this.rates.repetition : weight, actions: [] }
       }
       getOrMake(kinds, name, make).actions.push({ kind, a, b })
     }
@@ -281,10 +279,10 @@ export class Walk {
 
   /** Weight of an action among those of its kind. */
   #weightOf({ kind, a }: CodedAction): number {
-    if (kind === ActionKind.timer) return this.#cut.isOff(a) ? this.#rates.timersBehindCut : 1
+    if (kind === ActionKind.timer) return this.#cut.isOff(a) ? this.rates.timersBehindCut : 1
     if (kind !== ActionKind.crash) return 1
     // A crash matters most where a node has just acted, or can go on without what it has lost.
-    return (a === this.#lastNode ? this.#rates.aim : 0) + (this.#cut.isOff(a) ? 0.2 : 1)
+    return (a === this.#lastNode ? this.rates.aim : 0) + (this.#cut.isOff(a) ? 0.2 : 1)
   }
 
   #try({ kind, a, b }: CodedAction, name: Name): boolean {
@@ -308,7 +306,7 @@ export class Walk {
       kind === ActionKind.timer && step!.sent.length === 0 && step!.next !== successors.configuration[a]
     this.#noteStep(action)
     if (hasCounted && this.#draw(counting)) this.#sequel = (_, node, next) => node === a && next === name
-    if (kind === ActionKind.crash && this.#draw(this.#rates.reboot))
+    if (kind === ActionKind.crash && this.#draw(this.rates.reboot))
       this.#sequel = (next, node) => next === ActionKind.restart && node === a
     return true
   }
@@ -341,7 +339,7 @@ export class Walk {
       step.observed.length > 0 ||
       kind === ActionKind.input ||
       (isDelivery(kind) && (step.sent.length > 1 || changesState(this.hunt, action)))
-    if (this.#draw(isProgress ? this.#rates.cutAfterProgress : this.#rates.cutAfterStep)) this.#changeCut()
+    if (this.#draw(isProgress ? this.rates.cutAfterProgress : this.rates.cutAfterStep)) this.#changeCut()
   }
 
   /** A set does not show that a message was sent again. */
@@ -354,12 +352,12 @@ export class Walk {
   /** @param target the node at which it may aim */
   #changeCut(target = this.#lastNode): void {
     const { model, random } = this.hunt
-    const { aim, whole, singleLink } = this.#rates
+    const { aim, whole, singleLink } = this.rates
     const isAimed = target >= 0 && this.#draw(aim)
     const node = isAimed ? target : random.below(model.nodes.length)
     if (!isAimed && this.#draw(whole)) this.#cut = noCut
     else this.#cut = this.#draw(singleLink) ? cutLink(model, random, node) : cutOff(model, random, node, this.#cut)
-    if (this.#now > 0 && this.#draw(this.#rates.faultAtCut)) this.#sequel = isFault
+    if (this.#now > 0 && this.#draw(this.rates.faultAtCut)) this.#sequel = isFault
   }
 
   #weighted(weights: readonly number[]): number {
