@@ -19,9 +19,11 @@ import { livenessIn, type Plan, type SearchOptions } from './plan.js'
 import { Prover } from './proofs/prover.js'
 import type { ProofTask } from './proofs/task.js'
 import { Random } from './random.js'
+import { DeadLetters } from './reductions/macroSteps/deadLetters.js'
 import { Knowledge } from './reductions/macroSteps/knowledge.js'
 import { MacroLists } from './reductions/macroSteps/macroLists.js'
 import { MacroSteps } from './reductions/macroSteps/macroSteps.js'
+import { dropsOnlyDeadLetters } from './reductions/macroSteps/scope.js'
 import { SingleSteps, WatchedViews } from './reductions/macroSteps/singleSteps.js'
 import { MacroStepsRefused, type MacroTask } from './reductions/macroSteps/task.js'
 import { mattersToPaths } from './reductions/macroSteps/trials.js'
@@ -134,7 +136,11 @@ function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: Mac
 
 /** Of the three reductions of macro steps, only that of dead messages keeps all fair paths. */
 function singleStepSearch(model: Model, options: SearchOptions, task: MacroTask): DirectSearch {
-  const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, undefined, mattersToPaths))
+  const reductionOf = (search: Search) => {
+    if (dropsOnlyDeadLetters(model.protocol)) return new DeadLetters(search, task)
+    const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, undefined, mattersToPaths))
+    return new SingleSteps(search, knowledge, knowledge.assume(), task)
+  }
   const views = new WatchedViews(model, task)
   const successors = new Successors(model, views)
   const store = new TableStore(successors)
@@ -142,7 +148,7 @@ function singleStepSearch(model: Model, options: SearchOptions, task: MacroTask)
     store,
     views,
     expander: (search) => new DirectExpander(search, store),
-    reductions: (search) => [new SingleSteps(search, knowledge, knowledge.assume(), task)],
+    reductions: (search) => [reductionOf(search)],
     schedule: (search) => new Levels(search),
     chooseRun: shorterRun,
   })

@@ -75,7 +75,13 @@ export { BoundFailure } from './proofs/replay.js'
 export { obstacleToProofs } from './proofs/scope.js'
 export { ProofTask } from './proofs/task.js'
 export { Random } from './random.js'
-export { fitsMacroSteps, obstacleToMacroSteps, obstacleToPaths } from './reductions/macroSteps/scope.js'
+export { nodeWithDeadLetters } from './reductions/macroSteps/deadLetters.js'
+export {
+  dropsOnlyDeadLetters,
+  fitsMacroSteps,
+  obstacleToMacroSteps,
+  obstacleToPaths,
+} from './reductions/macroSteps/scope.js'
 export { MacroStepsRefused, MacroTask } from './reductions/macroSteps/task.js'
 export { refusePartialOrder } from './reductions/partialOrder/persistentSets.js'
 export { mayReorderSends, ReductionRefused, SavesTooLittle, SendOrderMatters } from './reductions/refusal.js'

@@ -77,6 +77,7 @@ export {
   type LinkQueues,
   refuseConnections,
 } from './environment/connections.js'
+export { isDownForGood } from './environment/downForGood.js'
 export { inputsOf } from './environment/inputs.js'
 export { messagesView } from './environment/messagesView.js'
 export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'

@@ -137,13 +137,18 @@ export class MessagesInFlight {
    * is still the same is left out.
    *
    * @param before earlier result of {@link now}
+   * @param mayPileUp true for a receiver whose messages need not be compared, if there are more of them
    * @returns `undefined` if the messages in flight differ from the earlier ones
    */
-  renewed(before: readonly (readonly InFlight[])[]): { [later: string]: string } | undefined {
+  renewed(
+    before: readonly (readonly InFlight[])[],
+    mayPileUp: (node: number) => boolean,
+  ): { [later: string]: string } | undefined {
     const renewed: { [later: string]: string } = {}
     const inOrder = this.model.mailboxes.discipline === 'fifo'
     for (const [node, mailbox] of this.#mailboxes.entries()) {
       const free = [...before[node]]
+      if (free.length < mailbox.length && mayPileUp(node)) continue
       if (free.length !== mailbox.length) return undefined
       const keys = new Map([...before[node], ...mailbox].map(({ envelope }) => [envelope, this.#keyOf(envelope)]))
       const isEqual = (one: InFlight, other: InFlight) => keys.get(one.envelope) === keys.get(other.envelope)

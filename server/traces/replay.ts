@@ -27,6 +27,7 @@ import {
   indexIn,
   isAboutMessage,
   isAboutNode,
+  isDownForGood,
   loadedVectors,
   localEventOf,
   type Model,
@@ -132,8 +133,12 @@ export function lassoTraceOf(
     const { steps } = trace
     const start = replay.messages.now()
     for (const { from, action, to } of loop) steps.push(replay.step(from, action, to))
-    const renewed = replay.messages.renewed(start)
-    if (!renewed || (loop.length > 0 && loop[loop.length - 1].to !== stem[stem.length - 1])) {
+    const states = replay.states.slice(-loop.length - 1)
+    const staysDown = (node: number) => states.every(({ locals }) => isDownForGood(search.model, locals[node]))
+    const renewed = replay.messages.renewed(start, staysDown)
+    // With dead letters, the loop ends in another state, whose messages have just been compared.
+    const returns = loop.at(-1)?.to === stem.at(-1) || areEqual(states[0].locals, states[loop.length].locals)
+    if (!renewed || !returns) {
       throw new ProtocolError(`"${search.model.protocol.name}": the loop of the counterexample does not close.`)
     }
     const judged = judgedHistory(search.model, property, replay.observed, trace.steps.length - loop.length)

@@ -439,7 +439,7 @@ export const caveats: Table = {
     text: ({ keys, apart, period }) =>
       `${period ? `adding multiples of ${period} to` : 'the size of'} ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
     implies: ({ kind }) => [{ kind }],
-    note: () => l10n.t('larger numbers only probed'),
+    note: () => l10n.t('if larger counters act alike'),
   },
   initialInputs: {
     text: ({ role, count }) => `each ${role} starts with any of ${count} inputs`,

@@ -22,6 +22,8 @@ export type Hint =
   | { readonly kind: 'violatedWithoutBound' }
   /** The network may be made a set, which holds each message once. */
   | { readonly kind: 'setNetwork' }
+  /** Messages pile up at a node that has crashed for good. */
+  | { readonly kind: 'deadLetters'; readonly node: string }
   /** The role with the most nodes, if it has more than two. */
   | { readonly kind: 'nodes'; readonly role: string; readonly count: number }
   /** Nothing is known against a symmetry of these roles. */

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type { Protocol } from '../../protocols/model/index.js'
 import { only } from '../../server/checker/attempts/attempt.js'
 import { fairnessFor, propertiesOf, propertyOf } from '../../server/properties/index.js'
-import { fitsMacroSteps, obstacleToMacroSteps } from '../../server/search/index.js'
+import { dropsOnlyDeadLetters, fitsMacroSteps, obstacleToMacroSteps } from '../../server/search/index.js'
 import { inTask, OrderMatters, pure } from '../../server/semantics/index.js'
 import { compareMacroSteps } from '../server/search/reductions/macroSearches.js'
 import { comparePaths } from '../server/search/reductions/pathSearches.js'
@@ -42,11 +42,15 @@ async function compareLiveness(spec: ProtocolSpec, declared: Protocol, choice: n
 export const macroSteps: Law = {
   protocols: fc
     .oneof(protocolSpec, livenessSpec)
-    .filter(({ timing, capacity }) => timing.kind === 'asynchronous' && !capacity)
+    .filter(
+      ({ timing, capacity, faults }) =>
+        (timing.kind === 'asynchronous' || faults.crash?.restart === false) && !capacity,
+    )
     .map((spec) => ({ ...spec, growing: undefined })),
   verify: ({ spec, choice }) =>
     unlessRefused(async () => {
       const declared = protocolOf(spec)
+      if (dropsOnlyDeadLetters(declared)) return compareLiveness(spec, declared, choice)
       const isSymmetric = spec.symmetric && spec.roles[0]!.count > 1
       const ofSafety = await inTask(() => pure(() => compare(declared, isSymmetric, choice)))
       return ofSafety && ((await compareLiveness(spec, declared, choice)) ?? ofSafety)

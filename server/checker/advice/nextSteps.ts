@@ -7,6 +7,7 @@ import {
   type EndedEarly,
   mayPend,
   mayReorderSends,
+  nodeWithDeadLetters,
   planOf,
   type Search,
   type SearchOptions,
@@ -39,7 +40,7 @@ export const isLimitOfSize = ({ limit }: LimitReport): boolean =>
 export function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
   if (!ended) return limits
-  const finders = [idBound, timerBudget, setNetwork, mostNodes, symmetry, hunt, moreMemory]
+  const finders = [idBound, timerBudget, deadLetters, setNetwork, mostNodes, symmetry, hunt, moreMemory]
   const hints = finders.flatMap((find) => find(outcome, ended) ?? [])
   return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
 }
@@ -51,11 +52,23 @@ export function setNetwork({ search: { model } }: Pick<Outcome, 'search'>): Hint
   return mayHelp ? { kind: 'setNetwork' } : undefined
 }
 
-function mostNodes({ search: { model } }: Outcome): Hint | undefined {
+function deadLetters({ search }: Outcome): Hint | undefined {
+  const mayHelp = search.isConsistent && !search.model.protocol.faults.crash?.losesMessages
+  const node = mayHelp && nodeWithDeadLetters(search)
+  return node ? { kind: 'deadLetters', node } : undefined
+}
+
+function mostNodes({ search: { model }, properties }: Outcome): Hint | undefined {
   const roles = Object.entries(model.protocol.nodes).map(([role, { count = 1 }]) => ({ role, count }))
   const [most] = roles.sort((one, other) => other.count - one.count)
+  const { max = 0, restart } = model.protocol.faults.crash ?? {}
+  const awaitsPaths = Object.values(properties).some(
+    ({ kind, verdict }) => verdict === 'unknown' && traitsOf(kind).decidedBy === 'path',
+  )
+  // The advice is to halve them. Without a majority that stays up, a right design may stall too.
+  const losesQuorum = awaitsPaths && restart === false && Math.ceil(most.count / 2) <= 2 * Number(max)
   // One node has nobody to race with.
-  return most.count > 2 ? { kind: 'nodes', ...most } : undefined
+  return most.count > 2 && !losesQuorum ? { kind: 'nodes', ...most } : undefined
 }
 
 function moreMemory({ options: { memory = defaultMemory } }: Outcome, { limit }: LimitReport): Hint | undefined {

@@ -86,6 +86,20 @@ export const reductions = {
     trap: 'test/server/search/reductions/pathTraps.test.ts',
     test: 'a condition sees a dead message',
   },
+  deadLetterAtEndOfPrefix: {
+    file: 'server/search/reductions/macroSteps/deadLetters.ts',
+    replace: 'isSameState(states.at(-1)!, state)',
+    by: '!isSameState(states[0], states[0])',
+    trap: 'test/server/search/reductions/deadLetters.test.ts',
+    test: 'after the steps of `from`',
+  },
+  deadLettersHideTies: {
+    file: 'server/checker/attempts/strategies/macroSteps.ts',
+    replace: 'evidence.hasTies ||= own.hasTies',
+    by: '',
+    trap: 'test/server/search/reductions/deadLetters.test.ts',
+    test: 'timers that tie',
+  },
   noProviso: {
     file: 'server/search/reductions/partialOrder/directPartialOrder.ts',
     replace: 'store.selectedNumber > state',

@@ -188,6 +188,8 @@ function isLastWord({ verdict, trace }: PropertyReport, standing: Standing, valu
   if (!trace || !search.shortest) return true
   // A loop in which counters rise never closes in this search.
   if (valuesRise && (trace.loop !== undefined || trace.trap || trace.shortest)) return true
+  // Nor does one that leaves dead letters.
+  if (trace.loop !== undefined && standing.hasDeadLetters) return true
   const levelsLeft = searchedSteps(trace) - search.levelEnds.length
   // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
   if (standing.sizeAfter(valuesRise ? Math.max(1, levelsLeft) : 1) <= many) return false

@@ -1,4 +1,10 @@
-import { networkGrows, networksPerConfiguration, type Search, workOf } from '../../../search/index.js'
+import {
+  networkGrows,
+  networksPerConfiguration,
+  nodeWithDeadLetters,
+  type Search,
+  workOf,
+} from '../../../search/index.js'
 import { pure } from '../../../semantics/index.js'
 import type { Attempt } from '../attempt.js'
 
@@ -14,6 +20,7 @@ export class Standing {
   readonly work: number
   #networkGrows: boolean | undefined
   #networks: number | undefined
+  #hasDeadLetters: boolean | undefined
 
   /**
    * @param isLate is half of the time over?
@@ -30,6 +37,7 @@ export class Standing {
     this.work = search.schedule.work ?? workOf(search.countsNow())
     // Once it is known, it stays so.
     this.#networkGrows = earlier && (earlier.#networkGrows || undefined)
+    this.#hasDeadLetters = earlier && (earlier.#hasDeadLetters || undefined)
   }
 
   /** Do some steps lead back to their configuration with more messages? */
@@ -37,6 +45,12 @@ export class Standing {
     const { search, attempt } = this
     this.#networkGrows ??= search.store.isIndexed && pure(() => networkGrows(search, attempt.options.complete))
     return this.#networkGrows
+  }
+
+  /** Do messages pile up at a node that has crashed for good? */
+  get hasDeadLetters(): boolean {
+    this.#hasDeadLetters ??= !this.boundReadsMessages && nodeWithDeadLetters(this.search) !== undefined
+    return this.#hasDeadLetters
   }
 
   /** An estimate; 1 if the states cannot be read. */

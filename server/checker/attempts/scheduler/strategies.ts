@@ -1,5 +1,5 @@
 /** The strategies that take turns with a search, in the order of their turns. */
-import { obstacleToMacroSteps } from '../../../search/index.js'
+import { dropsOnlyDeadLetters, obstacleToMacroSteps } from '../../../search/index.js'
 import type { Attempt } from '../attempt.js'
 import { optionForAllStates } from '../setScope.js'
 import { Hunts, isHuntRuledOut } from '../strategies/hunt.js'
@@ -96,7 +96,23 @@ const macroSteps: Strategy = {
 }
 
 /** Macro steps for liveness: they only drop dead messages. */
-const deadMessages: Strategy = { ...macroSteps, begin: (attempt) => new MacroSteps(attempt, 'liveness') }
+const deadMessages: Strategy = {
+  ...macroSteps,
+  isRuledOut: (attempt) =>
+    dropsOnlyDeadLetters(attempt.protocol)
+      ? obstacleInOptions(attempt.options) !== undefined
+      : macroSteps.isRuledOut(attempt),
+  from: (attempt) =>
+    attempt.protocol.faults.crash?.restart === false ? attempt.thresholds.first : macroSteps.from(attempt),
+  share(standing, field) {
+    const { attempt, size, work } = standing
+    // Then the search of all states has no end, and this one may have.
+    if (standing.hasDeadLetters) return field.valuesRise ? work : portions(attempt, 50) + 4 * work
+    const isTooEarly = (standing.search.schedule.work ?? size) <= macroSteps.from(attempt)
+    return isTooEarly || dropsOnlyDeadLetters(attempt.protocol) ? 0 : macroSteps.share(standing, field)
+  },
+  begin: (attempt) => new MacroSteps(attempt, 'liveness'),
+}
 
 /** It may be refused in any state, so it replaces the search of all states only once it has ended. */
 const symmetry: Strategy = {

@@ -80,6 +80,8 @@ export class MacroSteps implements Contender {
   readonly turns: Turns[] = []
   /** The properties that macro steps may still decide; `undefined` before the search has paused. */
   #scope: readonly string[] | undefined
+  /** Is the search of all states known to have no end? Then any saving pays. */
+  #isOnlyHope = false
 
   /** @param concern liveness has a search of its own, because it allows only one of the three reductions */
   constructor(
@@ -96,11 +98,15 @@ export class MacroSteps implements Contender {
     return statistics.complete && limits.length === 0 ? properties : shownByRun(this.#report)
   }
 
-  scopeIn({ search: { model } }: Standing): readonly string[] {
+  scopeIn(standing: Standing): readonly string[] {
+    const { model } = standing.search
     this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
       this.#admits(model, name, property) ? name : [],
     )
-    return this.#report ? [] : this.#scope
+    const scope = this.#report ? [] : this.#scope
+    this.#isOnlyHope ||=
+      this.concern === 'liveness' && scope.some((name) => isOfPathsIn(model, name)) && standing.hasDeadLetters
+    return scope
   }
 
   *takeTurn({ isOpen }: Known): Proposals<void> {
@@ -115,6 +121,10 @@ export class MacroSteps implements Contender {
     evidence.decidedByMacroSteps = [...(evidence.decidedByMacroSteps ?? []), ...Object.keys(found)]
     if (Object.keys(found).length === 0) return full
     const reduced = this.#report!
+    // Only this search has seen whether its verdicts need finer ticks.
+    const own = this.turns.at(-1)!.proposal.evidence!
+    evidence.hasTies ||= own.hasTies
+    evidence.isRounded ||= own.isRounded
     const merged = mergeVerdicts(
       withVerdictsOf(full, [{ without: [], names: Object.keys(found), report: reduced }], isOpen),
       found,
@@ -147,7 +157,7 @@ export class MacroSteps implements Contender {
   #begin(names: readonly string[]): Turns {
     const [symmetry] = this.#symmetries
     const options = {
-      macroSteps: new MacroTask(!this.attempt.thresholds.weighsSavings),
+      macroSteps: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
       ...(this.concern === 'liveness' && { threads: 1 }),

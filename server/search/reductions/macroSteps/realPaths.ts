@@ -8,6 +8,7 @@ import {
   areEqual,
   type CodedAction,
   copyOf,
+  isDownForGood,
   isLike,
   isSameState,
   type Successor,
@@ -18,9 +19,8 @@ import { emptyRun } from '../../contentRuns/runs.js'
 import type { RealPath, StoredPath } from '../../parts.js'
 import type { Search } from '../../search.js'
 import { envelopesIn, pairOf } from '../../vectorPairs.js'
-import type { LocalMoves } from './localMoves.js'
 
-/** Dropped messages that cannot be delivered may pile up with each lap of a loop. Then no real loop closes. */
+/** Dropped messages that cannot be delivered may pile up with each lap. Unless they are dead letters, no loop closes. */
 const maxLaps = 16
 
 /** A real run. Only its first state has no action. */
@@ -29,9 +29,10 @@ type Run = (VectorPair & Partial<Successor>)[]
 export class RealPaths {
   readonly #successors: Successors
 
+  /** @param heeds would a dropped message have an effect in a local state? */
   constructor(
     readonly search: Search,
-    readonly moves: LocalMoves,
+    readonly heeds: (local: number, envelope: number) => boolean,
   ) {
     this.#successors = new Successors(search.model)
   }
@@ -64,7 +65,19 @@ export class RealPaths {
       const start = lapStarts.find((at) => isSameState(run[at], run.at(-1)!))
       if (start !== undefined) return this.#stored(run, start)
     }
-    return undefined
+    const lap = lapStarts.findIndex((at, lap) => lap < maxLaps && this.#closes(run.slice(at, lapStarts[lap + 1] + 1)))
+    return lap < 0 ? undefined : this.#stored(run.slice(0, lapStarts[lap + 1] + 1), lapStarts[lap])
+  }
+
+  /** Is the last state like the first, apart from the messages to a node that is down for good all the while? */
+  #closes(states: Run): boolean {
+    const [first, last] = [states[0], states.at(-1)!]
+    const staysDown = (node: number) =>
+      states.every(({ configuration }) => isDownForGood(this.search.model, configuration[node]))
+    return (
+      areEqual(first.configuration, last.configuration) &&
+      first.network.every((mailbox, node) => mailbox === last.network[node] || staysDown(node))
+    )
   }
 
   /** Extends a run by an action of the stored path. @returns `false` if that does not lead to the `next` state of it */
@@ -89,7 +102,7 @@ export class RealPaths {
       const step = anyStep(successors, run.at(-1)!, isDropped)
       if (!step) return true
       const envelope = step.action.a
-      if (this.moves.heeds(stored.configuration[envelopes.all[envelope].to], envelope)) return false
+      if (this.heeds(stored.configuration[envelopes.all[envelope].to], envelope)) return false
       run.push(step)
     }
   }

@@ -6,13 +6,25 @@ import { callCarriersOf, prefixOf } from '../../../semantics/index.js'
 /** A step must concern one node, and no step of another node may forbid it. @returns the reason, as a clause */
 export function obstacleToMacroSteps(protocol: Protocol): string | undefined {
   if (protocol.timing.kind !== 'asynchronous') return 'with a `timing`, no step can wait'
+  // They know no partitions, and take a node's lazy steps only from its start or from its last macro step.
+  return obstacleToDropping(protocol) ?? (prefixOf(protocol) && '`from` is set')
+}
+
+/** Do a timing or `from` rule out macro steps, but leave a search that drops the messages to crashed nodes? */
+export const dropsOnlyDeadLetters = (protocol: Protocol): boolean =>
+  protocol.faults.crash?.restart === false &&
+  !protocol.membership &&
+  obstacleToMacroSteps(protocol) !== undefined &&
+  obstacleToDropping(protocol) === undefined
+
+/** Why even a message that is never delivered may matter. */
+function obstacleToDropping(protocol: Protocol): string | undefined {
   if (protocol.capacity) return 'with `capacity`, a message that waits may fill a queue'
   if (protocol.growing) return '`growing` rewrites all nodes after each step'
   if (protocol.network.connections) return 'whether a connection loses a message depends on both of its ends'
   if (protocol.faults.byzantine) return 'what a Byzantine node may send depends on the messages in flight'
   if (callCarriersOf(protocol)) return 'the numbers of calls are reused, and which are free depends on every node'
-  // They know no partitions, and take a node's lazy steps only from its start or from its last macro step.
-  return prefixOf(protocol) && '`from` is set'
+  return undefined
 }
 
 /** Can a finite run decide the property by what nodes show and emit? A monitor must not be able to pend, either. */

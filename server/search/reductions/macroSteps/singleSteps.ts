@@ -61,7 +61,7 @@ export class SingleSteps extends Round {
   readonly #cleaned = new PairMemo()
   readonly #represented = copyOf(this.search.successors)
   readonly #expanded = copyOf(this.search.successors)
-  readonly #paths = new RealPaths(this.search, this.knowledge.moves)
+  readonly #paths = new RealPaths(this.search, (local, envelope) => this.knowledge.moves.heeds(local, envelope))
 
   override get bytes(): number {
     return super.bytes + this.#cleaned.bytes

@@ -37,6 +37,9 @@ function stepAgainst(growing: Growing, { isLiveness, hint }: Situation): string 
   const { unit, isUnread } = growing
   if (isUnread) return l10n.t('Remove it: nothing reads it, so no verdict changes.')
   if (unit === 'age') return l10n.t('Give the timing a `horizon`: the greatest age that the code compares.')
+  const dead = unit === 'messages' && hint('deadLetters')
+  if (isLiveness && dead)
+    return l10n.t('{0} has crashed for good. Let its messages be lost: `losesMessages: true` in `crash`.', dead.node)
   if (isLiveness) {
     return unit === 'messages' && hint('setNetwork')
       ? l10n.t("Count equal messages once: `network: { duplication: 'unbounded' }`.")

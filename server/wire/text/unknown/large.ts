@@ -14,10 +14,22 @@ const modest = { states: 100_000, seconds: 10 }
 /** A limit is raised by this factor. With an estimate, the end counts as near if that suffices. */
 const raise = 10
 
-/** Steps that keep the question come before those that ask it of a smaller model. */
 export const largeSpace: Rule = (situation) => {
   const limit = situation.limit('states', 'seconds', 'memory', 'cancelled') ?? situation.limit('fingerprints')
   if (!limit) return undefined
+  const found = firstStep(limit, situation)
+  // Then the search that the report counts is not the one that had most of the time, and no reduction would end it.
+  const { obstacles = [] } = situation.report
+  const countersRise = obstacles.some(({ search, reason }) => search === 'growing' && reason === unfinished)
+  if (!situation.isLiveness || !countersRise) return found
+  return {
+    cause: l10n.t('Counters rise without end, and a second search, with relative counters, did not finish.'),
+    step: found.step,
+  }
+}
+
+/** Steps that keep the question come before those that ask it of a smaller model. */
+function firstStep(limit: LimitReport, situation: Situation): Diagnosis {
   const higher = higherLimit(limit, situation)
   return (
     freeSaving(situation) ??

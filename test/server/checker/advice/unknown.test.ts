@@ -220,6 +220,19 @@ test('an id inside a string is named, without the states in which it was found',
   })
 })
 
+test('liveness with a lasting crash is not sent to fewer nodes than a majority, nor to symmetry if counters rise', async () => {
+  const crashing = writers.with({
+    faults: { crash: { max: 1, restart: false } },
+    properties: ({ infinitelyOften }) => ({ again: infinitelyOften(() => true) }),
+  })
+  const small = await checked(crashing, { states: 50 })
+  const obstacles: CheckReport['obstacles'] = [{ search: 'growing', reason: unfinished }]
+  const large = { ...small, estimate: undefined, limits: [{ ...small.limits[0], value: 1_000_000 }], obstacles }
+  const { cause, step } = unknownSummaries(large).find(({ names }) => names.includes('again'))!
+  assert.match(cause, /^Counters rise without end/)
+  assert.doesNotMatch(step, /count: 2/)
+})
+
 test('a large model gets a step that makes it smaller, and a cause that the author can remove', async () => {
   const small = await checked(writers, { states: 50 })
   const large = { ...small, estimate: undefined, limits: [{ ...small.limits[0], value: 1_000_000 }] }

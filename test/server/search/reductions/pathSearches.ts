@@ -6,6 +6,7 @@ import { pathVerdict } from '../../../../server/checker/pathVerdict.js'
 import { propertiesOf } from '../../../../server/properties/index.js'
 import {
   directSearch,
+  dropsOnlyDeadLetters,
   Liveness,
   MacroStepsRefused,
   obstacleToMacroSteps,
@@ -24,7 +25,7 @@ import { drawLivenessProtocol } from './pathTables.js'
 
 /** The properties for which dead messages may be dropped, if they ask for liveness. */
 function pathScopeOf(protocol: Protocol): string[] {
-  if (obstacleToMacroSteps(protocol)) return []
+  if (obstacleToMacroSteps(protocol) && !dropsOnlyDeadLetters(protocol)) return []
   return propertiesOf(protocol).flatMap(([name, property]) =>
     property.demand && !obstacleToPaths(protocol, property) ? name : [],
   )
