@@ -215,5 +215,5 @@ test('a condition that only a looser model makes true does not earn a tick', asy
     ),
   }))
   const { verdict, untested } = (await checked(model)).properties.sent
-  assert.deepEqual([verdict, untested!.map(({ kind }) => kind)], ['holds', ['condition']])
+  assert.deepEqual([verdict, untested!.map(({ kind }) => kind)], ['holds', ['openPremise']])
 })
