@@ -16,7 +16,7 @@ export function outcomeActions(program: NotebookProgram, cell: string, asked: As
   if (!fileName || !isWanted(asked, 'quickfix')) return []
   const textChanges = outcomesFix(program.program, fileName, asked.span.start)
   const changes = textChanges && changesOf(program, [{ fileName, textChanges }])
-  return changes ? [{ title: 'Propose outcomes for the actors', kind: 'quickfix', preferred: false, changes }] : []
+  return changes ? [{ title: 'Propose outcomes for the actors', kind: 'quickfix', changes }] : []
 }
 
 /**

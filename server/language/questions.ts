@@ -1,37 +1,30 @@
 /**
  * Requests to TypeScript about a cell, and their answers. Offsets are UTF-16 units from the start of the cell's text.
- * Places in answers name a document, and count lines and characters from 0, as editors do. Generated text is never part
- * of an answer.
+ * Answers have the data types of LSP, unless the language server has more to do with them than to pass them on.
+ * Generated text is never part of an answer.
  */
 
+import type {
+  CallHierarchyIncomingCall,
+  CallHierarchyItem,
+  CallHierarchyOutgoingCall,
+  CodeAction,
+  CompletionItem,
+  CompletionList,
+  DocumentHighlight,
+  DocumentSymbol,
+  FoldingRange,
+  InlayHint,
+  Location,
+  LocationLink,
+  Position,
+  Range,
+  SelectionRange,
+  SignatureHelp,
+  TextEdit,
+  WorkspaceSymbol,
+} from 'vscode-languageserver-types'
 import type { TextSpan } from './cell.js'
-
-export interface Position {
-  readonly line: number
-  readonly character: number
-}
-
-export interface PositionRange {
-  readonly start: Position
-  readonly end: Position
-}
-
-/** A range of a document. The document is a cell, or a file by its URI. */
-export interface Place {
-  readonly uri: string
-  readonly range: PositionRange
-}
-
-/** Source range of a declaration, and of the name in it. */
-export interface Target extends Place {
-  readonly nameRange: PositionRange
-}
-
-/** Replacement of a range. */
-export interface TextChange {
-  readonly range: PositionRange
-  readonly newText: string
-}
 
 /** Changes of documents, by their URIs. */
 export type Changes = { readonly [uri: string]: DocumentChanges }
@@ -40,7 +33,7 @@ export interface DocumentChanges {
   /** The document text for which the changes were computed. Their ranges are invalid in any other text. */
   readonly text: string
   /** Changes that do not overlap. */
-  readonly changes: TextChange[]
+  readonly changes: TextEdit[]
 }
 
 /** The user's code style preferences. */
@@ -82,49 +75,19 @@ export interface TypeProblem extends Position {
   readonly code: number
 }
 
-export interface CompletionEntry {
+/** The `data` of a completion item: what the request for its details needs. */
+export interface ItemOrigin {
+  readonly cell: string
+  readonly offset: number
   readonly name: string
-  /** TypeScript's name for the kind of entry: `const`, `function`, `property`, ... */
-  readonly kind: string
-  /** Sort key. Entries are sorted by this text. */
-  readonly order: string
-  /** Inserted text. Default: the name. */
-  readonly insert?: string
-  /** Replaced range. Default: the word before the position. */
-  readonly replace?: TextSpan
-  readonly deprecated: boolean
-  readonly optional: boolean
-  /** Module that the entry would be imported from, as shown to the user. */
-  readonly from?: string
-  /** Further data that a request for the entry's details needs. Plain JSON. */
-  readonly key?: CompletionKey
-}
-
-/** Distinguishes entries with the same name. */
-export interface CompletionKey {
+  /** With `data`, distinguishes entries with the same name. */
   readonly source?: string
   readonly data?: object
 }
 
-export interface SnippetOffer {
-  readonly prefix: string
-  readonly description: string
-  readonly body: string
-  /** Sort key, comparable with those of the entries. */
-  readonly order: string
-  /** Other changes of the cell, such as the imports that the body needs. */
-  readonly changes: TextChange[]
-}
-
-export interface Completions {
-  readonly entries: readonly CompletionEntry[]
-  readonly snippets: readonly SnippetOffer[]
-  /** True if further typing may bring other entries. */
-  readonly incomplete: boolean
-}
-
 /** Declaration and documentation of a name. */
-export interface NameDescription {
+export interface HoverDescription {
+  readonly range: Range
   /** Declaration of the name in TypeScript. */
   readonly signature: string
   /** Roles, states and messages of a protocol, a machine or a node, in Markdown; `''` for anything else. */
@@ -133,69 +96,16 @@ export interface NameDescription {
   readonly documentation: string
 }
 
-export interface CompletionDetails extends NameDescription {
-  /** Other changes of the cell when the user accepts the entry, such as an import. */
-  readonly changes: TextChange[]
-}
-
-export interface HoverDescription extends NameDescription, TextSpan {}
-
-export interface Signature {
-  readonly label: string
-  readonly documentation: string
-  /** Parameters. `label` is the range of the parameter in the label of the signature. */
-  readonly parameters: readonly { readonly label: [number, number]; readonly documentation: string }[]
-}
-
-export interface SignatureHelp {
-  readonly signatures: readonly Signature[]
-  readonly active: number
-  readonly activeParameter: number
-}
-
-export interface Definition {
-  /** Range of the name that the request is about. */
-  readonly origin: PositionRange
-  readonly targets: readonly Target[]
-}
-
-export interface Highlight {
-  readonly range: PositionRange
-  readonly writes: boolean
-}
-
 /** Reason why a name cannot be renamed, in words, or the range and text of the name. */
-export type Renaming = { readonly refusal: string } | { readonly range: PositionRange; readonly name: string }
+export type Renaming = { readonly refusal: string } | { readonly range: Range; readonly placeholder: string }
 
 export type Renamed = { readonly refusal: string } | { readonly changes: Changes }
 
-export interface OutlineEntry {
-  readonly name: string
+/** A quick fix or a refactoring. The language server makes its `edit`, because it knows the versions of the texts. */
+export interface Action extends CodeAction {
   readonly kind: string
-  readonly deprecated: boolean
-  readonly range: PositionRange
-  readonly nameRange: PositionRange
-  readonly children: readonly OutlineEntry[]
-}
-
-export interface FoundSymbol extends Place {
-  readonly name: string
-  readonly kind: string
-  /** Name of the declaration around the symbol; `''` at the top level of a cell. */
-  readonly container: string
-  readonly deprecated: boolean
-}
-
-/** A quick fix or a refactoring. */
-export interface Action {
-  readonly title: string
-  /** Kind in the terms of the Language Server Protocol: `quickfix`, `refactor.extract.function`, ... */
-  readonly kind: string
-  /** Code and range of the diagnostic that the action fixes. */
-  readonly resolves?: { readonly code: number; readonly span: TextSpan }
-  readonly preferred: boolean
-  /** Reason why the action is not available here. */
-  readonly disabled?: string
+  /** Code of the diagnostic that the action fixes. */
+  readonly resolves?: number
   /** Edits of the action. If absent, they are computed on demand from `later`. */
   readonly changes?: Changes
   readonly later?: LaterAction
@@ -212,44 +122,11 @@ export interface ActionDone {
   readonly rename?: Position & { readonly uri: string }
 }
 
-export interface FoldingPart {
-  readonly startLine: number
-  readonly endLine: number
-  readonly kind?: 'comment' | 'imports' | 'region'
-}
-
-/** A range, linked to the next larger one around it. */
-export interface Selection {
-  readonly range: PositionRange
-  readonly parent?: Selection
-}
-
 export interface Token extends Position {
   readonly length: number
   /** Index in `tokenTypes`. The bits of `modifiers` have the order of `tokenModifiers`. */
   readonly type: number
   readonly modifiers: number
-}
-
-export interface InlayHint {
-  readonly position: Position
-  readonly text: string
-  readonly kind: 'type' | 'parameter' | 'value'
-  readonly spaceBefore: boolean
-  readonly spaceAfter: boolean
-}
-
-/** A function, or other code that calls functions. */
-export interface Callable extends Target {
-  readonly name: string
-  readonly kind: string
-  readonly container: string
-}
-
-export interface Call {
-  readonly other: Callable
-  /** Ranges of the calls in the caller. */
-  readonly ranges: PositionRange[]
 }
 
 interface At {
@@ -261,22 +138,22 @@ export interface Questions {
   diagnostics: { asked: object; answer: readonly CellProblem[] }
   /** Type errors of the whole notebook, not of one cell. */
   typeErrors: { asked: object; answer: readonly TypeProblem[] }
-  completion: { asked: At & { readonly trigger?: string; readonly style?: Style }; answer: Completions }
+  completion: { asked: At & { readonly trigger?: string; readonly style?: Style }; answer: CompletionList }
   completionDetails: {
-    asked: At & { readonly name: string; readonly key?: CompletionKey; readonly style?: Style }
-    answer: CompletionDetails | null
+    asked: { readonly item: CompletionItem; readonly style?: Style }
+    answer: CompletionItem | null
   }
   hover: { asked: At; answer: HoverDescription | null }
   signatureHelp: { asked: At & { readonly trigger?: string; readonly again?: boolean }; answer: SignatureHelp | null }
-  definition: { asked: At; answer: Definition | null }
-  typeDefinition: { asked: At; answer: readonly Target[] }
-  implementation: { asked: At; answer: readonly Target[] }
-  references: { asked: At & { readonly declaration: boolean }; answer: Place[] }
-  highlights: { asked: At; answer: readonly Highlight[] }
+  definition: { asked: At; answer: LocationLink[] | null }
+  typeDefinition: { asked: At; answer: Location[] }
+  implementation: { asked: At; answer: Location[] }
+  references: { asked: At & { readonly declaration: boolean }; answer: Location[] }
+  highlights: { asked: At; answer: DocumentHighlight[] }
   prepareRename: { asked: At; answer: Renaming }
   rename: { asked: At & { readonly to: string }; answer: Renamed }
-  outline: { asked: object; answer: readonly OutlineEntry[] }
-  symbols: { asked: { readonly query: string }; answer: readonly FoundSymbol[] }
+  outline: { asked: object; answer: DocumentSymbol[] }
+  symbols: { asked: { readonly query: string }; answer: WorkspaceSymbol[] }
   actions: {
     asked: {
       readonly span: TextSpan
@@ -290,15 +167,16 @@ export interface Questions {
     answer: readonly Action[]
   }
   action: { asked: { readonly action: LaterAction; readonly style?: Style }; answer: ActionDone | null }
-  format: { asked: { readonly span?: TextSpan; readonly style: Style }; answer: TextChange[] }
-  formatTyped: { asked: At & { readonly key: string; readonly style: Style }; answer: TextChange[] }
-  folding: { asked: object; answer: FoldingPart[] }
-  selection: { asked: { readonly positions: readonly Position[] }; answer: Selection[] }
+  format: { asked: { readonly span?: TextSpan; readonly style: Style }; answer: TextEdit[] }
+  formatTyped: { asked: At & { readonly key: string; readonly style: Style }; answer: TextEdit[] }
+  folding: { asked: object; answer: FoldingRange[] }
+  selection: { asked: { readonly positions: readonly Position[] }; answer: SelectionRange[] }
   tokens: { asked: { readonly span?: TextSpan }; answer: readonly Token[] }
-  inlayHints: { asked: { readonly span: TextSpan; readonly style?: Style }; answer: readonly InlayHint[] }
-  callables: { asked: At; answer: readonly Callable[] }
-  incomingCalls: { asked: { readonly place: Place }; answer: readonly Call[] }
-  outgoingCalls: { asked: { readonly place: Place }; answer: readonly Call[] }
+  inlayHints: { asked: { readonly span: TextSpan; readonly style?: Style }; answer: InlayHint[] }
+  callables: { asked: At; answer: CallHierarchyItem[] }
+  /** The items in the answers to these two have the `data` of the item in the request. */
+  incomingCalls: { asked: { readonly item: CallHierarchyItem }; answer: CallHierarchyIncomingCall[] }
+  outgoingCalls: { asked: { readonly item: CallHierarchyItem }; answer: CallHierarchyOutgoingCall[] }
 }
 
 export type QuestionKind = keyof Questions

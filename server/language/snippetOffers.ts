@@ -1,10 +1,11 @@
 /** The snippets that fit a place in a cell, each with the changes that declare the names in it. */
+
 import ts from 'typescript'
+import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver-types'
 import { rangeOfText } from './answers/places.js'
 import { orderOfSnippet } from './answers/ranking.js'
 import type { LinkedCell } from './cell.js'
 import { importInsertion } from './imports.js'
-import type { SnippetOffer } from './questions.js'
 import { type Snippet, snippets } from './snippets.js'
 import { nodeAt, plainName } from './syntax.js'
 
@@ -14,13 +15,13 @@ interface Insertion {
 }
 
 /** @param file syntax of the cell's module */
-export function snippetsAt(cell: LinkedCell, file: ts.SourceFile, offset: number): SnippetOffer[] {
+export function snippetsAt(cell: LinkedCell, file: ts.SourceFile, offset: number): CompletionItem[] {
   const node = nodeAt(file, offset)
   const forms = formsAt(node, offset)
   const properties = propertiesAround(node)
   return snippets
     .filter(({ form }) => forms.includes(form))
-    .map((snippet) => {
+    .map((snippet): CompletionItem => {
       const { prefix, description, body, xstate = [], kit = [], kind } = snippet
       const imports = [importOf(cell, file, 'xstate', xstate), importOf(cell, file, 'protocol-notebook', kit)].flat()
       const atTop = imports.flatMap(({ at, text }) => (at === 0 ? [text] : []))
@@ -29,11 +30,19 @@ export function snippetsAt(cell: LinkedCell, file: ts.SourceFile, offset: number
         ...imports.filter(({ at }) => at > 0),
         ...(kind ? kindOf(properties, kind) : []),
       ]
-      const changes = insertions.map(({ at, text }) => ({
+      const additionalTextEdits = insertions.map(({ at, text }) => ({
         range: rangeOfText(cell.text, { start: at, length: 0 }),
         newText: text,
       }))
-      return { prefix, description, body, order: orderOfSnippet(snippet, properties !== undefined), changes }
+      return {
+        label: prefix,
+        kind: CompletionItemKind.Snippet,
+        labelDetails: { description },
+        sortText: orderOfSnippet(snippet, properties !== undefined),
+        insertText: body,
+        insertTextFormat: InsertTextFormat.Snippet,
+        additionalTextEdits,
+      }
     })
 }
 

@@ -72,20 +72,15 @@ function problemsIn(document: TextDocument, { context }: CodeActionParams) {
 }
 
 function codeAction(
-  action: Action,
+  { changes, later, resolves, ...action }: Action,
   edits: WorkspaceEdits,
   { textDocument, context }: CodeActionParams,
   version: number,
 ): CodeAction {
-  const { title, kind, preferred, disabled, changes, later, resolves } = action
-  const resolved =
-    resolves && context.diagnostics.filter(({ source, code }) => source === 'ts' && code === resolves.code)
+  const fixed = context.diagnostics.filter(({ source, code }) => source === 'ts' && code === resolves)
   return {
-    title,
-    kind,
-    ...(preferred && { isPreferred: true }),
-    ...(resolved && { diagnostics: resolved }),
-    ...(disabled !== undefined && { disabled: { reason: disabled } }),
+    ...action,
+    ...(resolves !== undefined && { diagnostics: fixed }),
     ...(changes && editOrReason(edits.of(changes))),
     ...(later && { data: { cell: textDocument.uri, version, later } satisfies ActionOrigin }),
   }

@@ -1,8 +1,7 @@
 /** Describes code where it stands: in hovers, signature help and inlay hints. */
-import { type Hover, type InlayHint, InlayHintKind, MarkupKind, type Range } from 'vscode-languageserver/node'
+import { type Hover, MarkupKind, type Range } from 'vscode-languageserver/node'
 import { at, over } from './ask.js'
 import { type Contributor, firstAnswer } from './contributor.js'
-import { rangeOf } from './notebooks.js'
 import type { Server } from './server.js'
 
 /** Describes the name under the pointer. */
@@ -11,14 +10,14 @@ export function registerHover({ connection, asker }: Server, contributors: reado
     const { textDocument, position } = params
     const contributed = firstAnswer(contributors, (each) => each.hover?.(params))
     const summary = () => firstAnswer(contributors, (each) => each.summary?.(params))
-    const document = asker.notebooks.findCell(textDocument.uri)?.document
     // In a file, the editor's own TypeScript shows the type.
-    if (!document) return hover([contributed?.markdown ?? summary()], contributed?.range)
+    if (!asker.notebooks.findCell(textDocument.uri))
+      return hover([contributed?.markdown ?? summary()], contributed?.range)
     const described = await asker.ask('hover', textDocument, at(position), token)
     if (!described) return hover([contributed?.markdown], contributed?.range)
     const signature = `\`\`\`ts\n${described.signature}\n\`\`\``
     const parts = [contributed?.markdown, signature, summary() ?? described.summary, described.documentation]
-    return hover(parts, contributed?.range ?? rangeOf(document, described))
+    return hover(parts, contributed?.range ?? described.range)
   })
 }
 
@@ -29,38 +28,17 @@ function hover(parts: readonly (string | undefined)[], range: Range | undefined)
 
 /** Signature help while the user writes a call. */
 export function registerSignatureHelp({ connection, asker }: Server): void {
-  connection.onSignatureHelp(async ({ textDocument, position, context }, token) => {
+  connection.onSignatureHelp(({ textDocument, position, context }, token) => {
     const asked = at(position, { again: context?.isRetrigger ?? false, trigger: context?.triggerCharacter })
-    const found = await asker.ask('signatureHelp', textDocument, asked, token)
-    if (!found) return null
-    return {
-      activeSignature: found.active,
-      activeParameter: found.activeParameter,
-      signatures: found.signatures.map(({ label, documentation, parameters }) => ({
-        label,
-        ...markdown(documentation),
-        parameters: parameters.map(({ label, documentation }) => ({ label, ...markdown(documentation) })),
-      })),
-    }
+    return asker.ask('signatureHelp', textDocument, asked, token)
   })
 }
-
-const markdown = (value: string) => (value === '' ? {} : { documentation: { kind: MarkupKind.Markdown, value } })
 
 /** Inlay hints: types and parameter names within the text. */
 export function registerInlayHints({ connection, asker, settings }: Server): void {
   connection.languages.inlayHint.on(async (params, token) => {
     const style = await settings.style()
-    const found = await asker.askOfText('inlayHints', params.textDocument, over(params.range, { style }), token)
-    return (found ?? []).map(
-      ({ position, text, kind, spaceBefore, spaceAfter }): InlayHint => ({
-        position,
-        label: text,
-        paddingLeft: spaceBefore,
-        paddingRight: spaceAfter,
-        ...(kind !== 'value' && { kind: kind === 'type' ? InlayHintKind.Type : InlayHintKind.Parameter }),
-      }),
-    )
+    return (await asker.askOfText('inlayHints', params.textDocument, over(params.range, { style }), token)) ?? []
   })
   settings.onChange(() => void connection.languages.inlayHint.refresh().catch(() => {}))
 }

@@ -10,7 +10,7 @@ import {
 import { rangeOfText } from '../language/answers/places.js'
 import type { Edit } from '../language/lint/rule.js'
 import type { MachineIndex } from '../language/machines/machineIndex.js'
-import type { Changes, TextChange } from '../language/questions.js'
+import type { Changes, DocumentChanges } from '../language/questions.js'
 import { documentName } from '../wire/editor/fileAddress.js'
 import type { Machines } from './machines.js'
 
@@ -45,7 +45,7 @@ export class WorkspaceEdits {
    * @param doubtful the user confirms each of these. If the editor cannot ask, they are left out, and the user is told.
    */
   ofIndex({ files }: MachineIndex, edits: readonly Edit[], doubtful: Doubtful = { label: '', edits: [] }): Edited {
-    const changes: { [uri: string]: { text: string; changes: TextChange[] } } = {}
+    const changes: { [uri: string]: DocumentChanges } = {}
     const asked = new Set(this.#canConfirm ? doubtful.edits : [])
     for (const edit of [...edits, ...asked]) {
       const { source, start, end, text: newText } = edit

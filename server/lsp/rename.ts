@@ -9,9 +9,7 @@ export function registerRename({ connection, asker, edits }: Server, contributor
     const contributed = firstAnswer(contributors, (each) => each.prepareRename?.(params))
     if (contributed) return contributed
     const found = await asker.askOfText('prepareRename', params.textDocument, at(params.position), token)
-    if (!found) return null
-    const { range, name: placeholder } = unlessRefused(found)
-    return { range, placeholder }
+    return found ? unlessRefused(found) : null
   })
   connection.onRenameRequest(async (params, token) => {
     const contributed = firstAnswer(contributors, (each) => each.rename?.(params))

@@ -24,7 +24,7 @@ export function actionsIn(program: NotebookProgram, module: CellModule, asked: A
     ...(asked.only ? sourceActions.filter(({ kind }) => wants(kind)) : []).flatMap(
       ({ title, kind, changes }): Action[] => {
         const done = changes(program, module, asked.style)
-        return done ? [{ title, kind, preferred: false, changes: done }] : []
+        return done ? [{ title, kind, changes: done }] : []
       },
     ),
   ]
@@ -71,13 +71,13 @@ function quickFixes(
       const { description, changes, commands, fixId, fixAllDescription } = fix
       const mapped = commands?.length ? undefined : changesOf(program, changes)
       if (!mapped) continue
-      const preferred = isPreferred(fix, fixes)
-      actions.push({ title: description, kind: 'quickfix', resolves: { code, span }, preferred, changes: mapped })
+      const preferred = isPreferred(fix, fixes) && { isPreferred: true }
+      actions.push({ title: description, kind: 'quickfix', resolves: code, ...preferred, changes: mapped })
       const several = all.filter((problem) => problem.code === code).length > 1
       if (typeof fixId === 'string' && fixAllDescription && several && !fixIds.has(fixId)) {
         fixIds.add(fixId)
         const later: LaterAction = { type: 'fixAll', fixId }
-        actions.push({ title: fixAllDescription, kind: 'quickfix', resolves: { code, span }, preferred: false, later })
+        actions.push({ title: fixAllDescription, kind: 'quickfix', resolves: code, later })
       }
     }
   }
@@ -147,8 +147,10 @@ function refactorings(
     actions.flatMap(({ name: action, description, kind, notApplicableReason, isInteractive }): Action[] => {
       // A cell has no other file to move code to.
       if (isInteractive || kind?.startsWith('refactor.move')) return []
-      const described = { title: description, kind: kind ?? 'refactor', preferred: preferredRefactorings.has(action) }
-      if (notApplicableReason !== undefined) return invoked ? [{ ...described, disabled: notApplicableReason }] : []
+      const preferred = preferredRefactorings.has(action) && { isPreferred: true }
+      const described = { title: description, kind: kind ?? 'refactor', ...preferred }
+      if (notApplicableReason !== undefined)
+        return invoked ? [{ ...described, disabled: { reason: notApplicableReason } }] : []
       return [{ ...described, later: { type: 'refactor', refactor, action, span } }]
     }),
   )

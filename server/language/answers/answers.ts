@@ -50,6 +50,6 @@ export const answers: Answers = {
   tokens: inCell(tokensOf),
   inlayHints: inCell(inlayHintsIn),
   callables: inCell(navigation.callablesAt),
-  incomingCalls: (program, _, { place }) => navigation.incomingCalls(program, place),
-  outgoingCalls: (program, _, { place }) => navigation.outgoingCalls(program, place),
+  incomingCalls: (program, _, { item }) => navigation.incomingCalls(program, item),
+  outgoingCalls: (program, _, { item }) => navigation.outgoingCalls(program, item),
 }

@@ -1,22 +1,23 @@
 /** Completions, hovers and signature help of a cell. All ranges are in the cell's own text. */
+
 import ts from 'typescript'
+import {
+  type CompletionItem,
+  type CompletionList,
+  type MarkupContent,
+  MarkupKind,
+  type SignatureHelp,
+  type SignatureInformation,
+} from 'vscode-languageserver-types'
 import { abridged, hasInnerTypes } from '../abridged.js'
-import type { TextSpan } from '../cell.js'
-import type {
-  Asked,
-  CompletionDetails,
-  CompletionEntry,
-  Completions,
-  HoverDescription,
-  Signature,
-  SignatureHelp,
-} from '../questions.js'
+import type { Asked, HoverDescription, ItemOrigin } from '../questions.js'
 import { snippetsAt } from '../snippetOffers.js'
 import { summaryOfType } from '../summary.js'
 import { nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { ownChanges } from './edits.js'
-import { changesIn, spanOf, within } from './places.js'
+import { itemKindOf, tagsOf } from './kinds.js'
+import { changesIn, rangeWithin, spanOf, within } from './places.js'
 import { orderOfEntry } from './ranking.js'
 import { formatOfNew, preferencesOf } from './style.js'
 
@@ -24,7 +25,7 @@ export function completionsAt(
   program: NotebookProgram,
   module: CellModule,
   { offset, trigger, style }: Asked<'completion'>,
-): Completions {
+): CompletionList {
   const triggerCharacter = trigger as ts.CompletionsTriggerCharacter | undefined
   const preferences = preferencesOf(program, style)
   // Exclude Node's two thousand names, which would bury the libraries' completions. A quick fix still imports them.
@@ -37,46 +38,45 @@ export function completionsAt(
   )
   const file = program.program.getSourceFile(module.path)
   const snippets = file && !trigger ? snippetsAt(module.cell, file, within(module, offset)) : []
-  if (!found) return { entries: [], snippets, incomplete: false }
-  // Only the word before the position is replaced. The text after the position stays.
-  const word = found.optionalReplacementSpan && { start: found.optionalReplacementSpan.start, end: offset }
-  const prefixes = snippets.map(({ prefix }) => prefix)
-  return {
-    snippets,
-    incomplete: found.isIncomplete === true,
-    entries: found.entries
-      // Entries of kind `warning` are only guesses from the words in the file, as TypeScript makes for JavaScript.
-      .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
-      .filter((entry) => !isHidden(program, entry))
-      .map((entry) => entryOf(entry, word, orderOfEntry(entry, prefixes))),
-  }
+  if (!found) return { isIncomplete: false, items: snippets }
+  const prefixes = snippets.map(({ label }) => label)
+  const items = found.entries
+    // Entries of kind `warning` are only guesses from the words in the file, as TypeScript makes for JavaScript.
+    .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
+    .filter((entry) => !isHidden(program, entry))
+    .map((entry) => itemOf(module, offset, entry, found.optionalReplacementSpan, orderOfEntry(entry, prefixes)))
+  return { isIncomplete: found.isIncomplete === true, items: [...items, ...snippets] }
 }
 
 export function completionDetailsAt(
   program: NotebookProgram,
   module: CellModule,
-  { offset, name, key, style }: Asked<'completionDetails'>,
-): CompletionDetails | null {
+  { item, style }: Asked<'completionDetails'>,
+): CompletionItem | null {
+  const { offset, name, source, data } = item.data as ItemOrigin
   const found = program.service.getCompletionEntryDetails(
     module.path,
     within(module, offset),
     name,
     formatOfNew(program, style),
-    key?.source,
+    source,
     preferencesOf(program, style),
-    key?.data as ts.CompletionEntryData | undefined,
+    data as ts.CompletionEntryData | undefined,
   )
   if (!found) return null
   const textChanges = (found.codeActions ?? []).flatMap(({ changes }) =>
     changes.flatMap((change) => (change.fileName === module.path ? change.textChanges : [])),
   )
   const checker = program.program.getTypeChecker()
-  const symbol = program.service.getCompletionEntrySymbol(module.path, within(module, offset), name, key?.source)
+  const symbol = program.service.getCompletionEntrySymbol(module.path, within(module, offset), name, source)
+  const signature = declarationOf(module, name, found.displayParts)
+  const summary = symbol && summaryOfType(checker, checker.getTypeOfSymbol(symbol))
+  const changes = changesIn(module.cell.text, ownChanges(module, textChanges) ?? [])
   return {
-    signature: declarationOf(module, name, found.displayParts),
-    summary: symbol ? summaryOfType(checker, checker.getTypeOfSymbol(symbol)) : '',
-    documentation: documentationOf(found),
-    changes: changesIn(module.cell.text, ownChanges(module, textChanges) ?? []),
+    ...item,
+    detail: source !== undefined || data ? `${item.labelDetails?.description ?? ''}\n${signature}`.trim() : signature,
+    ...documented([summary, documentationOf(found)].filter((part) => part).join('\n\n')),
+    ...(changes.length > 0 && { additionalTextEdits: changes }),
   }
 }
 
@@ -95,7 +95,7 @@ export function hoverAt(
   const checker = program.program.getTypeChecker()
   const file = program.program.getSourceFile(module.path)
   return {
-    ...span,
+    range: rangeWithin(module, span),
     summary: file ? summaryOfType(checker, checker.getTypeAtLocation(nodeAt(file, span.start))) : '',
     signature: declarationOf(module, module.text.slice(span.start, span.end), found.displayParts),
     documentation: documentationOf(found),
@@ -109,21 +109,33 @@ export function hoverAt(
 const isHidden = (program: NotebookProgram, { data }: ts.CompletionEntry): boolean =>
   data?.fileName !== undefined && data.moduleSpecifier !== 'protocol-notebook' && program.isInsideLibrary(data.fileName)
 
-function entryOf(entry: ts.CompletionEntry, span: TextSpan | undefined, order: string): CompletionEntry {
-  const modifiers = new Set(entry.kindModifiers?.split(',') ?? [])
-  const replace = entry.replacementSpan ? spanOf(entry.replacementSpan) : span
-  const { source, data } = entry
+/** @param word the word at the offset */
+function itemOf(
+  module: CellModule,
+  offset: number,
+  entry: ts.CompletionEntry,
+  word: ts.TextSpan | undefined,
+  sortText: string,
+): CompletionItem {
+  const { name, kind, kindModifiers, insertText, replacementSpan, source, data } = entry
+  const isOptional = kindModifiers?.split(',').includes(ts.ScriptElementKindModifier.optionalModifier)
+  // Only the word before the position is replaced. The text after the position stays.
+  const replaced = replacementSpan ? spanOf(replacementSpan) : word && { start: word.start, end: offset }
+  // When `a.b` becomes `a?.b`, the dot is replaced, too. The editor compares the whole replaced text with the filter
+  // text.
+  const replacesDot =
+    replaced && insertText !== undefined && module.cell.text.slice(replaced.start, replaced.end).startsWith('.')
   const from = ts.displayPartsToString(entry.sourceDisplay)
   return {
-    name: entry.name,
-    kind: entry.kind,
-    order,
-    deprecated: modifiers.has(ts.ScriptElementKindModifier.deprecatedModifier),
-    optional: modifiers.has(ts.ScriptElementKindModifier.optionalModifier),
-    ...(entry.insertText !== undefined && { insert: entry.insertText }),
-    ...(replace && { replace }),
-    ...(from !== '' && { from }),
-    ...((source !== undefined || data) && { key: { ...(source !== undefined && { source }), ...(data && { data }) } }),
+    label: isOptional ? `${name}?` : name,
+    kind: itemKindOf(kind),
+    sortText,
+    ...((insertText !== undefined || isOptional) && { insertText: insertText ?? name }),
+    ...(replaced && { textEdit: { range: rangeWithin(module, replaced), newText: insertText ?? name } }),
+    ...((replacesDot || isOptional) && { filterText: replacesDot ? `.${name}` : name }),
+    ...tagsOf(kindModifiers),
+    ...(from !== '' && { labelDetails: { description: from } }),
+    data: { cell: module.cell.id, offset, name, source, data } satisfies ItemOrigin,
   }
 }
 
@@ -158,26 +170,29 @@ export function signatureHelpAt(
   const last = (active?.parameters.length ?? 1) - 1
   return {
     signatures: found.items.map(signatureOf),
-    active: found.selectedItemIndex,
+    activeSignature: found.selectedItemIndex,
     activeParameter: active?.isVariadic ? Math.min(found.argumentIndex, last) : found.argumentIndex,
   }
 }
 
-function signatureOf(item: ts.SignatureHelpItem): Signature {
+function signatureOf(item: ts.SignatureHelpItem): SignatureInformation {
   const words = (parts: ts.SymbolDisplayPart[]) => abridged(ts.displayPartsToString(parts))
   let label = words(item.prefixDisplayParts)
   const parameters = item.parameters.map((parameter, index) => {
     if (index > 0) label += words(item.separatorDisplayParts)
     const start = label.length
     label += words(parameter.displayParts)
-    return { label: [start, label.length] as [number, number], documentation: documentationOf(parameter) }
+    return { label: [start, label.length] as [number, number], ...documented(documentationOf(parameter)) }
   })
   return {
     label: label + words(item.suffixDisplayParts),
-    documentation: documentationOf({ ...item, tags: item.tags.filter(({ name }) => name !== 'param') }),
+    ...documented(documentationOf({ ...item, tags: item.tags.filter(({ name }) => name !== 'param') })),
     parameters,
   }
 }
+
+const documented = (value: string): { documentation?: MarkupContent } =>
+  value === '' ? {} : { documentation: { kind: MarkupKind.Markdown, value } }
 
 interface Documented {
   readonly documentation?: readonly ts.SymbolDisplayPart[]

@@ -1,12 +1,13 @@
 /** Formats a cell. Needs only its syntax. */
-import type { Asked, TextChange } from '../questions.js'
+import type { TextEdit } from 'vscode-languageserver-types'
+import type { Asked } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { changesIn } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 import { formatOf } from './style.js'
 
 /** The edits that format a cell. Without a span, the whole cell is formatted. */
-export function formatted(_: NotebookProgram, { cell }: CellModule, { style, span }: Asked<'format'>): TextChange[] {
+export function formatted(_: NotebookProgram, { cell }: CellModule, { style, span }: Asked<'format'>): TextEdit[] {
   const service = bareService(cell.text)
   const changes = span
     ? service.getFormattingEditsForRange(barePath, span.start, span.end, formatOf(style))
@@ -19,7 +20,7 @@ export function formattedAfter(
   _: NotebookProgram,
   { cell }: CellModule,
   { offset, key, style }: Asked<'formatTyped'>,
-): TextChange[] {
+): TextEdit[] {
   const changes = bareService(cell.text).getFormattingEditsAfterKeystroke(barePath, offset, key, formatOf(style))
   return changesIn(cell.text, changes)
 }

@@ -1,44 +1,47 @@
 /** Declarations, implementations, uses and callers of a name. */
+
 import ts from 'typescript'
+import {
+  type CallHierarchyIncomingCall,
+  type CallHierarchyItem,
+  type CallHierarchyOutgoingCall,
+  type DocumentHighlight,
+  DocumentHighlightKind,
+  type Location,
+  type LocationLink,
+  type Range,
+  type WorkspaceSymbol,
+} from 'vscode-languageserver-types'
 import { filePath } from '../../wire/editor/fileAddress.js'
-import type {
-  Asked,
-  Call,
-  Callable,
-  Definition,
-  FoundSymbol,
-  Highlight,
-  Place,
-  PositionRange,
-  Target,
-} from '../questions.js'
+import type { Asked } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import { symbolKindOf, tagsOf } from './kinds.js'
 import { extentOf, offsetAt, placeOf, rangeIn, textOf, within } from './places.js'
 
 export function definitionAt(
   program: NotebookProgram,
   module: CellModule,
   { offset }: Asked<'definition'>,
-): Definition | null {
+): LocationLink[] | null {
   const found = program.service.getDefinitionAndBoundSpan(module.path, within(module, offset))
   const origin = found && rangeIn(module, found.textSpan)
-  return origin ? { origin, targets: targetsOf(program, found.definitions) } : null
+  return origin ? linksTo(program, found.definitions).map((link) => ({ ...link, originSelectionRange: origin })) : null
 }
 
 export function typeDefinitionAt(
   program: NotebookProgram,
   module: CellModule,
   { offset }: Asked<'typeDefinition'>,
-): Target[] {
-  return targetsOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
+): Location[] {
+  return namesOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
 }
 
 export function implementationAt(
   program: NotebookProgram,
   module: CellModule,
   { offset }: Asked<'implementation'>,
-): Target[] {
-  return targetsOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
+): Location[] {
+  return namesOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
 }
 
 /** All references to the name at an offset of a cell. With `declaration`, its declarations, too. */
@@ -46,7 +49,7 @@ export function referencesAt(
   program: NotebookProgram,
   module: CellModule,
   { offset, declaration }: Asked<'references'>,
-): Place[] {
+): Location[] {
   const at = within(module, offset)
   const entries = (program.service.findReferences(module.path, at) ?? []).flatMap(({ references }) => references)
   // TypeScript marks the import of a name as its declaration, so the real declarations are looked up.
@@ -62,12 +65,14 @@ export function highlightsAt(
   program: NotebookProgram,
   module: CellModule,
   { offset }: Asked<'highlights'>,
-): Highlight[] {
+): DocumentHighlight[] {
   const found = program.service.getDocumentHighlights(module.path, within(module, offset), [module.path])
   const spans = (found ?? []).flatMap(({ highlightSpans }) => highlightSpans)
   return spans.flatMap(({ textSpan, kind }) => {
     const range = rangeIn(module, textSpan)
-    return range ? { range, writes: kind === 'writtenReference' } : []
+    return range
+      ? { range, kind: kind === 'writtenReference' ? DocumentHighlightKind.Write : DocumentHighlightKind.Read }
+      : []
   })
 }
 
@@ -75,18 +80,21 @@ const isSame = (a: ts.DocumentSpan, b: ts.DocumentSpan): boolean =>
   a.fileName === b.fileName && a.textSpan.start === b.textSpan.start
 
 /** Targets of a "Go to" request, without duplicates. Declarations in generated text are left out. */
-function targetsOf(program: NotebookProgram, found: readonly ts.DocumentSpan[] | undefined): Target[] {
+function linksTo(program: NotebookProgram, found: readonly ts.DocumentSpan[] | undefined): LocationLink[] {
   return distinct(
-    (found ?? []).flatMap(({ fileName, textSpan, contextSpan }): Target[] => {
+    (found ?? []).flatMap(({ fileName, textSpan, contextSpan }): LocationLink[] => {
       const name = placeOf(program, fileName, textSpan)
       if (!name) return []
       const whole = contextSpan && extentOf(program, fileName, contextSpan)
-      return [{ uri: name.uri, range: whole?.range ?? name.range, nameRange: name.range }]
+      return [{ targetUri: name.uri, targetRange: whole?.range ?? name.range, targetSelectionRange: name.range }]
     }),
   )
 }
 
-function distinct<T extends Place>(places: readonly T[]): T[] {
+const namesOf = (program: NotebookProgram, found: readonly ts.DocumentSpan[] | undefined): Location[] =>
+  linksTo(program, found).map(({ targetUri: uri, targetSelectionRange: range }) => ({ uri, range }))
+
+function distinct<T>(places: readonly T[]): T[] {
   return [...new Map(places.map((place) => [JSON.stringify(place), place])).values()]
 }
 
@@ -94,46 +102,51 @@ function distinct<T extends Place>(places: readonly T[]): T[] {
 const maxSymbols = 256
 
 /** @param query letters that the name contains in this order */
-export function symbolsNamed(program: NotebookProgram, query: string): FoundSymbol[] {
-  return program.service.getNavigateToItems(query, maxSymbols, undefined, true).flatMap((item): FoundSymbol[] => {
-    const place = item.kind === 'alias' ? undefined : placeOf(program, item.fileName, item.textSpan)
-    const { name, kind, containerName: container, kindModifiers } = item
-    return place ? [{ ...place, name, kind, container, deprecated: /\bdeprecated\b/.test(kindModifiers) }] : []
+export function symbolsNamed(program: NotebookProgram, query: string): WorkspaceSymbol[] {
+  return program.service.getNavigateToItems(query, maxSymbols, undefined, true).flatMap((item): WorkspaceSymbol[] => {
+    const location = item.kind === 'alias' ? undefined : placeOf(program, item.fileName, item.textSpan)
+    const { name, kind, containerName, kindModifiers } = item
+    return location ? [{ name, kind: symbolKindOf(kind), containerName, location, ...tagsOf(kindModifiers) }] : []
   })
 }
 
 // Call hierarchy: callers and callees of a function.
 
-export function callablesAt(program: NotebookProgram, module: CellModule, { offset }: Asked<'callables'>): Callable[] {
+export function callablesAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'callables'>,
+): CallHierarchyItem[] {
   const found = program.service.prepareCallHierarchy(module.path, within(module, offset))
   return [found ?? []].flat().flatMap((item) => callableOf(program, item) ?? [])
 }
 
-/** The callers of a function. @param callable source range of the function's name */
-export function incomingCalls(program: NotebookProgram, callable: Place): Call[] {
+/** The callers of a function. */
+export function incomingCalls(program: NotebookProgram, callable: CallHierarchyItem): CallHierarchyIncomingCall[] {
   const at = locate(program, callable)
   const calls = at ? program.service.provideCallHierarchyIncomingCalls(at.path, at.offset) : []
   return calls.flatMap(({ from, fromSpans }) => {
     const other = callableOf(program, from)
     const ranges = rangesOf(program, from.file, fromSpans)
     // The generated imports and exports of a cell are not calls.
-    return other && ranges.length > 0 ? [{ other, ranges }] : []
+    return other && ranges.length > 0 ? [{ from: { ...other, data: callable.data }, fromRanges: ranges }] : []
   })
 }
 
-/** The functions that a function calls. @param callable source range of its name */
-export function outgoingCalls(program: NotebookProgram, callable: Place): Call[] {
+/** The functions that a function calls. */
+export function outgoingCalls(program: NotebookProgram, callable: CallHierarchyItem): CallHierarchyOutgoingCall[] {
   const at = locate(program, callable)
   const calls = at ? program.service.provideCallHierarchyOutgoingCalls(at.path, at.offset) : []
   return calls.flatMap(({ to, fromSpans }) => {
     const other = callableOf(program, to)
     const ranges = rangesOf(program, at?.path ?? '', fromSpans)
-    return other && ranges.length > 0 ? [{ other, ranges }] : []
+    return other && ranges.length > 0 ? [{ to: { ...other, data: callable.data }, fromRanges: ranges }] : []
   })
 }
 
-function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): Callable | undefined {
+function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): CallHierarchyItem | undefined {
   const module = program.moduleAt(item.file)
+  const kind = symbolKindOf(item.kind)
   if (
     module &&
     (item.kind === ts.ScriptElementKind.moduleElement || item.kind === ts.ScriptElementKind.scriptElement)
@@ -141,19 +154,31 @@ function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): Calla
     // Code outside all functions belongs to the cell.
     const whole = placeOf(program, item.file, { start: 0, length: module.cell.text.length })
     const name = placeOf(program, item.file, { start: 0, length: 0 })
-    return whole && name && { ...whole, nameRange: name.range, name: '(cell)', kind: item.kind, container: '' }
+    return whole && name && { ...whole, selectionRange: name.range, name: '(cell)', kind }
   }
-  const [target] = targetsOf(program, [{ fileName: item.file, textSpan: item.selectionSpan, contextSpan: item.span }])
-  return target && { ...target, name: item.name, kind: item.kind, container: item.containerName ?? '' }
+  const [link] = linksTo(program, [{ fileName: item.file, textSpan: item.selectionSpan, contextSpan: item.span }])
+  if (!link) return undefined
+  const { targetUri: uri, targetRange: range, targetSelectionRange: selectionRange } = link
+  return {
+    name: item.name,
+    kind,
+    uri,
+    range,
+    selectionRange,
+    ...(item.containerName && { detail: item.containerName }),
+  }
 }
 
-const rangesOf = (program: NotebookProgram, path: string, spans: readonly ts.TextSpan[]): PositionRange[] =>
+const rangesOf = (program: NotebookProgram, path: string, spans: readonly ts.TextSpan[]): Range[] =>
   spans.flatMap((span) => placeOf(program, path, span)?.range ?? [])
 
-/** Converts an editor location to a file path and an offset; `undefined` if the file cannot be read. */
-function locate(program: NotebookProgram, { uri, range }: Place): { path: string; offset: number } | undefined {
+/** File path and offset of a function's name; `undefined` if the file cannot be read. */
+function locate(
+  program: NotebookProgram,
+  { uri, selectionRange }: CallHierarchyItem,
+): { path: string; offset: number } | undefined {
   const module = program.module(uri)
   const path = module?.path ?? filePath(uri)
   const text = module ? module.cell.text : path && textOf(program, path)
-  return path !== undefined && text !== undefined ? { path, offset: offsetAt(text, range.start) } : undefined
+  return path !== undefined && text !== undefined ? { path, offset: offsetAt(text, selectionRange.start) } : undefined
 }

@@ -1,16 +1,17 @@
 /** Converts TypeScript's spans to the positions of editors. Generated text has no position. */
+
 import type ts from 'typescript'
+import type { Location, Position, Range, TextEdit } from 'vscode-languageserver-types'
 import { bisect } from '../../wire/collections.js'
 import { fileAddress } from '../../wire/editor/fileAddress.js'
 import type { TextSpan } from '../cell.js'
-import type { Place, Position, PositionRange, TextChange } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 
 /** A span as TypeScript gives it. */
 export type Span = ts.TextSpan
 
 /** Cell or file, and range, of a span; `undefined` if the span touches generated text. */
-export function placeOf(program: NotebookProgram, path: string, span: Span): Place | undefined {
+export function placeOf(program: NotebookProgram, path: string, span: Span): Location | undefined {
   const module = program.moduleAt(path)
   if (module) {
     const range = rangeIn(module, span)
@@ -33,7 +34,7 @@ export function documentAt(program: NotebookProgram, path: string): { uri: strin
 }
 
 /** Range of a span in its cell; `undefined` if any part of the span is outside the cell's own text. */
-export function rangeIn({ cell }: CellModule, span: Span): PositionRange | undefined {
+export function rangeIn({ cell }: CellModule, span: Span): Range | undefined {
   return isOwn(cell.text, span) ? rangeOfText(cell.text, span) : undefined
 }
 
@@ -41,7 +42,7 @@ export function rangeIn({ cell }: CellModule, span: Span): PositionRange | undef
  * Location of a whole declaration, clipped to the cell's text, because TypeScript may treat generated text as part of
  * the last statement.
  */
-export function extentOf(program: NotebookProgram, path: string, span: Span): Place | undefined {
+export function extentOf(program: NotebookProgram, path: string, span: Span): Location | undefined {
   const text = program.moduleAt(path)?.cell.text ?? program.importedAt(path)?.code
   const length = text === undefined ? span.length : Math.min(span.length, text.length - span.start)
   return length < 0 ? undefined : placeOf(program, path, { start: span.start, length })
@@ -56,6 +57,11 @@ export function within({ cell }: CellModule, offset: number): number {
   return Math.max(0, Math.min(offset, cell.text.length))
 }
 
+/** Range of a span, clamped to the cell's text. */
+export function rangeWithin(module: CellModule, { start, end }: TextSpan): Range {
+  return rangeOfText(module.cell.text, tsSpan({ start: within(module, start), end: within(module, end) }))
+}
+
 export function spanOf({ start, length }: Span): TextSpan {
   return { start, end: start + length }
 }
@@ -64,11 +70,11 @@ export function tsSpan({ start, end }: TextSpan): Span {
   return { start, length: end - start }
 }
 
-export function rangeOfText(text: string, { start, length }: Span): PositionRange {
+export function rangeOfText(text: string, { start, length }: Span): Range {
   return { start: positionAt(text, start), end: positionAt(text, start + length) }
 }
 
-export const changesIn = (text: string, changes: readonly ts.TextChange[]): TextChange[] =>
+export const changesIn = (text: string, changes: readonly ts.TextChange[]): TextEdit[] =>
   changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
 
 /** Text of a file, from the program, an editor or the disk; `undefined` if it cannot be read. */

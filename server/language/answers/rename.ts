@@ -3,7 +3,7 @@
 import { posix } from 'node:path'
 import ts from 'typescript'
 import { listedBy } from '../imports.js'
-import type { Asked, Renamed, Renaming, TextChange } from '../questions.js'
+import type { Asked, DocumentChanges, Renamed, Renaming } from '../questions.js'
 import { isName } from '../syntax.js'
 import { notebookOf } from '../types/importedNotebooks.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
@@ -21,16 +21,16 @@ export function prepareRename(
   const range = rangeIn(module, info.triggerSpan)
   if (!range || info.fileToRename) return { refusal: 'There is nothing to rename here.' }
   const found = occurrencesOf(program, module.path, at)
-  return 'refusal' in found ? found : { range, name: info.displayName }
+  return 'refusal' in found ? found : { range, placeholder: info.displayName }
 }
 
 export function renamed(program: NotebookProgram, module: CellModule, { offset, to }: Asked<'rename'>): Renamed {
   const ready = prepareRename(program, module, { offset })
   if ('refusal' in ready) return ready
-  if (isName(ready.name) && !isName(to)) return { refusal: `'${to}' cannot be a name in TypeScript.` }
+  if (isName(ready.placeholder) && !isName(to)) return { refusal: `'${to}' cannot be a name in TypeScript.` }
   const found = occurrencesOf(program, module.path, within(module, offset))
   if ('refusal' in found) return found
-  const changes: { [uri: string]: { text: string; changes: TextChange[] } } = {}
+  const changes: { [uri: string]: DocumentChanges } = {}
   for (const { path, span, prefix, suffix } of found.occurrences) {
     const document = documentAt(program, path)
     if (!document) return { refusal: `${path} cannot be read.` }

@@ -1,15 +1,18 @@
 /** Folding ranges, selection ranges and outline of a cell. They need only its syntax. */
+
 import ts from 'typescript'
-import type { Asked, FoldingPart, OutlineEntry, Selection } from '../questions.js'
+import type { DocumentSymbol, FoldingRange, SelectionRange } from 'vscode-languageserver-types'
+import type { Asked } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import { symbolKindOf, tagsOf } from './kinds.js'
 import { offsetAt, positionAt, rangeOfText } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 
-export function foldingOf(_: NotebookProgram, { cell }: CellModule): FoldingPart[] {
+export function foldingOf(_: NotebookProgram, { cell }: CellModule): FoldingRange[] {
   const { text } = cell
   return bareService(text)
     .getOutliningSpans(barePath)
-    .flatMap(({ textSpan, kind }): FoldingPart[] => {
+    .flatMap(({ textSpan, kind }): FoldingRange[] => {
       const end = textSpan.start + textSpan.length
       const startLine = positionAt(text, textSpan.start).line
       // The line of a closing bracket stays visible, as in any TypeScript file.
@@ -20,16 +23,20 @@ export function foldingOf(_: NotebookProgram, { cell }: CellModule): FoldingPart
 }
 
 /** For each position, the innermost range around it. */
-export function selectionsAt(_: NotebookProgram, { cell }: CellModule, { positions }: Asked<'selection'>): Selection[] {
+export function selectionsAt(
+  _: NotebookProgram,
+  { cell }: CellModule,
+  { positions }: Asked<'selection'>,
+): SelectionRange[] {
   const service = bareService(cell.text)
-  const selectionOf = ({ textSpan, parent }: ts.SelectionRange): Selection => ({
+  const selectionOf = ({ textSpan, parent }: ts.SelectionRange): SelectionRange => ({
     range: rangeOfText(cell.text, textSpan),
     ...(parent && { parent: selectionOf(parent) }),
   })
   return positions.map((each) => selectionOf(service.getSmartSelectionRange(barePath, offsetAt(cell.text, each))))
 }
 
-export function outlineOf(_: NotebookProgram, { cell }: CellModule): OutlineEntry[] {
+export function outlineOf(_: NotebookProgram, { cell }: CellModule): DocumentSymbol[] {
   const { childItems = [] } = bareService(cell.text).getNavigationTree(barePath)
   return childItems.flatMap((item) => entryOf(cell.text, item))
 }
@@ -37,18 +44,18 @@ export function outlineOf(_: NotebookProgram, { cell }: CellModule): OutlineEntr
 function entryOf(
   text: string,
   { text: name, kind, kindModifiers, nameSpan, spans, childItems }: ts.NavigationTree,
-): OutlineEntry[] {
+): DocumentSymbol[] {
   const [span] = spans
   const children = (childItems ?? []).flatMap((child) => entryOf(text, child))
   // The outline omits imports, and shows the children of an anonymous function or class in its place.
   if (!span || kind === ts.ScriptElementKind.alias || name === '') return []
   if (name === '<function>' || name === '<class>') return children
-  const deprecated = /\bdeprecated\b/.test(kindModifiers)
   const range = rangeOfText(text, span)
-  return [{ name, kind, deprecated, range, nameRange: rangeOfText(text, nameSpan ?? span), children }]
+  const selectionRange = rangeOfText(text, nameSpan ?? span)
+  return [{ name, kind: symbolKindOf(kind), range, selectionRange, children, ...tagsOf(kindModifiers) }]
 }
 
-const foldingKinds: { readonly [kind: string]: FoldingPart['kind'] } = {
+const foldingKinds: { readonly [kind: string]: FoldingRange['kind'] } = {
   [ts.OutliningSpanKind.Comment]: 'comment',
   [ts.OutliningSpanKind.Imports]: 'imports',
   [ts.OutliningSpanKind.Region]: 'region',

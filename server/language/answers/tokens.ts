@@ -1,6 +1,8 @@
 /** Semantic highlighting and inlay hints. */
+
 import ts from 'typescript'
-import type { Asked, InlayHint, Token } from '../questions.js'
+import { type InlayHint, InlayHintKind } from 'vscode-languageserver-types'
+import type { Asked, Token } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { positionAt, tsSpan } from './places.js'
 import { preferencesOf } from './style.js'
@@ -37,9 +39,10 @@ export function inlayHintsIn(
     .filter(({ position }) => position <= text.length)
     .map(({ position, text: words, displayParts, kind, whitespaceBefore = false, whitespaceAfter = false }) => ({
       position: positionAt(text, position),
-      text: displayParts ? displayParts.map((part) => part.text).join('') : words,
-      kind: kind === ts.InlayHintKind.Type ? 'type' : kind === ts.InlayHintKind.Parameter ? 'parameter' : 'value',
-      spaceBefore: whitespaceBefore,
-      spaceAfter: whitespaceAfter,
+      label: displayParts ? displayParts.map((part) => part.text).join('') : words,
+      paddingLeft: whitespaceBefore,
+      paddingRight: whitespaceAfter,
+      ...(kind === ts.InlayHintKind.Type && { kind: InlayHintKind.Type }),
+      ...(kind === ts.InlayHintKind.Parameter && { kind: InlayHintKind.Parameter }),
     }))
 }

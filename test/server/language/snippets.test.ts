@@ -19,9 +19,9 @@ function offered(...marked: string[]): Map<string, string> {
   const cell = analyseCells(marked.map((text, at) => ({ id: `${at}`, text: text.replace('‸', '') }))).at(-1)!
   const file = ts.createSourceFile('cell.ts', cell.text, ts.ScriptTarget.ESNext, true)
   return new Map(
-    snippetsAt(cell, file, marked.at(-1)!.indexOf('‸')).map(({ prefix, changes }) => [
-      prefix,
-      changes
+    snippetsAt(cell, file, marked.at(-1)!.indexOf('‸')).map(({ label, additionalTextEdits = [] }) => [
+      label,
+      additionalTextEdits
         .map(({ range, newText }) => ({ at: offsetAt(cell.text, range.start), newText }))
         .sort((a, b) => b.at - a.at)
         .reduce((text, { at, newText }) => text.slice(0, at) + newText + text.slice(at), cell.text),

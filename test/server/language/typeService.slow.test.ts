@@ -151,7 +151,7 @@ longTest('completes names of earlier cells only, before they are written in full
     ['b', 'be'],
     ['c', 'const beyond = 2'],
   ])
-  const names = (await types.ask('completion', ...notebook.place('b', 'be')))?.entries.map(({ name }) => name) ?? []
+  const names = (await types.ask('completion', ...notebook.place('b', 'be')))?.items.map(({ data }) => data?.name) ?? []
   assert.ok(names.includes('before'))
   assert.ok(!names.includes('beyond'))
 })
@@ -174,7 +174,8 @@ longTest('completes names that the types of XState and of the kit allow', async 
             ['x', text],
           ],
     )
-    const names = (await types.ask('completion', ...notebook.place('x', after)))?.entries.map(({ name }) => name) ?? []
+    const names =
+      (await types.ask('completion', ...notebook.place('x', after)))?.items.map(({ data }) => data?.name) ?? []
     assert.ok(names.includes(expected), `${what}: ${names.slice(0, 20).join(', ')}`)
   }
 })
@@ -194,9 +195,15 @@ longTest('explains completions and hovered names with their documentation', asyn
     documentation: 'Doubles, see `half`.\n\n*@param* `n` — what is doubled\n\n*@example*\n\n```ts\ndouble(1)\n```',
   }
   const [cell, at] = notebook.place('b', 'dou')
-  const details = await types.ask('completionDetails', cell, { ...at, name: 'double' })
-  assert.deepEqual(details, { ...expected, changes: [] })
-  assert.deepEqual(await types.ask('hover', ...notebook.place('b', 'dou')), { ...expected, start: 0, end: 6 })
+  const item = (await types.ask('completion', cell, at))?.items.find(({ label }) => label === 'double')
+  assert.ok(item)
+  assert.deepEqual(await types.ask('completionDetails', cell, { item }), {
+    ...item,
+    detail: expected.signature,
+    documentation: { kind: 'markdown', value: expected.documentation },
+  })
+  const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 6 } }
+  assert.deepEqual(await types.ask('hover', cell, at), { ...expected, range })
   assert.equal(await types.ask('hover', ...notebook.place('b', 'double(1)')), null)
   const imported = await types.ask('hover', ...notebook.place('c', 'import { se'))
   assert.match(imported?.signature ?? '', /^function setup\(/)
@@ -217,8 +224,11 @@ longTest('a notebook has the types of the notebooks that it imports, also after 
   assert.match((await notebook.messages('a')).join(), /no exported member .*lump/)
   assert.deepEqual(await notebook.messages('b'), ["Type 'number' is not assignable to type 'string'."])
   const definition = await types.ask('definition', ...notebook.place('b', 'const light: Li'))
-  const [target] = definition?.targets ?? []
-  assert.deepEqual([target?.uri, target?.nameRange.start], [fileAddress(other), { line: 7, character: 5 }])
+  const [target] = definition ?? []
+  assert.deepEqual(
+    [target?.targetUri, target?.targetSelectionRange.start],
+    [fileAddress(other), { line: 7, character: 5 }],
+  )
   await write(code.replace('watts,', 'watts: String(watts),'))
   types.filesChanged()
   assert.deepEqual(await notebook.messages('b'), [])
