@@ -13,24 +13,17 @@ import { maxAnswerCharacters, Pages } from './pages.js'
 import type { ToolInputs, ToolName } from './tools.js'
 import { Traces } from './traces.js'
 
-type Answering = {
-  readonly [Name in ToolName]: (
-    input: ToolInputs[Name],
-    call: Call,
-    traces: Traces,
-    pages: Pages,
-  ) => object | Promise<object>
-}
+type Answering = { readonly [Name in ToolName]: (input: ToolInputs[Name], call: Call) => object | Promise<object> }
 
 const answering: Answering = {
   outline_protocol: outlineProtocol,
   check_protocol: checkProtocol,
   doubt_protocol: doubtProtocol,
-  explain_protocol_trace: (input, _call, traces) => explainTrace(input, traces),
+  explain_protocol_trace: explainTrace,
   follow_protocol_run: followRun,
   simulate_protocol: simulateProtocol,
   look_up_protocol_manual: (input, { options }) => lookUp(input, options.root),
-  continue_protocol_answer: ({ answer, page }, _call, _traces, pages) => pages.get(answer, page),
+  continue_protocol_answer: ({ answer, page }, { pages }) => pages.get(answer, page),
 }
 
 export class Assistant {
@@ -47,9 +40,9 @@ export class Assistant {
    * @throws Error with a message for the assistant if there is no answer
    */
   async answer<Name extends ToolName>(tool: Name, input: ToolInputs[Name], context: CallContext): Promise<object> {
-    const call = { ...context, options: this.#options }
+    const call = { ...context, options: this.#options, traces: this.#traces, pages: this.#pages }
     try {
-      return this.#pages.first(await answering[tool](input, call, this.#traces, this.#pages))
+      return this.#pages.first(await answering[tool](input, call))
     } catch (error) {
       // Truncate long error messages: they may quote the input, or list all protocols of a notebook.
       if (error instanceof Error && error.message.length > maxAnswerCharacters)

@@ -17,6 +17,8 @@ import {
 } from '../wire/progress.js'
 import { number, plural, shortened } from '../wire/text/amounts.js'
 import { type Notebook, placeText, Refusal, type Workspace } from './notebooks.js'
+import type { Pages } from './pages.js'
+import type { Traces } from './traces.js'
 
 /** Parts of the product that the tools need. */
 export interface AssistantOptions {
@@ -44,6 +46,8 @@ export interface CallContext {
 
 export interface Call extends CallContext {
   readonly options: AssistantOptions
+  readonly traces: Traces
+  readonly pages: Pages
 }
 
 /** Results of cells that have run. */

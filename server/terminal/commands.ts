@@ -51,15 +51,12 @@ export interface DoubtCommand extends RunningCommand, Options<'doubt', 'protocol
 }
 
 /** Arguments of `protocol-notebook simulate`. */
-export interface SimulateCommand extends RunningCommand {
+export interface SimulateCommand
+  extends RunningCommand,
+    Options<'simulate', 'seed' | 'runs'>,
+    Partial<Options<'simulate', 'scenario' | 'threads'>> {
   readonly type: 'simulate'
   readonly file: string
-  /** Constant or name of the scenario. Default: all scenarios of the notebook. */
-  readonly scenario?: string
-  readonly seed: number
-  readonly runs: number
-  /** Default: as many threads as are useful. */
-  readonly threads?: number
   /** Names of the properties and deadlines to judge. Default: all. */
   readonly only?: readonly string[]
   /** True if the simulation ends after the first run with a violation. */
@@ -67,17 +64,14 @@ export interface SimulateCommand extends RunningCommand {
 }
 
 /** Arguments of `protocol-notebook validate`. */
-export interface ValidateCommand extends RunningCommand {
+export interface ValidateCommand
+  extends RunningCommand,
+    Options<'validate', 'follow'>,
+    Partial<Options<'validate', 'protocol' | 'reading'>> {
   readonly type: 'validate'
   readonly file: string
   /** File of the log. */
   readonly log: string
-  /** Constant or name of the protocol. Default: the only protocol of the notebook. */
-  readonly protocol?: string
-  /** Constant that describes how the log is read: its names, and the meaning of its entries. */
-  readonly reading?: string
-  /** True if the log is followed while it grows, until it shows something wrong or the user interrupts the CLI. */
-  readonly follow: boolean
 }
 
 /** Arguments of `protocol-notebook lint` and `protocol-notebook types`. */

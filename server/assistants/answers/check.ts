@@ -13,7 +13,6 @@ import { type Call, runCells } from '../call.js'
 import { notebookFor } from '../notebooks.js'
 import { checkingCells, withOwnCell, withoutOtherRuns } from '../protocols.js'
 import type { ToolInputs } from '../tools.js'
-import type { Traces } from '../traces.js'
 
 /** Maximum number of violated properties whose steps are shown. */
 const maxShown = 3
@@ -25,13 +24,13 @@ const noProperties =
 /** Maximum number of unused parts of a protocol, such as states and messages, that an answer lists. */
 const maxUnused = 6
 
-export async function checkProtocol(input: ToolInputs['check_protocol'], call: Call, traces: Traces): Promise<object> {
+export async function checkProtocol(input: ToolInputs['check_protocol'], call: Call): Promise<object> {
   const given = notebookFor(input, call.workspace)
   const { notebook, asked } = input.cell
     ? withoutOtherRuns(withOwnCell(given, input.cell))
     : checkingCells(given, input.protocol, call.options.parts)
   const { result, stopped, errors } = await runCells(call, notebook, asked, { seconds: input.seconds, types: true })
-  const describe = traces.describing(notebook, call.options.parts)
+  const describe = call.traces.describing(notebook, call.options.parts)
   const isDetailed = ({ asExpected }: CheckResult) => !asExpected || result.checks.length <= maxDetailed
   const detailed = result.checks.filter(isDetailed)
   const others = result.checks.filter((report) => !isDetailed(report)).map(briefly)

@@ -7,9 +7,8 @@ import { type Call, runCells } from '../call.js'
 import { notebookFor, placeText, withCell } from '../notebooks.js'
 import { meantProtocol, namedProtocols, withoutOtherRuns } from '../protocols.js'
 import type { ToolInputs } from '../tools.js'
-import type { Traces } from '../traces.js'
 
-export async function doubtProtocol(input: ToolInputs['doubt_protocol'], call: Call, traces: Traces): Promise<object> {
+export async function doubtProtocol(input: ToolInputs['doubt_protocol'], call: Call): Promise<object> {
   const given = notebookFor(input, call.workspace)
   const { parts } = call.options
   const { constant } = meantProtocol(namedProtocols(machineIndexOf(given.cells, parts), given), input.protocol)
@@ -19,7 +18,7 @@ export async function doubtProtocol(input: ToolInputs['doubt_protocol'], call: C
   const report = result.doubts?.find(({ line }) => line > notebook.lines)
   if (!report) return about
   const { line, protocol, warnings } = report
-  const describe = traces.describing(notebook, parts)
+  const describe = call.traces.describing(notebook, parts)
   const entryText = ({ name, text, at, trace }: DoubtEntry) => {
     const place = at ? ` (${placeText(notebook, placeOf(at, notebook.path, notebook.cells))})` : ''
     const run = trace ? ` Trace: ${describe({ line, protocol, property: trace.property, text, trace }).trace}` : ''

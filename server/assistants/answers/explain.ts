@@ -8,13 +8,16 @@ import { eventText, nodeChangesTexts, nodeText, watcherChangesText } from '../..
 import { nodesAfter } from '../../wire/trace/presentState.js'
 import type { Trace, TraceStep } from '../../wire/trace/trace.js'
 import { loopTexts } from '../../wire/trace/traceTexts.js'
+import type { Call } from '../call.js'
 import type { ToolInputs } from '../tools.js'
-import type { Traces } from '../traces.js'
 
 /** Number of steps in an answer. */
 const stepsPerPage = 10
 
-export function explainTrace({ trace: name, from = 1 }: ToolInputs['explain_protocol_trace'], traces: Traces): object {
+export function explainTrace(
+  { trace: name, from = 1 }: ToolInputs['explain_protocol_trace'],
+  { traces }: Call,
+): object {
   const { trace, places } = traces.get(name)
   const { property, steps, loop } = trace
   const last = Math.min(steps.length, from - 1 + stepsPerPage)

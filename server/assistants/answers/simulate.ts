@@ -10,17 +10,12 @@ import { type Call, runCells } from '../call.js'
 import { type Chosen, type Notebook, notebookFor, Refusal, withCell } from '../notebooks.js'
 import { meantProtocol, namedProtocols, withoutOtherRuns } from '../protocols.js'
 import type { ToolInputs } from '../tools.js'
-import type { Traces } from '../traces.js'
 
-export async function simulateProtocol(
-  input: ToolInputs['simulate_protocol'],
-  call: Call,
-  traces: Traces,
-): Promise<object> {
+export async function simulateProtocol(input: ToolInputs['simulate_protocol'], call: Call): Promise<object> {
   const given = notebookFor(input, call.workspace)
   const { notebook, asked } = withoutOtherRuns(simulating(given, input, call.options.parts))
   const { result, stopped, errors } = await runCells(call, notebook, asked, input)
-  const describe = traces.describing(notebook, call.options.parts)
+  const describe = call.traces.describing(notebook, call.options.parts)
   return {
     file: notebook.name,
     ...(stopped && { stopped }),

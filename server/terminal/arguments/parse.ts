@@ -140,19 +140,13 @@ const makers: { readonly [Name in CommandName]: (values: Values<Name>, operands:
   simulate: (values, [file]) => {
     const { scenario, seed, runs, threads, only } = values
     return {
-      ...{ type: 'simulate', file, ...running(values), seed, runs, failFast: values['fail-fast'] },
-      ...(scenario !== undefined && { scenario }),
+      ...{ type: 'simulate', file, ...running(values), scenario, seed, runs, threads, failFast: values['fail-fast'] },
       ...(only?.length && { only }),
-      ...(threads !== undefined && { threads }),
     }
   },
   validate: (values, [file, log]) => {
     const { protocol, reading, follow } = values
-    return {
-      ...{ type: 'validate', file, log, ...running(values), follow },
-      ...(protocol !== undefined && { protocol }),
-      ...(reading !== undefined && { reading }),
-    }
+    return { type: 'validate', file, log, ...running(values), protocol, reading, follow }
   },
   history: ({ model, accounts, 'negative-balances': negativeBalances, ...values }, [file]) => {
     if (!model) throw new Error(`Say with --model what the clients use: ${historyModels.join(', ')}.`)
