@@ -4,7 +4,7 @@ import {
   graceAfter,
   isOutOfMemory,
   type Search,
-  type SearchDriver,
+  type SearchRunner,
   type ShownRun,
   secondsOf,
 } from '../search/index.js'
@@ -15,12 +15,12 @@ import { Minimiser } from '../traces/index.js'
  * Runs that are shown in place of those that the search found, by property: a minimal run if few states precede the
  * finding, and otherwise one that is chosen by its content. A property is missing if that work was not finished.
  */
-export async function shownRuns(driver: SearchDriver): Promise<ReadonlyMap<string, ShownRun>> {
-  const { search, options } = driver
+export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<string, ShownRun>> {
+  const { search, options } = runner
   const runs = new Map<string, ShownRun>()
   const complete = async (work: Iterator<void, void>, isOver?: () => boolean) => {
     try {
-      await driver.complete(work, () => ({ doing: 'minimising' }), isOver)
+      await runner.complete(work, () => ({ doing: 'minimising' }), isOver)
     } catch (error) {
       // A machine or predicate can fail in a state beyond the violation that the search never reached.
       // That is no fault of the check.
@@ -32,11 +32,11 @@ export async function shownRuns(driver: SearchDriver): Promise<ReadonlyMap<strin
   const until =
     most === undefined || search.sampled || search.reductions?.partialOrder || search.reductions?.macroSteps
       ? undefined
-      : secondsForChoosing(most, driver.seconds)
+      : secondsForChoosing(most, runner.seconds)
   await complete(minimise(search, runs))
   await complete(
     choose(search, runs),
-    () => until !== undefined && driver.ownSeconds + (options.spentSeconds ?? 0) >= until,
+    () => until !== undefined && runner.ownSeconds + (options.spentSeconds ?? 0) >= until,
   )
   return runs
 }

@@ -19,7 +19,6 @@ export { runThrough } from './contentRuns/runs.js'
 export { judgesSuccessors } from './core/coreJudging.js'
 export { isOutOfMemory } from './core/coreMemory.js'
 export { CoreStore } from './core/coreStore.js'
-export { SearchDriver } from './driver.js'
 export {
   assertPrepared,
   assertPreparedFor,
@@ -90,6 +89,7 @@ export { Climb, hasCounters, type RisingCounters } from './relative/climb.js'
 export { Grain, readsOnTicksOnly } from './relative/grain.js'
 export { DatesMatter, GrowingRefused } from './relative/invariance.js'
 export type { ShortHorizon } from './relative/shortHorizon.js'
+export { SearchRunner } from './runner.js'
 export type { Search, SearchResult } from './search.js'
 export { shorterLists } from './shorterLists.js'
 export { stepFactsOf } from './stepFacts.js'

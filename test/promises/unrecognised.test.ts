@@ -7,8 +7,8 @@ import { after, test } from 'node:test'
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
 import { check } from '../../server/checker/check.js'
 import { readContent, writeContent } from '../../server/search/checkpoint/fileFormat.js'
-import { SearchDriver } from '../../server/search/driver.js'
 import type { CheckOptions } from '../../server/search/index.js'
+import { SearchRunner } from '../../server/search/runner.js'
 import { ForgottenOrders, now, pure } from '../../server/semantics/index.js'
 import { counters, fine, sumOf } from '../server/search/checkpoint/hiddenChanges.js'
 
@@ -19,10 +19,10 @@ after(() => fs.rm(folder, { recursive: true }))
 async function saved(protocol: Protocol, options: CheckOptions = {}): Promise<string> {
   const checkpoint = path.join(await fs.mkdtemp(folder + path.sep), 'search')
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  const driver = await SearchDriver.begin(protocol, { ...options, checkpoint }, forgotten, false, now())
-  pure(() => driver.search.run(now, Number.POSITIVE_INFINITY))
-  await driver.checkpoint!.write(0)
-  driver.close()
+  const runner = await SearchRunner.begin(protocol, { ...options, checkpoint }, forgotten, false, now())
+  pure(() => runner.search.run(now, Number.POSITIVE_INFINITY))
+  await runner.checkpoint!.write(0)
+  runner.close()
   const anonymous = `${checkpoint}-anonymous`
   const [source, target] = [await fs.open(checkpoint), await fs.open(anonymous, 'w')]
   const { header, arrays } = readContent<object>(source.fd)

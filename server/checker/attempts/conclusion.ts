@@ -1,5 +1,5 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
-import { auditSearch, blindSpotsOf, type Ended, Liveness, type SearchDriver } from '../../search/index.js'
+import { auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
 import { clockOf, inTask, isLoosened, pure, type SliceRunner, Slices } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { type Assumption, withAssumptions } from '../../wire/assumptions.js'
@@ -19,27 +19,27 @@ import type { PathJudging } from './pathJudging.js'
  * @returns `isFinished`: is nothing left that another check could continue?
  */
 export async function concludeSearch(
-  driver: SearchDriver,
+  runner: SearchRunner,
   paths: PathJudging,
   ended: Ended | undefined,
   attempt: Attempt,
   advisor: SizeAdvisor,
   speculate: SliceRunner,
 ) {
-  const { search, options } = driver
+  const { search, options } = runner
   if (!ended) await inTask(() => pure(() => auditSearch(search)))
   const isUnseen = options.untilViolation || attempt.purpose === 'symmetryGain'
   const advice =
-    isUnseen || driver.isSuperseded || attempt.turns
+    isUnseen || runner.isSuperseded || attempt.turns
       ? undefined
-      : await inTask(() => advisor.conclude(search, () => driver.isGraceOver))
+      : await inTask(() => advisor.conclude(search, () => runner.isGraceOver))
   const liveness = new Liveness(search)
   // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
-  if (!ended && search.done && (hasPaths || search.model.clock)) await driver.save()
+  if (!ended && search.done && (hasPaths || search.model.clock)) await runner.save()
   const cut = ended === 'cancelled' ? ended : await paths.judge(liveness)
-  const { seconds } = driver
-  const runs = isUnseen || isLoosened(attempt.protocol) ? new Map() : await shownRuns(driver)
+  const { seconds } = runner
+  const runs = isUnseen || isLoosened(attempt.protocol) ? new Map() : await shownRuns(runner)
   const early = {
     search: ended,
     paths: cut,
@@ -48,11 +48,11 @@ export async function concludeSearch(
     isDiskFull: search.store.files.folder.isFull,
   }
   const found = paths.addEarlyVerdicts(await inTask(() => reportOf(search, liveness, runs, options, early, seconds)))
-  await gatherEvidence(attempt.evidence, driver, found, speculate)
+  await gatherEvidence(attempt.evidence, runner, found, speculate)
   const hasOtherStates = options.messageSets || options.proofs || attempt.purpose === 'withoutBound'
   if (!isUnseen && !hasOtherStates && !isLoosened(attempt.protocol))
     await new Slices().run(attempt.vacuity.examine(search, found))
-  const bounded = hasMetAllBounds(search) ? await surveyed(found, driver) : found
+  const bounded = hasMetAllBounds(search) ? await surveyed(found, runner) : found
   const holding =
     isUnseen || !found.statistics.complete
       ? []
@@ -62,7 +62,7 @@ export async function concludeSearch(
 }
 
 /** The survey heeds no limit and no signal: a `holds` must not stand without it, and it is short beside the search. */
-async function surveyed(report: CheckReport, { search, options }: SearchDriver): Promise<CheckReport> {
+async function surveyed(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
   await new Slices().run(search.border.survey(search, search.outside > 0))
   return withBounds(report, search, options, [search.border.cutFacts])
 }

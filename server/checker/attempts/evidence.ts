@@ -1,5 +1,5 @@
 import type { Faults, Protocol } from '../../../protocols/model/index.js'
-import { type BorderFacts, Grain, readsOnTicksOnly, type SearchDriver } from '../../search/index.js'
+import { type BorderFacts, Grain, readsOnTicksOnly, type SearchRunner } from '../../search/index.js'
 import { coarsestTick, inTask, type Model, type SliceRunner, TimedOut, unlimited } from '../../semantics/index.js'
 import type { CheckReport } from '../../wire/report.js'
 import { exhaustive } from './merge.js'
@@ -64,11 +64,11 @@ export const hasTies = (model: Model): boolean =>
 /** Records what a search has shown: above all, the assumptions about time on which its verdicts rest. */
 export async function gatherEvidence(
   evidence: Evidence,
-  driver: SearchDriver,
+  runner: SearchRunner,
   report: Pick<CheckReport, 'properties'>,
   speculate = unlimited,
 ) {
-  const { search } = driver
+  const { search } = runner
   const { model } = search
   evidence.borders.learn(model, [search.border.facts], search.isRelative)
   evidence.levelEnds = search.shortest && search.store.isIndexed && !model.relative ? search.levelEnds : undefined
@@ -81,16 +81,16 @@ export async function gatherEvidence(
   const { tick, timing } = model.clock!
   const declared = coarsestTick(model.protocol, timing)
   const grain = new Grain(search, open, evidence.grain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
-  const cut = tick > 1 && (await probeGrain(driver, grain, speculate))
+  const cut = tick > 1 && (await probeGrain(runner, grain, speculate))
   evidence.grain = cut ? 1 : grain.ms
   evidence.isStrict = grain.isStrict
   evidence.outlines = tick > 1 ? grain.outlines() : undefined
 }
 
 /** @returns whether the probe was cut, by a limit or because the user's code does not end with other times */
-async function probeGrain(driver: SearchDriver, grain: Grain, speculate: SliceRunner): Promise<boolean> {
+async function probeGrain(runner: SearchRunner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
   try {
-    return (await driver.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
+    return (await runner.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
   } catch (error) {
     if (error instanceof TimedOut && error.isStuck) return true
     throw error

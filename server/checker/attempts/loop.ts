@@ -1,5 +1,5 @@
 /** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
-import { defaultMemory, graceAfter, optionsFor, planOf, SearchDriver, type SearchOptions } from '../../search/index.js'
+import { defaultMemory, graceAfter, optionsFor, planOf, type SearchOptions, SearchRunner } from '../../search/index.js'
 import { inTask, Model, now, pure, type SliceRunner, Slices, Speculation } from '../../semantics/index.js'
 import type { CheckReport, LimitReport } from '../../wire/report.js'
 import { growthOfTime } from '../advice/shortHorizon.js'
@@ -104,7 +104,7 @@ class OpenAttempt {
 
 export class AttemptLoop {
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
-  #keptCheckpoint: SearchDriver['checkpoint']
+  #keptCheckpoint: SearchRunner['checkpoint']
   readonly #earned = new EarnedVerdicts()
   readonly #progress = new JointProgress()
 
@@ -205,7 +205,7 @@ export class AttemptLoop {
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
     const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.turns, growing, open.scheduler)
     const runSlice = open.runnerFor(needsTimeout(attempt))
-    const driver = await SearchDriver.begin(
+    const runner = await SearchRunner.begin(
       protocol,
       options,
       forgotten,
@@ -215,31 +215,31 @@ export class AttemptLoop {
       runSlice,
     )
     try {
-      if (driver.checkpoint) {
-        driver.checkpoint.orderRead = premises.orderRead
-        driver.checkpoint.shortHorizon = premises.shortHorizon
+      if (runner.checkpoint) {
+        runner.checkpoint.orderRead = premises.orderRead
+        runner.checkpoint.shortHorizon = premises.shortHorizon
       }
-      const paths = new PathJudging(driver, attempt.thresholds)
+      const paths = new PathJudging(runner, attempt.thresholds)
       const nextPause = () =>
         Math.min(paths.pauseAbove, ...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
-      let ended = await driver.run(nextPause())
+      let ended = await runner.run(nextPause())
       while (ended === 'paused') {
         if ((await paths.judgeFirstLevels()) === 'memory') {
           ended = 'memory'
           break
         }
         let isSuperseded = false
-        for (const followUp of driver.search.stopped ? [] : followUps)
-          if (followUp.onPause) isSuperseded ||= yield* inTasks(followUp.onPause(driver.search, attempt))
-        ended = await (isSuperseded ? driver.supersede() : driver.run(nextPause()))
+        for (const followUp of runner.search.stopped ? [] : followUps)
+          if (followUp.onPause) isSuperseded ||= yield* inTasks(followUp.onPause(runner.search, attempt))
+        ended = await (isSuperseded ? runner.supersede() : runner.run(nextPause()))
       }
-      open.resumingSeconds = driver.resumingSeconds
-      const { report, isFinished } = await concludeSearch(driver, paths, ended, attempt, advisor, open.runnerFor(true))
-      if (isFinished && driver.search.model.clock && driver.search.done) this.#keptCheckpoint ??= driver.checkpoint
-      else if (isFinished) await driver.checkpoint?.remove()
+      open.resumingSeconds = runner.resumingSeconds
+      const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, advisor, open.runnerFor(true))
+      if (isFinished && runner.search.model.clock && runner.search.done) this.#keptCheckpoint ??= runner.checkpoint
+      else if (isFinished) await runner.checkpoint?.remove()
       return report
     } finally {
-      this.#warn(driver.close())
+      this.#warn(runner.close())
     }
   }
 

@@ -8,7 +8,7 @@ import {
   isOutOfMemory,
   Liveness,
   type Search,
-  type SearchDriver,
+  type SearchRunner,
   workOf,
 } from '../../search/index.js'
 import { inTask } from '../../semantics/index.js'
@@ -37,7 +37,7 @@ export class PathJudging {
   readonly #violations: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
 
   constructor(
-    readonly driver: SearchDriver,
+    readonly runner: SearchRunner,
     readonly thresholds: Thresholds,
   ) {
     this.#dueAbove = this.#mayJudgeEarly ? thresholds.first : Number.POSITIVE_INFINITY
@@ -45,12 +45,12 @@ export class PathJudging {
 
   /** See {@link Search.pauseAbove}. A search that pauses by its work does so often enough. */
   get pauseAbove(): number {
-    return this.driver.search.schedule.work === undefined ? this.#dueAbove : Number.POSITIVE_INFINITY
+    return this.runner.search.schedule.work === undefined ? this.#dueAbove : Number.POSITIVE_INFINITY
   }
 
   /** Judging may number values, and a checkpoint has to repeat all calls that do. */
   get #mayJudgeEarly(): boolean {
-    const { search, options, checkpoint } = this.driver
+    const { search, options, checkpoint } = this.runner
     const hasRoom = search.store.isIndexed && search.bytes < (options.memory ?? defaultMemory) / 2
     const hasPaths = search.shortest || search.reductions?.macroSteps !== undefined
     return hasPaths && hasRoom && !checkpoint && !search.complete && new Liveness(search).isNeeded
@@ -58,7 +58,7 @@ export class PathJudging {
 
   /** Makes an early pass if one is due. The search must be paused. @returns the limit that has ended the pass */
   async judgeFirstLevels(): Promise<Ended | undefined> {
-    const { search } = this.driver
+    const { search } = this.runner
     if (search.states.size <= this.#dueAbove) return undefined
     const mayJudge = this.#mayJudgeEarly
     this.#dueAbove = mayJudge ? search.states.size * pauseFactor : Number.POSITIVE_INFINITY
@@ -80,14 +80,14 @@ export class PathJudging {
 
   /** Works in slices. @returns the limit that has ended the pass; `undefined` if it is finished */
   async judge(liveness: Liveness): Promise<Ended | undefined> {
-    const { driver } = this
+    const { runner } = this
     // A search drops its state index when memory is full, and the liveness check needs that index to build its graph.
-    if (!driver.search.store.isIndexed) return liveness.isNeeded ? 'memory' : undefined
+    if (!runner.search.store.isIndexed) return liveness.isNeeded ? 'memory' : undefined
     try {
-      return await driver.complete(
+      return await runner.complete(
         liveness.run(),
         () => ({ doing: 'paths' }),
-        () => driver.isGraceOver,
+        () => runner.isGraceOver,
       )
     } catch (error) {
       if (isOutOfMemory(error)) return 'memory'

@@ -4,10 +4,10 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { SearchDriver } from '../../../server/search/driver.js'
 import type { CheckOptions } from '../../../server/search/options.js'
 import { SavesTooLittle } from '../../../server/search/reductions/refusal.js'
 import { DatesMatter } from '../../../server/search/relative/invariance.js'
+import { SearchRunner } from '../../../server/search/runner.js'
 import { ForgottenOrders, now, OrderMatters } from '../../../server/semantics/index.js'
 import type { CheckReport } from '../../../server/wire/report.js'
 import { checked, limits, unlessRefused } from './law.js'
@@ -36,20 +36,20 @@ export async function resumed(
 /** The options of `check` stop a search only by the clock, which no small search waits for. */
 async function saved(protocol: Protocol, above: number, options: CheckOptions): Promise<boolean> {
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  const driver = await SearchDriver.begin(protocol, options, forgotten, false, now())
+  const runner = await SearchRunner.begin(protocol, options, forgotten, false, now())
   try {
-    if ((await driver.run(above)) === 'paused') {
-      await driver.supersede()
+    if ((await runner.run(above)) === 'paused') {
+      await runner.supersede()
       return true
     }
     // Only a breadth-first search pauses. Another one is saved when it is complete.
-    if (!options.order || driver.search.stopped) return false
-    await driver.save()
+    if (!options.order || runner.search.stopped) return false
+    await runner.save()
     return true
   } catch (error) {
     if ([OrderMatters, DatesMatter, SavesTooLittle].some((kind) => error instanceof kind)) return false
     throw error
   } finally {
-    driver.close()
+    runner.close()
   }
 }

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { fromAsync, service } from '../../../../protocols/library/index.js'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
-import { SearchDriver } from '../../../../server/search/index.js'
+import { SearchRunner } from '../../../../server/search/index.js'
 import { holdingPatches, now, reachOf, substitutionsOf } from '../../../../server/semantics/index.js'
 import { workDone } from '../../../../server/wire/workDone.js'
 
@@ -30,16 +30,16 @@ const counting = protocol({
 
 async function searched() {
   const before = workDone.replays
-  const driver = await SearchDriver.begin(counting, { threads: 1 }, undefined, false, now())
-  await driver.run(Number.POSITIVE_INFINITY)
-  const { model, states } = driver.search
+  const runner = await SearchRunner.begin(counting, { threads: 1 }, undefined, false, now())
+  await runner.run(Number.POSITIVE_INFINITY)
+  const { model, states } = runner.search
   const found = {
     states: states.size,
     contexts: model.localStates.all.map(({ context }) => model.values.of(context).key),
     assumptions: substitutionsOf(model),
     reach: reachOf(model.nodes),
   }
-  driver.close()
+  runner.close()
   return { found, replays: workDone.replays - before }
 }
 

@@ -6,7 +6,7 @@ import { fromAsync, service } from '../../../../protocols/library/index.js'
 import { choose, type Protocol, protocol, send, synchronous } from '../../../../protocols/model/index.js'
 import { largePartsOf } from '../../../../server/checker/advice/parts/largeParts.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
-import { SearchDriver } from '../../../../server/search/driver.js'
+import { SearchRunner } from '../../../../server/search/runner.js'
 import { briefReportText } from '../../../../server/text/briefReport.js'
 import { reportText } from '../../../../server/text/report.js'
 import { plainLayout } from '../../../../server/text/style.js'
@@ -259,12 +259,12 @@ test('a Set is advised for a list only if its positions do not matter', async ()
       inputs: { node: [{ event: { type: 'add' }, max: 4 }] },
       properties: ({ always }) => ({ short: always(({ node }) => node[0].context.list.length < 9) }),
     })
-    const driver = await SearchDriver.begin(model as never, { threads: 1 }, undefined, false, performance.now())
+    const runner = await SearchRunner.begin(model as never, { threads: 1 }, undefined, false, performance.now())
     try {
-      await driver.run()
-      return largePartsOf(driver.search, undefined)?.parts.find(({ name }) => name === 'list')
+      await runner.run()
+      return largePartsOf(runner.search, undefined)?.parts.find(({ name }) => name === 'list')
     } finally {
-      driver.close()
+      runner.close()
     }
   }
   const parts = [

@@ -4,8 +4,8 @@ import { assign, createMachine, emit } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
 import { gatherEvidence, noEvidence } from '../../../../server/checker/attempts/evidence.js'
 import { check } from '../../../../server/checker/check.js'
-import { SearchDriver } from '../../../../server/search/driver.js'
 import { mostTries } from '../../../../server/search/relative/invariance.js'
+import { SearchRunner } from '../../../../server/search/runner.js'
 import { longTest, test } from '../../../effort.js'
 
 const usualTries = { ...mostTries }
@@ -61,11 +61,11 @@ const age = (start: number) => readClock() - start
 const anything = () => true
 
 async function grainOf(declared: Protocol): Promise<number | undefined> {
-  const driver = await SearchDriver.begin(declared, {}, undefined, false, performance.now())
-  await driver.run()
+  const runner = await SearchRunner.begin(declared, {}, undefined, false, performance.now())
+  await runner.run()
   const evidence = noEvidence(declared)
   const properties = { right: { kind: 'always', verdict: 'holds', text: '', asExpected: true } } as const
-  await gatherEvidence(evidence, driver, { properties })
+  await gatherEvidence(evidence, runner, { properties })
   return evidence.grain
 }
 

@@ -11,7 +11,7 @@ import { conforms } from '../../../../server/conformance/replayRun.js'
 import { readLog } from '../../../../server/exchange/logs/readLog.js'
 import { jsonlOf } from '../../../../server/exchange/recorded.js'
 import { walkOf } from '../../../../server/explorer/explore.js'
-import { SearchDriver } from '../../../../server/search/index.js'
+import { SearchRunner } from '../../../../server/search/index.js'
 import { ForgottenOrders, now } from '../../../../server/semantics/index.js'
 import { unknownSummaries } from '../../../../server/wire/text/unknown/summary.js'
 import { longTest, test } from '../../../effort.js'
@@ -158,16 +158,16 @@ longTest(
     }) as unknown as Protocol
 
     const searchForAnHour = async () => {
-      const driver = await SearchDriver.begin(
+      const runner = await SearchRunner.begin(
         two,
         { checkpoint },
         new ForgottenOrders(['node1', 'node2']),
         false,
         now() - 3_600_000,
       )
-      await driver.run()
-      await driver.save()
-      driver.close()
+      await runner.run()
+      await runner.save()
+      runner.close()
     }
 
     await searchForAnHour()

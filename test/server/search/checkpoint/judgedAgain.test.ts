@@ -5,8 +5,8 @@ import path from 'node:path'
 import { after } from 'node:test'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/checker/check.js'
-import { SearchDriver } from '../../../../server/search/driver.js'
 import type { CheckOptions } from '../../../../server/search/index.js'
+import { SearchRunner } from '../../../../server/search/runner.js'
 import { ForgottenOrders, now, pure } from '../../../../server/semantics/index.js'
 import { longTest, test } from '../../../effort.js'
 import {
@@ -32,7 +32,7 @@ async function resumed(declared: Protocol, before: number, afterwards: number, m
   fs.rmSync(checkpoint, { force: true })
   hide(before)
   const forgotten = new ForgottenOrders(nodesOf(declared).map(({ id }) => id))
-  const { search, checkpoint: file } = await SearchDriver.begin(declared, options, forgotten, false, now())
+  const { search, checkpoint: file } = await SearchRunner.begin(declared, options, forgotten, false, now())
   search.pauseAbove = 100
   pure(() => search.run(now, Number.POSITIVE_INFINITY))
   await file!.write(0)

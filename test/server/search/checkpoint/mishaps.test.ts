@@ -7,8 +7,8 @@ import path from 'node:path'
 import { after } from 'node:test'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/checker/index.js'
-import { SearchDriver } from '../../../../server/search/driver.js'
 import { Random } from '../../../../server/search/index.js'
+import { SearchRunner } from '../../../../server/search/runner.js'
 import { now } from '../../../../server/semantics/index.js'
 import { reportText } from '../../../../server/text/index.js'
 import { effort, longTest, scaledTest, test } from '../../../effort.js'
@@ -85,7 +85,7 @@ test('a last write that fails keeps the file before it', async () => {
 
 test('a file that cannot be deleted costs a warning', async () => {
   const checkpoint = newFile()
-  const driver = await SearchDriver.begin(
+  const runner = await SearchRunner.begin(
     twoPhaseCommit(1) as unknown as Protocol,
     { checkpoint },
     undefined,
@@ -94,8 +94,8 @@ test('a file that cannot be deleted costs a warning', async () => {
   )
   fs.mkdirSync(checkpoint)
   fs.writeFileSync(`${checkpoint}.part`, 'left by a process that was killed')
-  await driver.checkpoint!.remove()
-  assert.match(String(driver.close()), /is no longer needed, but could not be deleted/)
+  await runner.checkpoint!.remove()
+  assert.match(String(runner.close()), /is no longer needed, but could not be deleted/)
   assert.deepEqual(filesBeside(checkpoint), ['search'])
 })
 

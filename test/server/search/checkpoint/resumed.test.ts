@@ -7,10 +7,10 @@ import path from 'node:path'
 import { after } from 'node:test'
 import fc from 'fast-check'
 import { nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { SearchDriver } from '../../../../server/search/driver.js'
 import type { SearchOptions } from '../../../../server/search/plan.js'
 import { SavesTooLittle } from '../../../../server/search/reductions/refusal.js'
 import { DatesMatter } from '../../../../server/search/relative/invariance.js'
+import { SearchRunner } from '../../../../server/search/runner.js'
 import { ForgottenOrders, now, OrderMatters, pure } from '../../../../server/semantics/index.js'
 import { effort, scaledTest } from '../../../effort.js'
 import { protocolSpec } from '../../../laws/random/drawProtocols.js'
@@ -26,7 +26,7 @@ after(() => fs.rmSync(folder, { recursive: true, force: true }))
 async function outcome(protocol: Protocol, options: SearchOptions, stops: readonly number[]) {
   const checkpoint = stops.length > 0 ? path.join(folder, 'search') : undefined
   const begin = () =>
-    SearchDriver.begin(
+    SearchRunner.begin(
       protocol,
       { ...options, checkpoint },
       new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)),
@@ -34,20 +34,20 @@ async function outcome(protocol: Protocol, options: SearchOptions, stops: readon
       now(),
     )
   if (checkpoint) fs.rmSync(checkpoint, { force: true })
-  let driver = await begin()
+  let runner = await begin()
   for (const stop of stops) {
-    const { search } = driver
+    const { search } = runner
     while ((search.states.size < stop || !search.isConsistent) && !pure(() => search.run(now, 0)));
     if (search.stopped) break
-    await driver.checkpoint!.write(0)
-    driver.close()
-    driver = await begin()
-    pure(() => [...driver.checkpoint!.judgeAgain()])
-    assert.ok(driver.search.states.size >= search.states.size)
+    await runner.checkpoint!.write(0)
+    runner.close()
+    runner = await begin()
+    pure(() => [...runner.checkpoint!.judgeAgain()])
+    assert.ok(runner.search.states.size >= search.states.size)
   }
-  const { search } = driver
+  const { search } = runner
   pure(() => search.run(now, Number.POSITIVE_INFINITY))
-  driver.close()
+  runner.close()
   const { distinct, outside, generated } = search.result.counts
   // At the state limit, the core has counted a part of a batch.
   const counts = search.cutByStates ? {} : { outside, generated, reductions: search.reductions }

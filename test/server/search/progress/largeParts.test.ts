@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, send } from '../../../../protocols/model/index.js'
 import { largePartsOf } from '../../../../server/checker/advice/parts/largeParts.js'
-import { SearchDriver } from '../../../../server/search/driver.js'
+import { SearchRunner } from '../../../../server/search/runner.js'
 import type { LargeParts } from '../../../../server/wire/largeParts.js'
 
 /** Counters that go round, each in a role of its own. */
@@ -41,12 +41,12 @@ const isFine = (role: unknown): boolean =>
   !Array.isArray(role) || role.every(({ context }: { context: { count: number } }) => context.count >= 0)
 
 async function partsOf(model: object, states?: number): Promise<{ found: LargeParts | undefined; size: number }> {
-  const driver = await SearchDriver.begin(model as never, { states, threads: 1 }, undefined, false, performance.now())
+  const runner = await SearchRunner.begin(model as never, { states, threads: 1 }, undefined, false, performance.now())
   try {
-    await driver.run()
-    return { found: largePartsOf(driver.search, undefined), size: driver.search.states.size }
+    await runner.run()
+    return { found: largePartsOf(runner.search, undefined), size: runner.search.states.size }
   } finally {
-    driver.close()
+    runner.close()
   }
 }
 

@@ -1,4 +1,4 @@
-/** Drives a search: in slices, with progress reports and checkpoints, until no states are left or a limit is met. */
+/** Runs a search: in slices, with progress reports and checkpoints, until no states are left or a limit is met. */
 
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -39,7 +39,7 @@ const processors = os.availableParallelism()
 /** Interval between progress reports while a checkpoint is being written, in milliseconds. */
 const savingIntervalMs = 100
 
-export class SearchDriver {
+export class SearchRunner {
   readonly progress: Progress
   checkpoint: Checkpoint | undefined
   search: Search
@@ -96,18 +96,18 @@ export class SearchDriver {
     started: number,
     advisor?: Advisor,
     runSlice = unlimited,
-  ): Promise<SearchDriver> {
+  ): Promise<SearchRunner> {
     const searched = options.milestones ? withCodeOf(protocol, options.milestones) : protocol
     const model = pure(() => new Model(searched, undefined, forgotten))
     model.datesMatter = datesMatter
-    const driver = await inTask(() =>
-      pure(() => new SearchDriver(model, planOf(model, options), options, started, advisor, runSlice)),
+    const runner = await inTask(() =>
+      pure(() => new SearchRunner(model, planOf(model, options), options, started, advisor, runSlice)),
     )
-    driver.#earlierSeconds = await driver.checkpoint?.load().catch((error) => {
-      driver.close()
+    runner.#earlierSeconds = await runner.checkpoint?.load().catch((error) => {
+      runner.close()
       throw error
     })
-    return driver
+    return runner
   }
 
   /** Wall time of the whole search, earlier checks included. In seconds. */
