@@ -57,10 +57,10 @@ const bundles = [
   { file: 'quick-start.cjs', entry: 'server/quickStart.ts', options: cjs },
   { file: 'server.cjs', entry: 'server/main.ts', options: cjs, startsQuickly: true, v8Flags: lessInlining },
   { file: 'type-service.cjs', entry: 'server/typeServiceWorker.ts', options: cjs, startsQuickly: true },
-  { file: 'chart-worker.cjs', entry: 'server/charts/chartWorker.ts', options: cjs, startsQuickly: true },
+  { file: 'chart-worker.cjs', entry: 'server/common/charts/chartWorker.ts', options: cjs, startsQuickly: true },
   { file: 'kernel.cjs', entry: 'server/kernel.ts', options: cjs, startsQuickly: true },
   { file: 'cli.cjs', entry: 'server/cli.ts', options: cjs, startsQuickly: true },
-  { file: 'mcp.js', entry: 'server/assistants/mcp.ts', options: esm, names: 'short' },
+  { file: 'mcp.js', entry: 'server/frontends/assistants/mcp.ts', options: esm, names: 'short' },
   { file: 'api.cjs', entry: 'server/api.ts', options: { ...cjs, external: ['xstate', 'xstate/*'] } },
   { file: 'drivers.cjs', entry: 'protocols/drivers/index.ts', options: { ...cjs, external: ['xstate', 'xstate/*'] } },
   {
@@ -111,7 +111,7 @@ const preferProjectXState = {
     if (!initialOptions.outfile.endsWith('kernel.cjs')) return
     onResolve({ filter: /^xstate(\/|$)/, namespace: 'file' }, ({ path }) => ({ path, namespace: 'preferred' }))
     onLoad({ filter: /^/, namespace: 'preferred' }, ({ path }) => ({
-      contents: `const { projectXState } = require('./server/execution/modules/projectXState.ts')
+      contents: `const { projectXState } = require('./server/runtime/execution/modules/projectXState.ts')
         module.exports = projectXState('${path}') ?? require('${path}')`,
       resolveDir: root,
     }))
@@ -158,12 +158,12 @@ const loadOnDemand = {
   },
 }
 
-/** See server/language/types/patchTypeScript.ts: without it each keystroke costs several times as much. */
+/** See server/runtime/language/types/patchTypeScript.ts: without it each keystroke costs several times as much. */
 const quickerTypeScript = {
   name: 'quicker TypeScript',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]typescript[\\/]lib[\\/]typescript\.js$/ }, async ({ path }) => {
-      const { patchTypeScript } = await importSource('server/language/types/patchTypeScript.ts')
+      const { patchTypeScript } = await importSource('server/runtime/language/types/patchTypeScript.ts')
       return { contents: patchTypeScript(readFileSync(path, 'utf8')) }
     })
   },
@@ -171,7 +171,7 @@ const quickerTypeScript = {
 
 /**
  * Node.js 20 refuses `import()` in code that starts from V8's code cache. So the import of a fixed name becomes
- * `require`, and that of a computed name fails the build: use server/execution/bundles.ts.
+ * `require`, and that of a computed name fails the build: use server/runtime/execution/bundles.ts.
  */
 const withoutDynamicImports = {
   supported: { 'dynamic-import': false },
@@ -214,7 +214,7 @@ const entryPoints = { api: 'server/api.d.ts', drivers: 'protocols/drivers/index.
 /** Packages whose declarations every notebook has. */
 const typedPackages = ['xstate', '@types/node', '@types-22/node', '@types-24/node', '@types-26/node', 'undici-types']
 
-/** Writes the declarations of the libraries for the language service, in the folders of server/language/types/typesLayout.ts. */
+/** Writes the declarations of the libraries for the language service, in the folders of server/runtime/language/types/typesLayout.ts. */
 function copyTypes() {
   const types = join(root, 'dist/types')
   const lib = join(root, 'node_modules/typescript/lib')
@@ -238,9 +238,9 @@ function copyTypes() {
   }
 }
 
-/** See server/language/types/variances.ts. It runs beside the bundle of TypeScript, because it needs the patch. */
+/** See server/runtime/language/types/variances.ts. It runs beside the bundle of TypeScript, because it needs the patch. */
 async function writeVariances() {
-  const entry = 'server/language/types/notebookPrograms.ts'
+  const entry = 'server/runtime/language/types/notebookPrograms.ts'
   const options = optionsOf({ file: 'code/variances.cjs', entry, options: cjs })
   await build({ ...options, sourcemap: false })
   createRequire(import.meta.url)(options.outfile).writeVariances(join(root, 'dist/types'))
@@ -282,7 +282,7 @@ function writeEntries() {
 
 /** For *Insert Snippet*. Without a prefix they stay out of the completion list, where the language server offers them. */
 async function writeSnippets() {
-  const { snippets } = await importSource('server/language/snippets.ts')
+  const { snippets } = await importSource('server/runtime/language/snippets.ts')
   const entries = snippets.map(({ name, description, body }) => [name, { description, body }])
   writeFileSync(join(root, 'dist/snippets.json'), JSON.stringify(Object.fromEntries(entries)))
 }

@@ -15,7 +15,7 @@ import {
   workspace,
 } from 'vscode'
 import { LanguageClient, type LanguageClientOptions, State, TransportKind } from 'vscode-languageclient/node'
-import { fileAddress } from '../server/wire/editor/fileAddress.js'
+import { fileAddress } from '../server/common/wire/editor/fileAddress.js'
 import {
   languageId,
   type NotificationOf,
@@ -25,7 +25,7 @@ import {
   type ThemeKind,
   themeChanged,
   trustChanged,
-} from '../server/wire/editor/messages.js'
+} from '../server/common/wire/editor/messages.js'
 import { informServer, newCompletions } from './importedFiles.js'
 import { targetsInCells } from './notebook/cellPlaces.js'
 import { PromptLenses } from './promptLenses.js'

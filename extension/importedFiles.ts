@@ -16,8 +16,8 @@ import {
   type Uri,
   workspace,
 } from 'vscode'
-import { notebooksOnDisk, type TypeErrorInFile, typeErrorsInFile } from '../server/wire/editor/importedFiles.js'
-import type { NotificationOf } from '../server/wire/editor/messages.js'
+import { notebooksOnDisk, type TypeErrorInFile, typeErrorsInFile } from '../server/common/wire/editor/importedFiles.js'
+import type { NotificationOf } from '../server/common/wire/editor/messages.js'
 
 type Notify = <Params>(notification: NotificationOf<Params>, params: Params) => void
 type UriOf = (uri: Uri) => string

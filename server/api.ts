@@ -1,6 +1,6 @@
 /** The public API: everything that notebooks and Node programs import from `protocol-notebook`. */
-import './execution/nodeOnly.js'
-import './execution/xstateVersion.js'
+import './runtime/execution/nodeOnly.js'
+import './runtime/execution/xstateVersion.js'
 import {
   type Measured as InternalMeasured,
   type NodeOfRole as InternalNodeOfRole,
@@ -21,32 +21,15 @@ import {
 
 export * from '../protocols/library/index.js'
 export * from '../protocols/model/index.js'
-export { type CheckOptions, check, type FrontierOptions, frontier, type UpTo, withoutEffects } from './checker/index.js'
-export type { GrowingLog, LoggedFact, LogNames, LogNews, LogReading } from './conformance/index.js'
-export { conforms, type LogOptions, type ReplayOptions, replay } from './conformance/index.js'
-export { type DoubtOptions, doubt } from './doubt/index.js'
-export { type DriveOptions, drive } from './driver/index.js'
-export { assertExpected } from './execution/assertExpected.js'
-export { type CoverOptions, cover } from './execution/cover.js'
-export { type HistoryOptions, type HistoryVerdict, judgeHistory } from './execution/logs/judgeHistory.js'
-export { type OpenOptions, openLog } from './execution/logs/openLog.js'
-export { replaceModule } from './execution/modules/replaceModule.js'
-export { simulate, sweep, type Threads } from './execution/nodeSimulations.js'
-export { show } from './execution/show.js'
-export { type ExploreOptions, explore } from './explorer/index.js'
-export { checkHistory, type HistoryEvent, type HistoryReport, type Operation } from './history/index.js'
-export { type AxisOptions, type CurvesOptions, type PlotOptions, plot, type TradeOff } from './plots/index.js'
-export type { RecordedRun, Simulation, SweepOptions } from './simulator/index.js'
-/** Documents that the command line prints with `--json`. */
-export type { ProblemsDocument, RunDocument } from './terminal/result.js'
-export type { ImpossibleFault } from './wire/assumptions.js'
-export type { BoundReport } from './wire/bounds.js'
-export type { DoubtReport, MutantReport, VariationReport } from './wire/doubt.js'
-export type { Estimate } from './wire/estimate.js'
-export type { EnabledAction, Exploration, Moment, PropertyValue } from './wire/exploring/exploring.js'
-export type { Breaking, Budgets, FrontierProperty, FrontierReport } from './wire/frontier.js'
-export type { HistoryModel } from './wire/historyModels.js'
-export type { LogEntry, LogFormat, OperationEvent, SeenNode, SystemLog } from './wire/log.js'
+export { type AxisOptions, type CurvesOptions, type PlotOptions, plot, type TradeOff } from './common/plots/index.js'
+export type { ImpossibleFault } from './common/wire/assumptions.js'
+export type { BoundReport } from './common/wire/bounds.js'
+export type { DoubtReport, MutantReport, VariationReport } from './common/wire/doubt.js'
+export type { Estimate } from './common/wire/estimate.js'
+export type { EnabledAction, Exploration, Moment, PropertyValue } from './common/wire/exploring/exploring.js'
+export type { Breaking, Budgets, FrontierProperty, FrontierReport } from './common/wire/frontier.js'
+export type { HistoryModel } from './common/wire/historyModels.js'
+export type { LogEntry, LogFormat, OperationEvent, SeenNode, SystemLog } from './common/wire/log.js'
 export type {
   CheckProgress,
   CheckReport,
@@ -55,8 +38,8 @@ export type {
   PropertyReport,
   VacuityReport,
   Verdict,
-} from './wire/report.js'
-export type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot } from './wire/simulation/plot.js'
+} from './common/wire/report.js'
+export type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot } from './common/wire/simulation/plot.js'
 export type {
   Histogram,
   Interval,
@@ -67,10 +50,34 @@ export type {
   SimulationReport,
   SweepPoint,
   SweepReport,
-} from './wire/simulation/simulation.js'
-export type { FaultBand } from './wire/simulation/spans.js'
-export type { Trace, TraceAction, TraceMessage, TraceStep } from './wire/trace/trace.js'
-export type { Untested } from './wire/untested.js'
+} from './common/wire/simulation/simulation.js'
+export type { FaultBand } from './common/wire/simulation/spans.js'
+export type { Trace, TraceAction, TraceMessage, TraceStep } from './common/wire/trace/trace.js'
+export type { Untested } from './common/wire/untested.js'
+export {
+  type CheckOptions,
+  check,
+  type FrontierOptions,
+  frontier,
+  type UpTo,
+  withoutEffects,
+} from './engine/checker/index.js'
+export { checkHistory, type HistoryEvent, type HistoryReport, type Operation } from './engine/history/index.js'
+/** Documents that the command line prints with `--json`. */
+export type { ProblemsDocument, RunDocument } from './frontends/terminal/result.js'
+export { assertExpected } from './runtime/execution/assertExpected.js'
+export { type CoverOptions, cover } from './runtime/execution/cover.js'
+export { type HistoryOptions, type HistoryVerdict, judgeHistory } from './runtime/execution/logs/judgeHistory.js'
+export { type OpenOptions, openLog } from './runtime/execution/logs/openLog.js'
+export { replaceModule } from './runtime/execution/modules/replaceModule.js'
+export { simulate, sweep, type Threads } from './runtime/execution/nodeSimulations.js'
+export { show } from './runtime/execution/show.js'
+export type { GrowingLog, LoggedFact, LogNames, LogNews, LogReading } from './tools/conformance/index.js'
+export { conforms, type LogOptions, type ReplayOptions, replay } from './tools/conformance/index.js'
+export { type DoubtOptions, doubt } from './tools/doubt/index.js'
+export { type ExploreOptions, explore } from './tools/explorer/index.js'
+export { type DriveOptions, drive } from './tools/programs/index.js'
+export type { RecordedRun, Simulation, SweepOptions } from './tools/simulator/index.js'
 
 // Engine helpers that stay exported for compatibility. They are redeclared so that the deprecation warnings reach
 // users, but not our own code.

@@ -1,13 +1,13 @@
 /** Entry point of the `protocol-notebook` CLI. */
-import './execution/nodeOnly.js'
+import './runtime/execution/nodeOnly.js'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { serveAssistants } from './assistants/mcpCommand.js'
-import { allowPlugAndPlay } from './language/project/plugAndPlay.js'
-import { typesLayout } from './language/types/typesLayout.js'
-import { cacheFolder } from './terminal/cache/cacheFolder.js'
-import { commandLine } from './terminal/commandLine.js'
-import { runProcess } from './terminal/ending/processEnding.js'
+import { serveAssistants } from './frontends/assistants/mcpCommand.js'
+import { cacheFolder } from './frontends/terminal/cache/cacheFolder.js'
+import { commandLine } from './frontends/terminal/commandLine.js'
+import { runProcess } from './frontends/terminal/ending/processEnding.js'
+import { allowPlugAndPlay } from './runtime/language/project/plugAndPlay.js'
+import { typesLayout } from './runtime/language/types/typesLayout.js'
 
 const here = import.meta.dirname
 const bundled = join(here, 'kernel.cjs')
@@ -35,7 +35,7 @@ runProcess((own) =>
     colours: !process.env.NO_COLOR,
     serveAssistants: (command, options) =>
       serveAssistants(command, options, {
-        server: new URL(existsSync(bundled) ? './mcp.js' : './assistants/mcp.js', import.meta.url),
+        server: new URL(existsSync(bundled) ? './mcp.js' : './frontends/assistants/mcp.js', import.meta.url),
         root: join(here, existsSync(bundled) ? '..' : '../..'),
       }),
   }),

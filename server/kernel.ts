@@ -3,9 +3,9 @@
  * threads for simulations start from this file, too.
  */
 import { isMainThread } from 'node:worker_threads'
-import { startKernel } from './execution/kernel/startKernel.js'
-import { startThread } from './execution/kernel/thread.js'
-import { patchProcess } from './semantics/index.js'
+import { patchProcess } from './engine/confinement/index.js'
+import { startKernel } from './runtime/execution/kernel/startKernel.js'
+import { startThread } from './runtime/execution/kernel/thread.js'
 
 patchProcess()
 if (isMainThread) startKernel()

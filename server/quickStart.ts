@@ -9,7 +9,7 @@ import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8'
 import { constants, Script } from 'node:vm'
-import { readCached, writeCached } from './terminal/cache/userCache.js'
+import { readCached, writeCached } from './frontends/terminal/cache/userCache.js'
 
 /** Delay before the code cache is written, in milliseconds. By then V8 has compiled most of the startup code. */
 const settledMs = 1000

@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path'
 import type TypeScript from 'typescript'
-import { isOwnModule } from './wire/ownModules.js'
+import { isOwnModule } from './common/wire/ownModules.js'
 
 /** How many levels of a project's folders are searched for a notebook. */
 const searchDepth = 4

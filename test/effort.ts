@@ -3,7 +3,7 @@
  * not repeat the others.
  */
 import { test as nodeTest, type TestContext } from 'node:test'
-import { holdingPatches } from '../server/semantics/patches.js'
+import { holdingPatches } from '../server/engine/confinement/patches.js'
 
 type Body = (context: TestContext) => unknown
 

@@ -15,7 +15,7 @@ import {
   send,
   type View,
 } from '../protocols/model/index.js'
-import { type CheckOptions, check } from '../server/checker/check.js'
+import { type CheckOptions, check } from '../server/engine/checker/check.js'
 
 export type State = View<Machines>
 export type Condition = (state: State) => boolean

@@ -1,6 +1,6 @@
 /** Answers requests of drawn machines, in outputs and in panels: for layouts, and for places in the source. */
 import { type Disposable, type NotebookDocument, Range, Uri } from 'vscode'
-import { layoutChart, layoutGraph, placeOfPart } from '../../server/wire/editor/messages.js'
+import { layoutChart, layoutGraph, placeOfPart } from '../../server/common/wire/editor/messages.js'
 import type { Server } from '../client.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
 import { showSource } from '../viewers/columns.js'

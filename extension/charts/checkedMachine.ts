@@ -1,7 +1,7 @@
 /** Finds what the checks of a notebook exercised of a machine. */
 import { type NotebookDocument, workspace } from 'vscode'
-import { type CheckedMachine, type StatechartAt, statesOf } from '../../server/wire/chart/chart.js'
-import type { StateOutline } from '../../server/wire/outline.js'
+import { type CheckedMachine, type StatechartAt, statesOf } from '../../server/common/wire/chart/chart.js'
+import type { StateOutline } from '../../server/common/wire/outline.js'
 import type { Server } from '../client.js'
 import { reportsIn } from '../testing/shownReports.js'
 

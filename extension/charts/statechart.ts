@@ -14,17 +14,17 @@ import {
   window,
   workspace,
 } from 'vscode'
-import type { CheckedMachine, MachineOfRole, StatechartAt } from '../../server/wire/chart/chart.js'
+import type { CheckedMachine, MachineOfRole, StatechartAt } from '../../server/common/wire/chart/chart.js'
 import {
   languageId,
   notebookType,
   showStatechart,
   statechartAt,
   statechartOf,
-} from '../../server/wire/editor/messages.js'
-import type { SourceOffset } from '../../server/wire/editor/places.js'
-import type { ViewerCommand } from '../../server/wire/editor/viewer.js'
-import type { NodeId } from '../../server/wire/trace/trace.js'
+} from '../../server/common/wire/editor/messages.js'
+import type { SourceOffset } from '../../server/common/wire/editor/places.js'
+import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
+import type { NodeId } from '../../server/common/wire/trace/trace.js'
 import type { Server } from '../client.js'
 import type { SelectedTrace } from '../traces/selectedTrace.js'
 import { render, type Viewers } from '../viewers/viewers.js'

@@ -8,9 +8,9 @@ import {
   type WorkspaceFolder,
   window,
 } from 'vscode'
-import type { Debugged } from '../../server/debugger/debuggee.js'
-import { debugType } from '../../server/wire/editor/debugSession.js'
-import { notebookType } from '../../server/wire/editor/messages.js'
+import type { Debugged } from '../../server/common/debugger/debuggee.js'
+import { debugType } from '../../server/common/wire/editor/debugSession.js'
+import { notebookType } from '../../server/common/wire/editor/messages.js'
 import { chooseTrace } from '../traces/chooseTrace.js'
 import { runsIn, type ShownTrace } from '../traces/shownTraces.js'
 

@@ -1,6 +1,6 @@
 /** "Protocol: Debug Trace", and the button of a trace: opens the trace in a debug session. */
 import { commands, type Disposable, debug, l10n, type NotebookDocument, workspace } from 'vscode'
-import type { Trace } from '../../server/wire/trace/trace.js'
+import type { Trace } from '../../server/common/wire/trace/trace.js'
 import { traceFor } from '../traces/chooseTrace.js'
 import { runsIn } from '../traces/shownTraces.js'
 import type { TraceEditor } from '../traces/traceEditor.js'

@@ -11,9 +11,9 @@ import {
   Uri,
   workspace,
 } from 'vscode'
-import { TraceDebugSession } from '../../server/debugger/traceDebugSession.js'
-import { callsAny } from '../../server/wire/editor/cellFacts.js'
-import { identityOf } from '../../server/wire/trace/traceIdentity.js'
+import { TraceDebugSession } from '../../server/common/debugger/traceDebugSession.js'
+import { callsAny } from '../../server/common/wire/editor/cellFacts.js'
+import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
 import type { Server } from '../client.js'
 import { firstLinesOf } from '../notebook/cellPlaces.js'
 import type { NotebookController } from '../notebook/controller.js'

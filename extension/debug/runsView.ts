@@ -15,8 +15,8 @@ import {
   type TreeView,
   window,
 } from 'vscode'
-import { getOrMake } from '../../server/wire/collections.js'
-import { type DebugRuns, debugRequests, debugType, movedEvent } from '../../server/wire/editor/debugSession.js'
+import { getOrMake } from '../../server/common/wire/collections.js'
+import { type DebugRuns, debugRequests, debugType, movedEvent } from '../../server/common/wire/editor/debugSession.js'
 import { stepCount } from '../traces/stepCount.js'
 
 /** A run or one of its steps; step 0 is the start. */

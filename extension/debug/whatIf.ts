@@ -1,7 +1,7 @@
 /** "What If...": at the current step of a debug session, takes another action that was possible there. */
 import { commands, type Disposable, debug, l10n, type QuickPickItem, QuickPickItemKind, window } from 'vscode'
-import { debugRequests, debugType } from '../../server/wire/editor/debugSession.js'
-import type { Possibility } from '../../server/wire/exploring/inspection.js'
+import { debugRequests, debugType } from '../../server/common/wire/editor/debugSession.js'
+import type { Possibility } from '../../server/common/wire/exploring/inspection.js'
 import type { Line } from './runsView.js'
 
 interface Choice extends QuickPickItem {

@@ -1,7 +1,7 @@
 /** Adds a cell for a walk through a protocol from a step of a trace. */
 import type { Disposable } from 'vscode'
-import { exploringCell } from '../../server/wire/editor/messages.js'
-import { momentOf } from '../../server/wire/editor/viewer.js'
+import { exploringCell } from '../../server/common/wire/editor/messages.js'
+import { momentOf } from '../../server/common/wire/editor/viewer.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { chooseProtocolOf, runBelow } from '../notebook/protocols/protocolCall.js'

@@ -1,7 +1,7 @@
 /** Serves the walks in the outputs of notebooks: passes their requests on to the notebook's kernel. */
 import { commands, type Disposable, l10n, type NotebookDocument, notebooks } from 'vscode'
-import { notebookType, walk } from '../../server/wire/editor/messages.js'
-import type { ViewerCommand, ViewerMessage } from '../../server/wire/editor/viewer.js'
+import { notebookType, walk } from '../../server/common/wire/editor/messages.js'
+import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { cellOfWalk, keepExploration } from '../traces/shownTraces.js'

@@ -4,7 +4,7 @@
 
 import { Disposable, type NotebookDocument, type NotebookEditor, Uri, window, workspace } from 'vscode'
 import { parseNotebook } from '../../notebooks/format/index.js'
-import { cellFacts } from '../../server/wire/editor/cellFacts.js'
+import { cellFacts } from '../../server/common/wire/editor/cellFacts.js'
 import type { Server } from '../client.js'
 import { read } from '../examples/files.js'
 import type { NotebookController } from '../notebook/controller.js'

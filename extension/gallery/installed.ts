@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import { NotebookCellKind, type NotebookDocument, Uri } from 'vscode'
 import type { Cell } from '../../notebooks/format/index.js'
-import { notebookType } from '../../server/wire/editor/messages.js'
+import { notebookType } from '../../server/common/wire/editor/messages.js'
 import { suffix } from '../examples/fileNames.js'
 import { read } from '../examples/files.js'
 import { withGalleryLinks } from '../examples/galleryLinks.js'

@@ -1,7 +1,7 @@
 /** The opening of a notebook of the gallery: the cells that run by themselves, so that the reader sees a counterexample. */
 
 import type { Cell } from '../../notebooks/format/index.js'
-import type { CellFacts } from '../../server/wire/editor/cellFacts.js'
+import type { CellFacts } from '../../server/common/wire/editor/cellFacts.js'
 
 /** Indexes of the cells to run. */
 type Opening = readonly number[]

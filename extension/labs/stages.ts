@@ -1,6 +1,6 @@
 /** Judges the stages of a lab by their results, as `grade` does, and words the student's progress. */
-import type { CheckReport } from '../../server/wire/report.js'
-import { l10n } from '../../server/wire/text/l10n.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
 import type { KeptOutput, Result } from '../results/result.js'
 
 export interface Stage {

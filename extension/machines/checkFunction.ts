@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { CodeLens, commands, Disposable, l10n, languages, Range, Uri, window, workspace } from 'vscode'
-import { handlerNotebook, handlersInFile, standInsByImport } from '../../server/wire/editor/handlerNotebook.js'
+import { handlerNotebook, handlersInFile, standInsByImport } from '../../server/common/wire/editor/handlerNotebook.js'
 import type { Server } from '../client.js'
 import { selector } from './lenses.js'
 

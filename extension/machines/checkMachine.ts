@@ -17,7 +17,7 @@ import {
   firstNotebook,
   type TrialStage,
   trialProgress,
-} from '../../server/wire/editor/firstNotebook.js'
+} from '../../server/common/wire/editor/firstNotebook.js'
 import type { Server } from '../client.js'
 import { runStages } from '../labs/register.js'
 import type { NotebookController } from '../notebook/controller.js'

@@ -11,7 +11,7 @@ import {
   type TextDocument,
   Uri,
 } from 'vscode'
-import { type FileMachine, machinesInFile, mayHaveMachines } from '../../server/wire/editor/firstNotebook.js'
+import { type FileMachine, machinesInFile, mayHaveMachines } from '../../server/common/wire/editor/firstNotebook.js'
 import type { Server } from '../client.js'
 import { stageCommands } from '../labs/register.js'
 import type { Results } from '../results/results.js'

@@ -1,7 +1,7 @@
 /** Texts for the counts at the end of a source line. */
 
-import type { CountPlace } from '../../server/wire/editor/places.js'
-import { l10n } from '../../server/wire/text/l10n.js'
+import type { CountPlace } from '../../server/common/wire/editor/places.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
 
 /** Text of the counts in one line: `12×` or, for several transitions, `vote 12× · timeout ⚠ 0×`. */
 export function countText(counts: readonly CountPlace[]): string {

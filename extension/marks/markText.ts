@@ -1,6 +1,6 @@
 /** Texts for the steps of a trace in a source line: their numbers in its indentation, and words at its end. */
-import type { StepPlace } from '../../server/wire/editor/places.js'
-import type { TraceStep } from '../../server/wire/trace/trace.js'
+import type { StepPlace } from '../../server/common/wire/editor/places.js'
+import type { TraceStep } from '../../server/common/wire/trace/trace.js'
 
 /** A step of the trace, shown at its place in the source. */
 export interface Mark {

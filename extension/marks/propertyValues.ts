@@ -1,6 +1,6 @@
 /** Values of a property's sub-expressions in a state, for each line of its source. */
-import { l10n } from '../../server/wire/text/l10n.js'
-import { type ExplainedExpression, type Explanation, valueIn } from '../../server/wire/trace/explanation.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
+import { type ExplainedExpression, type Explanation, valueIn } from '../../server/common/wire/trace/explanation.js'
 import { shortened } from './markText.js'
 
 /** Values of the expressions that begin in one line. */

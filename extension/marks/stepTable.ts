@@ -1,11 +1,11 @@
 /** Markdown text for the hover of a step: its action, and the state of the node before and after. */
 
-import { childRows } from '../../server/wire/text/children.js'
-import { l10n } from '../../server/wire/text/l10n.js'
-import { eventText, nodeText, valueText } from '../../server/wire/text/values.js'
-import { happeningText } from '../../server/wire/trace/happening.js'
-import { stepOf } from '../../server/wire/trace/stepNumbers.js'
-import type { NodeId, NodeState, Trace } from '../../server/wire/trace/trace.js'
+import { childRows } from '../../server/common/wire/text/children.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
+import { eventText, nodeText, valueText } from '../../server/common/wire/text/values.js'
+import { happeningText } from '../../server/common/wire/trace/happening.js'
+import { stepOf } from '../../server/common/wire/trace/stepNumbers.js'
+import type { NodeId, NodeState, Trace } from '../../server/common/wire/trace/trace.js'
 
 const maxValueChars = 80
 

@@ -14,11 +14,11 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { languageId, placesOfTrace } from '../../server/wire/editor/messages.js'
-import type { StepPlace, TracePlaces } from '../../server/wire/editor/places.js'
-import { l10n } from '../../server/wire/text/l10n.js'
-import type { ExplainedExpression } from '../../server/wire/trace/explanation.js'
-import { numberOf } from '../../server/wire/trace/stepNumbers.js'
+import { languageId, placesOfTrace } from '../../server/common/wire/editor/messages.js'
+import type { StepPlace, TracePlaces } from '../../server/common/wire/editor/places.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
+import type { ExplainedExpression } from '../../server/common/wire/trace/explanation.js'
+import { numberOf } from '../../server/common/wire/trace/stepNumbers.js'
 import type { Server } from '../client.js'
 import type { SelectedTrace, Selection } from '../traces/selectedTrace.js'
 import { EditorWidths } from './editorWidths.js'

@@ -1,8 +1,8 @@
 /** One run of a cell, with its outputs in VS Code. */
 import { l10n, type NotebookCell, type NotebookCellExecution, NotebookCellOutput, NotebookCellOutputItem } from 'vscode'
-import { type CellOutput, type OutputKind, outputKinds } from '../../server/wire/output.js'
-import { isSimulating, type Progress } from '../../server/wire/progress.js'
-import type { SimulationProgress } from '../../server/wire/simulation/simulation.js'
+import { type CellOutput, type OutputKind, outputKinds } from '../../server/common/wire/output.js'
+import { isSimulating, type Progress } from '../../server/common/wire/progress.js'
+import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
 import { errorItems, liveItems, outputItems } from './outputs.js'
 import { survivorsText } from './progressText.js'

@@ -24,8 +24,8 @@ import {
   type ReadFile,
   restartKernel,
   runCells,
-} from '../../server/wire/editor/messages.js'
-import type { ViewerCommand } from '../../server/wire/editor/viewer.js'
+} from '../../server/common/wire/editor/messages.js'
+import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
 import type { Server } from '../client.js'
 import type { RunEnd } from '../results/result.js'
 import type { Results } from '../results/results.js'

@@ -4,7 +4,7 @@
  */
 import { Diagnostic, DiagnosticSeverity, Disposable, languages, type NotebookDocument, workspace } from 'vscode'
 import { lineInCell, warningsOf } from '../../notebooks/format/index.js'
-import { notebookType } from '../../server/wire/editor/messages.js'
+import { notebookType } from '../../server/common/wire/editor/messages.js'
 import { textOfNotebook } from './serializer.js'
 
 /** Time without edits before the text is examined again. */

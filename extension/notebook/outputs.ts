@@ -3,11 +3,11 @@
  * text for all other programs.
  */
 import { NotebookCellOutputItem, type NotebookDocument } from 'vscode'
-import { type PrintedText, printedMime } from '../../server/wire/editor/resultAge.js'
-import { type CellOutput, liveMime, outputKinds } from '../../server/wire/output.js'
-import type { LiveOutput } from '../../server/wire/progress.js'
-import type { SimulationProgress } from '../../server/wire/simulation/simulation.js'
-import { displayed, valueMime } from '../../server/wire/value/display.js'
+import { type PrintedText, printedMime } from '../../server/common/wire/editor/resultAge.js'
+import { type CellOutput, liveMime, outputKinds } from '../../server/common/wire/output.js'
+import type { LiveOutput } from '../../server/common/wire/progress.js'
+import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
+import { displayed, valueMime } from '../../server/common/wire/value/display.js'
 import { firstLinesOf } from './cellPlaces.js'
 import { progressText } from './progressText.js'
 import { linksIn, stackText, withoutLinks } from './stackText.js'

@@ -1,7 +1,7 @@
 /** Text for a running check or simulation. */
 
-import { estimateText, growthText } from '../../server/wire/estimate.js'
-import { mainPartText } from '../../server/wire/largeParts.js'
+import { estimateText, growthText } from '../../server/common/wire/estimate.js'
+import { mainPartText } from '../../server/common/wire/largeParts.js'
 import {
   checkingText,
   followingText,
@@ -9,10 +9,10 @@ import {
   isSimulating,
   type Progress,
   simulatingText,
-} from '../../server/wire/progress.js'
-import type { CheckProgress } from '../../server/wire/report.js'
-import { compact } from '../../server/wire/text/amounts.js'
-import { l10n } from '../../server/wire/text/l10n.js'
+} from '../../server/common/wire/progress.js'
+import type { CheckProgress } from '../../server/common/wire/report.js'
+import { compact } from '../../server/common/wire/text/amounts.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
 
 /** Number of survivors that are listed while a doubt runs. */
 const mostSurvivors = 10

@@ -1,6 +1,6 @@
 /** Defers setup that only windows with notebooks need. The extension also activates in every window with TypeScript. */
 import { Disposable, workspace } from 'vscode'
-import { notebookType } from '../../server/wire/editor/messages.js'
+import { notebookType } from '../../server/common/wire/editor/messages.js'
 
 const files = '**/*.protocol.md'
 

@@ -9,10 +9,10 @@ import {
   TestMessageStackFrame,
   Uri,
 } from 'vscode'
-import { placesOfTrace } from '../../server/wire/editor/messages.js'
-import type { CheckReport } from '../../server/wire/report.js'
-import { verdictText } from '../../server/wire/trace/reason.js'
-import type { Trace } from '../../server/wire/trace/trace.js'
+import { placesOfTrace } from '../../server/common/wire/editor/messages.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
+import { verdictText } from '../../server/common/wire/trace/reason.js'
+import type { Trace } from '../../server/common/wire/trace/trace.js'
 import type { Server } from '../client.js'
 
 /** @param name name of the property @param item test that fails because of it */

@@ -1,7 +1,7 @@
 /** Reads the outputs of cells that have run. */
 import { type NotebookCell, type NotebookDocument, workspace } from 'vscode'
-import { outputKinds } from '../../server/wire/output.js'
-import type { CheckReport } from '../../server/wire/report.js'
+import { outputKinds } from '../../server/common/wire/output.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
 
 /**
  * Time limit for VS Code to show the end of a run, in milliseconds. It never shows the end of some interrupted runs.

@@ -16,10 +16,10 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { appendTo, getOrMake } from '../../server/wire/collections.js'
-import { coverageOf } from '../../server/wire/editor/messages.js'
-import type { CheckReport } from '../../server/wire/report.js'
-import { scopeNotes } from '../../server/wire/scope.js'
+import { appendTo, getOrMake } from '../../server/common/wire/collections.js'
+import { coverageOf } from '../../server/common/wire/editor/messages.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
+import { scopeNotes } from '../../server/common/wire/scope.js'
 import type { Server } from '../client.js'
 import type { ViewerTrace } from '../debug/configurations.js'
 import { debugTrace } from '../debug/debugTrace.js'

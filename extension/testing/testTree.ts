@@ -12,9 +12,9 @@ import {
   Uri,
   workspace,
 } from 'vscode'
-import { notebookType, testsIn } from '../../server/wire/editor/messages.js'
-import type { SourceRange } from '../../server/wire/editor/places.js'
-import type { DeclaredTest } from '../../server/wire/editor/tests.js'
+import { notebookType, testsIn } from '../../server/common/wire/editor/messages.js'
+import type { SourceRange } from '../../server/common/wire/editor/places.js'
+import type { DeclaredTest } from '../../server/common/wire/editor/tests.js'
 import type { Server } from '../client.js'
 import { firstLinesOf } from '../notebook/cellPlaces.js'
 import { type FirstLines, placeText } from '../notebook/stackText.js'

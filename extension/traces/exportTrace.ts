@@ -10,9 +10,9 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { exportTrace } from '../../server/wire/editor/messages.js'
-import type { PaletteName } from '../../server/wire/text/palettes.js'
-import { type TraceFormat, traceFormats } from '../../server/wire/trace/traceFormats.js'
+import { exportTrace } from '../../server/common/wire/editor/messages.js'
+import type { PaletteName } from '../../server/common/wire/text/palettes.js'
+import { type TraceFormat, traceFormats } from '../../server/common/wire/trace/traceFormats.js'
 import type { Server } from '../client.js'
 import { rasterised } from '../viewers/raster.js'
 import type { Viewers } from '../viewers/viewers.js'

@@ -1,9 +1,9 @@
 /** "Protocol: Add Regression Cell": adds a cell that replays a trace of the notebook. */
 
 import { commands, type Disposable, l10n, window } from 'vscode'
-import { regressionCell } from '../../server/wire/editor/messages.js'
-import { plural } from '../../server/wire/text/amounts.js'
-import type { Trace } from '../../server/wire/trace/trace.js'
+import { regressionCell } from '../../server/common/wire/editor/messages.js'
+import { plural } from '../../server/common/wire/text/amounts.js'
+import type { Trace } from '../../server/common/wire/trace/trace.js'
 import type { Server } from '../client.js'
 import { chooseProtocolOf } from '../notebook/protocols/protocolCall.js'
 import { isImportedAt } from '../notebook/readCells.js'

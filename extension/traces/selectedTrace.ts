@@ -8,9 +8,14 @@ import {
   type NotebookDocument,
   workspace,
 } from 'vscode'
-import { momentOf, type TraceBranch, type TraceMoment, type ViewerCommand } from '../../server/wire/editor/viewer.js'
-import type { Trace } from '../../server/wire/trace/trace.js'
-import { identityOf } from '../../server/wire/trace/traceIdentity.js'
+import {
+  momentOf,
+  type TraceBranch,
+  type TraceMoment,
+  type ViewerCommand,
+} from '../../server/common/wire/editor/viewer.js'
+import type { Trace } from '../../server/common/wire/trace/trace.js'
+import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
 import type { Received, Viewers } from '../viewers/viewers.js'
 import { type ShownTrace, tracesIn, tracesInCell } from './shownTraces.js'
 

@@ -1,10 +1,10 @@
 /** Finds the traces that the outputs of a notebook show. */
 import type { NotebookCell, NotebookCellOutput, NotebookDocument } from 'vscode'
-import type { Exploration } from '../../server/wire/exploring/exploring.js'
-import { reportOfWalk } from '../../server/wire/exploring/walkReport.js'
-import { outputKinds } from '../../server/wire/output.js'
-import { type ReportedTrace, tracedMimes, tracesOfReport } from '../../server/wire/outputTraces.js'
-import { isRepeatable } from '../../server/wire/trace/trace.js'
+import type { Exploration } from '../../server/common/wire/exploring/exploring.js'
+import { reportOfWalk } from '../../server/common/wire/exploring/walkReport.js'
+import { outputKinds } from '../../server/common/wire/output.js'
+import { type ReportedTrace, tracedMimes, tracesOfReport } from '../../server/common/wire/outputTraces.js'
+import { isRepeatable } from '../../server/common/wire/trace/trace.js'
 
 export interface ShownTrace extends ReportedTrace {
   readonly cell: NotebookCell

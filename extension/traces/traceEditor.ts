@@ -10,8 +10,8 @@ import {
   window,
   workspace,
 } from 'vscode'
-import type { TraceBeside } from '../../server/wire/editor/viewer.js'
-import { identityOf } from '../../server/wire/trace/traceIdentity.js'
+import type { TraceBeside } from '../../server/common/wire/editor/viewer.js'
+import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
 import { showNotebook } from '../viewers/columns.js'
 import { render, type Viewers } from '../viewers/viewers.js'
 import type { SelectedTrace, Selection } from './selectedTrace.js'

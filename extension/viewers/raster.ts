@@ -1,6 +1,6 @@
 /** Makes PNG files from SVG drawings. A page that shows the notebook's outputs or its trace does the drawing. */
 import { l10n, type NotebookDocument } from 'vscode'
-import type { RasterAnswer } from '../../server/wire/editor/viewer.js'
+import type { RasterAnswer } from '../../server/common/wire/editor/viewer.js'
 import type { Viewers } from './viewers.js'
 
 /** Time limit for an answer of the page. */

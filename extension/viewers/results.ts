@@ -16,10 +16,10 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { languageId, notebookType } from '../../server/wire/editor/messages.js'
-import type { ViewerCommand, ViewerMessage } from '../../server/wire/editor/viewer.js'
-import { liveMime, outputKinds } from '../../server/wire/output.js'
-import type { CheckReport } from '../../server/wire/report.js'
+import { languageId, notebookType } from '../../server/common/wire/editor/messages.js'
+import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
+import { liveMime, outputKinds } from '../../server/common/wire/output.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
 import { failedCellBefore } from '../notebook/cellExecution.js'
 import { isFolded } from '../notebook/folding.js'
 import { showNotebook, showSource } from './columns.js'

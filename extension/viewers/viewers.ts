@@ -11,8 +11,8 @@ import {
   type WebviewPanel,
   window,
 } from 'vscode'
-import { notebookType } from '../../server/wire/editor/messages.js'
-import type { ViewerCommand, ViewerMessage } from '../../server/wire/editor/viewer.js'
+import { notebookType } from '../../server/common/wire/editor/messages.js'
+import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
 import { pageOf, type RenderCommand } from './panelPage.js'
 
 export interface Received {

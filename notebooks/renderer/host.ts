@@ -4,14 +4,20 @@
  */
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { Chart, ChartRequest, MachineOfRole, MachineRef, StatechartAt } from '../../server/wire/chart/chart.js'
-import type { GraphRequest, LaidGraph } from '../../server/wire/chart/graph.js'
-import type { ResultAge } from '../../server/wire/editor/resultAge.js'
-import type { TraceMoment, WalkFormat } from '../../server/wire/editor/viewer.js'
-import type { Exploration, WalkAnswer, WalkRequest } from '../../server/wire/exploring/exploring.js'
-import type { SimulationProgress } from '../../server/wire/simulation/simulation.js'
-import type { SourcePosition } from '../../server/wire/sourcePosition.js'
-import type { NodeId, Trace } from '../../server/wire/trace/trace.js'
+import type {
+  Chart,
+  ChartRequest,
+  MachineOfRole,
+  MachineRef,
+  StatechartAt,
+} from '../../server/common/wire/chart/chart.js'
+import type { GraphRequest, LaidGraph } from '../../server/common/wire/chart/graph.js'
+import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
+import type { TraceMoment, WalkFormat } from '../../server/common/wire/editor/viewer.js'
+import type { Exploration, WalkAnswer, WalkRequest } from '../../server/common/wire/exploring/exploring.js'
+import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
+import type { SourcePosition } from '../../server/common/wire/sourcePosition.js'
+import type { NodeId, Trace } from '../../server/common/wire/trace/trace.js'
 
 export interface Host {
   /** Whether the output is old or stale, and since when; `undefined` if it is current. */

@@ -1,5 +1,5 @@
 /** Fits texts into the available width. */
-import { isWide } from '../../server/wire/text/wideCharacters.js'
+import { isWide } from '../../server/common/wire/text/wideCharacters.js'
 
 /** Returns the width of a text in CSS pixels, in the font of the diagram's labels. */
 export type Measure = (text: string) => number

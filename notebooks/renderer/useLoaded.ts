@@ -1,6 +1,6 @@
 /** Loads a bundle that a first view does not need. It has its own Preact, and draws into an element of ours. */
 import { useEffect, useState } from 'preact/hooks'
-import { l10n } from '../../server/wire/text/l10n.js'
+import { l10n } from '../../server/common/wire/text/l10n.js'
 
 /** @returns the bundle's functions once they are loaded, or a message if they cannot be */
 export function useLoaded<Drawing extends { readonly translate: typeof l10n.use }>(

@@ -57,5 +57,5 @@ export function perRun<State>(make: () => State): () => State {
   }
 }
 
-/** By this variable, server/code/inspector.ts also knows the top-level scope of this bundle, which no analysis reads. */
+/** By this variable, server/engine/code/inspector.ts also knows the top-level scope of this bundle, which no analysis reads. */
 const statesOfRun = Symbol.for('protocol-notebook.statesOfRun')

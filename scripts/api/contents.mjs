@@ -47,7 +47,7 @@ export const topics = {
   programs: {
     title: 'Programs and logs',
     exports: 'drive cover programOnly maelstrom openLog conforms checkHistory judgeHistory',
-    sources: /driver|cover|conformance|history|\/log/,
+    sources: /programs|cover|conformance|history|\/log/,
   },
   async: {
     title: 'Async code',

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { commit } from '../server/cluster/commit.js'
 import { RedisServer } from '../server/cluster/redis.js'
 import { Workers } from '../server/cluster/workers.js'
-import { Recording } from '../server/execution/recording.js'
+import { Recording } from '../server/runtime/execution/recording.js'
 
 /** Share of the speed of two threads that two workers are to reach. */
 const goal = 0.6

@@ -5,7 +5,7 @@
  */
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { Protocol } from '../../protocols/model/index.js'
-import type { Reductions } from '../../server/search/options.js'
+import type { Reductions } from '../../server/engine/search/options.js'
 
 /** Outcome and cost of a search. */
 export interface Result {
@@ -39,7 +39,7 @@ async function checker(
   threads: number,
   memory = 16 * 2 ** 30,
 ): Promise<Result> {
-  const { check } = await import('../../server/checker/check.js')
+  const { check } = await import('../../server/engine/checker/check.js')
   const protocol = await protocolOf(model, first, second)
   const cpu = cpuSeconds()
   const { verdict, statistics } = await check(protocol, { complete: true, threads, memory })
@@ -59,7 +59,7 @@ async function fingerprints(
   [first = 1, second = 1]: readonly number[],
   threads: number,
 ): Promise<Result> {
-  const { check } = await import('../../server/checker/check.js')
+  const { check } = await import('../../server/engine/checker/check.js')
   const protocol = await protocolOf(model, first, second)
   const cpu = cpuSeconds()
   const { limits, statistics } = await check(protocol, { complete: true, threads, storage: 'fingerprints' })
@@ -84,7 +84,7 @@ async function reduced(
   reductions: Reductions,
   threads: number,
 ): Promise<Result> {
-  const { check } = await import('../../server/checker/check.js')
+  const { check } = await import('../../server/engine/checker/check.js')
   const protocol = await protocolOf(model, first, second)
   const cpu = cpuSeconds()
   const { verdict, statistics } = await check(protocol, { complete: true, reductions, threads })

@@ -24,15 +24,15 @@ import { basename, resolve } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
 import { parseNotebook } from '../../notebooks/format/index.js'
-import type { ChartRequest, StatechartAt } from '../../server/wire/chart/chart.js'
+import type { ChartRequest, StatechartAt } from '../../server/common/wire/chart/chart.js'
 import {
   cellProgress,
   interruptKernel,
   layoutChart,
   runCells,
   statechartAt,
-} from '../../server/wire/editor/messages.js'
-import { type EditedNotebook, Editor } from '../server/lsp/editor.js'
+} from '../../server/common/wire/editor/messages.js'
+import { type EditedNotebook, Editor } from '../server/frontends/lsp/editor.js'
 
 const checkout = resolve(import.meta.dirname, '../../..')
 const [path = resolve(checkout, 'notebooks/gallery/raft.protocol.md'), server] = process.argv.slice(2)

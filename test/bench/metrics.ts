@@ -27,7 +27,7 @@ import {
   uniform,
   workload,
 } from '../../protocols/model/index.js'
-import { Work } from '../../server/simulator/campaign/work.js'
+import { Work } from '../../server/tools/simulator/campaign/work.js'
 import { raftOf } from '../models/raft.js'
 
 /** Clients that send requests to a server with a service time. Each request records a metric of every kind. */

@@ -8,9 +8,9 @@
  * Default: `raft`.
  */
 import { poisson, seconds, uniform, workload } from '../../protocols/model/index.js'
-import { Random } from '../../server/search/random.js'
-import { simulate } from '../../server/simulator/simulate.js'
-import type { SimulationProgress } from '../../server/wire/simulation/simulation.js'
+import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
+import { Random } from '../../server/engine/search/random.js'
+import { simulate } from '../../server/tools/simulator/simulate.js'
 import { gossipOf } from '../models/gossip.js'
 import { growingSetOf } from '../models/growingSet.js'
 import { raftOf } from '../models/raft.js'

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { commandNames, listedOptions, rowOf, usageOf } from '../../server/terminal/arguments/table.js'
+import { commandNames, listedOptions, rowOf, usageOf } from '../../server/frontends/terminal/arguments/table.js'
 import { blocksOf, root } from './pages.js'
 
 const page = 'docs/command-line.md'

@@ -1,7 +1,7 @@
 /** The kernel that runs the examples of the manual. */
 import { join } from 'node:path'
-import { NotebookSession } from '../../server/execution/session.js'
-import type { CellOutput } from '../../server/wire/output.js'
+import type { CellOutput } from '../../server/common/wire/output.js'
+import { NotebookSession } from '../../server/runtime/execution/session.js'
 import { root } from './pages.js'
 
 /** Outputs of each cell, by its id. */

@@ -1,8 +1,8 @@
 /** Type errors in the code of notebooks. */
 import { basename, dirname, join } from 'node:path'
 import ts from 'typescript'
-import { analyseCells, moduleText } from '../../server/language/cells.js'
-import { ImportedNotebooks } from '../../server/language/types/importedNotebooks.js'
+import { analyseCells, moduleText } from '../../server/runtime/language/cells.js'
+import { ImportedNotebooks } from '../../server/runtime/language/types/importedNotebooks.js'
 import { clientsFolder } from '../protocols/drivers/clients.js'
 import { type Block, root } from './pages.js'
 

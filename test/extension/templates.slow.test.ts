@@ -10,7 +10,7 @@ import { cli } from '../bundles.js'
 import { effort, longTest, scaledTest, test } from '../effort.js'
 import { withoutCommentTexts } from '../notebooks/gallery/comments.js'
 import { clientsFolder, projectWith } from '../protocols/drivers/clients.js'
-import { Editor } from '../server/lsp/editor.js'
+import { Editor } from '../server/frontends/lsp/editor.js'
 
 const root = join(import.meta.dirname, '../../..')
 const templates = join(root, 'extension/templates')

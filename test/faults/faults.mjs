@@ -5,7 +5,7 @@
  * @property {string} file a TypeScript source, from the root of the repository
  * @property {string} replace text that occurs once in it
  * @property {string} by
- * @property {string} trap a file of `npm test` that imports the engines, such as `test/server/checker/from.test.ts`
+ * @property {string} trap a file of `npm test` that imports the engines, such as `test/server/engine/checker/from.test.ts`
  * @property {string} test its test that has to fail, by a wrong verdict and not by a changed count: part of the title
  */
 import { chance } from './planted/chance.mjs'

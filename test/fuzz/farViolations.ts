@@ -1,9 +1,9 @@
 /** Random protocols whose properties only late states decide, in threads with keys on disk, and on many machines. */
-import { Minimiser } from '../../server/traces/index.js'
+import { Minimiser } from '../../server/engine/traces/index.js'
 import { TooManyOrders } from '../reference/judging/histories.js'
-import { compareOn } from '../server/checker/cluster/randomProtocols.js'
-import { compareChosenOn } from '../server/checker/runs/chosenInThreads.js'
-import { withFarProperties } from '../server/checker/runs/farProperties.js'
+import { compareOn } from '../server/engine/checker/cluster/randomProtocols.js'
+import { compareChosenOn } from '../server/engine/checker/runs/chosenInThreads.js'
+import { withFarProperties } from '../server/engine/checker/runs/farProperties.js'
 
 /** Number of protocols of each kind for a seed of the fuzz. */
 const perSeed = 3

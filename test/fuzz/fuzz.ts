@@ -1,6 +1,6 @@
 /** Random protocols, one seed after the other, until the checker and the reference disagree. */
 import fc from 'fast-check'
-import { FastPath } from '../../server/semantics/locals/fastPath.js'
+import { FastPath } from '../../server/engine/semantics/locals/fastPath.js'
 import { type FuzzCase, fuzzCase, judge } from './fuzzCase.js'
 import { emptyTally, note, type Tally } from './tally.js'
 

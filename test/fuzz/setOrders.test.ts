@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Protocol, protocol, send } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
+import { check } from '../../server/engine/checker/check.js'
 import { agree } from '../reference/agreement.js'
 import { replay } from '../reference/replay.js'
 

@@ -12,9 +12,9 @@ import {
   seconds,
   send,
 } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/index.js'
-import { Walk } from '../../server/explorer/index.js'
-import { simulate } from '../../server/simulator/index.js'
+import { check } from '../../server/engine/checker/index.js'
+import { Walk } from '../../server/tools/explorer/index.js'
+import { simulate } from '../../server/tools/simulator/index.js'
 
 const server = setup({
   types: {

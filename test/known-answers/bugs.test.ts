@@ -1,8 +1,8 @@
 /** The benchmark's bugs are in their models, so a search that finds nothing has missed something. */
 import assert from 'node:assert/strict'
 import type { NodeId, RunStep } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
-import { replay } from '../../server/conformance/index.js'
+import { check } from '../../server/engine/checker/check.js'
+import { replay } from '../../server/tools/conformance/index.js'
 import { longTest, test } from '../effort.js'
 import { realBugs, staleRead } from '../models/bugs/bugs.js'
 

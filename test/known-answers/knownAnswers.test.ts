@@ -5,8 +5,8 @@
  */
 import assert from 'node:assert/strict'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
-import type { PropertyReport, Verdict } from '../../server/wire/report.js'
+import type { PropertyReport, Verdict } from '../../server/common/wire/report.js'
+import { check } from '../../server/engine/checker/check.js'
 import { longTest, test } from '../effort.js'
 import { alternatingBit, alternatingBitInOneNode, starts } from '../models/alternatingBit.js'
 import { changRoberts } from '../models/changRoberts.js'

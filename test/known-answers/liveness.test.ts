@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
-import type { CheckReport, PropertyReport } from '../../server/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../server/common/wire/report.js'
+import { check } from '../../server/engine/checker/check.js'
 import { longTest, test } from '../effort.js'
 import { blockingCommit, blockingCommitWithCrash } from '../models/liveness/blockingCommit.js'
 import { raftLinks } from '../models/liveness/raftLinks.js'

@@ -1,8 +1,8 @@
 /** Published results about randomised algorithms, which hold with probability 1. */
 import assert from 'node:assert/strict'
 import { choose, type Machines, type Protocol, toss } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
-import type { PropertyReport } from '../../server/wire/report.js'
+import type { PropertyReport } from '../../server/common/wire/report.js'
+import { check } from '../../server/engine/checker/check.js'
 import { test } from '../effort.js'
 import { freePhilosophers, tieBreak, walkingTokens } from '../models/liveness/randomised.js'
 import { replay } from '../reference/replay.js'

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { queue } from '../../protocols/library/index.js'
 import { exponential, seconds, workload } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/index.js'
-import { simulate } from '../../server/simulator/index.js'
+import { check } from '../../server/engine/checker/index.js'
+import { simulate } from '../../server/tools/simulator/index.js'
 import { effort, scaledTest, test } from '../effort.js'
 import { type Ask, lateCopy } from '../models/lateCopy.js'
 

@@ -4,7 +4,7 @@
  */
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol } from '../../protocols/model/index.js'
-import { only } from '../../server/checker/attempts/attempt.js'
+import { only } from '../../server/engine/checker/attempts/attempt.js'
 import type { AnyView } from '../reference/view.js'
 import { resumable, searchOptions } from './neutralOptions.js'
 import { protocolSpec } from './random/drawProtocols.js'

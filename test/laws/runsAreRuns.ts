@@ -1,9 +1,9 @@
 /** Law 3: every simulated run, and every run of plain XState actors, is a run of the check. */
 import assert from 'node:assert/strict'
 import { nodesOf, type SimulationOptions, type TimedFault, uniform } from '../../protocols/model/index.js'
-import { Random } from '../../server/search/index.js'
-import { inTask } from '../../server/semantics/index.js'
-import { simulate } from '../../server/simulator/index.js'
+import { inTask } from '../../server/engine/confinement/index.js'
+import { Random } from '../../server/engine/search/index.js'
+import { simulate } from '../../server/tools/simulator/index.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf, withActorOptions } from './random/protocols.js'
 import { forActors, runOfActors } from './support/actors.js'

@@ -30,7 +30,7 @@ for (const version of versions) {
     const ofHandlers = ['handlers', 'plainNode'].map(
       (name) => `../../out/test/protocols/library/async/${name}.slow.test.js`,
     )
-    const ofTypes = '../../out/test/server/language/hostLibs.long.test.js'
+    const ofTypes = '../../out/test/server/runtime/language/hostLibs.long.test.js'
     for (const file of ['installed.slow.test.mjs', ...ofHandlers, ofTypes]) {
       const { status, stdout, stderr } = node(file)
       assert.equal(status, 0, stdout + stderr)
@@ -41,13 +41,13 @@ for (const version of versions) {
 test('the latest Node.js hides no effect, read or variable from a check', () => {
   // These depend on how Node.js writes files, how it inspects proxies, and what V8 tells a debugger.
   const short = [
-    'semantics/effects/worldGuard',
-    'semantics/effects/application',
-    'semantics/values/orders',
-    'code/digest',
+    'engine/confinement/effects/worldGuard',
+    'engine/confinement/effects/application',
+    'engine/confinement/values/orders',
+    'engine/code/digest',
   ]
   const node = path.join(installNode(versions.at(-1)), 'node')
-  for (const name of [...short, 'semantics/reads.long']) {
+  for (const name of [...short, 'engine/semantics/reads.long']) {
     const file = path.join(import.meta.dirname, `../../out/test/server/${name}.test.js`)
     const env = { ...process.env, NODE_TEST_CONTEXT: undefined }
     if (short.includes(name)) env.PROTOCOL_NOTEBOOK_LONG = undefined

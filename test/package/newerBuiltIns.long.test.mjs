@@ -9,9 +9,9 @@ const version = '26.10.0'
 const archiveUrl = `https://nodejs.org/dist/v${version}/node-v${version}-${process.platform}-${process.arch}.tar.gz`
 
 for (const [name, title] of [
-  ['semantics/guest/newerBuiltIns', /getOrInsert.*randomUUIDv7/s],
-  ['semantics/guest/guest.long', /the built-ins are restored/],
-  ['wire/globals', /classifies every global/],
+  ['engine/confinement/guest/newerBuiltIns', /getOrInsert.*randomUUIDv7/s],
+  ['engine/confinement/guest/guest.long', /the built-ins are restored/],
+  ['common/wire/globals', /classifies every global/],
 ]) {
   test(`${name} passes on Node.js ${version}`, () => {
     const node = path.join(installProgram({ name: 'nodejs', version, archiveUrl }), 'bin', 'node')

@@ -9,7 +9,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { transformSync } from 'esbuild'
-import { commandNames } from '../../out/server/terminal/arguments/table.js'
+import { commandNames } from '../../out/server/frontends/terminal/arguments/table.js'
 import { effort, isLong } from '../../out/test/effort.js'
 import { cli, file, project } from './project.mjs'
 

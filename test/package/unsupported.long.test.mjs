@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
-import { firstNotebook } from '../../out/server/wire/editor/firstNotebook.js'
-import { Editor } from '../../out/test/server/lsp/editor.js'
+import { firstNotebook } from '../../out/server/common/wire/editor/firstNotebook.js'
+import { Editor } from '../../out/test/server/frontends/lsp/editor.js'
 import { notebook, Project, problemsIn, tarball } from './toolchains/projects.mjs'
 
 const importsDoor = "import { door } from './door.mjs'\ndoor.id"

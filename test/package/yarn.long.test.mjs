@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
-import { cellOutput, runCells, trustChanged } from '../../out/server/wire/editor/messages.js'
-import { Editor } from '../../out/test/server/lsp/editor.js'
+import { cellOutput, runCells, trustChanged } from '../../out/server/common/wire/editor/messages.js'
+import { Editor } from '../../out/test/server/frontends/lsp/editor.js'
 import { notebook, outsideCli, Project, problemsIn, tarball } from './toolchains/projects.mjs'
 
 const project = new Project('a project', {

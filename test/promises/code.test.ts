@@ -5,8 +5,8 @@ import { test } from 'node:test'
 import { compileFunction } from 'node:vm'
 import * as xstate from 'xstate'
 import { type Protocol, protocol, send } from '../../protocols/model/index.js'
-import { portableDigestOf } from '../../server/code/digest.js'
-import { Mutator } from '../../server/doubt/mutants/mutator.js'
+import { portableDigestOf } from '../../server/engine/code/digest.js'
+import { Mutator } from '../../server/tools/doubt/mutants/mutator.js'
 
 /** The code is given as text, so that no compiler formats it. */
 const evaluate = (code: string) =>

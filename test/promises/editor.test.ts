@@ -4,10 +4,10 @@ import fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { ResultStore } from '../../extension/results/resultStore.js'
-import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
-import { codeKeys } from '../../server/execution/freshness.js'
+import { cellsOfFile } from '../../server/runtime/execution/compile/importedNotebook.js'
+import { codeKeys } from '../../server/runtime/execution/freshness.js'
 import { longTest, test } from '../effort.js'
-import { Editor } from '../server/lsp/editor.js'
+import { Editor } from '../server/frontends/lsp/editor.js'
 import { recordedFile, recordedJson, releases, releasesSince } from './releases.js'
 
 /** Error code of JSON-RPC. */

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
+import { cellsOfFile } from '../../server/runtime/execution/compile/importedNotebook.js'
 import { fileOf, gallery } from '../notebooks/gallery/notebooks.js'
-import { Recording } from '../server/execution/recording.js'
+import { Recording } from '../server/runtime/execution/recording.js'
 
 /** Each line has a notebook, then its names. */
 const released = readFileSync(

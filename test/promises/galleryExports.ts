@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
-import { cellsOfFile } from '../../server/execution/compile/importedNotebook.js'
-import { declaringCells } from '../../server/language/types/importedNotebooks.js'
+import { cellsOfFile } from '../../server/runtime/execution/compile/importedNotebook.js'
+import { declaringCells } from '../../server/runtime/language/types/importedNotebooks.js'
 
 function namesExportedBy(statement: ts.Statement): string[] {
   if (ts.isExportDeclaration(statement)) {

@@ -8,16 +8,16 @@ import {
   type Option,
   rowOf,
   typeErrors,
-} from '../../server/terminal/arguments/table.js'
-import { writtenFormats } from '../../server/terminal/arguments/values.js'
-import { reporterNames } from '../../server/terminal/reporters/choices.js'
+} from '../../server/frontends/terminal/arguments/table.js'
+import { writtenFormats } from '../../server/frontends/terminal/arguments/values.js'
+import { reporterNames } from '../../server/frontends/terminal/reporters/choices.js'
 import { jsonFields } from './jsonFields.js'
 
 const repository = path.resolve(import.meta.dirname, '../../..')
 
 export function programOffer(): string {
   const { contributes } = JSON.parse(fs.readFileSync(path.join(repository, 'package.json'), 'utf8'))
-  const results = path.join(repository, 'out/server/terminal/result.d.ts')
+  const results = path.join(repository, 'out/server/frontends/terminal/result.d.ts')
   const fields = jsonFields(results, 'RunDocument')
   const sections: { readonly [title: string]: readonly string[] } = {
     'Commands and their options': commandNames.flatMap(optionLines),

@@ -45,9 +45,11 @@ write('offered.json', {
 
 /** Methods that the server handles. It sends the other messages itself. */
 async function requests() {
-  const { Editor } = await load('out/test/server/lsp/editor.js')
+  const { Editor } = await load('out/test/server/frontends/lsp/editor.js')
   const editor = await Editor.start()
-  const methods = Object.values(await load('out/server/wire/editor/messages.js')).flatMap((each) => each?.method ?? [])
+  const methods = Object.values(await load('out/server/common/wire/editor/messages.js')).flatMap(
+    (each) => each?.method ?? [],
+  )
   const known = []
   for (const method of methods) {
     const code = await editor.connection.sendRequest(method, {}).then(
@@ -82,8 +84,8 @@ for (const name of ['run.json', ...fs.readdirSync(path.join(folder, 'traces')).m
 
 // the outputs that the editor keeps, with the report of the notebook's check
 const { ResultStore } = await load('out/extension/results/resultStore.js')
-const { cellsOfFile } = await load('out/server/execution/compile/importedNotebook.js')
-const { codeKeys } = await load('out/server/execution/freshness.js')
+const { cellsOfFile } = await load('out/server/runtime/execution/compile/importedNotebook.js')
+const { codeKeys } = await load('out/server/runtime/execution/freshness.js')
 const cells = cellsOfFile(path.join(folder, notebook))
 const keys = codeKeys(cells)
 const [report] = JSON.parse(printed.replaceAll(folder, '')).notebooks[0].checks

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { after, test } from 'node:test'
 import { nodesOf, type Protocol } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
-import { readContent, writeContent } from '../../server/search/checkpoint/fileFormat.js'
-import type { CheckOptions } from '../../server/search/index.js'
-import { SearchRunner } from '../../server/search/runner.js'
-import { ForgottenOrders, now, pure } from '../../server/semantics/index.js'
-import { counters, fine, sumOf } from '../server/search/checkpoint/hiddenChanges.js'
+import { check } from '../../server/engine/checker/check.js'
+import { ForgottenOrders, now, pure } from '../../server/engine/confinement/index.js'
+import { readContent, writeContent } from '../../server/engine/search/checkpoint/fileFormat.js'
+import type { CheckOptions } from '../../server/engine/search/index.js'
+import { SearchRunner } from '../../server/engine/search/runner.js'
+import { counters, fine, sumOf } from '../server/engine/search/checkpoint/hiddenChanges.js'
 
 const folder = await fs.mkdtemp(path.join(tmpdir(), 'protocol-notebook-unrecognised-'))
 after(() => fs.rm(folder, { recursive: true }))

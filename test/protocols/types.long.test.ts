@@ -3,15 +3,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
-import { render, textOf } from '../server/language/carets.js'
+import { render, textOf } from '../server/runtime/language/carets.js'
 
 /** Imports and declarations of every fixture: a machine, and a protocol of it. */
 const given = `
 import { assign, setup } from 'xstate'
 import { broadcast, type Message, type NodeInput, oneOf, partiallySynchronous, protocol, reply, send, sync, synchronous } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
-import { frontier } from '../../server/checker/frontier/frontier.js'
-import { explore } from '../../server/explorer/explore.js'
+import { check } from '../../server/engine/checker/check.js'
+import { frontier } from '../../server/engine/checker/frontier/frontier.js'
+import { explore } from '../../server/tools/explorer/explore.js'
 
 const machine = setup({
   types: {

@@ -11,7 +11,7 @@ import {
   synchronous,
   uniform,
 } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/check.js'
+import { check } from '../../server/engine/checker/check.js'
 
 const machine = setup({}).createMachine({})
 const patient = setup({ delays: { patience: 10 } }).createMachine({

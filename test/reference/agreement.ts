@@ -1,9 +1,9 @@
 /** Compares the checker with the reference on one protocol: sizes, verdicts, lengths and traces. */
 import assert from 'node:assert/strict'
 import { type Protocol, ProtocolError } from '../../protocols/model/index.js'
-import { check } from '../../server/checker/index.js'
-import type { CheckReport } from '../../server/wire/report.js'
-import type { Trace } from '../../server/wire/trace/trace.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
+import type { Trace } from '../../server/common/wire/trace/trace.js'
+import { check } from '../../server/engine/checker/index.js'
 import { replay } from './replay.js'
 import { type Answer, type Limits, search, searchLevels } from './search.js'
 import { hasIgnoredBound, isTooTight, uncounted } from './tightBound.js'

@@ -1,9 +1,9 @@
 /** The reference searches within the bound. A check also looks beyond it, and may then change its verdicts. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../protocols/model/index.js'
-import { mergeVerdicts } from '../../server/checker/attempts/merge.js'
-import type { CheckReport } from '../../server/wire/report.js'
-import type { Trace } from '../../server/wire/trace/trace.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
+import type { Trace } from '../../server/common/wire/trace/trace.js'
+import { mergeVerdicts } from '../../server/engine/checker/attempts/merge.js'
 import { followed, replay } from './replay.js'
 import { viewOf } from './view.js'
 

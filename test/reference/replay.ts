@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict'
 import type { Action, Property, Protocol } from '../../protocols/model/index.js'
-import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage } from '../../server/wire/trace/trace.js'
+import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage } from '../../server/common/wire/trace/trace.js'
 import { isOverdrawn, isProgress, successors } from './actions.js'
 import { type Envelope, type GlobalState, idsOf, isSet } from './globalState.js'
 import { initialStates } from './initialStates.js'

@@ -3,7 +3,7 @@ import os from 'node:os'
 import { parseArgs } from 'node:util'
 
 const usage = `Usage: npm test -- [OPTION...] [NAME...], and the same for test:quick, test:long and test:faults
-  NAME         run the parts with this name, or below it: server/search, gallery, gallery:raft
+  NAME         run the parts with this name, or below it: server/engine/search, gallery, gallery:raft
   --no-build   use the existing build
   --jobs N     run N parts in parallel
   --resume     long tests: leave out the parts that have passed with the same sources`

@@ -65,7 +65,8 @@ function partsOf(files, partOf) {
 }
 
 /** Loading and warming up the engines takes longer than most quick files, so those of these folders share a process. */
-const sharingFolders = /^(server\/(checker|execution|language|lsp|search|semantics|terminal)|server|notebooks)(?=\/)/
+const sharingFolders =
+  /^(server\/\w+\/(checker|confinement|execution|language|lsp|search|semantics|terminal)|server|notebooks)(?=\/)/
 
 export function quickParts(quick = files.filter(isQuickFile)) {
   const narrow = (entries) => quickParts(quick.filter((file) => entries.includes(nameOf(file))))[0]
@@ -114,7 +115,7 @@ function longBatchOf(file) {
   const initials = initialsByFolder[folderOf(file)]?.find((range) => path.posix.basename(file)[0] <= range.at(-1))
   if (initials) return `${folderOf(file)}:${initials}`
   // The long tests of the search are too many for one part.
-  return isQuickFile(file) ? /^server\/(search\/)?\w+(?=\/)/.exec(nameOf(file))?.[0] : undefined
+  return isQuickFile(file) ? /^server\/(cluster|(engine\/search|\w+)\/\w+)(?=\/)/.exec(nameOf(file))?.[0] : undefined
 }
 
 function longBatches(sharing) {

@@ -1,5 +1,5 @@
 /** A random machine with the events that it receives, and the dice that draw them. */
-import type { Random } from '../../server/search/random.js'
+import type { Random } from '../../server/engine/search/random.js'
 
 /** A machine, its input and its events, as terms. */
 export interface Case {

@@ -1,8 +1,9 @@
 /** Compares how the product runs a machine with the judge: in a search, step by step, and in a simulation. */
 import type { EventObject } from 'xstate'
 import type { Protocol } from '../../protocols/model/index.js'
-import { ForgottenOrders, type Model, OrderMatters } from '../../server/semantics/index.js'
-import { FastPath } from '../../server/semantics/locals/fastPath.js'
+import { ForgottenOrders, OrderMatters } from '../../server/engine/confinement/index.js'
+import type { Model } from '../../server/engine/semantics/index.js'
+import { FastPath } from '../../server/engine/semantics/locals/fastPath.js'
 import type { Happening } from './case.js'
 import { type Agreed, attempt, type Difference, Found, Holding, isSameFault } from './holding.js'
 import { Living, type Moment } from './judge.js'

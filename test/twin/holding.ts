@@ -1,5 +1,5 @@
 /** Compares moments of the judge with moments of the product. */
-import { OrderMatters } from '../../server/semantics/index.js'
+import { OrderMatters } from '../../server/engine/confinement/index.js'
 import { Endless, Fault, type Moment } from './judge.js'
 import { placesOf, same, sorted } from './same.js'
 import { textOf } from './term.js'

@@ -3,7 +3,7 @@
  * context as it was. So the machine reaches equal states in which the regions were entered in different orders. The
  * order shows if several regions act on one event, because the last action wins.
  */
-import type { Random } from '../../server/search/random.js'
+import type { Random } from '../../server/engine/search/random.js'
 import type { Case } from './case.js'
 import { type Call, call } from './term.js'
 

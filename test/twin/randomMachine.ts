@@ -1,6 +1,6 @@
 /** Random statecharts with random events, as terms. */
 
-import { Random } from '../../server/search/random.js'
+import { Random } from '../../server/engine/search/random.js'
 import { type Case, Dice, type Happening } from './case.js'
 import { quietRegions } from './quietRegions.js'
 import { type Call, call } from './term.js'

@@ -3,7 +3,7 @@
  * out/test/twin/run.js` tries many more.
  */
 import assert from 'node:assert/strict'
-import { asOneCheck } from '../../server/code/perCheck.js'
+import { asOneCheck } from '../../server/engine/code/perCheck.js'
 import { effort, scaledTest } from '../effort.js'
 import { seedsFrom } from '../seeded.js'
 import { families, statecharts } from './seeds.js'

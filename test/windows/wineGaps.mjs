@@ -14,25 +14,25 @@ const needNativeCode = {
     'so is what draws maps',
     'so is what draws plots',
   ],
-  'test/server/code/otherContext.test.ts': [
+  'test/server/engine/code/otherContext.test.ts': [
     'closures can be read from another context, in which Jest runs a test and its imports',
   ],
-  'test/server/semantics/effects/addons.test.ts': ['test/server/semantics/effects/addons.test.ts'],
+  'test/server/engine/confinement/effects/addons.test.ts': ['test/server/engine/confinement/effects/addons.test.ts'],
 }
 
 const needGit = {
-  'test/server/terminal/dependencies/dependencies.test.ts': [
+  'test/server/frontends/terminal/dependencies/dependencies.test.ts': [
     'an edit concerns its own notebook, and no other whose files Git knows',
     'installed packages count as unchanged while the manifests are',
   ],
   'test/house/runner.test.mjs': ['a stopped run resumes with the parts that have not passed, until a source changes'],
-  'test/server/terminal/chosenNotebooks.test.ts': [
+  'test/server/frontends/terminal/chosenNotebooks.test.ts': [
     'changes concern the notebooks that refer to them, and those that may',
   ],
 }
 
 const needLinks = {
-  'test/server/terminal/arguments/notebookPaths.test.ts': [
+  'test/server/frontends/terminal/arguments/notebookPaths.test.ts': [
     'links are followed, and cycles give each notebook once',
     'a notebook behind a broken link is not left out',
   ],
@@ -40,8 +40,8 @@ const needLinks = {
 
 /** For a missing command, cmd.exe exits with 1, which cross-spawn relies on. Wine's exits with 9009. */
 const needCmd = {
-  'test/server/driver/drive.test.ts': ['a program that cannot start is an error'],
-  'test/server/driver/processes.test.ts': ['a command that the system refuses at once is an error of its node'],
+  'test/server/tools/programs/drive.test.ts': ['a program that cannot start is an error'],
+  'test/server/tools/programs/processes.test.ts': ['a command that the system refuses at once is an error of its node'],
 }
 
 /** @type {Record<string, string[]>} */

@@ -1,5 +1,5 @@
 /** Decides where the cell that a lens adds belongs, and what has to be imported for it. */
-import type { CellFacts } from '../../../server/wire/editor/cellFacts.js'
+import type { CellFacts } from '../../../server/common/wire/editor/cellFacts.js'
 
 const lensFunctions = ['check', 'doubt', 'explore', 'simulate'] as const
 export type LensFunction = (typeof lensFunctions)[number]

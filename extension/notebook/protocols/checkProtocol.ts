@@ -3,7 +3,7 @@
  * if there are none, adds one. Shows the result of the first.
  */
 import { commands, type Disposable, type NotebookDocument, workspace } from 'vscode'
-import { type CheckProtocol, checkProtocol } from '../../../server/wire/editor/messages.js'
+import { type CheckProtocol, checkProtocol } from '../../../server/common/wire/editor/messages.js'
 import type { Server } from '../../client.js'
 import { revealResult } from '../../viewers/results.js'
 import type { NotebookController } from '../controller.js'

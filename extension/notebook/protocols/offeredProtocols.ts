@@ -1,5 +1,5 @@
 /** Finds the protocols of a notebook that a new cell can refer to. */
-import type { CellFacts } from '../../../server/wire/editor/cellFacts.js'
+import type { CellFacts } from '../../../server/common/wire/editor/cellFacts.js'
 
 /** A line of a cell. Both count from 0, and only code cells count. */
 export interface CellLine {

@@ -1,7 +1,7 @@
 /** The commands of a protocol's lenses: each runs a cell that calls its function with a protocol, or adds one. */
 
 import { commands, type Disposable, l10n, type NotebookCell, type NotebookDocument, window, workspace } from 'vscode'
-import { type ChosenProtocol, doubtProtocol, exploreProtocol } from '../../../server/wire/editor/messages.js'
+import { type ChosenProtocol, doubtProtocol, exploreProtocol } from '../../../server/common/wire/editor/messages.js'
 import type { Server } from '../../client.js'
 import { revealResult } from '../../viewers/results.js'
 import { activeNotebook } from '../activeNotebook.js'

@@ -1,9 +1,9 @@
 /** A machine, as a drawing and as text. */
 
 import { useMemo, useRef } from 'preact/hooks'
-import type { MachineRef } from '../../../server/wire/chart/chart.js'
-import type { StateOutline } from '../../../server/wire/outline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { MachineRef } from '../../../server/common/wire/chart/chart.js'
+import type { StateOutline } from '../../../server/common/wire/outline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { useHost } from '../host.js'
 import { useWidth } from '../useSize.js'
 import { Outline } from './Outline.js'

@@ -1,8 +1,8 @@
 /** A machine as a list: the text equivalent of its drawing. */
 
-import { type Located, statesOf } from '../../../server/wire/chart/chart.js'
-import type { StateOutline } from '../../../server/wire/outline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { type Located, statesOf } from '../../../server/common/wire/chart/chart.js'
+import type { StateOutline } from '../../../server/common/wire/outline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 interface Props {
   readonly machine: StateOutline

@@ -1,6 +1,6 @@
 /** Statecharts of all machines of a check, with the exercised parts. */
 
-import type { StateOutline } from '../../../server/wire/outline.js'
+import type { StateOutline } from '../../../server/common/wire/outline.js'
 import { type Charted, useCoverage } from './charted.js'
 import { MachineChart } from './MachineChart.js'
 import { useMarkedParts } from './useMarkedParts.js'

@@ -1,10 +1,10 @@
 /** Statechart of a node beside a trace: its state after the selected step, and the transitions of that step. */
 
 import { useMemo, useState } from 'preact/hooks'
-import { activeStates, actorOf, takenIn } from '../../../server/wire/editor/activity.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { nodeText } from '../../../server/wire/text/values.js'
-import type { NodeId } from '../../../server/wire/trace/trace.js'
+import { activeStates, actorOf, takenIn } from '../../../server/common/wire/editor/activity.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { nodeText } from '../../../server/common/wire/text/values.js'
+import type { NodeId } from '../../../server/common/wire/trace/trace.js'
 import type { Reading } from '../trace/reading/reading.js'
 import { type Charted, useCoverage } from './charted.js'
 import { MachineChart } from './MachineChart.js'

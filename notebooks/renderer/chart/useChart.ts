@@ -1,7 +1,7 @@
 /** Requests the layout of a machine from the host, because ELK is too large for this page. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Chart, ChartRequest } from '../../../server/wire/chart/chart.js'
-import type { StateOutline } from '../../../server/wire/outline.js'
+import type { Chart, ChartRequest } from '../../../server/common/wire/chart/chart.js'
+import type { StateOutline } from '../../../server/common/wire/outline.js'
 import { useHost } from '../host.js'
 
 /** Requested widths are rounded to a multiple of this, so that a small resize needs no new layout. */

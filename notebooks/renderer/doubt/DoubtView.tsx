@@ -8,9 +8,9 @@ import {
   isFlaw,
   killsText,
   worstText,
-} from '../../../server/wire/doubt.js'
-import { duration, number } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+} from '../../../server/common/wire/doubt.js'
+import { duration, number } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Code } from '../report/Code.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'

@@ -1,7 +1,7 @@
 /** Asks for the name of a bookmark. */
 
 import { useState } from 'preact/hooks'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 /** @param onName called with the name, or with `undefined` if the user cancels */
 export function BookmarkForm({ name, onName }: { name: string; onName: (name: string | undefined) => void }) {

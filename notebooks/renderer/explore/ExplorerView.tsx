@@ -1,9 +1,9 @@
 /** A walk through a protocol: its diagram with the next steps, and a search for a state. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
-import type { Exploration } from '../../../server/wire/exploring/exploring.js'
-import { listed } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
+import { listed } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { useHost } from '../host.js'
 import { Details } from '../report/frame/Details.js'
 import { Heading } from '../report/frame/Heading.js'

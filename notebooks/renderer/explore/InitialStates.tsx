@@ -1,5 +1,5 @@
-import type { Exploration } from '../../../server/wire/exploring/exploring.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 interface Props {
   readonly exploration: Exploration

@@ -1,8 +1,12 @@
 /** Values of all properties at the current moment. */
 
-import { type Exploration, type PropertyValue, propertyValueText } from '../../../server/wire/exploring/exploring.js'
-import { traitsOf } from '../../../server/wire/propertyKinds.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import {
+  type Exploration,
+  type PropertyValue,
+  propertyValueText,
+} from '../../../server/common/wire/exploring/exploring.js'
+import { traitsOf } from '../../../server/common/wire/propertyKinds.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Icon, type IconName } from '../icons.js'
 
 /** Icons for the values that need attention. Only a violation is a verdict, so true and false get no icon or colour. */

@@ -1,6 +1,6 @@
 /** State of a walk, with a function that sends requests to its kernel. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Exploration, StateMap, WalkRequest } from '../../../server/wire/exploring/exploring.js'
+import type { Exploration, StateMap, WalkRequest } from '../../../server/common/wire/exploring/exploring.js'
 import { useHost } from '../host.js'
 
 /** A request about the current walk. */

@@ -6,10 +6,10 @@ import {
   budgetText,
   type FrontierProperty,
   type FrontierReport,
-} from '../../../server/wire/frontier.js'
-import { traitsOf } from '../../../server/wire/propertyKinds.js'
-import { toneOf } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+} from '../../../server/common/wire/frontier.js'
+import { traitsOf } from '../../../server/common/wire/propertyKinds.js'
+import { toneOf } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { ToneIcon } from '../report/ToneIcon.js'
 import { type Shown, TraceButton } from '../report/TraceButton.js'
 

@@ -1,10 +1,10 @@
 /** Report of a frontier: for each property, the minimal budgets that break it, with their runs. */
 
 import { useMemo } from 'preact/hooks'
-import { budgetText, type FrontierProperty, type FrontierReport } from '../../../server/wire/frontier.js'
-import { duration, number } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { limitText } from '../../../server/wire/text/smallPrint.js'
+import { budgetText, type FrontierProperty, type FrontierReport } from '../../../server/common/wire/frontier.js'
+import { duration, number } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { limitText } from '../../../server/common/wire/text/smallPrint.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'
 import { Heading } from '../report/frame/Heading.js'

@@ -1,8 +1,8 @@
 /** Entry of the file with the views that a first counterexample does not need. LazyView.tsx loads it. */
 import { type JSX, render } from 'preact'
-import type { Reports } from '../../../server/wire/output.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import type { DisplayedValue } from '../../../server/wire/value/display.js'
+import type { Reports } from '../../../server/common/wire/output.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { DisplayedValue } from '../../../server/common/wire/value/display.js'
 import { DoubtView } from '../doubt/DoubtView.js'
 import { doubtStyle } from '../doubt/doubtStyle.js'
 import { ExplorerView } from '../explore/ExplorerView.js'

@@ -1,9 +1,9 @@
 /** Coverage of the machines by the runs, and how much of it was new in the later runs. */
 
-import type { Covered } from '../../../server/wire/simulation/campaign.js'
-import type { SimulationReport } from '../../../server/wire/simulation/simulation.js'
-import { number } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Covered } from '../../../server/common/wire/simulation/campaign.js'
+import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
+import { number } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 const width = 320
 const height = 60

@@ -1,9 +1,9 @@
 /** Placeholders for plots and scenes in an output. The code that draws them is loaded when the first one is needed. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { LiveOutput } from '../../../server/wire/progress.js'
-import type { PlotGroup } from '../../../server/wire/simulation/plot.js'
-import type { SimulationReport, SweepReport } from '../../../server/wire/simulation/simulation.js'
+import type { LiveOutput } from '../../../server/common/wire/progress.js'
+import type { PlotGroup } from '../../../server/common/wire/simulation/plot.js'
+import type { SimulationReport, SweepReport } from '../../../server/common/wire/simulation/simulation.js'
 import { useHost } from '../host.js'
 import { useLoaded } from '../useLoaded.js'
 import type { Drawing } from './entry.js'

@@ -1,8 +1,8 @@
 /** Drawing of a plot, with the values at the cursor. */
 
 import type { VNode } from 'preact'
-import type { Plot } from '../../../server/wire/simulation/plot.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { Measure } from '../textWidth.js'
 import { cursorOf } from './charts/chartOf.js'
 import type { Chart, Frame, PlotView } from './charts/frame.js'

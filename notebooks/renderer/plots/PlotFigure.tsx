@@ -1,6 +1,6 @@
 /** One plot: title, drawing, legend, table and export. The drawing has a cursor and can be zoomed. */
 import { useMemo, useRef, useState } from 'preact/hooks'
-import type { Plot } from '../../../server/wire/simulation/plot.js'
+import type { Plot } from '../../../server/common/wire/simulation/plot.js'
 import { toggled } from '../toggled.js'
 import { useOwnId } from '../useOwnId.js'
 import { useMeasure, useWidth } from '../useSize.js'

@@ -1,8 +1,8 @@
 /** Several plots, side by side if there is room. Plots over time share their view. */
 
 import { useState } from 'preact/hooks'
-import { isOverTime } from '../../../server/plots/axes.js'
-import type { Plot } from '../../../server/wire/simulation/plot.js'
+import { isOverTime } from '../../../server/common/plots/axes.js'
+import type { Plot } from '../../../server/common/wire/simulation/plot.js'
 import { type PlotView, wholeView } from './charts/frame.js'
 import { PlotFigure, type SharedView } from './PlotFigure.js'
 

@@ -1,7 +1,7 @@
 /** Table with the numbers of a plot. */
 
-import { rounded } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { rounded } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { Table } from './tables.js'
 
 /** Largest number of rows on the page. The CSV file contains all. */

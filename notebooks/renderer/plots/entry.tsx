@@ -1,8 +1,12 @@
 /** Entry of the file that draws plots and scenes. The placeholders of LazyPlots.tsx load it when they need it. */
 import { render, type VNode } from 'preact'
-import type { PlotGroup } from '../../../server/wire/simulation/plot.js'
-import type { SimulationProgress, SimulationReport, SweepReport } from '../../../server/wire/simulation/simulation.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { PlotGroup } from '../../../server/common/wire/simulation/plot.js'
+import type {
+  SimulationProgress,
+  SimulationReport,
+  SweepReport,
+} from '../../../server/common/wire/simulation/simulation.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Live } from '../scenes/Live.js'
 import { sceneStyle } from '../scenes/sceneStyle.js'
 import { addAuthorsPlots } from './authorsPlots.js'

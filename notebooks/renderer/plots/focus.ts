@@ -1,9 +1,9 @@
 /** Fits a default plot over time to its run: the span in which something happens, and bins that suit the counts. */
-import { amountText } from '../../../server/plots/amounts.js'
-import { isOverTime } from '../../../server/plots/axes.js'
-import type { CurvePlot, Plot } from '../../../server/wire/simulation/plot.js'
-import type { RunRecord } from '../../../server/wire/simulation/simulation.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { amountText } from '../../../server/common/plots/amounts.js'
+import { isOverTime } from '../../../server/common/plots/axes.js'
+import type { CurvePlot, Plot } from '../../../server/common/wire/simulation/plot.js'
+import type { RunRecord } from '../../../server/common/wire/simulation/simulation.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 /** The axis is this much longer than the activity, so that the last states can be seen. */
 const spanFactor = 1.3

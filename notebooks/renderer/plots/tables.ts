@@ -1,5 +1,5 @@
 /** The numbers of a plot as a table, for the page and for CSV files. */
-import { axisTitle } from '../../../server/plots/amounts.js'
+import { axisTitle } from '../../../server/common/plots/amounts.js'
 import {
   type Axis,
   type CurvePlot,
@@ -7,7 +7,7 @@ import {
   type LanePlot,
   type Plot,
   violatedPrefix,
-} from '../../../server/wire/simulation/plot.js'
+} from '../../../server/common/wire/simulation/plot.js'
 
 export interface Table {
   readonly head: readonly string[]

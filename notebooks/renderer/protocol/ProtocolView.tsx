@@ -1,11 +1,11 @@
 /** Card of a protocol: the statechart of one role at a time. Its nodes, assumptions and properties are folded. */
 
 import { useState } from 'preact/hooks'
-import type { StateOutline } from '../../../server/wire/outline.js'
-import type { ProtocolCard } from '../../../server/wire/output.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { valueText } from '../../../server/wire/text/values.js'
-import type { JsonValue } from '../../../server/wire/trace/trace.js'
+import type { StateOutline } from '../../../server/common/wire/outline.js'
+import type { ProtocolCard } from '../../../server/common/wire/output.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { valueText } from '../../../server/common/wire/text/values.js'
+import type { JsonValue } from '../../../server/common/wire/trace/trace.js'
 import { MachineChart } from '../chart/MachineChart.js'
 import { useMarkedParts } from '../chart/useMarkedParts.js'
 import { Details } from '../report/frame/Details.js'

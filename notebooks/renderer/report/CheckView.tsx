@@ -1,8 +1,8 @@
 /** Report of a check on one screen: the verdict, then its trace or what it assumed. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
-import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
-import { scopeNotes } from '../../../server/wire/scope.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
+import { scopeNotes } from '../../../server/common/wire/scope.js'
 import {
   byUrgency,
   expectationNote,
@@ -11,11 +11,11 @@ import {
   isPlain,
   othersHold,
   scopeOfHolding,
-} from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/wire/text/smallPrint.js'
-import { unknownSummaries } from '../../../server/wire/text/unknown/summary.js'
-import type { Trace } from '../../../server/wire/trace/trace.js'
+} from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/common/wire/text/smallPrint.js'
+import { unknownSummaries } from '../../../server/common/wire/text/unknown/summary.js'
+import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'

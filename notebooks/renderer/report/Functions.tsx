@@ -1,7 +1,7 @@
 /** What the handlers and services of a check have done: their results, and the code that never ran. */
-import type { FunctionReport } from '../../../server/wire/report.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { resultTexts } from '../../../server/wire/text/results.js'
+import type { FunctionReport } from '../../../server/common/wire/report.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { resultTexts } from '../../../server/common/wire/text/results.js'
 import { Code } from './Code.js'
 
 export const Functions = ({ functions }: { functions: readonly FunctionReport[] }) => (

@@ -1,8 +1,8 @@
 /** What makes a state space large. */
 
-import { factorText, measuredText, partText, remedyText } from '../../../server/wire/largeParts.js'
-import type { CheckReport } from '../../../server/wire/report.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { factorText, measuredText, partText, remedyText } from '../../../server/common/wire/largeParts.js'
+import type { CheckReport } from '../../../server/common/wire/report.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Code } from './Code.js'
 
 export function LargeParts({ report: { large, statistics } }: { report: CheckReport }) {

@@ -1,5 +1,5 @@
 /** The properties of a check in one line. Choosing one that has a trace opens the trace. */
-import type { CheckReport } from '../../../server/wire/report.js'
+import type { CheckReport } from '../../../server/common/wire/report.js'
 import {
   byUrgency,
   expectationText,
@@ -7,8 +7,8 @@ import {
   othersHold,
   toneOf,
   verdictText,
-} from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+} from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { ToneIcon } from './ToneIcon.js'
 import type { Shown } from './TraceButton.js'
 

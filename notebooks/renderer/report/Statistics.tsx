@@ -1,10 +1,10 @@
 /** Statistics of a check: the size of the state space, and the time and memory of the search. */
 
 import type { ComponentChildren } from 'preact'
-import { type HuntReport, milestonesText } from '../../../server/wire/hunt.js'
-import type { CheckReport, ReductionReport } from '../../../server/wire/report.js'
-import { bytes, duration, number, rounded } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { type HuntReport, milestonesText } from '../../../server/common/wire/hunt.js'
+import type { CheckReport, ReductionReport } from '../../../server/common/wire/report.js'
+import { bytes, duration, number, rounded } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Code } from './Code.js'
 
 export function Statistics({ report: { statistics, limits } }: { report: CheckReport }) {

@@ -1,11 +1,11 @@
 /** Why a check has left properties unknown: three lines for each cause, and the whole story for the details. */
-import { estimateText, growthRemedyText, growthText } from '../../../server/wire/estimate.js'
-import type { CheckReport } from '../../../server/wire/report.js'
-import { capital } from '../../../server/wire/text/amounts.js'
-import { headlineOf } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { limitText } from '../../../server/wire/text/smallPrint.js'
-import { reportAbout, type UnknownSummary } from '../../../server/wire/text/unknown/summary.js'
+import { estimateText, growthRemedyText, growthText } from '../../../server/common/wire/estimate.js'
+import type { CheckReport } from '../../../server/common/wire/report.js'
+import { capital } from '../../../server/common/wire/text/amounts.js'
+import { headlineOf } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { limitText } from '../../../server/common/wire/text/smallPrint.js'
+import { reportAbout, type UnknownSummary } from '../../../server/common/wire/text/unknown/summary.js'
 import { Code } from './Code.js'
 
 interface Props {

@@ -1,8 +1,8 @@
 /** Parts of the model that were never exercised. */
 
-import type { CheckReport, VacuityReport } from '../../../server/wire/report.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { neverTaken } from '../../../server/wire/text/transitions.js'
+import type { CheckReport, VacuityReport } from '../../../server/common/wire/report.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { neverTaken } from '../../../server/common/wire/text/transitions.js'
 
 const titlesOf = (): Record<keyof VacuityReport, string> => ({
   antecedents: l10n.t('Conditions that were never true'),

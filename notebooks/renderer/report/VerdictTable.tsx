@@ -1,10 +1,10 @@
 /** Table of verdicts, with a button for each counterexample or witness. */
 
-import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
-import { storedDistanceText } from '../../../server/wire/storedReports.js'
-import { expectationText, toneOf, verdictText } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { distanceText } from '../../../server/wire/trace/reason.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
+import { storedDistanceText } from '../../../server/common/wire/storedReports.js'
+import { expectationText, toneOf, verdictText } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { distanceText } from '../../../server/common/wire/trace/reason.js'
 import { Code } from './Code.js'
 import { ToneIcon } from './ToneIcon.js'
 import { type Shown, TraceButton } from './TraceButton.js'

@@ -4,10 +4,10 @@
  */
 
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { simulatingText } from '../../../server/wire/progress.js'
-import type { Scene } from '../../../server/wire/simulation/scene.js'
-import type { SimulationProgress } from '../../../server/wire/simulation/simulation.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { simulatingText } from '../../../server/common/wire/progress.js'
+import type { Scene } from '../../../server/common/wire/simulation/scene.js'
+import type { SimulationProgress } from '../../../server/common/wire/simulation/simulation.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { ScenePlayer } from './ScenePlayer.js'
 
 interface Props {

@@ -1,8 +1,8 @@
 /** Playback of a finished run, from shortly before one of its moments. */
 
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { inSeconds } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { inSeconds } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { type Cue, startOf } from './cues.js'
 import { ScenePlayer } from './ScenePlayer.js'
 import { prefersReducedMotion } from './useClock.js'

@@ -1,9 +1,9 @@
 /** Buttons that play a scene, with its speed and the current time. */
 
 import type { ComponentChildren } from 'preact'
-import { amountText } from '../../../server/plots/amounts.js'
-import { clockTime } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { amountText } from '../../../server/common/plots/amounts.js'
+import { clockTime } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Icon } from '../icons.js'
 import { speedText } from './moment.js'
 import { type Clock, speeds } from './useClock.js'

@@ -1,7 +1,7 @@
 /** Legend of a scene: the types of its messages. */
 
-import type { Scene } from '../../../server/wire/simulation/scene.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Scene } from '../../../server/common/wire/simulation/scene.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { markOf } from '../plots/charts/markStyles.js'
 
 export function SceneKey({ scene }: { scene: Scene }) {

@@ -1,11 +1,11 @@
 /** Shows the protocol's own picture of a moment in a scene. */
 
 import { useMemo } from 'preact/hooks'
-import { unpacked } from '../../../server/wire/simulation/parts.js'
-import { fates, type Scene, type ScenePictures } from '../../../server/wire/simulation/scene.js'
-import { clockTime } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import type { Picture } from '../../../server/wire/trace/picture.js'
+import { unpacked } from '../../../server/common/wire/simulation/parts.js'
+import { fates, type Scene, type ScenePictures } from '../../../server/common/wire/simulation/scene.js'
+import { clockTime } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Picture } from '../../../server/common/wire/trace/picture.js'
 import { PictureView } from '../trace/picture/PictureView.js'
 import { colourAt } from './colourAt.js'
 import type { Moment } from './moment.js'

@@ -2,9 +2,9 @@
 
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { Scene } from '../../../server/wire/simulation/scene.js'
-import { clockTime } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Scene } from '../../../server/common/wire/simulation/scene.js'
+import { clockTime } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { BesidePicture, widthBeside } from '../trace/picture/BesidePicture.js'
 import { useWidth } from '../useSize.js'
 import { momentOf } from './moment.js'

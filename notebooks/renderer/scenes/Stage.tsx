@@ -1,8 +1,8 @@
 /** Draws a moment of a scene: the nodes in a circle, with their states, and the messages between them. */
 
-import type { Scene } from '../../../server/wire/simulation/scene.js'
-import { storedCutOff } from '../../../server/wire/storedReports.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Scene } from '../../../server/common/wire/simulation/scene.js'
+import { storedCutOff } from '../../../server/common/wire/storedReports.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { markOf } from '../plots/charts/markStyles.js'
 import { colourAt } from './colourAt.js'
 import type { Moment } from './moment.js'

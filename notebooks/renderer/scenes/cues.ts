@@ -1,6 +1,6 @@
 /** Moments of a run that are worth watching, and where and how fast their playback starts. */
-import type { Scene } from '../../../server/wire/simulation/scene.js'
-import type { RunRecord } from '../../../server/wire/simulation/simulation.js'
+import type { Scene } from '../../../server/common/wire/simulation/scene.js'
+import type { RunRecord } from '../../../server/common/wire/simulation/simulation.js'
 import { paceOf } from './moment.js'
 
 export interface Cue {

@@ -1,8 +1,8 @@
 /** Computes the visible state of a scene at a moment. */
 
-import { type Fate, fates, type Scene } from '../../../server/wire/simulation/scene.js'
-import { rounded } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { type Fate, fates, type Scene } from '../../../server/common/wire/simulation/scene.js'
+import { rounded } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 export interface Flight {
   /** Index of the message in the scene. */

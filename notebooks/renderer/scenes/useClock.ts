@@ -1,6 +1,6 @@
 /** Clock of a scene. Its time runs by itself, stands still, or is set by the user. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { Scene } from '../../../server/wire/simulation/scene.js'
+import type { Scene } from '../../../server/common/wire/simulation/scene.js'
 import type { Start } from './cues.js'
 import { happeningsOf, paceOf, quietUntil } from './moment.js'
 

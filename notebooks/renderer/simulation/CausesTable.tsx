@@ -2,10 +2,10 @@
  * Table of causes: one row for each cause of a violation, with an example run, and the checker's run if it is shorter.
  */
 
-import type { Cause } from '../../../server/wire/simulation/campaign.js'
-import { runText } from '../../../server/wire/simulation/simulatedText.js'
-import type { SimulatedProperty, SimulationReport } from '../../../server/wire/simulation/simulation.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { Cause } from '../../../server/common/wire/simulation/campaign.js'
+import { runText } from '../../../server/common/wire/simulation/simulatedText.js'
+import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { type Shown, TraceButton } from '../report/TraceButton.js'
 import { keyOf } from './causes.js'
 

@@ -1,7 +1,11 @@
 /** Table of the properties and deadlines of a simulation, with what the runs say about each. */
-import { isOfOneRun } from '../../../server/wire/simulation/simulatedText.js'
-import type { Judgement, SimulatedProperty, SimulationReport } from '../../../server/wire/simulation/simulation.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { isOfOneRun } from '../../../server/common/wire/simulation/simulatedText.js'
+import type {
+  Judgement,
+  SimulatedProperty,
+  SimulationReport,
+} from '../../../server/common/wire/simulation/simulation.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Code } from '../report/Code.js'
 import { ToneIcon } from '../report/ToneIcon.js'
 import { toneOfJudged } from './simulationHeadline.js'

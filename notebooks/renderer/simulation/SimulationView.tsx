@@ -1,11 +1,11 @@
 /** Report of a simulation: the result, a run that is short or shows a violation, and the main plot. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
-import { coverageOfRuns } from '../../../server/wire/chart/chartCoverage.js'
-import { simulatedText } from '../../../server/wire/simulation/simulatedText.js'
-import type { SimulatedProperty, SimulationReport } from '../../../server/wire/simulation/simulation.js'
-import { number } from '../../../server/wire/text/amounts.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import { coverageOfRuns } from '../../../server/common/wire/chart/chartCoverage.js'
+import { simulatedText } from '../../../server/common/wire/simulation/simulatedText.js'
+import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
+import { number } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { LazyCoverage, LazyPlots } from '../plots/LazyPlots.js'
 import { Code } from '../report/Code.js'

@@ -1,8 +1,8 @@
 /** Report of a sweep: the varied parameter, and the main plot of the results. The rest is folded. */
 
-import type { SweepReport } from '../../../server/wire/simulation/simulation.js'
-import { listed } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { SweepReport } from '../../../server/common/wire/simulation/simulation.js'
+import { listed } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { LazyPlots } from '../plots/LazyPlots.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'

@@ -3,7 +3,7 @@ import {
   firstRunOf,
   type SimulatedProperty,
   type SimulationReport,
-} from '../../../server/wire/simulation/simulation.js'
+} from '../../../server/common/wire/simulation/simulation.js'
 import type { Traces } from '../trace/useOpenTrace.js'
 
 /** Key of a run. @param cause index of the cause in its property @param by program that found the run */

@@ -1,7 +1,7 @@
 /** Result of a simulation in one line. As in a check, an expected violation is still a violation. */
-import type { SimulatedProperty, SimulationReport } from '../../../server/wire/simulation/simulation.js'
-import { type Headline, listed, type Tone } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
+import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
+import { type Headline, listed, type Tone } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 export function toneOfJudged({ judgement, asExpected }: SimulatedProperty): Tone {
   if (judgement === 'not judged' || (judgement === 'not reached' && asExpected)) return 'open'

@@ -1,10 +1,10 @@
 /** Picture of a trace: the space-time diagram with the text of its steps, as an SVG file that needs no other files. */
 
-import { type PaletteName, palettes } from '../../../server/wire/text/palettes.js'
-import { reasonOf } from '../../../server/wire/trace/reason.js'
-import { stateAfter } from '../../../server/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../server/wire/trace/trace.js'
-import { lengthSentence, loopTexts, traceTitle } from '../../../server/wire/trace/traceTexts.js'
+import { type PaletteName, palettes } from '../../../server/common/wire/text/palettes.js'
+import { reasonOf } from '../../../server/common/wire/trace/reason.js'
+import { stateAfter } from '../../../server/common/wire/trace/stepNumbers.js'
+import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { lengthSentence, loopTexts, traceTitle } from '../../../server/common/wire/trace/traceTexts.js'
 import { fitting, wrapped } from '../textWidth.js'
 import { Drawing } from '../trace/diagram/Drawing.js'
 import { drawingStyle } from '../trace/diagram/drawingStyle.js'

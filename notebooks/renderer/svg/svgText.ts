@@ -1,6 +1,6 @@
 /** Writes a drawing as an SVG file without a style sheet: all styles become attributes. */
 import { type ComponentChild, type ComponentChildren, Fragment, isValidElement, type VNode } from 'preact'
-import { markup } from '../../../server/wire/text/markup.js'
+import { markup } from '../../../server/common/wire/text/markup.js'
 import { type Cascade, type Declarations, resolved, type Styled } from './cascade.js'
 import { measureAt } from './widths.js'
 

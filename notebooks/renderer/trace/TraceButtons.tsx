@@ -1,6 +1,6 @@
 /** Buttons that open a trace in another view. They are visible without expanding the details. */
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { isRepeatable } from '../../../server/wire/trace/trace.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { isRepeatable } from '../../../server/common/wire/trace/trace.js'
 import { useHost } from '../host.js'
 import type { Viewer } from './useViewer.js'
 

@@ -72,7 +72,7 @@ export interface Advanced {
   readonly end?: Settlement
 }
 
-/** A way in which a service differs from a real one. server/wire/caveats.ts words each. */
+/** A way in which a service differs from a real one. server/common/wire/caveats.ts words each. */
 type Approximation =
   | { kind: 'orderedCalls'; names: string[] }
   | { kind: 'restartedTimeouts' | 'sampledLifetimes' }

@@ -1,5 +1,5 @@
 /** Compares a hunt with the breadth-first search by the CPU time until a planted mistake is found, on one thread. */
-import { type CheckOptions, check } from '../../../server/checker/check.js'
+import { type CheckOptions, check } from '../../../server/engine/checker/check.js'
 import { type Planted, plantedMistakes } from '../../models/planted/planted.js'
 import { twoPhaseCommit } from '../../models/twoPhaseCommit.js'
 import { isSelected, settings } from './arguments.js'

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../protocols/model/index.js'
-import { type CheckOptions, check } from '../../../server/checker/check.js'
-import type { CheckReport } from '../../../server/wire/report.js'
+import type { CheckReport } from '../../../server/common/wire/report.js'
+import { type CheckOptions, check } from '../../../server/engine/checker/check.js'
 
 /** Checks on one thread by default. The limit and the result are CPU time, which a busy machine changes the least. */
 export async function timedCheck(

@@ -1,6 +1,6 @@
 /** What the parts `bugs`, `goals` and `designs` measure. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckOptions } from '../../../server/checker/check.js'
+import type { CheckOptions } from '../../../server/engine/checker/check.js'
 import { type Bug, buriedValue, lostEntry, realBugs, staleRead } from '../../models/bugs/bugs.js'
 import { crdtDelete } from '../../models/bugs/crdtDelete.js'
 import { deepMistakes, deepRaft } from '../../models/bugs/deepRaft.js'

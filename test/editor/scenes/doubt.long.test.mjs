@@ -1,6 +1,6 @@
 /** Doubts a protocol as a user does: the lens, the report, a link to a marked line, and the palette's command. */
 import assert from 'node:assert/strict'
-import { ticketsNotebook } from '../../../out/test/server/doubt/tickets.js'
+import { ticketsNotebook } from '../../../out/test/server/tools/doubt/tickets.js'
 import { screenshot } from '../../host/browser.mjs'
 import { frameWith, until } from '../../host/looking.mjs'
 import { scene } from './scene.mjs'

@@ -1,5 +1,5 @@
 /** A reader of the tutorial who has only a keyboard. Like a person, it looks at the screen before it confirms a choice. */
-import { snippets } from '../../../out/server/language/snippets.js'
+import { snippets } from '../../../out/server/runtime/language/snippets.js'
 import { frameWith, isOnScreen, until } from '../../host/looking.mjs'
 import { renewPicture } from './pictures.mjs'
 

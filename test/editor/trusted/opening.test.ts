@@ -13,7 +13,7 @@ import {
   workspace,
 } from 'vscode'
 import { parseNotebook } from '../../../notebooks/format/index.js'
-import { languageId } from '../../../server/wire/editor/messages.js'
+import { languageId } from '../../../server/common/wire/editor/messages.js'
 import { eventually, folder, openNotebook, replaceCells, shownText, writeNotebook } from '../notebook.js'
 
 describe('opening a notebook', () => {

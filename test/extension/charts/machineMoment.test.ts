@@ -6,9 +6,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { actingAt, machineMoment } from '../../../extension/charts/machineMoment.js'
 import { protocol } from '../../../protocols/model/index.js'
-import { check } from '../../../server/checker/check.js'
-import { statesOf } from '../../../server/wire/chart/chart.js'
-import { tracesOfReport } from '../../../server/wire/outputTraces.js'
+import { statesOf } from '../../../server/common/wire/chart/chart.js'
+import { tracesOfReport } from '../../../server/common/wire/outputTraces.js'
+import { check } from '../../../server/engine/checker/check.js'
 import { client, server } from '../../models/retry.js'
 
 test('every step names who acts, and lights states and transitions that the drawn machine has', async () => {

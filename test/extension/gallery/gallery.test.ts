@@ -8,7 +8,7 @@ import { isChanged } from '../../../extension/gallery/exercises.js'
 import { editionIn, languagesOf, originalOf, readGallery } from '../../../extension/gallery/gallery.js'
 import { pageStyle } from '../../../extension/gallery/pageStyle.js'
 import { parseNotebook } from '../../../notebooks/format/index.js'
-import { nodesIn } from '../../../server/language/syntax.js'
+import { nodesIn } from '../../../server/runtime/language/syntax.js'
 import { gallery as folder, originals, translations } from '../../notebooks/gallery/notebooks.js'
 
 const read = (file: string) => readFileSync(join(folder, file), 'utf8')

@@ -2,11 +2,17 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
-import { pluralOf } from '../../../server/wire/text/amounts.js'
+import { pluralOf } from '../../../server/common/wire/text/amounts.js'
 import { read } from './manifest.js'
 
 /** Folders with texts that VS Code shows in its language. */
-const shown = ['extension', 'notebooks/renderer', 'server/debugger', 'server/lsp', 'server/wire']
+const shown = [
+  'extension',
+  'notebooks/renderer',
+  'server/common/debugger',
+  'server/frontends/lsp',
+  'server/common/wire',
+]
 
 const sourcesIn = (folder: string): ts.SourceFile[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })

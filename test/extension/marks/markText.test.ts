@@ -4,8 +4,8 @@ import { widthsOf } from '../../../extension/marks/groupWidths.js'
 import { circled, fitted, markOf, numbersText, wordsText } from '../../../extension/marks/markText.js'
 import { valuesByLine } from '../../../extension/marks/propertyValues.js'
 import { stepTable } from '../../../extension/marks/stepTable.js'
-import type { ExplainedExpression } from '../../../server/wire/trace/explanation.js'
-import type { Trace, TraceStep } from '../../../server/wire/trace/trace.js'
+import type { ExplainedExpression } from '../../../server/common/wire/trace/explanation.js'
+import type { Trace, TraceStep } from '../../../server/common/wire/trace/trace.js'
 
 test('numbers in circles, as far as there are such', () => {
   assert.equal([1, 20, 21, 35, 36, 50, 51].map(circled).join(' '), '① ⑳ ㉑ ㉟ ㊱ ㊿ (51)')

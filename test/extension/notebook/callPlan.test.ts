@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { lastRunOf, planCall } from '../../../extension/notebook/protocols/callPlan.js'
-import { factsOf } from '../../../server/language/cellFacts.js'
+import { factsOf } from '../../../server/runtime/language/cellFacts.js'
 
 const read = (...texts: string[]) => texts.map((text) => ({ ...factsOf({ id: 'cell', text }), text }))
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { offeredProtocols } from '../../../extension/notebook/protocols/offeredProtocols.js'
-import { factsOf } from '../../../server/language/cellFacts.js'
+import { factsOf } from '../../../server/runtime/language/cellFacts.js'
 
 const cells = [
   'const generals = (last: number) => protocol({ name: String(last) })\nconst three = generals(3)',

@@ -1,32 +1,32 @@
 /** Faults in judging with probability 1. */
 
-const trap = 'test/server/search/liveness/chanceTraps.test.ts'
+const trap = 'test/server/engine/search/liveness/chanceTraps.test.ts'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const chance = {
   choiceIsChance: {
-    file: 'server/search/liveness/stateDraws.ts',
+    file: 'server/engine/search/liveness/stateDraws.ts',
     replace: 'isChance: choices[depth].isChance === true',
     by: 'isChance: true',
     trap,
     test: 'a choice after a coin knows it',
   },
   delayIsDrawnAgain: {
-    file: 'server/search/liveness/endComponents.ts',
+    file: 'server/engine/search/liveness/endComponents.ts',
     replace: 'if (carried[timer] < 0) continue',
     by: 'continue',
     trap,
     test: 'a draw is not repeated within a tick',
   },
   driftIsChance: {
-    file: 'server/search/liveness/stateDraws.ts',
+    file: 'server/engine/search/liveness/stateDraws.ts',
     replace: 'if (!drawsDelays(model, node)) return []',
     by: '',
     trap,
     test: 'drift is not chance',
   },
   componentsAreRefinedOnce: {
-    file: 'server/search/liveness/endComponents.ts',
+    file: 'server/engine/search/liveness/endComponents.ts',
     replace: 'isStable = positions.refine(finer)',
     by: 'isStable = positions.refine(finer) || true',
     trap,

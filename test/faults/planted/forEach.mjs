@@ -1,10 +1,10 @@
 /** Faults in `forEach`, and in inputs that are fair by themselves. */
-const trap = 'test/server/search/liveness/forEachTraps.test.ts'
+const trap = 'test/server/engine/search/liveness/forEachTraps.test.ts'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const forEach = {
   onlyFirstInstance: {
-    file: 'server/search/liveness/liveness.ts',
+    file: 'server/engine/search/liveness/liveness.ts',
     replace: 'return instancesOf(property).map((each, instance) => {',
     by: 'return instancesOf(property).slice(0, 1).map((each, instance) => {',
     trap,
@@ -18,21 +18,21 @@ export const forEach = {
     test: 'a safety property is demanded of every instance',
   },
   lastDebtCounts: {
-    file: 'server/search/liveness/liveness.ts',
+    file: 'server/engine/search/liveness/liveness.ts',
     replace: 'isOutside: isOutside || debts.isOutside',
     by: 'isOutside: debts.isOutside',
     trap,
     test: 'a bound that cuts one instance in debt leaves the whole unknown',
   },
   weakInputIsStrong: {
-    file: 'server/search/liveness/fairLabels.ts',
+    file: 'server/engine/search/liveness/fairLabels.ts',
     replace: 'this.inputLevels[b])]',
     by: "this.inputLevels[b] === 'none' ? 'none' : 'strong')]",
     trap,
     test: 'an input that is weakly fair by itself, and comes and goes',
   },
   typeDecidesPayload: {
-    file: 'server/search/liveness/fairLabels.ts',
+    file: 'server/engine/search/liveness/fairLabels.ts',
     replace: 'this.inputLevels[b])]',
     by: "this.declaredFor('inputs', type))]",
     trap,

@@ -3,21 +3,21 @@
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const handlers = {
   replaysEqualByKeys: {
-    file: 'server/semantics/handlers/knownReplays.ts',
+    file: 'server/engine/semantics/handlers/knownReplays.ts',
     replace: '...keys, ...partsOf(fields)]',
     by: '...keys]',
     trap: 'test/protocols/library/async/traps.test.ts',
     test: 'others come between two calls, and each result has its own replay',
   },
   untakenStepsCount: {
-    file: 'server/checker/ran/functionRuns.ts',
+    file: 'server/engine/checker/ran/functionRuns.ts',
     replace: 'if (step.taken) this.#steps.push',
     by: 'this.#steps.push',
-    trap: 'test/server/checker/untested/ran.test.ts',
+    trap: 'test/server/engine/checker/untested/ran.test.ts',
     test: 'a step that is computed, and that no run takes, has not run',
   },
   replaysOutliveTheCheck: {
-    file: 'server/semantics/handlers/runtime.ts',
+    file: 'server/engine/semantics/handlers/runtime.ts',
     replace: 'getOrMake(sharedReplays(), handler,',
     by: 'getOrMake((globalThis.keptReplays ??= sharedReplays()), handler,',
     trap: 'test/protocols/library/async/sharedReplays.test.ts',

@@ -34,7 +34,7 @@ import {
   toss,
   uniform,
 } from '../../../protocols/model/index.js'
-import { createCount } from '../../../server/semantics/index.js'
+import { createCount } from '../../../server/engine/confinement/index.js'
 import { type DataSpec, dataOf } from './data.js'
 import type { HandlerSpec } from './handlers.js'
 import { logics, plainActions } from './logics.js'

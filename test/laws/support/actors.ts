@@ -2,7 +2,7 @@
 import { type AnyActor, type AnyEventObject, createActor, createMachine, fromCallback, spawnChild } from 'xstate'
 import { nodesOf } from '../../../protocols/model/index.js'
 import { eventsFor } from '../../../protocols/model/roles/anyNode.js'
-import { Random } from '../../../server/search/index.js'
+import { Random } from '../../../server/engine/search/index.js'
 import { choosing } from '../../reference/outcomes.js'
 import type { AnyView } from '../../reference/view.js'
 import { summaryOf } from '../random/properties.js'

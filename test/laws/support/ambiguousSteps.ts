@@ -1,10 +1,11 @@
 /** Finds written steps that fit two runs with different pasts. It merges no runs, unlike the code that it tests. */
 import type { RunStep } from '../../../protocols/model/index.js'
-import { EntryPaths, hiddenStepsOf, type PathStep } from '../../../server/following/index.js'
-import { StateSpace } from '../../../server/properties/index.js'
-import { Model, pure, Views, vectorsOf } from '../../../server/semantics/index.js'
-import { Replay } from '../../../server/traces/index.js'
-import type { Trace } from '../../../server/wire/trace/trace.js'
+import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { pure } from '../../../server/engine/confinement/index.js'
+import { EntryPaths, hiddenStepsOf, type PathStep } from '../../../server/engine/following/index.js'
+import { StateSpace } from '../../../server/engine/properties/index.js'
+import { Model, Views, vectorsOf } from '../../../server/engine/semantics/index.js'
+import { Replay } from '../../../server/engine/traces/index.js'
 import { summaryOf } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
 

@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict'
 import type { Fairness } from '../../../protocols/model/index.js'
-import { isNameOfHeld } from '../../../server/semantics/index.js'
-import type { NodeState, Trace, TraceMessage, TraceStep } from '../../../server/wire/trace/trace.js'
+import type { NodeState, Trace, TraceMessage, TraceStep } from '../../../server/common/wire/trace/trace.js'
+import { isNameOfHeld } from '../../../server/engine/semantics/index.js'
 import { type Place, rulesOf } from '../random/machines.js'
 import type { ProtocolSpec } from '../random/protocols.js'
 

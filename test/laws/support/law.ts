@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
 import type fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type CheckOptions, check } from '../../../server/checker/index.js'
-import { untestedFields } from '../../../server/wire/caveats.js'
-import type { CheckReport, PropertyReport } from '../../../server/wire/report.js'
+import { untestedFields } from '../../../server/common/wire/caveats.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
+import { type CheckOptions, check } from '../../../server/engine/checker/index.js'
 import type { ProtocolSpec } from '../random/protocols.js'
 
 export interface Trial {

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { protocol, send } from '../../../protocols/model/index.js'
-import { check } from '../../../server/checker/check.js'
+import { check } from '../../../server/engine/checker/check.js'
 import { agree } from '../../reference/agreement.js'
 import { Counts } from '../../seeded.js'
 

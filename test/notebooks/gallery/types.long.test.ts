@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { parseNotebook } from '../../../notebooks/format/index.js'
-import { TypeService } from '../../../server/language/types/typeServiceThread.js'
+import { TypeService } from '../../../server/runtime/language/types/typeServiceThread.js'
 import { typeService } from '../../bundles.js'
 import { fileOf, originals } from './notebooks.js'
 

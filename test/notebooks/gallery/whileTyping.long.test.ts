@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { test } from 'node:test'
-import { LookAhead } from '../../../server/execution/lookAhead.js'
+import { LookAhead } from '../../../server/runtime/execution/lookAhead.js'
 import { kernelPath } from '../../bundles.js'
-import { cellsIn } from '../../server/language/machines/gallery.js'
+import { cellsIn } from '../../server/runtime/language/machines/gallery.js'
 import { fileOf } from './notebooks.js'
 
 for (const lesson of ['two-generals', 'primary-backup', 'map-reduce', 'raft', 'two-balancers']) {

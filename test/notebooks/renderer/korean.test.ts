@@ -1,9 +1,9 @@
 /** Outputs in the language of the editor, while their reports stay English. */
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { headlineOf } from '../../../server/wire/text/headline.js'
-import { l10n } from '../../../server/wire/text/l10n.js'
-import { happeningText } from '../../../server/wire/trace/happening.js'
+import { headlineOf } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { happeningText } from '../../../server/common/wire/trace/happening.js'
 import { read } from '../../extension/localisation/manifest.js'
 import { doubleVote, sampleReports } from './samples/samples.js'
 

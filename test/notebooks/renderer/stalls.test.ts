@@ -7,7 +7,7 @@ import { notesOf } from '../../../notebooks/renderer/trace/reading/notes.js'
 import { optionsFor, viewOf } from '../../../notebooks/renderer/trace/reading/options.js'
 import { readingOf } from '../../../notebooks/renderer/trace/reading/reading.js'
 import { protocol } from '../../../protocols/model/index.js'
-import { simulate } from '../../../server/simulator/simulate.js'
+import { simulate } from '../../../server/tools/simulator/simulate.js'
 
 test('a stall is drawn as its last progress, one round, and a folded rest', async () => {
   const machine = createMachine({

@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { slotNumber, slotsOf } from '../../../notebooks/renderer/trace/reading/slots.js'
 import { statesOf } from '../../../notebooks/renderer/trace/reading/states.js'
-import { lengthText, mergedTicks, numbersText } from '../../../server/wire/trace/mergedTicks.js'
-import type { Trace } from '../../../server/wire/trace/trace.js'
+import { lengthText, mergedTicks, numbersText } from '../../../server/common/wire/trace/mergedTicks.js'
+import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { wander } from './samples/wanderings.js'
 
 const traces = fc.array(fc.nat(10_000), { maxLength: 40 }).map((choices) => wander(choices, { server: 2 }))

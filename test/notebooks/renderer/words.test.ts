@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { fittingState, innermost, roughly } from '../../../notebooks/renderer/textWidth.js'
-import { widthOf } from '../../../server/charts/texts.js'
-import { changesText, eventText, nodeText, stateText, valueText } from '../../../server/wire/text/values.js'
-import type { JsonValue } from '../../../server/wire/trace/trace.js'
+import { widthOf } from '../../../server/common/charts/texts.js'
+import { changesText, eventText, nodeText, stateText, valueText } from '../../../server/common/wire/text/values.js'
+import type { JsonValue } from '../../../server/common/wire/trace/trace.js'
 
 test('a Korean text gets as much room as it needs', () => {
   const size = 11

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { projectFolder } from '../../../protocols/drivers/project.js'
-import { importerIn } from '../../../server/execution/bundles.js'
+import { importerIn } from '../../../server/runtime/execution/bundles.js'
 
 const { clientsFolder: install } = await import(new URL('../../../../test/host/install.mjs', import.meta.url).href)
 

@@ -10,7 +10,7 @@ import {
   sequentialStore,
 } from '../../../protocols/library/maelstrom/services.js'
 import { invoke, type Message, protocol, respond, send } from '../../../protocols/model/index.js'
-import { simulate } from '../../../server/simulator/index.js'
+import { simulate } from '../../../server/tools/simulator/index.js'
 
 /** Writes and reads one key of a store in turns. */
 const user = setup({

@@ -21,7 +21,7 @@ import {
   type SequentialSpec,
   synchronous,
 } from '../../../protocols/model/index.js'
-import { check } from '../../../server/checker/index.js'
+import { check } from '../../../server/engine/checker/index.js'
 import { longTest, test } from '../../effort.js'
 
 async function verdictsOf<R extends Machines, P extends string>(

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { IsolationLevel, Outcome, SequentialSpec, WeakPromise } from '../../../protocols/model/index.js'
-import type { Operation } from '../../../server/history/index.js'
+import type { Operation } from '../../../server/engine/history/index.js'
 
 /** Must the first operation come before the second? */
 type Precedence = (one: Operation, other: Operation) => boolean

@@ -1,8 +1,8 @@
 /** The reference searches with one tick. A check goes on with finer ones, and may then change its verdicts. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { mergeVerdicts } from '../../../server/checker/attempts/merge.js'
-import { type CheckOptions, check } from '../../../server/checker/check.js'
-import type { CheckReport } from '../../../server/wire/report.js'
+import type { CheckReport } from '../../../server/common/wire/report.js'
+import { mergeVerdicts } from '../../../server/engine/checker/attempts/merge.js'
+import { type CheckOptions, check } from '../../../server/engine/checker/check.js'
 import { withinBound } from '../beyondBound.js'
 import { replay } from '../replay.js'
 

@@ -7,7 +7,7 @@ import {
   clusterPackage,
   type Task,
   type WorkOptions,
-} from '../../../server/execution/cluster/clusterPackage.js'
+} from '../../../server/runtime/execution/cluster/clusterPackage.js'
 import { longTest, test } from '../../effort.js'
 import { RedisServer, redisCluster, until } from './redis.js'
 

@@ -1,11 +1,11 @@
 /** Runs the same machine in the product. Each step starts from a stored local state, and ends in one. */
 import { type AnyStateMachine, createMachine, type EventObject } from 'xstate'
 import { type Protocol, protocol } from '../../../protocols/model/index.js'
-import type { OutcomeEvent } from '../../../server/semantics/actors/relays.js'
-import { isRelay } from '../../../server/semantics/actors/relays.js'
-import { isStoredRef, type StoredRef, treeOf } from '../../../server/semantics/actors/tree.js'
-import { Model, type Step } from '../../../server/semantics/index.js'
-import type { Timer } from '../../../server/semantics/timers/timers.js'
+import type { OutcomeEvent } from '../../../server/engine/semantics/actors/relays.js'
+import { isRelay } from '../../../server/engine/semantics/actors/relays.js'
+import { isStoredRef, type StoredRef, treeOf } from '../../../server/engine/semantics/actors/tree.js'
+import { Model, type Step } from '../../../server/engine/semantics/index.js'
+import type { Timer } from '../../../server/engine/semantics/timers/timers.js'
 import { type Facts, type Portrait, type Possible, portraitOf } from './portrait.js'
 import { eventTypes, type Family } from './randomFamily.js'
 

@@ -1,5 +1,5 @@
 /** Random machines that invoke and spawn actors, as terms. They are flat, because `../randomMachine.ts` has the deep statecharts. */
-import { Random } from '../../../server/search/random.js'
+import { Random } from '../../../server/engine/search/random.js'
 import { Dice } from '../case.js'
 import { call } from '../term.js'
 

@@ -5,9 +5,9 @@ import path from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
-import { fileAddress } from '../../../out/server/wire/editor/fileAddress.js'
-import { cellEnded, cellOutput, interruptKernel, runCells } from '../../../out/server/wire/editor/messages.js'
-import { Editor } from '../../../out/test/server/lsp/editor.js'
+import { fileAddress } from '../../../out/server/common/wire/editor/fileAddress.js'
+import { cellEnded, cellOutput, interruptKernel, runCells } from '../../../out/server/common/wire/editor/messages.js'
+import { Editor } from '../../../out/test/server/frontends/lsp/editor.js'
 import { digitsCell, shopCell, shopFiles, withCrlf, writeFiles } from './shop.mjs'
 
 const editor = await Editor.start({ trusted: true }, undefined, {

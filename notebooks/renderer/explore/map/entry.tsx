@@ -1,6 +1,6 @@
 /** Entry of the file that draws the map of a walk. LazyMap.tsx loads it. */
 import { render } from 'preact'
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { type Host, HostContext } from '../../host.js'
 import { type MapProps, MapView } from './MapView.js'
 import { mapStyle } from './mapStyle.js'

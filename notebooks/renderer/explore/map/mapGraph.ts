@@ -2,9 +2,9 @@
  * Makes a graph from a map of states: groups states into places, and hides the places behind
  * collapsed ones. Does not use the DOM.
  */
-import type { MapState, StateMap } from '../../../../server/wire/exploring/exploring.js'
-import { stateText } from '../../../../server/wire/text/values.js'
-import type { JsonValue, Trace } from '../../../../server/wire/trace/trace.js'
+import type { MapState, StateMap } from '../../../../server/common/wire/exploring/exploring.js'
+import { stateText } from '../../../../server/common/wire/text/values.js'
+import type { JsonValue, Trace } from '../../../../server/common/wire/trace/trace.js'
 
 /**
  * Rule for states that share a place. `'state'`: each state has its own. `'nodes'`: states in which every node has the

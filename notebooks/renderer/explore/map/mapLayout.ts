@@ -1,7 +1,7 @@
 /** Positions of the places and lines of a map. Does not use the DOM. */
 
-import type { GraphRequest, LaidGraph } from '../../../../server/wire/chart/graph.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import type { GraphRequest, LaidGraph } from '../../../../server/common/wire/chart/graph.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { roughly } from '../../textWidth.js'
 import type { MapGraph, MapLine, Place } from './mapGraph.js'
 

@@ -1,6 +1,6 @@
 /** Axes of plots with lines and points, and the values at the cursor. */
-import { amountText, rangeText } from '../../../../server/plots/amounts.js'
-import type { Curve, CurvePlot } from '../../../../server/wire/simulation/plot.js'
+import { amountText, rangeText } from '../../../../server/common/plots/amounts.js'
+import type { Curve, CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
 import type { Measure } from '../../textWidth.js'
 import { frameOf, type Size } from './chartFrame.js'
 import { type Chart, nearest, type PlotView } from './frame.js'

@@ -1,6 +1,6 @@
 /** Plots whose curves have a row each: the axis with the names of the rows, and the scale that all rows share. */
-import { rangeText } from '../../../../server/plots/amounts.js'
-import type { CurvePlot } from '../../../../server/wire/simulation/plot.js'
+import { rangeText } from '../../../../server/common/plots/amounts.js'
+import type { CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
 import type { Sides } from './chartFrame.js'
 
 /** Height of a row, in CSS pixels. */

@@ -1,8 +1,8 @@
 /** Scales that convert numbers to positions on the screen, and their ticks. */
 import { scaleLinear, scaleLog, scalePoint } from 'd3-scale'
-import { displayOf, percentileText } from '../../../../server/plots/amounts.js'
-import type { Axis } from '../../../../server/wire/simulation/plot.js'
-import { number } from '../../../../server/wire/text/amounts.js'
+import { displayOf, percentileText } from '../../../../server/common/plots/amounts.js'
+import type { Axis } from '../../../../server/common/wire/simulation/plot.js'
+import { number } from '../../../../server/common/wire/text/amounts.js'
 
 export interface Tick {
   readonly value: number

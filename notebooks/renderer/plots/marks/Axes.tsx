@@ -1,5 +1,5 @@
 /** Axes of a plot: ticks, grid lines and titles. */
-import { axisTitle } from '../../../../server/plots/amounts.js'
+import { axisTitle } from '../../../../server/common/plots/amounts.js'
 import type { Frame } from '../charts/frame.js'
 import type { Scale } from '../charts/scales.js'
 

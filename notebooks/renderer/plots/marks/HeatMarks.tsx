@@ -1,8 +1,8 @@
 /** Draws the cells of a heat map. */
 
-import { amountText } from '../../../../server/plots/amounts.js'
-import type { HeatPlot } from '../../../../server/wire/simulation/plot.js'
-import { number } from '../../../../server/wire/text/amounts.js'
+import { amountText } from '../../../../server/common/plots/amounts.js'
+import type { HeatPlot } from '../../../../server/common/wire/simulation/plot.js'
+import { number } from '../../../../server/common/wire/text/amounts.js'
 import type { Measure } from '../../textWidth.js'
 import type { Chart } from '../charts/frame.js'
 import { greatest, strength } from '../charts/heatChart.js'

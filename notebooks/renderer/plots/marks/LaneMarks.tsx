@@ -1,6 +1,6 @@
 /** Draws the lanes of states. */
-import type { LanePlot } from '../../../../server/wire/simulation/plot.js'
-import type { StateSpan } from '../../../../server/wire/simulation/spans.js'
+import type { LanePlot } from '../../../../server/common/wire/simulation/plot.js'
+import type { StateSpan } from '../../../../server/common/wire/simulation/spans.js'
 import type { Measure } from '../../textWidth.js'
 import type { Chart } from '../charts/frame.js'
 import { laneMarksOf } from '../charts/laneChart.js'

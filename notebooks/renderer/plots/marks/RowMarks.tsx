@@ -1,6 +1,6 @@
 /** Draws curves in rows, each as an area over its own base line. */
 import { area, curveLinear, curveStepAfter, line } from 'd3-shape'
-import type { CurvePlot } from '../../../../server/wire/simulation/plot.js'
+import type { CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
 import type { Chart } from '../charts/frame.js'
 import { rowHeight, rowRange } from '../charts/rows.js'
 

@@ -1,10 +1,10 @@
 /** Two traces side by side. Common steps appear in the same row, and differences are marked. */
 
 import { useRef, useState } from 'preact/hooks'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { happeningText } from '../../../../server/wire/trace/happening.js'
-import { numberOf, startOf } from '../../../../server/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { happeningText } from '../../../../server/common/wire/trace/happening.js'
+import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 import { useOwnId } from '../../useOwnId.js'
 import { maxHeightPx } from '../diagram/Diagram.js'

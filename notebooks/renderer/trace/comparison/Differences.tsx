@@ -1,8 +1,8 @@
 /** Table of what differs between the nodes of two states. */
-import { childRows } from '../../../../server/wire/text/children.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { nodeText, valueText } from '../../../../server/wire/text/values.js'
-import type { NodeState } from '../../../../server/wire/trace/trace.js'
+import { childRows } from '../../../../server/common/wire/text/children.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { nodeText, valueText } from '../../../../server/common/wire/text/values.js'
+import type { NodeState } from '../../../../server/common/wire/trace/trace.js'
 import { contextOf, type TraceState } from '../reading/states.js'
 
 export function Differences({ left, right }: { left: TraceState; right: TraceState }) {

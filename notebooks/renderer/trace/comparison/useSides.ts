@@ -1,6 +1,6 @@
 /** Two traces, aligned row by row, each with its own drawing. */
 import { useMemo } from 'preact/hooks'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 import { type Layout, layoutOf } from '../geometry/layout.js'
 import { alignmentOf } from '../reading/alignment.js'

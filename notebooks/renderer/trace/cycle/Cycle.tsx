@@ -1,7 +1,7 @@
 /** A dependency cycle: its transactions from top to bottom, with an arrow from each to the next and back to the first. */
-import { capital } from '../../../../server/wire/text/amounts.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import type { TraceCycle } from '../../../../server/wire/trace/trace.js'
+import { capital } from '../../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { TraceCycle } from '../../../../server/common/wire/trace/trace.js'
 
 export function Cycle({ cycle: { anomaly, edges } }: { cycle: TraceCycle }) {
   return (

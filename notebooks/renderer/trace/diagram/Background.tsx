@@ -1,7 +1,7 @@
 /** Background of the diagram: partitions, row numbers, the selected row, and the rows that decide the verdict. */
-import { walked } from '../../../../server/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { walked } from '../../../../server/common/wire/exploring/exploring.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { Icon } from '../../icons.js'
 import { type Extent, meets } from '../geometry/box.js'
 import { gutter } from '../geometry/lanes.js'

@@ -2,9 +2,9 @@
  * The space-time diagram as SVG. Only parts near the visible area are in the document, because a trace can have
  * thousands of steps. The components have no state, because pictures are also drawn without a page.
  */
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { type Extent, meets } from '../geometry/box.js'
 import type { Label } from '../geometry/labels.js'
 import type { Layout } from '../geometry/layout.js'

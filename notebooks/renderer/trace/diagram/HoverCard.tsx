@@ -1,11 +1,11 @@
 /** Card for the part under the pointer: a message with its fields and fate, or an event at a node. */
 
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { changesText, nodeText, valueText } from '../../../../server/wire/text/values.js'
-import { happeningText } from '../../../../server/wire/trace/happening.js'
-import { numberOf } from '../../../../server/wire/trace/stepNumbers.js'
-import { stuckTexts } from '../../../../server/wire/trace/stuck.js'
-import type { JsonValue, Trace } from '../../../../server/wire/trace/trace.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { changesText, nodeText, valueText } from '../../../../server/common/wire/text/values.js'
+import { happeningText } from '../../../../server/common/wire/trace/happening.js'
+import { numberOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import { stuckTexts } from '../../../../server/common/wire/trace/stuck.js'
+import type { JsonValue, Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Arrow } from '../geometry/arrows.js'
 import type { Mark } from '../geometry/marks.js'
 import { clockText } from '../reading/causality.js'

@@ -1,7 +1,7 @@
 /** The rows of the diagram as options of a list box. They lie over the drawing, and say in words what it shows. */
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { loopTexts } from '../../../../server/wire/trace/traceTexts.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { type Extent, meets } from '../geometry/box.js'
 import type { Layout } from '../geometry/layout.js'
 import { linesOf } from '../reading/stepTexts.js'

@@ -1,8 +1,8 @@
 /** Lanes of the space-time diagram: one for each node, or for each run of a handler whose runs overlap. */
 
-import { colours, type Palette } from '../../../../server/wire/chart/stateColours.js'
-import { groupBy } from '../../../../server/wire/collections.js'
-import type { NodeId, NodeState, Trace } from '../../../../server/wire/trace/trace.js'
+import { colours, type Palette } from '../../../../server/common/wire/chart/stateColours.js'
+import { groupBy } from '../../../../server/common/wire/collections.js'
+import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { ColourOf } from '../reading/colours.js'
 import type { Journey } from '../reading/journeys.js'
 import { type Runs, runsOf } from '../reading/runs.js'

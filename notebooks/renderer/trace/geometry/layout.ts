@@ -3,9 +3,9 @@
  * each slot. Does not use the DOM.
  */
 
-import { walked } from '../../../../server/wire/exploring/exploring.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { loopTexts, roundText } from '../../../../server/wire/trace/traceTexts.js'
+import { walked } from '../../../../server/common/wire/exploring/exploring.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { loopTexts, roundText } from '../../../../server/common/wire/trace/traceTexts.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
 import { type Journey, journeysOf, missedOf } from '../reading/journeys.js'

@@ -1,7 +1,7 @@
 /**
  * Partitions in the diagram: their first and last steps, and the neighbouring lanes between which messages are blocked.
  */
-import type { NodeId, Trace } from '../../../../server/wire/trace/trace.js'
+import type { NodeId, Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Lane } from './lanes.js'
 
 /** Directed links, as in a trace. */

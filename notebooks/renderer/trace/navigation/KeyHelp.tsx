@@ -29,4 +29,4 @@ export function KeyHelp({ open }: { open: boolean }) {
   )
 }
 
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'

@@ -1,5 +1,5 @@
 /** Chooses what the colours of the lanes mean: the states of the nodes, or the values of a context key. */
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { colourKeysOf } from '../reading/options.js'
 import type { Viewer } from '../useViewer.js'
 

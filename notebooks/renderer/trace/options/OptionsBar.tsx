@@ -1,7 +1,7 @@
 /** What the reader can do with a trace, and the options of its diagram. */
 
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { isRepeatable, type Trace } from '../../../../server/wire/trace/trace.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { isRepeatable, type Trace } from '../../../../server/common/wire/trace/trace.js'
 import { useHost } from '../../host.js'
 import { pageTraces, titleOf } from '../pageTraces.js'
 import type { Viewer } from '../useViewer.js'

@@ -1,5 +1,5 @@
 /** Plays a trace, step by step. */
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { type Player, speeds } from '../navigation/usePlayer.js'
 
 export function Playback({ player }: { player: Player }) {

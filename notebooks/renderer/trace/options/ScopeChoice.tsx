@@ -1,5 +1,5 @@
 /** Chooses the visible steps: all, those in the causal cone, or those that led to a step. */
-import { l10n } from '../../../../server/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { coneOf } from '../reading/options.js'
 import type { Viewer } from '../useViewer.js'
 

@@ -1,6 +1,6 @@
 /** Shows the protocol's own picture of the state after a step of a trace. */
 import { useMemo } from 'preact/hooks'
-import { stateAfter } from '../../../../server/wire/trace/stepNumbers.js'
+import { stateAfter } from '../../../../server/common/wire/trace/stepNumbers.js'
 import type { Reading } from '../reading/reading.js'
 import { PictureView } from './PictureView.js'
 

@@ -1,5 +1,5 @@
 /** Aligns two traces row by row. Common steps share a row; a step of only one trace appears beside a gap. */
-import { eventText } from '../../../../server/wire/text/values.js'
+import { eventText } from '../../../../server/common/wire/text/values.js'
 import type { Reading } from './reading.js'
 import type { Slot } from './slots.js'
 

@@ -1,12 +1,12 @@
 /** Happens-before between the steps of a trace, from the vector clocks of the report. */
-import type { NodeId, Trace } from '../../../../server/wire/trace/trace.js'
+import type { NodeId, Trace } from '../../../../server/common/wire/trace/trace.js'
 import {
   type ClockedEvent,
   clockedEvents,
   happensBefore,
   networkHost,
   type VectorClock,
-} from '../../../../server/wire/trace/vectorClocks.js'
+} from '../../../../server/common/wire/trace/vectorClocks.js'
 
 /** Order of two steps. `apart`: they are unordered, and at least one of them happens at no node. */
 export type Order = 'same' | 'before' | 'after' | 'concurrent' | 'apart'

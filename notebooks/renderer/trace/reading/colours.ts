@@ -1,7 +1,7 @@
 /** Colours of the nodes along a trace. */
-import { type Palette, paletteOf } from '../../../../server/wire/chart/stateColours.js'
-import { nodeText } from '../../../../server/wire/text/values.js'
-import type { NodeId, NodeState, Trace } from '../../../../server/wire/trace/trace.js'
+import { type Palette, paletteOf } from '../../../../server/common/wire/chart/stateColours.js'
+import { nodeText } from '../../../../server/common/wire/text/values.js'
+import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { TraceState } from './states.js'
 
 /** Palette index of a node's colour after a step; `undefined` for a node that is down, or an unknown id. */

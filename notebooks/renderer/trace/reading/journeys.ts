@@ -1,6 +1,6 @@
 /** Finds what happened to each message of a trace. Steps are numbered from 1; 0 is the initial state. */
-import { walked } from '../../../../server/wire/exploring/exploring.js'
-import type { Trace, TraceMessage } from '../../../../server/wire/trace/trace.js'
+import { walked } from '../../../../server/common/wire/exploring/exploring.js'
+import type { Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
 import { actsOn } from './states.js'
 
 /** Delivery or loss of a message. With `duplicated`, a copy of the message stays in the network. */

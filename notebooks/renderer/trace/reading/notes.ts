@@ -1,22 +1,35 @@
 /** What the diagram says beside a node: why it acted, and those of its changes that matter for the verdict. */
 
-import { actionTraits } from '../../../../server/wire/actionKinds.js'
-import { getOrMake } from '../../../../server/wire/collections.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { changesText, eventText, itemText, valueText, watcherChangesText } from '../../../../server/wire/text/values.js'
-import { actionName } from '../../../../server/wire/trace/actions.js'
+import { actionTraits } from '../../../../server/common/wire/actionKinds.js'
+import { getOrMake } from '../../../../server/common/wire/collections.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import {
+  changesText,
+  eventText,
+  itemText,
+  valueText,
+  watcherChangesText,
+} from '../../../../server/common/wire/text/values.js'
+import { actionName } from '../../../../server/common/wire/trace/actions.js'
 import {
   awaitLine,
   awaitsOf,
   failedCallText,
   isAboutFailure,
   shownChoices,
-} from '../../../../server/wire/trace/awaits.js'
-import { peersOf } from '../../../../server/wire/trace/notes/evidence.js'
-import { notedWrites } from '../../../../server/wire/trace/notes/notedWrites.js'
-import { lossText, shortValueChars, writeText } from '../../../../server/wire/trace/notes/writes.js'
-import type { Clocks, JsonValue, NodeId, Trace, TraceAction, TraceStep } from '../../../../server/wire/trace/trace.js'
-import { progressText } from '../../../../server/wire/trace/traceTexts.js'
+} from '../../../../server/common/wire/trace/awaits.js'
+import { peersOf } from '../../../../server/common/wire/trace/notes/evidence.js'
+import { notedWrites } from '../../../../server/common/wire/trace/notes/notedWrites.js'
+import { lossText, shortValueChars, writeText } from '../../../../server/common/wire/trace/notes/writes.js'
+import type {
+  Clocks,
+  JsonValue,
+  NodeId,
+  Trace,
+  TraceAction,
+  TraceStep,
+} from '../../../../server/common/wire/trace/trace.js'
+import { progressText } from '../../../../server/common/wire/trace/traceTexts.js'
 import { actsOn, contextOf } from './states.js'
 import { falseSince } from './truth.js'
 

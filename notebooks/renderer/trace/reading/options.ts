@@ -1,8 +1,8 @@
 /** Options that the user chooses for a trace. */
 
-import { nodeText, valueText } from '../../../../server/wire/text/values.js'
-import { isShown } from '../../../../server/wire/trace/shownSteps.js'
-import type { JsonValue, NodeId, NodeState, Trace, TraceMessage } from '../../../../server/wire/trace/trace.js'
+import { nodeText, valueText } from '../../../../server/common/wire/text/values.js'
+import { isShown } from '../../../../server/common/wire/trace/shownSteps.js'
+import type { JsonValue, NodeId, NodeState, Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
 import type { Reading } from './reading.js'
 import { slotsOf } from './slots.js'
 import { actsOn, contextOf, keysOf } from './states.js'

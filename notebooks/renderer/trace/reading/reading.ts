@@ -1,7 +1,7 @@
 /** A trace with the data that follows from it, computed once for all views. */
 
-import type { Palette } from '../../../../server/wire/chart/stateColours.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import type { Palette } from '../../../../server/common/wire/chart/stateColours.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { Causality } from './causality.js'
 import { type ColourOf, coloursOf } from './colours.js'
 import { type Journey, journeysOf } from './journeys.js'

@@ -1,6 +1,6 @@
 /** The runs of a handler that overlap. Each gets a lane, or a race would look like one sequence. */
-import { awaitsOf } from '../../../../server/wire/trace/awaits.js'
-import type { NodeId, Trace, TraceStep } from '../../../../server/wire/trace/trace.js'
+import { awaitsOf } from '../../../../server/common/wire/trace/awaits.js'
+import type { NodeId, Trace, TraceStep } from '../../../../server/common/wire/trace/trace.js'
 import { actsOn } from './states.js'
 
 /** A step, or the start. */

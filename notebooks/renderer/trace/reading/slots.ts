@@ -1,8 +1,8 @@
 /** Rows of the diagram. A row shows one step, or several steps together. */
 
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { numbersText } from '../../../../server/wire/trace/mergedTicks.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { numbersText } from '../../../../server/common/wire/trace/mergedTicks.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 
 export interface Slot {
   /**

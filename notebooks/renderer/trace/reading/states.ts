@@ -1,5 +1,5 @@
 /** States along a trace. Index 0 is the initial state; index k is the state after step k. */
-import type { Picture } from '../../../../server/wire/trace/picture.js'
+import type { Picture } from '../../../../server/common/wire/trace/picture.js'
 import type {
   JsonValue,
   NodeId,
@@ -7,7 +7,7 @@ import type {
   Trace,
   TraceAction,
   WatcherState,
-} from '../../../../server/wire/trace/trace.js'
+} from '../../../../server/common/wire/trace/trace.js'
 
 export interface TraceState {
   readonly nodes: { readonly [id: NodeId]: NodeState }

@@ -1,9 +1,9 @@
 /** Texts for the effects of a step. */
 
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { changesText, eventText, watcherChangesText } from '../../../../server/wire/text/values.js'
-import { happeningText } from '../../../../server/wire/trace/happening.js'
-import type { Trace, TraceStep } from '../../../../server/wire/trace/trace.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { changesText, eventText, watcherChangesText } from '../../../../server/common/wire/text/values.js'
+import { happeningText } from '../../../../server/common/wire/trace/happening.js'
+import type { Trace, TraceStep } from '../../../../server/common/wire/trace/trace.js'
 import { type Slot, slotText } from './slots.js'
 import { actsOn } from './states.js'
 

@@ -1,10 +1,10 @@
 /** Table of the messages in flight after the selected step. Changes of that step are marked. */
 
 import { useState } from 'preact/hooks'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { eventText } from '../../../../server/wire/text/values.js'
-import { numberOf } from '../../../../server/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { eventText } from '../../../../server/common/wire/text/values.js'
+import { numberOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { type Links, linksText } from '../geometry/partitions.js'
 import { inFlightAt, type Journey } from '../reading/journeys.js'
 

@@ -1,13 +1,13 @@
 /** Tables of all nodes' states after the selected step. Changes of that step are marked. */
 
 import { useMemo, useRef } from 'preact/hooks'
-import { number } from '../../../../server/wire/text/amounts.js'
-import { childRows } from '../../../../server/wire/text/children.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { nodeText, valueText, watcherText } from '../../../../server/wire/text/values.js'
-import { emittedIn, skippedIn } from '../../../../server/wire/trace/skippedActions.js'
-import { numberOf, startOf } from '../../../../server/wire/trace/stepNumbers.js'
-import type { NodeId, NodeState, Trace, WatcherState } from '../../../../server/wire/trace/trace.js'
+import { number } from '../../../../server/common/wire/text/amounts.js'
+import { childRows } from '../../../../server/common/wire/text/children.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { nodeText, valueText, watcherText } from '../../../../server/common/wire/text/values.js'
+import { emittedIn, skippedIn } from '../../../../server/common/wire/trace/skippedActions.js'
+import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import type { NodeId, NodeState, Trace, WatcherState } from '../../../../server/common/wire/trace/trace.js'
 import { useColumnStops } from '../../useColumnStops.js'
 import { contextOf, keysOf, type TraceState } from '../reading/states.js'
 

@@ -1,13 +1,13 @@
 /** The whole trace as a table, for screen readers, searching and copying. */
 
 import { useState } from 'preact/hooks'
-import { walked } from '../../../../server/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/wire/text/l10n.js'
-import { changesText, watcherChangesText } from '../../../../server/wire/text/values.js'
-import { happeningText } from '../../../../server/wire/trace/happening.js'
-import { numberOf, startOf } from '../../../../server/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
-import { lengthSentence, loopTexts } from '../../../../server/wire/trace/traceTexts.js'
+import { walked } from '../../../../server/common/wire/exploring/exploring.js'
+import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { changesText, watcherChangesText } from '../../../../server/common/wire/text/values.js'
+import { happeningText } from '../../../../server/common/wire/trace/happening.js'
+import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { lengthSentence, loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { sentText } from '../reading/stepTexts.js'
 
 /** Number of steps on a page. A trace can have thousands of steps, and only one page is in the document. */

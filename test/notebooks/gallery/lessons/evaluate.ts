@@ -1,10 +1,10 @@
 /** Evaluates a cell in this process. Of the cells above it, only the statements that it needs are run. */
 import ts from 'typescript'
-import { authorsCode } from '../../../../server/code/scripts.js'
-import { meansValue, parseCell } from '../../../../server/language/cells.js'
-import { listedBy, originalName, specifierOf } from '../../../../server/language/imports.js'
-import { changedNames } from '../../../../server/language/sideEffects/effects.js'
-import { getOrMake } from '../../../../server/wire/collections.js'
+import { getOrMake } from '../../../../server/common/wire/collections.js'
+import { authorsCode } from '../../../../server/engine/code/scripts.js'
+import { meansValue, parseCell } from '../../../../server/runtime/language/cells.js'
+import { listedBy, originalName, specifierOf } from '../../../../server/runtime/language/imports.js'
+import { changedNames } from '../../../../server/runtime/language/sideEffects/effects.js'
 import { compiled } from '../../../compiled.js'
 
 type Require = (specifier: string) => object

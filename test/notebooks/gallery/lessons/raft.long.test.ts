@@ -79,7 +79,7 @@ test('exercises 2 and 3 reject one too few, and one too many', async () => {
   await raft.assertExercise(3, ['const crashes = 1', 'const crashes = 3'])
 })
 
-// `test/server/search/proofs` has the proof for five servers.
+// `test/server/engine/search/proofs` has the proof for five servers.
 test('it is safe with two commands, which the notebook checks only on request', async () => {
   await raft.run('check(twoCommands, { reductions: { symmetry: true } })')
 })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type CheckOptions, check, type PropertyReport, type Protocol } from '../../../../server/api.js'
-import { scopeNotes } from '../../../../server/wire/scope.js'
+import { scopeNotes } from '../../../../server/common/wire/scope.js'
 import { type Lesson, lessonOf } from '../lessons/lesson.js'
 import { designs } from '../variations/designs.js'
 import { subjects } from './slips.js'

@@ -7,7 +7,7 @@ import { colourAt } from '../../../../notebooks/renderer/scenes/colourAt.js'
 import { momentOf } from '../../../../notebooks/renderer/scenes/moment.js'
 import { readingOf } from '../../../../notebooks/renderer/trace/reading/reading.js'
 import { check, plot, protocol, simulate } from '../../../../server/api.js'
-import { colours, paletteOf } from '../../../../server/wire/chart/stateColours.js'
+import { colours, paletteOf } from '../../../../server/common/wire/chart/stateColours.js'
 import { doubleVote } from '../samples/samples.js'
 
 /** It begins in its last state and skips its first, so the order of the visits is not that of the machine. */

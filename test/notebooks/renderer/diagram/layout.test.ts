@@ -8,7 +8,7 @@ import { layoutOf } from '../../../../notebooks/renderer/trace/geometry/layout.j
 import { areClear, shapeOfBox, shapeOfLine } from '../../../../notebooks/renderer/trace/geometry/shape.js'
 import { journeysOf } from '../../../../notebooks/renderer/trace/reading/journeys.js'
 import { wholeView } from '../../../../notebooks/renderer/trace/reading/view.js'
-import type { Trace } from '../../../../server/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { doubleVote, longTrace } from '../samples/samples.js'
 import { wander } from '../samples/wanderings.js'
 

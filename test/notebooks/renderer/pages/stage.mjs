@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { layoutOf } from '../../../../out/server/charts/layout.js'
+import { layoutOf } from '../../../../out/server/common/charts/layout.js'
 import { newPage, sharedBrowser } from '../../../host/browser.mjs'
 
 const here = (file) => fileURLToPath(new URL(file, import.meta.url))

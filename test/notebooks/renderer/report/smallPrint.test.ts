@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { type Protocol, protocol, synchronous } from '../../../../protocols/model/index.js'
-import { assumptionsOf } from '../../../../server/checker/index.js'
-import { type Assumption, assuming } from '../../../../server/wire/assumptions.js'
-import { briefAssumptions, warningsOf } from '../../../../server/wire/text/smallPrint.js'
+import { type Assumption, assuming } from '../../../../server/common/wire/assumptions.js'
+import { briefAssumptions, warningsOf } from '../../../../server/common/wire/text/smallPrint.js'
+import { assumptionsOf } from '../../../../server/engine/checker/index.js'
 import { sampleReports } from '../samples/samples.js'
 
 const machine = createMachine({ initial: 'idle', states: { idle: { after: { 100: 'done' } }, done: {} } })

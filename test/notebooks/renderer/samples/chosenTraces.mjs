@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseNotebook } from '../../../../out/notebooks/format/index.js'
-import { NotebookSession } from '../../../../out/server/execution/session.js'
+import { NotebookSession } from '../../../../out/server/runtime/execution/session.js'
 import { effort } from '../../../../out/test/effort.js'
 import { repository } from '../../../../scripts/locations.mjs'
 

@@ -7,7 +7,7 @@ import type {
   TraceAction,
   TraceMessage,
   TraceStep,
-} from '../../../../server/wire/trace/trace.js'
+} from '../../../../server/common/wire/trace/trace.js'
 
 /** Effect of a step on its node. */
 export interface Effect {

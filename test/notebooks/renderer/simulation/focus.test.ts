@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import { type AnyEventObject, createMachine } from 'xstate'
 import { focused, withoutIdleEnd } from '../../../../notebooks/renderer/plots/focus.js'
 import { plot, protocol, reply, send, simulate } from '../../../../server/api.js'
-import { isOverTime } from '../../../../server/plots/axes.js'
-import { plotsOf } from '../../../../server/plots/plotsOf.js'
-import type { CurvePlot } from '../../../../server/wire/simulation/plot.js'
-import { simulatedText } from '../../../../server/wire/simulation/simulatedText.js'
+import { isOverTime } from '../../../../server/common/plots/axes.js'
+import { plotsOf } from '../../../../server/common/plots/plotsOf.js'
+import type { CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
+import { simulatedText } from '../../../../server/common/wire/simulation/simulatedText.js'
 
 /** A node sends a message after each 40 ms in `waiting`. */
 function simulated(target: 'waiting' | 'done') {

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { simulationHeadline } from '../../../../notebooks/renderer/simulation/simulationHeadline.js'
 import { protocol, simulate } from '../../../../server/api.js'
-import { simulationText } from '../../../../server/text/simulation.js'
-import { coloured, plainLayout } from '../../../../server/text/style.js'
-import type { Judgement } from '../../../../server/wire/simulation/simulation.js'
+import { simulationText } from '../../../../server/common/text/simulation.js'
+import { coloured, plainLayout } from '../../../../server/common/text/style.js'
+import type { Judgement } from '../../../../server/common/wire/simulation/simulation.js'
 
 function headlineOf(...judged: readonly (readonly [Judgement, asExpected: boolean])[]) {
   const rest = { kind: 'always', text: '', seeds: [], count: 0, causes: [], compared: 0 }

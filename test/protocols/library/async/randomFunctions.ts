@@ -1,5 +1,5 @@
 /** Random async functions, as source text. Each result flows into `x`, and `x` into each call, so any other order shows. */
-import { Random } from '../../../../server/search/index.js'
+import { Random } from '../../../../server/engine/search/index.js'
 
 export type RandomFunction = (db: { ask(x: number): Promise<number> }, timers: object) => Promise<number>
 

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { fromAsync, service } from '../../../../protocols/library/index.js'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
-import { check } from '../../../../server/checker/check.js'
-import { SearchRunner } from '../../../../server/search/index.js'
-import { holdingPatches, now, reachOf, substitutionsOf } from '../../../../server/semantics/index.js'
-import { workDone } from '../../../../server/wire/workDone.js'
+import { workDone } from '../../../../server/common/wire/workDone.js'
+import { check } from '../../../../server/engine/checker/check.js'
+import { holdingPatches, now, substitutionsOf } from '../../../../server/engine/confinement/index.js'
+import { SearchRunner } from '../../../../server/engine/search/index.js'
+import { reachOf } from '../../../../server/engine/semantics/index.js'
 
 const counter = service({ n: 0 }, { read: (state) => state.n, write: (state, n: number) => void (state.n = n) })
 

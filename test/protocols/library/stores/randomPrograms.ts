@@ -1,6 +1,6 @@
 /** Random transactions on few rows, so that they conflict often. */
 import type { RowChanges, RowFilter } from '../../../../server/api.js'
-import { Random } from '../../../../server/search/random.js'
+import { Random } from '../../../../server/engine/search/random.js'
 import { type Item, levels, type Operation, type Statement } from './operations.js'
 
 export type Pick = <const T>(options: readonly T[]) => T

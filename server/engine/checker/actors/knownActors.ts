@@ -1,0 +1,53 @@
+/** The actors of each role: those that its machines name, and those that a step has started. */
+import type { AnyActorLogic, AnyStateMachine } from 'xstate'
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { stateNodes } from '../../confinement/index.js'
+import { type Logic, Logics, type Model, missingActors, type Origin } from '../../semantics/index.js'
+
+export interface RoleActors {
+  readonly role: string
+  /** Sorted by name. An actor that a step has started is listed with the logic that actually ran. */
+  readonly logics: readonly Logic[]
+}
+
+/** @param nodes nodes that have taken steps. Only they know the actors that are spawned without a name. */
+export function knownActors(protocol: Protocol, nodes: Model['nodes'] = []): RoleActors[] {
+  return Object.entries(protocol.nodes).map(([role, { machine, actors = {} }]) => {
+    const named = new Logics(actors, undefined, (child) => child)
+    addNamed(named, machine, [])
+    const started = nodes.find((node) => node.role === role)?.stepper.logics?.all ?? []
+    const others = named.all.filter(({ name, source }) =>
+      started.every((logic) => logic.name !== name && (logic.source !== source || Object.hasOwn(actors, name))),
+    )
+    return { role, logics: [...started, ...others].sort((a, b) => (a.name < b.name ? -1 : 1)) }
+  })
+}
+
+/** @param above logics of the machine and of its ancestors, the nearest first */
+function addNamed(logics: Logics, machine: AnyStateMachine, above: readonly Logic[]): void {
+  for (const origin of originsIn(machine)) {
+    // A machine may spawn itself.
+    if (above.some(({ source }) => source === origin.logic)) continue
+    try {
+      const logic = logics.of(origin, above[0])
+      if (logic.kind === 'machine') addNamed(logics, logic.source as AnyStateMachine, [logic, ...above])
+    } catch (error) {
+      // An actor that cannot be checked is refused when a step starts it.
+      if (!(error instanceof ProtocolError)) throw error
+    }
+  }
+}
+
+function originsIn(machine: AnyStateMachine): Origin[] {
+  const byName = { ...machine.implementations.actors, ...missingActors(machine) } as Record<string, AnyActorLogic>
+  const invoked = stateNodes(machine.root).flatMap((node) =>
+    [node.config.invoke ?? []].flat().map(({ src, id }): Origin => {
+      const isNamed = typeof src === 'string'
+      return { logic: isNamed ? byName[src] : src, src: isNamed ? src : undefined, id, state: node.key }
+    }),
+  )
+  const spawnable = Object.entries(byName)
+    .filter(([name]) => invoked.every(({ src }) => src !== name))
+    .map(([src, logic]): Origin => ({ logic, src, id: undefined, state: undefined }))
+  return [...invoked, ...spawnable].filter(({ logic }) => logic)
+}

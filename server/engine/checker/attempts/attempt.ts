@@ -1,0 +1,142 @@
+/** An attempt is one search, as plain data. Rules propose attempts, and only the loop runs them. */
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { type OrderRead, TimedOut } from '../../confinement/index.js'
+import type { Heir, Search, SearchOptions, ShortHorizon } from '../../search/index.js'
+import type { Orders } from '../cluster/tasks.js'
+import type { Vacuity } from '../untested/vacuity.js'
+import type { Evidence } from './evidence.js'
+import type { Thresholds } from './scheduler/thresholds.js'
+
+/** Why an attempt is made; see `purposes.ts`. */
+export type Purpose = Heir | 'asked' | 'incident' | 'sendOrder' | 'reduction' | 'verification' | 'hunt'
+
+export interface Attempt {
+  readonly purpose: Purpose
+  /** The protocol as its author wrote it, and the variant of it that is searched. */
+  readonly declared: Protocol
+  readonly protocol: Protocol
+  readonly options: SearchOptions
+  readonly premises: Premises
+  /** The search adds to it. */
+  readonly evidence: Evidence
+  readonly thresholds: Thresholds
+  /** One for the whole check. */
+  readonly vacuity: Vacuity
+  /** Set if it belongs to a strategy. The attempts that follow it up share these turns. */
+  readonly turns?: Allowance
+  /** May it, or an attempt that it follows up, run the user's code in states that no run reaches? */
+  readonly isSpeculative?: boolean
+}
+
+/** The work that an attempt may do before it has to wait; see `scheduler/turns.ts`. */
+export interface Allowance {
+  readonly isStopped: boolean
+  readonly workLeft: number
+  /** Counts work, and waits while none is left. @param search the one that has done it, unless that is a nested one */
+  spend(work: number, search?: Search): Proposals<void>
+}
+
+/** What a search takes for granted in order to merge states, until a step disproves it. */
+export interface Premises {
+  readonly ignoredOrders: Orders
+  /** Why no order is ignored. */
+  readonly orderRead?: OrderRead
+  readonly datesMatter: boolean
+  /** Why they do, if the horizon is the reason. */
+  readonly shortHorizon?: ShortHorizon
+}
+
+/** How the next attempt differs from the one that it follows up. Its `options` override the inherited ones. */
+export type Proposal = Pick<Attempt, 'purpose'> & Partial<Omit<Attempt, 'premises'>>
+
+/** A short search that has no report and no rules. Its proposer reads what it has found. */
+export interface Probe {
+  readonly bytes: number
+  /** As for an attempt. If its code does not end, `TimedOut` is thrown into the rule. */
+  readonly isSpeculative?: boolean
+  run(): Iterable<unknown>
+}
+
+/**
+ * What a rule may yield to the loop:
+ * - a proposal. The rule gets the report of that attempt, or its error is thrown.
+ * - a probe, which runs until it ends or meets a limit of the rule's attempt. With `hasGrace`, it may overrun
+ *   `seconds` a little.
+ * - `suspend`, in a pause, to suspend all attempts that share these turns. Their proposer gets `undefined`, and
+ *   continues them by yielding the same proposal again.
+ */
+export type Request = Proposal | { readonly probe: Probe; readonly hasGrace?: true } | { readonly suspend: Allowance }
+
+export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckReport | undefined>
+
+/** How a rule follows up one attempt. The members are in the order in which the loop uses them. */
+export interface FollowUp {
+  /** See {@link Search.pauseAbove}. @param searched the attempt, or its latest retry */
+  pauseAbove?(searched: Attempt): number
+  /** The search has paused, for this rule or another. @returns `true` if it need not go on */
+  onPause?(search: Search, searched: Attempt): Proposals<boolean>
+  /** The search has failed. @returns the attempt that takes its place, with the same rules and clock */
+  retry?(error: unknown, searched: Attempt): Attempt | undefined
+  /** The search or an earlier rule has failed. Rethrows what it cannot recover from. */
+  onError?(error: unknown): Proposals
+  /** Changes the report of the earlier rules without a search. */
+  amend?(report: CheckReport): CheckReport
+  /** Improves on that report by more searches. */
+  onReport?(report: CheckReport): Proposals
+}
+
+export type StrategyName =
+  | 'messageSets'
+  | 'proofs'
+  | 'macroSteps'
+  | 'deadMessages'
+  | 'symmetry'
+  | 'rising'
+  | 'hunt'
+  | 'variants'
+
+/** The scheduler of an attempt, as rules see it. */
+export interface Scheduling {
+  /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
+  readonly isLeftToOthers: boolean
+  enlist(name: StrategyName): FollowUp | undefined
+}
+
+/** @returns `undefined` if the rule does not apply to the attempt */
+export type Rule = (
+  attempt: Attempt,
+  secondsLeft: () => number | undefined,
+  scheduler: Scheduling,
+) => FollowUp | undefined
+
+/** Proposes an attempt that never waits. */
+export function* propose(proposal: Proposal): Proposals {
+  return (yield proposal)!
+}
+
+/** Returns the error of a machine or a property, for searches that may reach states which the check does not need. */
+export function* catchProtocolError<Result>(proposals: Proposals<Result>): Proposals<Result | ProtocolError> {
+  try {
+    return yield* proposals
+  } catch (error) {
+    if (error instanceof ProtocolError) return error
+    throw error
+  }
+}
+
+/** @returns `undefined` if a speculative search or probe is dropped, because the user's code does not end */
+export function* unlessTimedOut<Result>(proposals: Proposals<Result>): Proposals<Result | undefined> {
+  try {
+    return yield* proposals
+  } catch (error) {
+    if (error instanceof TimedOut) return undefined
+    throw error
+  }
+}
+
+/** The protocol with only the named properties. */
+export const only = (protocol: Protocol, names: readonly string[] | undefined): Protocol =>
+  names
+    ? { ...protocol, properties: Object.fromEntries(names.map((name) => [name, protocol.properties[name]])) }
+    : protocol

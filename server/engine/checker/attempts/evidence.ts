@@ -1,0 +1,119 @@
+import type { Faults, Protocol } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { inTask, type SliceRunner, TimedOut, unlimited } from '../../confinement/index.js'
+import { type BorderFacts, Grain, readsOnTicksOnly, type SearchRunner } from '../../search/index.js'
+import { coarsestTick, type Model } from '../../semantics/index.js'
+import { exhaustive } from './merge.js'
+import { Obstacles } from './obstacles.js'
+
+/** What the searches of one variant of a protocol have found out, besides their reports. Rules decide by it. */
+export interface Evidence {
+  readonly borders: Borders
+  readonly obstacles: Obstacles
+  /** Did a search merge states that differ only in absolute time, or in the size of growing numbers? */
+  isRelative?: boolean
+  /** May a timer overtake another one between two ticks? */
+  hasTies?: boolean
+  /** Was a timer's firing interval rounded outward to whole ticks? */
+  isRounded?: boolean
+  /** Does a machine or a monitor act on a strict comparison of times, such as `readClock() > until`? */
+  isStrict?: boolean
+  /** The reached local states, with times erased (see {@link Grain.outlines}). None if machines read no clocks. */
+  outlines?: ReadonlySet<string>
+  /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
+  grain?: number
+  /** The levels of the last search, if it was breadth-first and kept all states in memory as they are. */
+  levelEnds?: readonly number[]
+  /** The properties that macro steps have decided. Their attempt has looked beyond the bound itself. */
+  decidedByMacroSteps?: readonly string[]
+}
+
+export const noEvidence = (protocol: Protocol): Evidence => ({
+  borders: new Borders(protocol),
+  obstacles: new Obstacles(),
+})
+
+/** What the searches of one protocol have seen at its bound. */
+export class Borders {
+  readonly facts: BorderFacts[] = []
+  /** The model of the latest search, which has most steps cached. */
+  model: Model | undefined
+  isRelative = false
+
+  constructor(readonly protocol: Protocol) {}
+
+  /** The most that `within` has read of the messages in flight. */
+  get read(): BorderFacts['read'] {
+    return (['contents', 'count'] as const).find((what) => this.facts.some(({ read }) => read === what))
+  }
+
+  learn(model: Model, facts: readonly BorderFacts[], isRelative = false): void {
+    this.facts.push(...facts)
+    if (model.protocol !== this.protocol) return
+    this.model = model
+    this.isRelative = isRelative
+  }
+
+  has(fact: 'violated' | 'unjudged', name: string): boolean {
+    return this.facts.some((facts) => facts[fact].includes(name))
+  }
+}
+
+export const hasTies = (model: Model): boolean =>
+  model.localStates.table.timerLists.ties.found && hasStepsBetweenTicks(model)
+
+/** Records what a search has shown: above all, the assumptions about time on which its verdicts rest. */
+export async function gatherEvidence(
+  evidence: Evidence,
+  runner: SearchRunner,
+  report: Pick<CheckReport, 'properties'>,
+  speculate = unlimited,
+) {
+  const { search } = runner
+  const { model } = search
+  evidence.borders.learn(model, [search.border.facts], search.isRelative)
+  evidence.levelEnds = search.shortest && search.store.isIndexed && !model.relative ? search.levelEnds : undefined
+  evidence.isRounded ||= search.stepFacts.rounding !== undefined
+  const open = exhaustive(report)
+  if (open.length === 0) return
+  evidence.isRelative ||= search.isRelative
+  evidence.hasTies ||= hasTies(model)
+  if (!model.times || (evidence.grain === undefined && (await inTask(() => readsOnTicksOnly(search, open))))) return
+  const { tick, timing } = model.clock!
+  const declared = coarsestTick(model.protocol, timing)
+  const grain = new Grain(search, open, evidence.grain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
+  const cut = tick > 1 && (await probeGrain(runner, grain, speculate))
+  evidence.grain = cut ? 1 : grain.ms
+  evidence.isStrict = grain.isStrict
+  evidence.outlines = tick > 1 ? grain.outlines() : undefined
+}
+
+/** @returns whether the probe was cut, by a limit or because the user's code does not end with other times */
+async function probeGrain(runner: SearchRunner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
+  try {
+    return (await runner.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
+  } catch (error) {
+    if (error instanceof TimedOut && error.isStuck) return true
+    throw error
+  }
+}
+
+/** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */
+function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates }: Model): boolean {
+  const { crash, partition, byzantine } = protocol.faults
+  const causesSteps: Record<keyof Faults, unknown> = {
+    crash: crash?.max && crash.restart !== false,
+    partition: partition?.max,
+    byzantine,
+    storage: false,
+    clockSkew: false,
+  }
+  return Boolean(
+    protocol.timing.kind !== 'synchronous' ||
+      localStates.table.timerLists.ties.hasInexact ||
+      (clock!.delta > 0 && envelopes.all.length > 0) ||
+      inputs.length > 0 ||
+      Object.values(causesSteps).some(Boolean) ||
+      protocol.membership,
+  )
+}

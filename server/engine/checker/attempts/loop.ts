@@ -1,0 +1,287 @@
+/** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
+import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
+import { inTask, now, pure, type SliceRunner, Slices, Speculation } from '../../confinement/index.js'
+import { defaultMemory, graceAfter, optionsFor, planOf, type SearchOptions, SearchRunner } from '../../search/index.js'
+import { Model } from '../../semantics/index.js'
+import { growthOfTime } from '../advice/shortHorizon.js'
+import { SizeAdvisor } from '../advice/sizeAdvisor.js'
+import { forgottenOf } from '../cluster/checkpoint.js'
+import { checkOnCluster } from '../cluster/clusterCheck.js'
+import type { Cluster } from '../cluster/tasks.js'
+import { type HunterPool, huntTogether } from '../hunting/together.js'
+import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
+import { concludeSearch, withPremises } from './conclusion.js'
+import { EarnedVerdicts } from './earned.js'
+import { PathJudging } from './pathJudging.js'
+import { JointProgress } from './progress.js'
+import { purposes } from './purposes.js'
+import { retryTimeout } from './rules/retryTimeout.js'
+import { Scheduler } from './scheduler/scheduler.js'
+import { takeTurns } from './scheduler/turns.js'
+
+/** Threads and machines that help with a check. */
+export interface Helpers {
+  /** Receives a sentence for each piece of housekeeping that fails in any search of the check. */
+  readonly warnings: Set<string>
+  /** Other threads, which take part if the check is a hunt. */
+  readonly hunters?: HunterPool
+  /** Connects to other machines, if the option `cluster` asks for them. @returns `undefined` if there can be none */
+  readonly machines: () => Promise<Cluster | undefined>
+}
+
+/** Limits that the next check may get past with the same checkpoint. */
+const resumable: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
+
+/** Without a plain search before it, nothing tells how long the first steps take, which analyse the user's code. */
+const uncalibratedTimeoutMs = 5000
+
+/** Work on an attempt, which stops whenever a rule proposes another one. See {@link Proposals}. */
+type Work = AsyncGenerator<Request, CheckReport, CheckReport | undefined>
+type Result<Report> = { readonly report: Report } | { readonly error: unknown }
+
+/** An attempt that has begun. */
+class OpenAttempt {
+  readonly started = now()
+  readonly followUps: readonly FollowUp[]
+  readonly scheduler: Scheduler
+  /** Time spent on verifying a checkpoint, which does not count towards the limit. */
+  resumingSeconds = 0
+  hasProposed = false
+  /** One for the whole check. */
+  readonly speculation: Speculation
+
+  constructor(
+    readonly attempt: Attempt,
+    proposer?: OpenAttempt,
+  ) {
+    const timeoutMs = needsTimeout(attempt) ? uncalibratedTimeoutMs : undefined
+    this.speculation = proposer?.speculation ?? new Speculation(() => this.secondsLeft, timeoutMs)
+    const rules = [takeTurns, retryTimeout, ...purposes[attempt.purpose].rules]
+    const scheduler = new Scheduler(attempt, () => this.secondsLeft)
+    this.scheduler = scheduler
+    this.followUps = [...rules.flatMap((rule) => rule(attempt, () => this.secondsLeft, scheduler) ?? []), scheduler]
+  }
+
+  get #spentSeconds(): number {
+    return (this.attempt.options.spentSeconds ?? 0) + (now() - this.started) / 1000 - this.resumingSeconds
+  }
+
+  get secondsLeft(): number | undefined {
+    const { seconds } = this.attempt.options
+    return seconds && Math.max(0, seconds - this.#spentSeconds)
+  }
+
+  /** Completes a proposal with what it inherits from this attempt. */
+  accept(proposal: Proposal): Attempt {
+    const { inherits, isSpeculative = this.attempt.isSpeculative } = purposes[proposal.purpose]
+    const inherited = inherits ? optionsFor(inherits, this.attempt.options) : this.attempt.options
+    // All attempts share the time of the check, unless they have a limit of their own.
+    const sharesTime = inherited.seconds !== undefined && proposal.options?.seconds === undefined
+    const spentSeconds = sharesTime ? this.#spentSeconds : 0
+    const options = { ...inherited, spentSeconds, ...proposal.options }
+    return { ...this.attempt, isSpeculative, ...proposal, options }
+  }
+
+  /** Other work has no limit, and shows how slow the protocol and the machine are. */
+  runnerFor(isSpeculative = false): SliceRunner {
+    return (work) => (isSpeculative ? this.speculation.run(work) : this.speculation.calibrate(work))
+  }
+
+  async runProbe(probe: Probe, hasGrace = false): Promise<void> {
+    const { signal, memory = defaultMemory, seconds = Number.POSITIVE_INFINITY } = this.attempt.options
+    const maxSeconds = seconds + (hasGrace ? graceAfter(seconds) : 0)
+    let isOver = false
+    const untilOver = function* () {
+      for (const _ of probe.run()) {
+        if (isOver) return
+        yield
+      }
+    }
+    await new Slices(() => {
+      isOver = signal?.aborted || this.#spentSeconds >= maxSeconds || probe.bytes > memory
+    }, this.runnerFor(probe.isSpeculative)).run(untilOver())
+  }
+}
+
+export class AttemptLoop {
+  /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
+  #keptCheckpoint: SearchRunner['checkpoint']
+  readonly #earned = new EarnedVerdicts()
+  readonly #progress = new JointProgress()
+
+  constructor(readonly helpers: Helpers) {}
+
+  /** Runs an attempt, and all that follow from it. */
+  async run(first: Attempt): Promise<CheckReport> {
+    const begin = (attempt: Attempt, proposal: Proposal, proposer?: OpenAttempt) => {
+      const open = new OpenAttempt(attempt, proposer)
+      return { proposal, open, work: this.#settle(open) }
+    }
+    // Each attempt on the stack needs the result of the one above it.
+    const stack = [begin(first, first)]
+    const waiting = new Map<Proposal, typeof stack>()
+    let result: Result<CheckReport | undefined> = { report: undefined }
+    for (let top = stack.pop(); top; top = stack.pop()) {
+      try {
+        const step: IteratorResult<Request, CheckReport> =
+          'error' in result ? await top.work.throw(result.error) : await top.work.next(result.report)
+        result = { report: step.done ? step.value : undefined }
+        if (step.done) continue
+        const request = step.value
+        stack.push(top)
+        if ('suspend' in request) {
+          const suspended = stack.splice(stack.findIndex(({ open }) => open.attempt.turns === request.suspend))
+          waiting.set(suspended[0].proposal, suspended)
+          continue
+        }
+        top.open.hasProposed = true
+        if ('probe' in request) await top.open.runProbe(request.probe, request.hasGrace)
+        else stack.push(...(takeOut(waiting, request) ?? [begin(top.open.accept(request), request, top.open)]))
+      } catch (error) {
+        result = { error }
+      }
+    }
+    if ('error' in result) throw result.error
+    const report = result.report!
+    this.#earned.assertCovers(report)
+    if (!report.limits.some(({ limit }) => resumable.includes(limit))) await this.#keptCheckpoint?.remove()
+    this.#warn(this.#keptCheckpoint?.warnings ?? [])
+    return report
+  }
+
+  /** Searches until no rule asks for a retry, then passes the result through the rules. */
+  async *#settle(open: OpenAttempt): Work {
+    let result: Result<CheckReport> | undefined
+    for (let searched = open.attempt; !result; ) {
+      try {
+        const report = yield* this.#search(open, searched)
+        this.#earned.add(report)
+        result = { report }
+      } catch (error) {
+        let retry: Attempt | undefined
+        for (const followUp of open.followUps) retry ??= followUp.retry?.(error, searched)
+        if (retry) searched = retry
+        else result = { error }
+      }
+    }
+    // The report of a resumed search also counts the time of earlier checks.
+    const countedFrom = 'report' in result ? now() - 1000 * result.report.statistics.seconds : open.started
+    for (const followUp of open.followUps) result = yield* inTasks(applyRule(followUp, result))
+    if ('error' in result) throw result.error
+    const { report } = result
+    if (!open.hasProposed) return report
+    const seconds = Math.max(report.statistics.seconds, (now() - countedFrom) / 1000)
+    return { ...report, statistics: { ...report.statistics, seconds } }
+  }
+
+  async *#search(open: OpenAttempt, attempt: Attempt): Work {
+    try {
+      return yield* this.#searchWith(open, attempt, {
+        ...searchOptionsOf(attempt),
+        progress: this.#progress.begin(attempt),
+      })
+    } finally {
+      this.#progress.end(attempt)
+    }
+  }
+
+  /** One search: on a cluster, with other hunters, or here. */
+  async *#searchWith(open: OpenAttempt, attempt: Attempt, options: SearchOptions): Work {
+    const { hunters, machines, warnings } = this.helpers
+    const { protocol, premises } = attempt
+    // Refuse what a cluster cannot do before connecting to it.
+    if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
+    const cluster = options.cluster && (await machines())
+    const isVerified = attempt.purpose === 'verification' || attempt.options.reductions === 'verify'
+    if (hunters && options.order === 'hunt' && !isVerified && !options.takesTurns)
+      return huntTogether(hunters, options, (own) =>
+        new AttemptLoop({ machines, warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
+      )
+    const forgotten = forgottenOf(protocol, premises.ignoredOrders)
+    const { started, followUps } = open
+    if (cluster) {
+      const report = await checkOnCluster(cluster, protocol, options, forgotten, started, attempt, warnings)
+      return withPremises(report, attempt)
+    }
+    const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
+    const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.turns, growing, open.scheduler)
+    const runSlice = open.runnerFor(needsTimeout(attempt))
+    const runner = await SearchRunner.begin(
+      protocol,
+      options,
+      forgotten,
+      premises.datesMatter,
+      started,
+      advisor,
+      runSlice,
+    )
+    try {
+      if (runner.checkpoint) {
+        runner.checkpoint.orderRead = premises.orderRead
+        runner.checkpoint.shortHorizon = premises.shortHorizon
+      }
+      const paths = new PathJudging(runner, attempt.thresholds)
+      const nextPause = () =>
+        Math.min(paths.pauseAbove, ...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
+      let ended = await runner.run(nextPause())
+      while (ended === 'paused') {
+        if ((await paths.judgeFirstLevels()) === 'memory') {
+          ended = 'memory'
+          break
+        }
+        let isSuperseded = false
+        for (const followUp of runner.search.stopped ? [] : followUps)
+          if (followUp.onPause) isSuperseded ||= yield* inTasks(followUp.onPause(runner.search, attempt))
+        ended = await (isSuperseded ? runner.supersede() : runner.run(nextPause()))
+      }
+      open.resumingSeconds = runner.resumingSeconds
+      const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, advisor, open.runnerFor(true))
+      if (isFinished && runner.search.model.clock && runner.search.done) this.#keptCheckpoint ??= runner.checkpoint
+      else if (isFinished) await runner.checkpoint?.remove()
+      return report
+    } finally {
+      this.#warn(runner.close())
+    }
+  }
+
+  #warn(warnings: Iterable<string>): void {
+    for (const warning of warnings) this.helpers.warnings.add(warning)
+  }
+}
+
+/** Partial order tries steps that no run may take, even if the author has asked for it. */
+const needsTimeout = ({ isSpeculative, options: { reductions } }: Attempt): boolean =>
+  isSpeculative || (typeof reductions === 'object' && Boolean(reductions.partialOrder))
+
+/** An attempt that has ended must not keep its states in memory. */
+function takeOut<Value>(waiting: Map<Proposal, Value>, proposal: Proposal): Value | undefined {
+  const value = waiting.get(proposal)
+  waiting.delete(proposal)
+  return value
+}
+
+/** A rule may take steps between its proposals. */
+function inTasks<T>(proposals: Proposals<T>): AsyncIterable<Request, T, CheckReport | undefined> {
+  return {
+    [Symbol.asyncIterator]: () => ({
+      next: (report) => inTask(() => proposals.next(report as CheckReport)),
+      throw: (error) => inTask(() => proposals.throw(error)),
+    }),
+  }
+}
+
+function* applyRule(followUp: FollowUp, result: Result<CheckReport>): Proposals<Result<CheckReport>> {
+  try {
+    if ('error' in result) return followUp.onError ? { report: yield* followUp.onError(result.error) } : result
+    const report = followUp.amend?.(result.report) ?? result.report
+    return { report: followUp.onReport ? yield* followUp.onReport(report) : report }
+  } catch (error) {
+    return { error }
+  }
+}
+
+/** `reductions` as a word is meant for the rules. The attempt itself searches without reductions. */
+const searchOptionsOf = ({ options }: Attempt): SearchOptions =>
+  typeof options.reductions === 'string'
+    ? { ...options, reductions: undefined, ...(options.reductions === 'verify' && { complete: true }) }
+    : options

@@ -1,0 +1,64 @@
+/** How the results of several attempts become one report. */
+import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/wire/report.js'
+import type { Untested } from '../../../common/wire/untested.js'
+import { overall } from '../report.js'
+
+/**
+ * The report with verdicts from other attempts, and all that follows from them. Expected verdicts stay as they are.
+ *
+ * @param found verdicts by property; `undefined` removes a property
+ */
+export function mergeVerdicts(
+  report: CheckReport,
+  found: Readonly<Record<string, Omit<PropertyReport, 'asExpected'> | undefined>>,
+): CheckReport {
+  const properties: Record<string, PropertyReport> = {}
+  for (const [name, property] of Object.entries({ ...report.properties, ...found })) {
+    if (!property) continue
+    const { expected } = report.properties[name] ?? property
+    const asExpected = property.verdict === (expected ?? 'holds')
+    properties[name] = { ...property, ...(expected && { expected }), asExpected }
+  }
+  const { complete } = report.statistics
+  const all = Object.values(properties)
+  const verdicts = all.map(({ verdict }) => verdict)
+  const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
+  return dropStaleWarnings({ ...report, properties, verdict: overall(verdicts, complete), asExpected })
+}
+
+/** A property that no longer holds cannot be said to hold only within the bound. */
+function dropStaleWarnings(report: CheckReport): CheckReport {
+  const { beyondBound = [], warnings = [], ...rest } = report
+  // The implied property is left out while it holds.
+  const stale = beyondBound.filter(({ property }) => (report.properties[property!]?.verdict ?? 'holds') !== 'holds')
+  if (stale.length === 0) return report
+  const traces = beyondBound.filter((trace) => !stale.includes(trace))
+  const texts = warnings.filter((text) => !stale.some(({ warning }) => warning === text))
+  return { ...rest, ...(traces.length > 0 && { beyondBound: traces }), ...(texts.length > 0 && { warnings: texts }) }
+}
+
+/** The verdicts that a run shows, by property. */
+export const shownByRun = ({ properties }: CheckReport): CheckReport['properties'] =>
+  Object.fromEntries(Object.entries(properties).filter(([, { trace }]) => trace))
+
+/** Names of the properties whose verdict says that some run does not exist. One more run could overturn it. */
+export const exhaustive = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
+  Object.keys(properties).filter((name) => properties[name].verdict !== 'unknown' && !properties[name].trace)
+
+export const noteReductions = (report: CheckReport, notes: ReductionReport): CheckReport => ({
+  ...report,
+  statistics: { ...report.statistics, reductions: { ...report.statistics.reductions, ...notes } },
+})
+
+/** @param found more reasons why verdicts say less than they seem to, by property */
+export function noteUntested(
+  report: CheckReport,
+  found: Iterable<readonly [string, readonly Untested[]]>,
+): CheckReport {
+  const properties = { ...report.properties }
+  for (const [name, more] of found) {
+    if (more.length > 0)
+      properties[name] = { ...properties[name], untested: [...(properties[name].untested ?? []), ...more] }
+  }
+  return { ...report, properties }
+}

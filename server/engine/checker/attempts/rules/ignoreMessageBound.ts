@@ -1,0 +1,85 @@
+/**
+ * A bound on the number of messages that cuts some transition every time is no bound that the author meant: with
+ * five servers, `messages.length <= 3` forbids every broadcast. So the check begins again without that bound.
+ */
+import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
+import type { BoundReport } from '../../../../common/wire/bounds.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import {
+  incidentsOf,
+  MessageBound,
+  obstacleToProofs,
+  prepared,
+  unprepared,
+  withoutCount,
+} from '../../../search/index.js'
+import { alwaysCutsText } from '../../bounds.js'
+import { withWarnings } from '../../report.js'
+import { moreMessagesText } from '../../sentences.js'
+import { type Attempt, only, type Proposals, propose, type Rule } from '../attempt.js'
+import { noEvidence } from '../evidence.js'
+import { mergeVerdicts } from '../merge.js'
+import { obstacleToSets } from '../setScope.js'
+import { hasManyNodes } from '../strategies/proofs.js'
+
+/**
+ * Default limits on the states, which may be endless without the bound. A proof decides many such models with many
+ * nodes, but only gets a share of the work that the search of all states has done.
+ */
+const maxStates = { withProofs: 5_000_000, withoutProofs: 100_000 }
+
+export const ignoreMessageBound: Rule = (attempt) => ({
+  *onReport(report) {
+    const judged = Object.values(report.properties)
+    const bound = (judged.length > 0 ? judged : [report]).map(tooTight).find(Boolean)
+    if (!bound || (attempt.options.untilViolation && report.verdict === 'violated')) return report
+    const cuts = alwaysCutsText(bound)
+    const wider = yield* searchWithout(attempt, report)
+    if (!wider) return undecided(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
+    const verdicts = Object.entries(wider.properties).flatMap(([name, found]) => {
+      const known: PropertyReport | undefined = report.properties[name]
+      const isKept = known && (known.trace || (found.verdict === 'unknown' && !tooTight(known)))
+      return isKept ? [] : [[name, withAnyMessages(name, found, wider, cuts)] as const]
+    })
+    const shown = withAssumptions({ ...wider, properties: report.properties }, foundAssumptions(report))
+    const warning = `${cuts}, so the check has ignored it. Raise it, or remove it.`
+    return withWarnings(mergeVerdicts(shown, Object.fromEntries(verdicts)), new Set([warning]))
+  },
+})
+
+const tooTight = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
+  bounds?.find(({ kind, alwaysCuts }) => kind === 'messages' && alwaysCuts)
+
+/** @returns `undefined` if `within` looks into the messages, because then no counterexample may leave it */
+function* searchWithout(
+  { protocol, declared, options, evidence }: Attempt,
+  { properties }: CheckReport,
+): Proposals<CheckReport | undefined> {
+  if (evidence.borders.read === 'contents') return undefined
+  const asked = unprepared(protocol)
+  const open = Object.keys(asked.properties).filter((name) => !properties[name].trace)
+  const bound = new MessageBound(asked.within!)
+  const lifted = prepared(withoutCount(only(asked, open), bound), declared, incidentsOf(protocol))
+  const mayProve = hasManyNodes(lifted) && !obstacleToSets(lifted, options) && !obstacleToProofs(only(asked, open))
+  const { states = mayProve && open.length > 0 ? maxStates.withProofs : maxStates.withoutProofs } = options
+  // A checkpoint and the workers of a cluster know only the declared protocol.
+  const own = { states, checkpoint: undefined, cluster: undefined }
+  const wider = yield* propose({ purpose: 'incident', protocol: lifted, options: own, evidence: noEvidence(lifted) })
+  return bound.hasReadContents ? undefined : wider
+}
+
+function withAnyMessages(name: string, found: PropertyReport, wider: CheckReport, cuts: string): PropertyReport {
+  const { verdict, text, trace } = found
+  if (verdict === 'unknown') return { ...found, text: `${cuts}, so the check went on without it. ${text}` }
+  if (trace) return found.anyMessages ? found : { ...found, text: `${text} ${moreMessagesText}`, anyMessages: true }
+  const isBounded = wider.assumed?.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
+  return isBounded ? found : { ...found, anyMessages: true }
+}
+
+function undecided(report: CheckReport, text: string): CheckReport {
+  const open = Object.entries(report.properties).filter(([, each]) => tooTight(each) && each.verdict !== 'unknown')
+  const verdicts = open.map(([name, each]) => [name, { ...each, verdict: 'unknown', text }] as const)
+  const assumed = report.assumed?.filter(({ kind }) => kind !== 'messageBound')
+  const merged = mergeVerdicts(withAssumptions({ ...report, assumed }, []), Object.fromEntries(verdicts))
+  return open.length > 0 ? merged : withWarnings(merged, new Set([text]))
+}

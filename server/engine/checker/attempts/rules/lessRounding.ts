@@ -1,0 +1,77 @@
+/**
+ * The firing intervals of drifting timers are rounded outward to whole ticks. Rounding never loses a run, but it can
+ * add one. So a run that disappears with a finer tick is spurious.
+ */
+import { ProtocolError } from '../../../../../protocols/model/index.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
+import { traitsOf } from '../../../../common/wire/propertyKinds.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { clockOf, withTick } from '../../../semantics/index.js'
+import { roundedAwayText } from '../../sentences.js'
+import { catchProtocolError, only, propose, type Rule } from '../attempt.js'
+import { noEvidence } from '../evidence.js'
+import { mergeVerdicts, noteUntested } from '../merge.js'
+import { withFinerRuns } from './beyondBound.js'
+import { laterOptions } from './finerTicks.js'
+
+/** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
+const maxRefinement = 10
+
+/** Takes back the verdicts that a finer tick refutes. A tick that the author has chosen is kept. */
+export const roundLess: Rule = (attempt) => ({
+  *onReport(first) {
+    const clock = attempt.evidence.isRounded && clockOf(attempt.protocol)
+    if (!clock) return first
+    const options = laterOptions(attempt, first)
+    let report = first
+    let open = restingOnRuns(first)
+    for (const tick of clock.timing.tick === undefined ? finerTicks(clock.tick) : []) {
+      if (open.length === 0) break
+      const protocol = only(withTick(attempt.protocol, tick), open)
+      const evidence = noEvidence(protocol)
+      const found = yield* catchProtocolError(propose({ purpose: 'lessRounding', protocol, options, evidence }))
+      if (found instanceof ProtocolError) break
+      const isRefuted = (name: string) =>
+        ![first.properties[name].verdict, 'unknown'].includes(found.properties[name].verdict)
+      for (const name of open.filter(isRefuted)) {
+        const { text, trace } = found.properties[name]
+        const refuted = {
+          ...found.properties[name],
+          text: `${text} ${roundedAwayText(tick)}`,
+          ...(trace && { trace: { tick, ...trace } }),
+        }
+        report = withAssumptions(mergeVerdicts(report, { [name]: refuted }), [
+          ...foundAssumptions(found),
+          { kind: 'finerTick', tick },
+        ])
+      }
+      report = withFinerRuns(report, found, tick)
+      open = evidence.isRounded ? open.filter((name) => !isRefuted(name)) : []
+      if (open.every((name) => found.properties[name].verdict === 'unknown')) break
+    }
+    const holding = open.filter((name) => {
+      const { verdict, trace } = report.properties[name]
+      return verdict === 'holds' && (trace?.steps.some(({ action }) => action.type === 'timer') ?? true)
+    })
+    return noteUntested(
+      report,
+      holding.map((name) => [name, [{ kind: 'roundedTimes' }]]),
+    )
+  },
+})
+
+/** The properties whose verdict says that some run exists. For `alwaysPossible` that is a way to its goal. */
+const restingOnRuns = ({ properties }: CheckReport): string[] =>
+  Object.keys(properties).filter((name) => {
+    const { kind, verdict, trace } = properties[name]
+    return trace || (verdict === 'holds' && traitsOf(kind).demand === 'possible')
+  })
+
+/** Divisors of a tick, each at most half of the one before. */
+function* finerTicks(tick: number): Iterable<number> {
+  for (let last = tick, next = tick - 1; next >= 1 && maxRefinement * last > tick; next--) {
+    if (tick % next !== 0 || 2 * next > last) continue
+    last = next
+    yield next
+  }
+}

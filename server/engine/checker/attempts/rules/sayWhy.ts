@@ -1,0 +1,62 @@
+/** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
+
+import { ProtocolError } from '../../../../../protocols/model/index.js'
+import { type StrongerSearch, searchNames } from '../../../../common/wire/obstacles.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { TimedOut } from '../../../confinement/index.js'
+import { declaredNames } from '../../../properties/index.js'
+import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../../../search/index.js'
+import { isLimitOfSize } from '../../advice/nextSteps.js'
+import type { Attempt, Rule } from '../attempt.js'
+import { whyNeeded } from '../variants.js'
+
+export const sayWhy: Rule = (attempt) =>
+  attempt.turns || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
+
+/** For the trials of reductions, whose proposers go on after a refusal. */
+export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({
+  retry(error) {
+    if (error instanceof ReductionRefused) evidence.obstacles.note(error.reduction, error.why)
+    if (error instanceof SavesTooLittle) evidence.obstacles.note('partialOrder', 'it saves too little')
+    if (error instanceof TimedOut && typeof reductions === 'object')
+      evidence.obstacles.note(reductions.symmetry ? 'symmetry' : 'partialOrder', error.message)
+    return undefined
+  },
+})
+
+function withObstacles(report: CheckReport, attempt: Attempt): CheckReport {
+  const { limits, properties, statistics, growing, large } = report
+  const open = declaredNames(attempt.protocol).filter((name) => properties[name].verdict === 'unknown')
+  // No other search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.
+  const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
+  const isHunt = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
+  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isHunt) return report
+  if (!isHopeless) noteDeclared(attempt)
+  // One role may be symmetric even if not all are.
+  const isUsable = (search: StrongerSearch) =>
+    (search !== 'proofs' && search in (statistics.reductions ?? {})) || large?.parts.some(({ kind }) => kind === search)
+  const searches = isHopeless ? (['growing'] as const) : (Object.keys(searchNames) as StrongerSearch[])
+  const obstacles = searches.flatMap((search) => (isUsable(search) ? [] : attempt.evidence.obstacles.to(search, open)))
+  return obstacles.length > 0 ? { ...report, obstacles } : report
+}
+
+const isSingleNode = ({ protocol }: Attempt): boolean =>
+  Object.keys(protocol.nodes).length === 1 && severalOf(protocol).length === 0
+
+/** What rules out a search whatever the machines do. A check that has met its limit early has tried none. */
+function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
+  const { model } = borders
+  if (severalOf(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
+  const kept = whyNeeded.timing(protocol) ?? whyNeeded.fifo(protocol)
+  if (kept) obstacles.note('looserModel', kept)
+  if (!model) return
+  for (const reduction of ['symmetry', 'partialOrder']) {
+    try {
+      planOf(model, { ...options, reductions: { [reduction]: true } })
+      if (reduction === 'partialOrder') refusePartialOrder(model)
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error
+      if (error instanceof ReductionRefused) obstacles.note(error.reduction, error.why)
+    }
+  }
+}

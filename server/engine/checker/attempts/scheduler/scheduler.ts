@@ -1,0 +1,198 @@
+/**
+ * Owns the open properties of an attempt, and shares out the work among its search and the strategies. Work is counted
+ * and not timed, so the speed of the machine decides no verdict, unless `seconds` ends a turn.
+ */
+import { sumOf } from '../../../../common/wire/collections.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { awaitedNames, isImplied } from '../../../properties/index.js'
+import type { Search, SearchOptions } from '../../../search/index.js'
+import { searchedSteps } from '../../sentences.js'
+import type { Attempt, FollowUp, Proposals, Scheduling, StrategyName } from '../attempt.js'
+import { isFound, Standing } from './standing.js'
+import { strategies } from './strategies.js'
+import type { Contender, Field, Known, Strategy } from './strategy.js'
+import { pauseFactor } from './turns.js'
+
+/** The factor by which a search grows between two pauses, as long as no strategy has begun. */
+const idleFactor = 2
+
+interface Entry {
+  readonly strategy: Strategy
+  readonly contender: Contender
+  /** Work of the search at the strategy's first turn. */
+  begunAt?: number
+}
+
+export class Scheduler implements Scheduling {
+  isLeftToOthers = false
+  /** Was some strategy getting somewhere at the last pause? */
+  hasLeader = false
+  /** In the order of the table. */
+  readonly #entries: Entry[] = []
+  /** By the options of the search: a retry with other reductions counts anew. */
+  readonly #nextPause = new Map<SearchOptions, number>()
+  #standing: Standing | undefined
+  /** The strategy that has left the search nothing to decide. */
+  #decider: Entry | undefined
+
+  constructor(
+    readonly attempt: Attempt,
+    readonly secondsLeft: () => number | undefined,
+  ) {}
+
+  /** The work of all strategies. */
+  get work(): number {
+    return sumOf(this.#entries, workOf)
+  }
+
+  enlist(name: StrategyName): FollowUp | undefined {
+    const strategy = strategies[name]
+    if (this.attempt.thresholds.idle.includes(name) || strategy.isRuledOut(this.attempt)) return undefined
+    const contender = strategy.begin(this.attempt)
+    const entry = { strategy, contender }
+    const order: Strategy[] = Object.values(strategies)
+    this.#entries.push(entry)
+    this.#entries.sort((one, other) => order.indexOf(one.strategy) - order.indexOf(other.strategy))
+    return {
+      *onError(error) {
+        for (const each of contender.turns) yield* each.stop()
+        throw error
+      },
+      onReport: (report) => this.#conclude(entry, report),
+    }
+  }
+
+  pauseAbove(searched: Attempt): number {
+    return this.#nextPause.get(searched.options) ?? this.#nextStart(searched, 0)
+  }
+
+  /** @returns `true` if the search need not go on */
+  *onPause(search: Search, searched: Attempt): Proposals<boolean> {
+    const progress = search.schedule.work ?? search.states.size
+    if (progress <= this.pauseAbove(searched)) return false
+    const standing = this.#stand(search, searched)
+    const known = this.#knownIn(search)
+    let leader: Strategy | undefined
+    for (const entry of this.#entries.filter(({ strategy }) => progress > strategy.from(searched))) {
+      const { strategy, contender } = entry
+      const field = () => this.#fieldOf(entry, standing, known, leader)
+      const isWanted = () =>
+        contender.scopeIn(standing).some((name) => this.#awaited.includes(name) && known.isOpen(name))
+      const isDue = () => isWanted() && workOf(entry) < strategy.share(standing, field())
+      if (isDue()) {
+        entry.begunAt ??= standing.work
+        // Half of the time stays for the search and the other strategies.
+        yield* this.#giveTurns(contender, known, (this.secondsLeft() ?? 0) / 2, isDue)
+      }
+      if (this.#replacesSearch(entry, standing, known)) {
+        this.#decider = entry
+        return true
+      }
+      if (entry.begunAt !== undefined && isWanted() && strategy.leads?.(standing, field())) leader ??= strategy
+    }
+    this.hasLeader = leader !== undefined
+    this.isLeftToOthers = this.#valuesRise || leader === strategies.messageSets || !this.#awaited.some(known.isOpen)
+    const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
+    const next = search.schedule.work ? progress + searched.thresholds.portion : progress * factor
+    this.#nextPause.set(searched.options, Math.min(next, this.#nextStart(searched, progress)))
+    return false
+  }
+
+  *#conclude(entry: Entry, report: CheckReport): Proposals {
+    const { contender } = entry
+    const last = contender.lastTurns?.(report)
+    if (last) yield* this.#giveTurns(contender, last, 0, () => workOf(entry) < last.share && last.isWanted())
+    for (const each of contender.turns) yield* each.stop()
+    return contender.merge(report, this.#decider === entry)
+  }
+
+  /** The properties that the search has to decide. A search of message sets gives up some. */
+  get #awaited(): string[] {
+    const { protocol, options } = this.attempt
+    return awaitedNames(protocol).filter((name) => !options.messageSets?.abandoned.has(name))
+  }
+
+  get #valuesRise(): boolean {
+    return this.#entries.some(({ contender }) => contender.valuesRise)
+  }
+
+  #nextStart(searched: Attempt, progress: number): number {
+    return Math.min(...this.#entries.map(({ strategy }) => strategy.from(searched)).filter((from) => from >= progress))
+  }
+
+  #stand(search: Search, searched: Attempt): Standing {
+    const { seconds } = this.attempt.options
+    const isLate = seconds !== undefined && this.secondsLeft()! < seconds / 2
+    // What the sets and other reduced searches see at the bound says nothing about the asked search.
+    if (!search.schedule.work) searched.evidence.borders.learn(search.model, [search.border.facts])
+    this.#standing = new Standing(search, searched, isLate, this.#standing)
+    return this.#standing
+  }
+
+  #verdictsOn(name: string): PropertyReport[] {
+    return this.#entries.flatMap((entry) => verdictsOf(entry)[name] ?? [])
+  }
+
+  #knownIn(search: Search): Known {
+    return {
+      hasRun: (name) => isFound(search, name) || this.#verdictsOn(name).some(({ trace }) => trace),
+      isOpen: (name) => !isFound(search, name) && this.#verdictsOn(name).length === 0,
+    }
+  }
+
+  #fieldOf(entry: Entry, standing: Standing, known: Known, leader: Strategy | undefined): Field {
+    const scope = entry.contender.scopeIn(standing)
+    return {
+      since: entry.begunAt === undefined ? undefined : Math.max(0, standing.work - entry.begunAt),
+      coversAll: this.#awaited.filter(known.isOpen).every((name) => scope.includes(name)),
+      leader,
+      workOfOthers: this.work - workOf(entry),
+      valuesRise: this.#valuesRise,
+      progress: entry.contender.scouting?.progress ?? 0,
+    }
+  }
+
+  *#giveTurns(contender: Contender, known: Known, reservedSeconds: number, isDue: () => boolean): Proposals<void> {
+    const { options, turns } = this.attempt
+    const hasTime = () => (this.secondsLeft() ?? Number.POSITIVE_INFINITY) > reservedSeconds
+    while (hasTime() && !options.signal?.aborted && !turns?.isStopped && isDue()) yield* contender.takeTurn(known)
+  }
+
+  #replacesSearch(entry: Entry, standing: Standing, known: Known): boolean {
+    const { protocol, options } = this.attempt
+    const own = Object.entries(verdictsOf(entry)).filter(([name]) => !isFound(standing.search, name))
+    if (options.untilViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
+    const isFinal = (name: string) =>
+      isFound(standing.search, name) ||
+      this.#verdictsOn(name).some((verdict) => isLastWord(verdict, standing, this.#valuesRise))
+    if (!own.some(([name]) => isFinal(name)) || !this.#awaited.every(isFinal)) return false
+    // Reports omit an implied property that is unknown, so a `holds` would hide that a node may fail.
+    const implied = Object.keys(protocol.properties).filter((name) => isImplied(protocol.properties[name]))
+    return implied.every(isFinal) || entry.strategy.gives === 'holds' || this.#awaited.every(known.hasRun)
+  }
+}
+
+const workOf = ({ contender }: Entry): number =>
+  sumOf(contender.turns, ({ work }) => work) + (contender.scouting?.work ?? 0)
+
+function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, PropertyReport> {
+  const mayGive = ({ verdict, trace }: PropertyReport) =>
+    gives === 'all' || (gives === 'runs' ? trace !== undefined : verdict === 'holds')
+  return Object.fromEntries(Object.entries(contender.verdicts).filter(([, verdict]) => mayGive(verdict)))
+}
+
+/** A breadth-first search goes on for a shorter run while it is small, and for a violation within its reach. */
+function isLastWord({ verdict, trace }: PropertyReport, standing: Standing, valuesRise: boolean): boolean {
+  const { search, size, attempt } = standing
+  const { many, large } = attempt.thresholds
+  if (!trace || !search.shortest) return true
+  // A loop in which counters rise never closes in this search.
+  if (valuesRise && (trace.loop !== undefined || trace.trap || trace.shortest)) return true
+  // Nor does one that leaves dead letters.
+  if (trace.loop !== undefined && standing.hasDeadLetters) return true
+  const levelsLeft = searchedSteps(trace) - search.levelEnds.length
+  // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
+  if (standing.sizeAfter(valuesRise ? Math.max(1, levelsLeft) : 1) <= many) return false
+  if (verdict === 'holds' || standing.isNetworkEndless) return true
+  return Math.max(size, standing.sizeAfter(levelsLeft)) > large
+}

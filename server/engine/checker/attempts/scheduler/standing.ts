@@ -1,0 +1,89 @@
+import { pure } from '../../../confinement/index.js'
+import {
+  networkGrows,
+  networksPerConfiguration,
+  nodeWithDeadLetters,
+  type Search,
+  workOf,
+} from '../../../search/index.js'
+import type { Attempt } from '../attempt.js'
+
+/** A search with this many times the states of a large one is huge. */
+const hugeFactor = 4
+
+/** How a paused search is getting on. Strategies get their shares by this. */
+export class Standing {
+  readonly size: number
+  /** At the last pause. */
+  readonly earlierSize: number
+  /** See `workOf`. */
+  readonly work: number
+  #networkGrows: boolean | undefined
+  #networks: number | undefined
+  #hasDeadLetters: boolean | undefined
+
+  /**
+   * @param isLate is half of the time over?
+   * @param earlier the standing at the last pause
+   */
+  constructor(
+    readonly search: Search,
+    readonly attempt: Attempt,
+    readonly isLate: boolean,
+    earlier: Standing | undefined,
+  ) {
+    this.size = search.states.size
+    this.earlierSize = earlier?.size ?? 0
+    this.work = search.schedule.work ?? workOf(search.countsNow())
+    // Once it is known, it stays so.
+    this.#networkGrows = earlier && (earlier.#networkGrows || undefined)
+    this.#hasDeadLetters = earlier && (earlier.#hasDeadLetters || undefined)
+  }
+
+  /** Do some steps lead back to their configuration with more messages? */
+  get networkGrows(): boolean {
+    const { search, attempt } = this
+    this.#networkGrows ??= search.store.isIndexed && pure(() => networkGrows(search, attempt.options.complete))
+    return this.#networkGrows
+  }
+
+  /** Do messages pile up at a node that has crashed for good? */
+  get hasDeadLetters(): boolean {
+    this.#hasDeadLetters ??= !this.boundReadsMessages && nodeWithDeadLetters(this.search) !== undefined
+    return this.#hasDeadLetters
+  }
+
+  /** An estimate; 1 if the states cannot be read. */
+  get networksPerConfiguration(): number {
+    this.#networks ??= this.search.store.isIndexed ? pure(() => networksPerConfiguration(this.search)) : 1
+    return this.#networks
+  }
+
+  /** Then `within` may end the growth of the network. */
+  get boundReadsMessages(): boolean {
+    return this.attempt.evidence.borders.read !== undefined
+  }
+
+  get isNetworkEndless(): boolean {
+    return !this.boundReadsMessages && this.networkGrows
+  }
+
+  /** Has the author bounded something, so that the local states are likely to be finite? */
+  get isBounded(): boolean {
+    const { within, timers = {} } = this.attempt.protocol
+    return within !== undefined || Object.keys(timers).length > 0
+  }
+
+  /** The number of states after some more levels, if they go on growing as the last one did. */
+  sizeAfter(levels: number): number {
+    return this.size * (this.size / (this.search.levelEnds.at(-2) ?? this.size)) ** levels
+  }
+
+  isHugeAfter(levels: number): boolean {
+    return this.sizeAfter(levels) > hugeFactor * this.attempt.thresholds.large
+  }
+}
+
+/** Has the search itself a run for the property? */
+export const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
+  violatedOnPaths.has(name) || findings.some(({ property }) => property === name)

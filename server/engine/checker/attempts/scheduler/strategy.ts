@@ -1,0 +1,75 @@
+/** What the scheduler needs to know of a search that may decide properties sooner than the asked one. */
+import type { CheckReport } from '../../../../common/wire/report.js'
+import type { Attempt, Proposals } from '../attempt.js'
+import type { Standing } from './standing.js'
+import type { Turns } from './turns.js'
+
+/** A row of the table in `strategies.ts`. */
+export interface Strategy {
+  /** Does something rule it out? If that is worth telling, it is noted in the attempt's `evidence.obstacles`. */
+  isRuledOut(attempt: Attempt): boolean
+  /** It gets no turn until the search has more states than this; or more work, if that search pauses by work. */
+  from(attempt: Attempt): number
+  /** The work that it may have done by now. */
+  share(standing: Standing, field: Field): number
+  /** Is it the one that is getting somewhere? Those after it in the table may then stand back. */
+  leads?(standing: Standing, field: Field): boolean
+  /**
+   * - `runs`: only verdicts that a run shows.
+   * - `holds`: only that a property holds, which includes that no node fails.
+   */
+  readonly gives: 'runs' | 'holds' | 'all'
+  begin(attempt: Attempt): Contender
+}
+
+/** How a strategy stands among the others. */
+export interface Field {
+  /** Work of the search since the strategy's first turn; `undefined` before that. */
+  readonly since: number | undefined
+  /** Can it decide all open properties? */
+  readonly coversAll: boolean
+  /** The strategy before it in the table that leads. */
+  readonly leader: Strategy | undefined
+  readonly workOfOthers: number
+  /** Has some strategy met a value that rises without end? Then no search can visit all states. */
+  readonly valuesRise: boolean
+  /** See {@link Scouting.progress}. */
+  readonly progress: number
+}
+
+export interface Scouting {
+  readonly work: number
+  /** How promising the signs are: from 0, which is not at all, to infinity once it searches. */
+  readonly progress: number
+}
+
+/** What the search and all strategies have found out so far. */
+export interface Known {
+  hasRun(name: string): boolean
+  /** Has nobody a verdict? */
+  isOpen(name: string): boolean
+}
+
+/** A strategy at work for one attempt. */
+export interface Contender {
+  /** Its attempts, ended or waiting. */
+  readonly turns: readonly Turns[]
+  readonly verdicts: CheckReport['properties']
+  readonly valuesRise?: boolean
+  /** What it has done before its first attempt, to find out whether one is worth while. */
+  readonly scouting?: Scouting
+  /** The properties that it may still decide. None once it has ended. */
+  scopeIn(standing: Standing): readonly string[]
+  /** Searches for about one portion of work. */
+  takeTurn(known: Known): Proposals<void>
+  /** The turns that it still gets after the search has ended. */
+  lastTurns?(report: CheckReport): LastTurns | undefined
+  /** Adds its verdicts to the report. @param isReplaced was the search ended because nothing was left to decide? */
+  merge(report: CheckReport, isReplaced: boolean): CheckReport
+}
+
+export interface LastTurns extends Known {
+  /** The work that it may have done in all. */
+  readonly share: number
+  isWanted(): boolean
+}

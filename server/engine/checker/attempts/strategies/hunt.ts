@@ -1,0 +1,87 @@
+/** Hunts beside the search of all states. They only add runs: no `holds` rests on them. */
+import type { Protocol } from '../../../../../protocols/model/index.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { awaitedNames, propertiesOf } from '../../../properties/index.js'
+import { defaultMemory, pairOf, pathTo, type Search } from '../../../search/index.js'
+import { Growth } from '../../advice/growth/growth.js'
+import { type Attempt, only, type Proposal, type Proposals } from '../attempt.js'
+import { noEvidence } from '../evidence.js'
+import { mergeVerdicts, shownByRun } from '../merge.js'
+import type { Contender, Known } from '../scheduler/strategy.js'
+import { isOwnFailure, Turns, waitingIn } from '../scheduler/turns.js'
+
+/** A value has no bound if it has set this many more records than there are nodes, which it might only count. */
+const fewestRecords = 6
+/** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
+const mostMemory = 2 ** 27
+
+export function isHuntRuledOut({ options, turns }: Attempt): boolean {
+  const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
+  const wantsAllStates =
+    reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
+  return order !== 'breadth-first' || Boolean(wantsAllStates || turns)
+}
+
+export class Hunts implements Contender {
+  valuesRise = false
+  /** A hunt ends at its first violation. Then the next one looks for the other properties. */
+  readonly turns: Turns[] = []
+  /** The last state of the run in which values were last measured. */
+  #examined: number | undefined
+
+  constructor(readonly attempt: Attempt) {}
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+  }
+
+  scopeIn(): readonly string[] {
+    const isFull = ({ report, work }: Turns) => work > 0 && report?.limits.some(({ limit }) => limit === 'memory')
+    const hasFailed = this.turns.some((hunt) => hunt.hasEnded && hunt.report?.verdict !== 'violated' && !isFull(hunt))
+    return hasFailed ? [] : huntableIn(this.attempt.protocol)
+  }
+
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    const hunt = waitingIn(this.turns, () => this.#begin(this.scopeIn().filter(isOpen)))
+    yield* hunt.give()
+    if (hunt.search && !this.valuesRise) this.#lookForGrowth(hunt.search)
+  }
+
+  merge(report: CheckReport): CheckReport {
+    this.attempt.evidence.isRounded ||= this.turns.some(({ proposal }) => proposal.evidence!.isRounded)
+    const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace)
+    if (runs.length === 0) return report
+    const assumed = this.turns.flatMap((hunt) => (hunt.report ? foundAssumptions(hunt.report) : []))
+    const merged = mergeVerdicts(withAssumptions(report, assumed), Object.fromEntries(runs))
+    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
+    // The advice about the limits of a search is of no use once its properties are decided.
+    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const protocol = only(this.attempt.protocol, names)
+    const memory = Math.min(mostMemory, (this.attempt.options.memory ?? defaultMemory) / 4)
+    const seed = (this.attempt.options.seed ?? 1) + this.turns.length
+    // Its turns limit it. The default limit of a hunt would also count the time in which it waits.
+    const options = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
+    const proposal: Proposal = { purpose: 'sharedHunt', protocol, options, evidence: noEvidence(protocol) }
+    return new Turns(this.attempt, proposal, isOwnFailure)
+  }
+
+  #lookForGrowth(search: Search): void {
+    const { model, schedule, states } = search
+    const end = schedule.endOfLongRun
+    // With `growing`, a search may end although numbers rise.
+    if (end === undefined || end === this.#examined || model.protocol.growing) return
+    this.#examined = end
+    const growth = new Growth(model, fewestRecords + model.nodes.length)
+    growth.measureAlong(pathTo(states, end).map((state) => pairOf(search, state).configuration))
+    const unit = growth.found?.unit
+    this.valuesRise = unit === 'value' || unit === 'entries'
+  }
+}
+
+/** The properties that a finite run can violate. A witness is read as an example, so it is left to shorter runs. */
+const huntableIn = (protocol: Protocol): string[] =>
+  propertiesOf(protocol).flatMap(([name, { decidedBy, isGoal }]) => (decidedBy === 'path' || isGoal ? [] : name))

@@ -1,0 +1,90 @@
+/** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` is true of it, too. */
+import { asynchronous, type Protocol } from '../../../../protocols/model/index.js'
+import { groupBy } from '../../../common/wire/collections.js'
+import type { Restriction } from '../../../common/wire/report.js'
+import { type KnownProperty, propertiesOf } from '../../properties/index.js'
+import { mayPend, unprepared } from '../../search/index.js'
+import { type Loosened, type Model, type Prefixed, prefixOf } from '../../semantics/index.js'
+
+export interface Variant {
+  /** What the protocol declares, and the variant does not. */
+  readonly without: readonly Restriction[]
+  /** Properties that the same searches can decide. */
+  readonly names: readonly string[]
+}
+
+/** Such a property adds nothing to a state, and rules out few searches. */
+const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy === 'state' || judges === 'steps'
+
+/** The loosest first. @param model of the protocol */
+export function variantsOf(model: Model): Variant[] {
+  const protocol = unprepared(model.protocol)
+  const all = propertiesOf(protocol)
+  const ofSafety = all.filter(
+    ([name, { decidedBy, isGoal }]) => decidedBy !== 'path' && !isGoal && !mayPend(model, name),
+  )
+  const groups = groupBy(ofSafety, ([, property]) =>
+    isPlain(property) ? 'plain' : property.decidedBy === 'deadlock' ? 'deadlock' : property,
+  )
+  return [...groups.values()].flatMap((group) => {
+    const isHindered = all.some((each) => !group.includes(each) && !isPlain(each[1]))
+    return [...looseningsOf(protocol), ...(isHindered ? [[]] : [])].flatMap((without) => {
+      const names = group.flatMap(([name, property]) => (isKept(property, protocol, without) ? name : []))
+      return names.length > 0 ? { without, names } : []
+    })
+  })
+}
+
+/** Can any variant exist? This needs no model. */
+export const mayHaveVariants = (protocol: Protocol): boolean =>
+  looseningsOf(protocol).length > 0 ||
+  (propertiesOf(protocol).length > 1 && !propertiesOf(protocol).every(([, property]) => isPlain(property)))
+
+/** Why the timing or the order of a protocol cannot be dropped; `undefined` if it can, or if there is none. */
+export const whyNeeded = {
+  timing: ({ timing }: Protocol): string | undefined =>
+    timing.kind !== 'asynchronous' && timing.skew !== undefined ? 'machines may read clocks (`skew`)' : undefined,
+  fifo({ network, capacity }: Protocol): string | undefined {
+    if (network.connections) return 'connections need `fifo`'
+    return capacity && network.order === 'fifo' ? 'what a full queue rejects depends on `fifo`' : undefined
+  },
+}
+
+/** A looser model may be unable to take the steps of `from`, so none keeps them. They stay inside `within`. */
+function looseningsOf(protocol: Protocol): Restriction[][] {
+  const ofModel = looserModelsOf(protocol)
+  return prefixOf(protocol) ? [...ofModel, []].map((without) => [...without, 'from']) : ofModel
+}
+
+function looserModelsOf(protocol: Protocol): Restriction[][] {
+  const fifo: Restriction[] = protocol.network.order === 'fifo' && !whyNeeded.fifo(protocol) ? ['fifo'] : []
+  const isTimed = protocol.timing.kind !== 'asynchronous' && !whyNeeded.timing(protocol)
+  if (!isTimed) return fifo.length > 0 ? [fifo] : []
+  // With the timing and without `fifo`, there are more states, and no search is gained.
+  return fifo.length > 0 ? [['fifo', 'timing'], ['timing']] : [['timing']]
+}
+
+/** Does a run that violates the property in the protocol violate it in the variant, too? */
+function isKept({ decidedBy, judges }: KnownProperty, protocol: Protocol, without: readonly Restriction[]): boolean {
+  if (without.every((each) => each === 'from')) return true
+  // More steps may lead out of a deadlock, and the order of the network decides which copy of a message has arrived.
+  if (decidedBy === 'deadlock' || judges === 'pairs') return false
+  // Ticks are steps that the variant lacks, and a network that is a set calls each duplicate a delivery.
+  return judges !== 'steps' || !(without.includes('timing') || isSet(loosened(protocol, without)))
+}
+
+const isSet = ({ network }: Protocol): boolean => network.order !== 'fifo' && network.duplication === 'unbounded'
+
+/** @returns a protocol with all runs of the given one, apart from their ticks */
+export function loosened(protocol: Protocol, without: readonly Restriction[]): Loosened & Prefixed {
+  if (without.length === 0) return protocol
+  const { network, faults } = protocol
+  const { clockSkew: _, ...untimed } = faults
+  return {
+    ...protocol,
+    without,
+    prefix: undefined,
+    ...(without.includes('fifo') && { network: { ...network, order: 'unordered' } }),
+    ...(without.includes('timing') && { timing: asynchronous, faults: untimed }),
+  }
+}

@@ -1,0 +1,66 @@
+/** Adds to a report the bounds that have cut its search. */
+import { type BoundReport, joinBounds } from '../../common/wire/bounds.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import { listed, plural } from '../../common/wire/text/amounts.js'
+import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
+
+/** Has a search met the same bounds as with any number of threads? One that has ended early may not have. */
+export const hasMetAllBounds = ({ done, schedule, storage }: Search): boolean =>
+  (done && !storage) || Boolean(schedule.proved?.size)
+
+/** @param facts those of the search, or of each of its partitions */
+export function withBounds(
+  report: CheckReport,
+  search: Search,
+  options: CheckOptions,
+  facts: readonly CutFacts[],
+): CheckReport {
+  const { counts } = search.result
+  const { depth = 0, inFlight = 0 } = options
+  const surveys = facts.map(({ survey }) => survey)
+  const isCovered = report.statistics.complete || search.schedule.proved !== undefined
+  const bounds = joinBounds([
+    ...facts.flatMap(({ met }) => met),
+    ...surveys.flatMap(({ timers }) => timers),
+    ...(counts.outside > 0 ? [...search.model.coverage.excesses.values()].map(childBound) : []),
+    ...(isCovered ? alwaysCutting(surveys) : []),
+    ...(counts.cutByDepth ? [{ kind: 'depth', text: `depth ≤ ${depth}`, value: depth } as const] : []),
+    ...(counts.cutByInFlight ? [{ kind: 'inFlight', text: `inFlight ≤ ${inFlight}`, value: inFlight } as const] : []),
+  ])
+  if (bounds.length === 0) return report
+  return { ...mapProperties(report, (each) => (each.trace ? each : { ...each, bounds })), bounds }
+}
+
+/** The last word on bounds, once all searches are merged: each verdict's sentences name those that it depends on. */
+export function withBoundTexts({ bounds: ofSearch, ...report }: CheckReport): CheckReport {
+  const named = mapProperties(report, ({ bounds, ...property }) =>
+    bounds && !property.trace ? { ...property, text: `${property.text} ${boundsText(bounds)}`, bounds } : property,
+  )
+  const all = Object.values(named.properties)
+  const bounds = all.length > 0 ? joinBounds(all.flatMap((each) => each.bounds ?? [])) : ofSearch
+  return bounds?.length ? { ...named, bounds } : named
+}
+
+const mapProperties = (report: CheckReport, map: (property: PropertyReport) => PropertyReport): CheckReport => ({
+  ...report,
+  properties: Object.fromEntries(Object.entries(report.properties).map(([name, each]) => [name, map(each)])),
+})
+
+function boundsText(bounds: readonly BoundReport[]): string {
+  const texts = [...new Set(bounds.map(({ text }) => `\`${text}\``))]
+  const cutting = bounds.filter(({ alwaysCuts }) => alwaysCuts).map((bound) => `${alwaysCutsText(bound)}.`)
+  return [`Only runs with ${listed(texts)} were checked.`, ...cutting].join(' ')
+}
+
+const maxNamedTransitions = 3
+
+/** A sentence without its full stop. */
+export function alwaysCutsText({ text, alwaysCuts = [] }: BoundReport): string {
+  const named = alwaysCuts.slice(0, maxNamedTransitions).map((name) => `“${name}”`)
+  const others = alwaysCuts.length - named.length
+  return `The bound \`${text}\` cuts ${listed(others > 0 ? [...named, plural(others, 'other transition')] : named)} every time`
+}
+
+/** Has the `max` of a spawned actor cut the search? */
+export const boundsChildren = ({ assumed = [] }: CheckReport): boolean =>
+  assumed.some(({ kind }) => kind === 'childBound')

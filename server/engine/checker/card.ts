@@ -1,0 +1,39 @@
+/** Output of a cell that declares a protocol. */
+
+import type { AnyStateMachine } from 'xstate'
+import { choicesOf, idsByRole, type Protocol } from '../../../protocols/model/index.js'
+import { type Assumption, assuming } from '../../common/wire/assumptions.js'
+import type { ProtocolCard } from '../../common/wire/output.js'
+import { toJson } from '../../common/wire/text/json.js'
+import { pure } from '../confinement/index.js'
+import { firstOutcome, LocalStepper, prepareMachine } from '../semantics/index.js'
+import { outlineOf } from '../traces/index.js'
+import { assumptionsOf } from './assumptions.js'
+
+/** @throws any error that a machine throws while its first context is computed */
+export function protocolCard(protocol: Protocol): ProtocolCard {
+  const byRole = idsByRole(protocol)
+  return {
+    type: 'protocol',
+    version: 1,
+    name: protocol.name,
+    ...assuming([...assumptionsOf(protocol), ...declaredSources(protocol)]),
+    roles: Object.entries(protocol.nodes).map(([role, { machine, durable = [], input }]) => {
+      const nodes = byRole[role]
+      const own = { id: nodes[0], peers: nodes.slice(1), nodes: byRole }
+      const stepper = new LocalStepper(prepareMachine(machine as AnyStateMachine), own, Object.values(byRole).flat())
+      const [given] = choicesOf(input ? input(own.id, own.peers, byRole) : own)
+      const context = pure(() => firstOutcome(() => stepper.freshContext(given, undefined)))
+      return { role, nodes, durable, machine: outlineOf(machine as AnyStateMachine), context: toJson(context) }
+    }),
+    properties: Object.entries(protocol.properties).map(([name, { kind }]) => ({ name, kind })),
+  }
+}
+
+/** A check lists `now` and `random` only if a step uses them. A card takes no steps. */
+function* declaredSources({ nodes }: Protocol): Iterable<Assumption> {
+  for (const [role, { now, random }] of Object.entries(nodes)) {
+    if (now !== undefined) yield { kind: 'fixedDate', role, now }
+    if (random !== undefined) yield { kind: 'random', role, values: random }
+  }
+}

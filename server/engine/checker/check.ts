@@ -1,0 +1,135 @@
+import { type Machines, type Protocol, ProtocolError, type View } from '../../../protocols/model/index.js'
+import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import { printable } from '../../common/text/index.js'
+import { withAssumptions } from '../../common/wire/assumptions.js'
+import { heedingInvariants } from '../../common/wire/invariant.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { holdingPatches, inTask, watchLateEvents, watchMachines } from '../confinement/index.js'
+import { fromFields, startingFrom } from '../following/index.js'
+import {
+  type CheckOptions,
+  checkFields,
+  incidentsOf,
+  prepared,
+  type SearchOptions,
+  unprepared,
+} from '../search/index.js'
+import { placed, refuseUnknownOrder } from '../semantics/index.js'
+import { withLimitAdvice } from './advice/limitAdvice.js'
+import { type Attempt, only } from './attempts/attempt.js'
+import { noEvidence } from './attempts/evidence.js'
+import { AttemptLoop, type Helpers } from './attempts/loop.js'
+import { type Thresholds, thresholds } from './attempts/scheduler/thresholds.js'
+import { withBoundTexts } from './bounds.js'
+import type { Cluster } from './cluster/tasks.js'
+import { withWarnings } from './report.js'
+import { forCheck, ignoredByCheck } from './sharedOptions.js'
+import { withMissingInputs } from './untested/missingInputs.js'
+import { Vacuity } from './untested/vacuity.js'
+import { withUntested } from './untested/withUntested.js'
+
+export type { CheckOptions }
+
+/**
+ * Checks a protocol.
+ *
+ * @throws ProtocolError when the protocol, a machine or a property is at fault; the stack leads to the place
+ */
+export async function check<R extends Machines, P extends string>(
+  protocol: Protocol<R, P>,
+  options: CheckOptions<NoInfer<P>, View<NoInfer<R>>> = {},
+): Promise<CheckReport<P>> {
+  return checkWith({}, protocol, options as CheckOptions<P>)
+}
+
+async function noMachines(): Promise<undefined> {
+  console.warn('Only notebooks can share a check with other machines, so this machine checks alone.')
+}
+
+/** Does the same as {@link check}, with helpers. */
+export async function checkWith<R extends Machines, P extends string>(
+  helpers: Partial<Helpers> &
+    Pick<SearchOptions, 'untilViolation'> &
+    Partial<Pick<Attempt, 'isSpeculative' | 'thresholds'>>,
+  protocol: Protocol<R, P>,
+  given: CheckOptions<NoInfer<P>>,
+): Promise<CheckReport<P>> {
+  const declared = protocol as unknown as Protocol
+  const options = forCheck(given)
+  validateOptions<CheckOptions>(`The check of "${protocol.name}"`, options, { ...checkFields(declared), ...fromFields })
+  if (options.milestones && options.order !== 'hunt')
+    throw new ProtocolError(
+      `The check of "${protocol.name}": only a hunt follows \`milestones\`. Set \`order: 'hunt'\`.`,
+    )
+  const callers = new Error().stack ?? ''
+  // A check that restarts reuses its connection to the cluster.
+  let cluster: Cluster | undefined
+  let connecting: Promise<Cluster | undefined> | undefined
+  const machines = async () => (cluster = await (connecting ??= (helpers.machines ?? noMachines)()))
+  const { warnings = new Set<string>(), untilViolation, isSpeculative } = helpers
+  for (const warning of ignoredByCheck(given)) warnings.add(warning)
+  let checked: CheckReport
+  let sharedVariables: readonly string[] = []
+  try {
+    const asked = {
+      ...firstAttempt(declared, { ...options, untilViolation }, helpers.thresholds ?? thresholds),
+      isSpeculative,
+    }
+    const loop = new AttemptLoop({ ...helpers, machines, warnings })
+    const run = async () => {
+      const outsideState = untilViolation ? undefined : watchMachines(declared)
+      const refuseLateEvents = watchLateEvents(declared)
+      const found = await loop.run(options.from ? await inTask(() => withFrom(asked)) : asked)
+      await refuseLateEvents()
+      if (!outsideState) return found
+      const report = withMissingInputs(declared, await asked.vacuity.functionRuns.noteIn(found, declared))
+      const { assumed, shared } = outsideState()
+      sharedVariables = shared
+      return assumed.length > 0 ? withAssumptions(report, assumed) : report
+    }
+    checked = await heedingInvariants(() => holdingPatches(run))
+  } catch (error) {
+    throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
+  } finally {
+    await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
+  }
+  if (!untilViolation) checked = withUntested(declared, checked, sharedVariables)
+  return printable(withWarnings(withLimitAdvice(withBoundTexts(checked)), warnings)) as CheckReport<P>
+}
+
+/** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */
+function firstAttempt(declared: Protocol, options: SearchOptions, thresholds: Thresholds): Attempt {
+  const { reductions, checkpoint, cluster } = options
+  // A hunt need not be finite.
+  const protocol = prepared(
+    only(declared, options.only),
+    declared,
+    options.order === 'hunt' ? ['manyIds', 'freshIds'] : [],
+  )
+  refuseUnknownOrder(protocol)
+  if (reductions === 'verify' && checkpoint !== undefined && !cluster)
+    throw new ProtocolError(
+      "`reductions: 'verify'` makes several searches, which cannot share a file. Remove `checkpoint`.",
+    )
+  return {
+    purpose: 'asked',
+    declared,
+    protocol,
+    options: {
+      ...options,
+      ...(options.everyFailure && { complete: true }),
+      ...(typeof reductions === 'object' && { askedFor: reductions }),
+    },
+    thresholds,
+    vacuity: new Vacuity(declared),
+    premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
+    evidence: noEvidence(protocol),
+  }
+}
+
+/** Following `from` runs the machines, so it has to wait until their effects are watched. */
+function withFrom(attempt: Attempt): Attempt {
+  const { protocol, declared, options } = attempt
+  const prefixed = prepared(startingFrom(unprepared(protocol), options), declared, incidentsOf(protocol))
+  return { ...attempt, protocol: prefixed, evidence: noEvidence(prefixed) }
+}

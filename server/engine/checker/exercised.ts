@@ -1,0 +1,90 @@
+/** Number of local steps in which a search took each transition. */
+
+import type { AnyStateMachine, EventObject } from 'xstate'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { sumOf } from '../../common/wire/collections.js'
+import type { ExercisedRole } from '../../common/wire/report.js'
+import { type AnyTransition, stateNodes, transitionsOf } from '../confinement/index.js'
+import { raisedBy, sentBy } from '../properties/index.js'
+import type { Search } from '../search/index.js'
+import { type Gaps, type Logic, type Model, snapshotKey, transitionId, transitionText } from '../semantics/index.js'
+import { knownActors } from './actors/knownActors.js'
+
+/**
+ * Exercised transitions by role. The remembered local steps are counted once, after the search, so that
+ * the search itself stays fast.
+ *
+ * @returns `undefined` if the search did not remember all local steps, or if a partial-order reduction left some out
+ */
+export function exercisedBy({ model, storage, reductions }: Search): ExercisedRole[] | undefined {
+  if (storage || reductions?.partialOrder) return undefined
+  const counts = new Map<AnyTransition, number>()
+  const reached = model.nodes.map(() => new Set<number | string>())
+  const keyOf = localKey(model)
+  for (const { taken, transitions, next } of model.localStates.remembered()) {
+    if (!taken) continue
+    reached[model.localStates.all[next].node].add(keyOf(next))
+    // A transition that one step takes twice counts once.
+    for (const transition of new Set(transitions)) counts.set(transition, (counts.get(transition) ?? 0) + 1)
+  }
+  return Object.keys(model.protocol.nodes).map((role) => {
+    const own = model.nodes.flatMap((node, index) => (node.role === role ? [index] : []))
+    const [first] = own
+    return {
+      role,
+      nodes: own.length,
+      localStates: sumOf(own, (node) => reached[node].size),
+      transitions: declaredIn(model.nodes[first]?.stepper.machine).map((transition) => ({
+        ...transitionId(transition),
+        words: transitionText(transition),
+        steps: counts.get(transition) ?? 0,
+      })),
+    }
+  })
+}
+
+const declaredIn = (machine: AnyStateMachine | undefined): AnyTransition[] =>
+  machine && !asyncTraitsOf(machine)?.internalKeys ? stateNodes(machine.root).flatMap(transitionsOf) : []
+
+/** Key of a local state without the time left on its timers and without its unsynced writes. */
+function localKey({ localStates, clock, values, protocol }: Model): (local: number) => number | string {
+  if (!clock && !protocol.faults.storage) return (local) => local
+  return (local) => {
+    const { snapshot, timers } = localStates.all[local]
+    return snapshot ? `${snapshotKey(snapshot, values).key}|${timers.map(({ id }) => id).join()}` : 'down'
+  }
+}
+
+// Parts of the machines that no step has used, those of child machines included.
+
+/** Coverage gaps of the nodes' machines and of the properties, including unentered states of child machines. */
+export function gapsOf(model: Model): Gaps {
+  const { coverage, inputs, envelopes, nodes, protocol } = model
+  const gaps = coverage.gaps(
+    inputs.map(({ role, event }) => ({ role, type: event.type })),
+    envelopes.all.map(({ to, sent }) => ({ role: nodes[to].role, type: sent.type })),
+  )
+  const actors = knownActors(protocol, nodes)
+  const fromWithin = new Set([
+    ...nodes.flatMap(({ stepper }) => [...raisedBy(stepper.machine)]),
+    ...actors.flatMap(({ logics }) => logics.flatMap(typesSent)),
+  ])
+  const ofChildren = actors.flatMap(({ role, logics }) =>
+    logics.flatMap(({ kind, name, runs, charts }) => {
+      if (kind !== 'machine') return []
+      for (const { _nodes } of charts.values()) coverage.visited(_nodes)
+      return coverage.unentered(runs as AnyStateMachine).map((path) => `${role}.${name}: ${path}`)
+    }),
+  )
+  return {
+    ...gaps,
+    states: [...gaps.states, ...new Set(ofChildren)],
+    unsentMessages: gaps.unsentMessages.filter((type) => !fromWithin.has(type)),
+  }
+}
+
+/** Types of the events that an actor may send, as far as they are known without running it. */
+function typesSent({ kind, source, options }: Logic): string[] {
+  if (kind === 'machine') return [...sentBy(source as AnyStateMachine)]
+  return Array.isArray(options?.sends) ? options.sends.map((event: EventObject | null) => event?.type ?? '') : []
+}

@@ -1,0 +1,137 @@
+/** For a `noUnhandledError` with a list `except`: on which value each error rests, and the entry that accepts it. */
+
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { endlessStepName, errorEntry } from '../../../protocols/model/roles/failedNodes.js'
+import type { PropertyReport } from '../../common/wire/report.js'
+import { fromJson, toJson } from '../../common/wire/text/json.js'
+import { codeText } from '../../common/wire/text/values.js'
+import { nodesAfter } from '../../common/wire/trace/presentState.js'
+import type { JsonValue, Trace, TraceAction } from '../../common/wire/trace/trace.js'
+import { tryBriefly } from '../confinement/index.js'
+import { propertyOf } from '../properties/index.js'
+import { type Model, outcomesOf, outcomeValue, type Step } from '../semantics/index.js'
+
+/** One way to begin or to continue a run of a single node: with an input, an event or an outcome of an actor. */
+interface Move {
+  /** The name of what carries the value. */
+  readonly source: string
+  readonly value: JsonValue
+  /** `undefined` if the move is not possible. */
+  take(local: number): Step | undefined
+}
+
+export function withCauses(model: Model, name: string, report: PropertyReport): PropertyReport {
+  const property = propertyOf(model.protocol, name)
+  const except = property?.kind === 'noUnhandledError' && property.errors?.except
+  if (typeof except !== 'object' || !report.trace) return report
+  const traces = [report.trace, ...(report.otherTraces ?? [])]
+  const failed = traces.flatMap((trace) => Object.values(nodesAfter(trace, trace.steps.length)))
+  const isAcceptable = (error: unknown) =>
+    Object(error).name !== endlessStepName && Object(error).$class !== endlessStepName
+  const entries = failed.flatMap((node) =>
+    node?.status === 'error' && isAcceptable(node.error) ? errorEntry(fromJson(node.error ?? null)) : [],
+  )
+  const [trace, ...otherTraces] = traces.map((each) => {
+    const cause = each.lacksOnError ? undefined : tryBriefly(() => causeOf(model, each))
+    return cause ? { ...each, reason: `${each.reason ?? each.text} ${cause}` } : each
+  })
+  const exceptions = [...new Set(entries)].filter((entry) => !except.includes(entry))
+  return { ...report, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }
+}
+
+/** Takes the run again with each other declared value in each of its steps, the last one first. */
+function causeOf(model: Model, { steps }: Trace): string | undefined {
+  if (model.nodes.length > 1 || model.clock) return undefined
+  const starts = model.nodes[0].inputs.map(
+    (input, index): Move => ({
+      source: 'input',
+      value: toJson(input),
+      take: () => model.localStates.initial(0, index),
+    }),
+  )
+  const choices = steps.map(({ action }) => movesLike(model, action))
+  if (choices.some((moves) => moves.length === 0)) return undefined
+  const later = choices.map(([taken]) => taken)
+  const start = starts.find((each) => outcomeOfRun([each, ...later]) === 'fails')
+  if (!start) return undefined
+  const run = [start, ...later]
+  for (const [at, moves] of [...[starts, ...choices].entries()].reverse()) {
+    const harmless = moves.filter((other) => outcomeOfRun(run.with(at, other)) === 'passes')
+    const [parts] = harmless.map(({ value }) => differences(run[at].value, value)).sort((a, b) => a.length - b.length)
+    if (parts?.length) return `This run rests on the made-up ${parts.join(' and ')} of \`${run[at].source}\`.`
+  }
+  const { source, value } = run.at(-1)!
+  const parts = isRecord(value) ? differences(value, { type: value.type }) : []
+  if (parts.length === 0) return undefined
+  return `This run has the made-up ${parts.join(' and ')} of \`${source}\`, and no other declared value avoids the error.`
+}
+
+/** The move of an action, and then those that differ from it only in their value. */
+function movesLike({ inputs, localStates }: Model, action: TraceAction): Move[] {
+  if (action.type === 'input') {
+    const all = inputs.map(({ event }): Move => {
+      return { source: event.type, value: toJson(event), take: (local) => localStates.onEvent(local, event) }
+    })
+    const taken = all.find(({ value }) => isEqual(value, action.event))
+    return taken ? [taken, ...all.filter((other) => other !== taken && other.source === taken.source)] : []
+  }
+  if (action.type !== 'timer') return []
+  const isTaken = ({ name }: { name?: string }) => name === action.timer
+  const timers = localStates.all.find((local) => local.timers.some(isTaken))?.timers ?? []
+  const taken = timers.find(isTaken)
+  if (!taken) return []
+  const typeOf = (timer: typeof taken) => (timer.outcome === 'sends' ? Object(outcomeValue(timer)).type : undefined)
+  const others = timers.filter(
+    (other) =>
+      other !== taken &&
+      taken.outcome &&
+      other.outcome === taken.outcome &&
+      other.owner === taken.owner &&
+      typeOf(other) === typeOf(taken),
+  )
+  return [taken, ...others].map((timer) => ({
+    source: typeOf(timer) ?? timer.owner ?? action.timer,
+    value: toJson(outcomeValue(timer)),
+    take(local) {
+      const place = localStates.all[local].timers.findIndex(({ name }) => name === timer.name)
+      return place < 0 ? undefined : localStates.onTimer(local, place)
+    },
+  }))
+}
+
+/** `undefined` if the moves are no run. A step with choices fails if one of its outcomes does. */
+function outcomeOfRun(moves: readonly Move[]): 'fails' | 'passes' | undefined {
+  let locals = [-1]
+  try {
+    for (const [at, move] of moves.entries()) {
+      const steps = locals.flatMap((local) => move.take(local) ?? []).flatMap(outcomesOf)
+      if (steps.some(({ failure }) => failure)) return 'fails'
+      // A guard may turn the last value down.
+      if (steps.length === 0 && at < moves.length - 1) return undefined
+      locals = [...new Set(steps.map(({ next }) => next))]
+    }
+  } catch (error) {
+    // The check has not taken this step, and would refuse it.
+    if (error instanceof ProtocolError) return undefined
+    throw error
+  }
+  return 'passes'
+}
+
+const isEqual = (one: JsonValue | undefined, other: JsonValue | undefined): boolean =>
+  JSON.stringify(one) === JSON.stringify(other)
+
+const isRecord = (value: JsonValue | undefined): value is { readonly [key: string]: JsonValue } =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !('$undefined' in value)
+
+/** The innermost parts in which a value differs from another, as code: `hits: []`. */
+function differences(value: JsonValue | undefined, other: JsonValue | undefined, key = ''): string[] {
+  if (isEqual(value, other)) return []
+  if (Array.isArray(value) && Array.isArray(other) && value.length === other.length)
+    return value.flatMap((item, index) => differences(item, other[index], `${key}[${index}]`))
+  if (!isRecord(value) || !isRecord(other))
+    return [`\`${key && `${key}: `}${value === undefined ? 'undefined' : codeText(value)}\``]
+  return Object.keys({ ...value, ...other }).flatMap((field) =>
+    differences(value[field], other[field], key ? `${key}.${field}` : field),
+  )
+}

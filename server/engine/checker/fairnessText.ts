@@ -1,0 +1,81 @@
+import { otherNames } from '../../../protocols/model/fairness.js'
+import type { Fairness, FairnessLevel, Protocol } from '../../../protocols/model/index.js'
+import { type Assumption, assumptionText } from '../../common/wire/assumptions.js'
+import { groupBy } from '../../common/wire/collections.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { eventText } from '../../common/wire/text/values.js'
+import { propertiesOf } from '../properties/index.js'
+import { defaultFairness, type FairKind } from '../search/index.js'
+
+/**
+ * Fairness assumptions of verdicts on paths. Empty if no property is about paths.
+ *
+ * @param fairness default: that of the protocol
+ */
+export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fairness): Assumption[] {
+  if (!propertiesOf(protocol).some(([, { demand }]) => demand && demand !== 'possible')) return []
+  const byLevel = kindsByLevel(protocol, fairness)
+  const levels = (['weak', 'strong', 'none'] as const).filter((level) => byLevel[level].length > 0)
+  return [
+    ...levels.map((level): Assumption => ({ kind: 'fairness', level, actions: byLevel[level] })),
+    ...ofRejections(protocol, fairness),
+    ...(fairness.chance === 'fair' ? [{ kind: 'fairChance' } as const] : []),
+  ]
+}
+
+/**
+ * Clause about all fair runs: `deliveries and timers that stay possible are not put off for ever`.
+ * Empty if nothing needs to be fair.
+ */
+export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
+  const { weak, strong } = kindsByLevel(protocol, fairness)
+  const fair = [
+    ...(strong.length ? [`${listed(strong)} that are possible again and again`] : []),
+    ...(weak.length ? [`${listed(weak)} that stay possible`] : []),
+  ]
+  const served = fair.length > 0 ? [`${fair.join(', and ')}${fair.length > 1 ? ',' : ''} are not put off for ever`] : []
+  return [...served, ...ofRejections(protocol, fairness).map(assumptionText)].join(', and ')
+}
+
+const ofRejections = ({ capacity }: Protocol, { rejections }: Fairness): Assumption[] =>
+  capacity && rejections === 'finite' ? [{ kind: 'finiteRejections' }] : []
+
+/** Kinds of actions that the protocol has, by their fairness: `deliveries`, `inputs of press`, `other inputs`. */
+function kindsByLevel(
+  { faults, inputs, network, timing }: Protocol,
+  fairness: Fairness,
+): Record<FairnessLevel, string[]> {
+  const byLevel: Record<FairnessLevel, string[]> = { weak: [], strong: [], none: [] }
+  const declaredInputs = Object.values(inputs).flat()
+  const fairInputs = declaredInputs.filter((input) => input.fairness)
+  for (const [type, all] of groupBy(declaredInputs, ({ event }) => event.type)) {
+    const areAlike = all.length > 1 && all.every((input) => input.fairness === all[0].fairness)
+    for (const { event, fairness: level } of areAlike ? [all[0]] : all)
+      if (level) byLevel[level].push(areAlike ? `inputs of ${type} with each payload` : `inputs of ${eventText(event)}`)
+  }
+  const exists: Record<FairKind, boolean> = {
+    deliveries: true,
+    timers: true,
+    inputs: declaredInputs.length > (fairness.inputs ? 0 : fairInputs.length),
+    restarts: !!faults.crash?.max && faults.crash.restart !== false,
+    heals: !!faults.partition?.max,
+  }
+  /** Timers are at most weakly fair: one set again is new. With timing, due timers and deliveries must happen. */
+  const inEffect = (kind: FairKind, level: FairnessLevel): FairnessLevel => {
+    const isForced = timing.kind !== 'asynchronous' && (kind === 'timers' || kind === 'deliveries')
+    return (level === 'strong' && kind === 'timers') || (level === 'none' && isForced) ? 'weak' : level
+  }
+  for (const [kind, usual] of Object.entries(defaultFairness) as [FairKind, FairnessLevel][]) {
+    if (!exists[kind]) continue
+    const declared = fairness[kind] ?? usual
+    const { [otherNames]: others = usual, ...levels } =
+      typeof declared === 'string' ? { [otherNames]: declared } : declared
+    const named = Object.entries(levels)
+    for (const [name, level] of named) byLevel[inEffect(kind, level ?? others)].push(`${kind} of ${name}`)
+    const hasOthers = named.length > 0 || (kind === 'inputs' && others === 'none' && fairInputs.length > 0)
+    byLevel[inEffect(kind, others)].push(hasOthers ? `other ${kind}` : kind)
+  }
+  // Duplicates need never be delivered: a trace may show them in flight for ever.
+  if (network.duplication === 'unbounded') byLevel.none.push('duplicates')
+  return byLevel
+}

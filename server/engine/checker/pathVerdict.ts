@@ -1,0 +1,160 @@
+/** Verdict on a liveness property, with its sentence. */
+
+import type { Protocol } from '../../../protocols/model/index.js'
+import { assumptionText } from '../../common/wire/assumptions.js'
+import type { PathDemand } from '../../common/wire/propertyKinds.js'
+import type { PropertyReport } from '../../common/wire/report.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { distanceText } from '../../common/wire/trace/reason.js'
+import { fairnessFor, isAlmostSure, propertyOf } from '../properties/index.js'
+import type { Liveness, Search } from '../search/index.js'
+import { isRejection } from '../semantics/index.js'
+import { lassoTraceOf, trapTraceOf } from '../traces/index.js'
+import { setNetwork } from './advice/nextSteps.js'
+import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
+import { luckText } from './luckText.js'
+import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
+
+/**
+ * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
+export function pathVerdict(
+  { search, violations, traps, timelocked, debts }: Liveness,
+  name: string,
+  demand: PathDemand,
+  unknown: string | undefined,
+): Pick<PropertyReport, 'verdict' | 'text' | 'trace' | 'hints'> {
+  const { protocol } = search.model
+  const property = propertyOf(protocol, name)!
+  const fairness = fairnessFor(protocol, property)
+  const fairRuns = fairRunsText(protocol, fairness)
+  const own = 'options' in property && property.options?.fairness
+  const assumed = own
+    ? ` Assumed for this property: ${fairnessAssumptions(protocol, fairness).map(assumptionText).join('; ')}.`
+    : ''
+  // A search that was cut may have missed a violation with fewer steps.
+  const isUncut = () => unknown === undefined && search.outside === 0 && !overdrawnTimer(search)
+  const { clock } = search.model
+  const inTicks = clock && demand === 'possible' ? ` This assumes that ${assumptionText({ kind: 'wholeTicks' })}.` : ''
+  const trap = traps.get(name)
+  if (trap) {
+    const text = `${trappedText(search, trap, isUncut())}, ${consequences[demand](name)}.`
+    const trace = trapTraceOf(search, name, trap, text, search.shortest && isUncut())
+    const length = trace.steps.length > 0 ? distanceText(trace) : ''
+    const note = ' A way that needs a fault does not count.'
+    return { verdict: 'violated', text: `${text}${length}${note}${roundingText(search)}${inTicks}`, trace }
+  }
+  const violation = violations.find(({ property }) => property === name)
+  if (violation) {
+    const hasStem = hasGivenSteps(search) || violation.stem.length > 1
+    const repeated = violation.loop.length
+    const lead = repeated
+      ? `The last ${repeated === 1 ? 'step repeats' : `${repeated} steps repeat`} for ever`
+      : `${hasStem ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
+    const text = `${lead}, and ${consequences[demand](name)}.`
+    const fair = repeated && fairRuns ? ` This run is fair: ${fairRuns}.` : ''
+    const overload = violation.loop.some(({ action }) => isRejection(action))
+      ? " A full queue rejects messages for ever; `fairness: { rejections: 'finite' }` assumes that none does."
+      : ''
+    const luck = luckText(search, fairness, violation, isUncut())
+    const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
+    const trace = lassoTraceOf(search, violation, text, isShortest)
+    const length = hasStem ? distanceText(trace) : ''
+    return {
+      verdict: 'violated',
+      text: `${text}${fair}${length}${luck}${overload}${roundingText(search)}${assumed}`,
+      trace: trace.reason ? { ...trace, reason: `${trace.reason}${luck}` } : trace,
+    }
+  }
+  if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
+  if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill, hints: [{ kind: 'zeno' }] }
+  const owed = debts.get(name)
+  const timer = owed ? [...owed.timers].sort()[0] : overdrawnTimer(search)
+  if (timer !== undefined) {
+    const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
+    return { verdict: 'unknown', text }
+  }
+  // Only `within` excuses runs: the other bounds may not even be the author's.
+  const isExcused = owed?.isOutside === false && !boundsOf(search)
+  if (search.outside > 0 && !isExcused)
+    return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }
+  const paid = isUncut() ? '' : ', and no run is cut while it still owes the goal'
+  return {
+    verdict: 'holds',
+    text: `${guaranteeText(protocol, name)} ${allVisited(search)}${paid}.${assumed}${inTicks}`,
+  }
+}
+
+/** The sentence that says what a liveness property guarantees if it holds, and under which fairness. */
+export function guaranteeText(protocol: Protocol, name: string): string {
+  const property = propertyOf(protocol, name)!
+  const fairRuns = property.demand === 'possible' ? '' : fairRunsText(protocol, fairnessFor(protocol, property))
+  const promise = promises[property.demand!]
+  const almostSure = `With probability 1, ${promise[0].toLowerCase()}${promise.slice(1).replace(' in every run', '')}`
+  return `${isAlmostSure(protocol, property) ? almostSure : promise}${fairRuns && `, as long as ${fairRuns}`}.`
+}
+
+/** Name of the first timer whose budget cuts a run; `undefined` if the budgets cut none. */
+export function overdrawnTimer({ model, states, configurations }: Search): string | undefined {
+  const locals = new Int32Array(model.width)
+  const { timerBudgets } = model
+  return [...timerBudgets.slots.keys()].find((key) => {
+    for (let state = 0; state < states.size; state++) {
+      configurations.read(states.configuration(state), locals)
+      if (timerBudgets.overdrawn(locals).some(({ timer }) => timerBudgets.keyOf(timer.name) === key)) return true
+    }
+    return false
+  })
+}
+
+/**
+ * Sentence for states that `within` cut: why the verdict is unknown, and which settings make the
+ * states finite without a bound.
+ */
+function beyondBound(search: Search): string {
+  const { model } = search
+  const cut = `No violation was found, but ${stoppedAt(search)}, and there may be one outside of the bound`
+  if (model.coverage.excesses.size > 0)
+    return `${cut}. Raise the bound, or limit the events on which children are spawned.`
+  const others = boundsOf(search)
+  if (others) return `${cut}. Make ${listed(others)} larger.`
+  const { timing } = model.protocol
+  const sends = model.envelopes.all.length > 0
+  const settings = [
+    ...(setNetwork({ search }) ? ["`network: { duplication: 'unbounded' }`, which counts equal messages once"] : []),
+    ...(sends && timing.kind === 'asynchronous'
+      ? ['`timing: synchronous(...)`, which keeps few messages in flight']
+      : []),
+  ]
+  if (settings.length === 0) return `${cut}. Remove \`within\`, or replace it with a guard in a machine.`
+  return `${cut}. Remove \`within\`: the number of states may be finite with ${settings.join(', or with ')}.`
+}
+
+function hintsBeyondBound(search: Search): Pick<PropertyReport, 'hints'> {
+  const hint = setNetwork({ search })
+  return hint ? { hints: [hint] } : {}
+}
+
+const timeStandsStill =
+  'It fails only in runs in which time stands still: steps that take no time repeat for ever, while a timer waits. Give one of these steps a delay, or make `delta` larger than 0.'
+
+const promises: Record<PathDemand, string> = {
+  once: 'It becomes true in every run',
+  possible: 'It can still become true from every state, without the help of a fault',
+  each: 'The promised state always follows',
+  again: 'It becomes true again and again in every run',
+  'for ever': 'It stays true from some moment on in every run',
+  'one value': 'It keeps one value from some moment on in every run',
+  'not pending': 'The monitor never stays pending for ever',
+  'right answers': 'If the clients stop writing, their answers agree from some moment on in every run',
+}
+
+const consequences: Record<PathDemand, (name: string) => string> = {
+  once: (name) => `“${name}” has never come true`,
+  possible: (name) => `the goal of “${name}” is out of reach`,
+  each: (name) => `what “${name}” promises never follows`,
+  again: (name) => `“${name}” is never true again`,
+  'for ever': (name) => `“${name}” is false again and again`,
+  'one value': (name) => `“${name}” never settles on one value`,
+  'right answers': () => 'the answers never agree',
+  'not pending': (name) => `the monitor “${name}” stays in states that are tagged pending`,
+}

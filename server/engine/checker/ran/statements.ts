@@ -1,0 +1,63 @@
+/** Which statements of handlers and services run: their steps are repeated with a breakpoint on each. */
+import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { Breakpoints } from '../../code/inspector.js'
+import { positionIn, type ScriptPosition } from '../../code/scripts.js'
+import type { AnyNode } from '../../code/syntax.js'
+import { Slices } from '../../confinement/index.js'
+
+export interface Statement {
+  readonly owner: AnyFunction
+  readonly node: AnyNode
+  readonly start: ScriptPosition
+  readonly hasRun: boolean
+}
+
+/** The parts of a node that may be skipped, without the statements inside it. */
+function partsOf(node: AnyNode): AnyNode[] {
+  if (/^(Expression|Return|Throw|Break|Continue)Statement$|^VariableDeclaration$/.test(node.type)) return [node]
+  if (node.type === 'IfStatement') return [{ ...node.test, start: node.start }]
+  if (node.type === 'ArrowFunctionExpression') return node.expression ? [node.body] : []
+  if (node.type === 'LogicalExpression') return [node.right].filter(isCall)
+  return node.type === 'ConditionalExpression' ? [node.consequent, node.alternate].filter(isCall) : []
+}
+
+const isCall = ({ type }: AnyNode): boolean => type === 'CallExpression' || type === 'AwaitExpression'
+
+const locationOf = ({ script, line, column }: ScriptPosition) => ({
+  scriptId: script,
+  lineNumber: line,
+  columnNumber: column,
+})
+
+/** @param steps each runs some of the functions */
+export async function statementsOf(
+  functions: Iterable<AnyFunction>,
+  steps: Iterable<() => void>,
+): Promise<Statement[]> {
+  const breakpoints = new Breakpoints()
+  function* repeat() {
+    for (const step of steps) {
+      if (breakpoints.waiting.size === 0) return
+      step()
+      yield breakpoints.removeHit()
+    }
+  }
+  try {
+    const all = [...functions].flatMap((owner) =>
+      nodesIn(owner)
+        .flatMap(partsOf)
+        .flatMap((node) => {
+          const [start, end] = [node, { ...node, start: node.end }].map((at) => positionIn(owner, at))
+          const places = breakpoints.add(locationOf(start), locationOf(end))
+          return places.length > 0 ? { owner, node, start, places } : []
+        }),
+    )
+    await new Slices().run(repeat())
+    return all.map(({ places, ...statement }) => ({
+      ...statement,
+      hasRun: places.some((place) => !breakpoints.waiting.has(place)),
+    }))
+  } finally {
+    breakpoints.close()
+  }
+}

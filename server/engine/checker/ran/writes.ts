@@ -1,0 +1,65 @@
+/** Which code may write what a property reads. Names decide this, so it may take a tick, and never gives a verdict. */
+import type { AnyStateMachine } from 'xstate'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { type AnyFunction, nodesIn, wordsIn } from '../../code/functions.js'
+import { type AnyNode, descendantsOf, memberOf, nameOf, targetsOf } from '../../code/syntax.js'
+import { actionsOf } from '../../confinement/index.js'
+import type { KnownProperty } from '../../properties/index.js'
+import { functionsReachedBy, type Model } from '../../semantics/index.js'
+import { isAlarm, keysReadBy } from './keys.js'
+import type { Statement } from './statements.js'
+
+const assignedIn = (nodes: readonly AnyNode[]): string[] =>
+  nodes.flatMap(targetsOf).flatMap((target) => descendantsOf(target).flatMap((node) => memberOf(node) || []))
+
+/** Does an action of a machine name a key as one that it writes? A ready-made store may write all of its keys. */
+export function mayWriteKey(machine: AnyStateMachine, key: string): boolean {
+  if (asyncTraitsOf(machine)?.internalKeys) return true
+  const actions = [...actionsOf(machine), ...Object.values(machine.implementations.actions)]
+  if (actions.some((action) => key in Object(Object(action).assignment))) return true
+  const nodes = functionsReachedBy(actions).flatMap((each) => nodesIn(each))
+  const fields = nodes.flatMap((node) => (node.type === 'ObjectExpression' ? node.properties.map(nameOf) : []))
+  return [...fields, ...assignedIn(nodes)].includes(key)
+}
+
+/** In SQL, in ORMs, and in the commands of Redis and of queues. */
+const writing = /^(insert|update|upsert|merge|create|save|put|remove|[hmsz]?(del|set|add|rem|incr|decr)|[lr]?push)/i
+
+/** `order_items`, `orderItems` and `OrderItem` are one table. */
+const tableName = (word: string): string => word.toLowerCase().replace(/_|s$/g, '')
+
+/**
+ * @param code the functions of each handler and service
+ * @returns a test of a statement, with all that it calls
+ */
+export function writesFor(
+  property: KnownProperty,
+  model: Model,
+  code: ReadonlyMap<string, readonly AnyFunction[]>,
+): (statement: Statement) => boolean {
+  const { keys } = keysReadBy(property, model)
+  const traitsOf = (role: string) => asyncTraitsOf(model.protocol.nodes[role].machine)
+  const all = [...code.values()].flat()
+  return ({ owner, node }) => {
+    const parts = new Map([[owner, descendantsOf(node) as readonly AnyNode[]]])
+    const words = new Set<string>()
+    for (const [user, nodes] of parts) {
+      for (const word of wordsIn(user, nodes)) words.add(word)
+      for (const each of all) if (words.has(each.name) && !parts.has(each)) parts.set(each, nodesIn(each))
+    }
+    const written = keys.filter(({ role, path: [key, table] }) => {
+      if (!traitsOf(role)?.store)
+        return (
+          traitsOf(role)?.service && code.get(role)!.some((each) => assignedIn(parts.get(each) ?? []).includes(key))
+        )
+      const isOtherTable = key === 'tables' && table && ![...words].map(tableName).includes(tableName(table))
+      return !isOtherTable && isAsynchronous(node) && [...words].some((word) => writing.test(word))
+    })
+    return written.some((key) => !isAlarm(key, property, model))
+  }
+}
+
+/** Tells `await cache.set(...)` from `seen.set(...)`. */
+const isAsynchronous = (node: AnyNode): boolean =>
+  /^(CallExpression|ReturnStatement)$/.test(node.type) ||
+  descendantsOf(node).some(({ type }) => type === 'AwaitExpression')

@@ -1,0 +1,216 @@
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { PropertyReport, Restriction } from '../../common/wire/report.js'
+import { listed, number, plural } from '../../common/wire/text/amounts.js'
+import { keyText } from '../../common/wire/text/source.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import { prefixRunsByEnd, propertyOf, type ReplayableStates, whyViolated } from '../properties/index.js'
+import { type DeadEnd, type Finding, type Search, unprepared } from '../search/index.js'
+import { prefixOf, vectorsAfter, vectorsOf } from '../semantics/index.js'
+import type { MinimalRun } from '../traces/index.js'
+
+export const allVisited = (search: Search): string =>
+  search.reductions?.messageSets
+    ? `It holds with any number of messages: ${covering(search)}`
+    : search.result.counts.distinct === 1
+      ? `The only ${visitedBy(search, '')} was visited`
+      : `All ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} were visited`
+
+export const noneSatisfies = (search: Search): string =>
+  search.reductions?.messageSets
+    ? `No state satisfies it, with any number of messages: ${covering(search)}`
+    : search.result.counts.distinct === 1
+      ? `The only ${visitedBy(search, '')} does not satisfy it`
+      : `None of the ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} satisfies it`
+
+/** @param facts number of lemmas */
+export const provedFrom = (facts: number): string =>
+  `with any number of messages: proved from ${facts > 0 ? `${plural(facts, 'fact')} about` : 'the steps of'} single nodes`
+
+const covering = ({ result }: Search): string =>
+  `all reachable states are covered by ${plural(result.counts.distinct, 'visited state')}`
+
+export const stoppedAt = (search: Search): string =>
+  `${listed(boundsOf(search) ?? ['`within`'])} stopped the search at ${plural(search.result.counts.outside, 'place')}`
+
+/**
+ * Sentence about rounded times, for a run that the rounding may cause. Empty if nothing was rounded.
+ *
+ * @param finding what the run shows
+ */
+export function roundingText(
+  { model: { clock }, stepFacts: { rounding } }: Pick<Search, 'model' | 'stepFacts'>,
+  finding = 'the violation',
+): string {
+  const advice = `With a smaller \`tick\` ${finding} may disappear.`
+  if (clock?.ways.isRounded) {
+    return ` Times are rounded to ${number(clock.ways.resolution / 1000)} ms where a timer or a message is due between two ticks. ${advice}`
+  }
+  if (!clock || !rounding) return ''
+  const { delay, exact, rounded } = rounding
+  const [set, truly, taken] = [delay, exact, rounded].map(([from, to]) =>
+    from === to ? number(from) : `${number(from)} to ${number(to)}`,
+  )
+  return ` Times are rounded to ticks of ${clock.tick} ms: a timer of ${set} ms fires after ${taken} ms instead of ${truly}. ${advice}`
+}
+
+/** Caveat of a search that merges states which differ only in absolute time or in the size of growing numbers. */
+export const probedText = ({ growing }: Protocol): string =>
+  growing
+    ? `This assumes that the numbers in ${listed(growing.keys)} only grow and are only compared with one another${growing.period ? ` or taken modulo ${growing.period}` : ''}, which was probed, not proved.`
+    : 'This assumes that machines and properties only add, subtract and compare times, which was probed, not proved.'
+
+/** @param s plural ending of the noun */
+const visitedBy = ({ reductions, model }: Search, s: '' | 's'): string =>
+  reductions?.partialOrder || reductions?.macroSteps
+    ? `${reductions.symmetry ? `orbit${s} of states` : `state${s}`} ${reductions.macroSteps ? 'between macro steps' : 'that the partial-order reduction leaves'}`
+    : reductions?.symmetry
+      ? `orbit${s} of reachable states`
+      : prefixOf(model.protocol)
+        ? `state${s} that \`from\` leads to`
+        : `reachable state${s}`
+
+/** Does every trace of a search begin with given steps? */
+export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
+
+/** Number of steps of a trace that a search has found. */
+export const searchedSteps = ({ steps, given = 0 }: Trace): number => steps.length - given
+
+/** Says when a run reaches the first state from which there is no way back. */
+export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isExact = true): string {
+  const given = prefixRunsByEnd(search).get((least?.states ?? stem)[0])?.actions.length ?? 0
+  const steps = given + stem.length - 1
+  // The run may have been trapped before the search began.
+  return steps === 0 ? 'From the start' : `After step ${steps}${isExact && stem.length > 1 ? '' : ' at the latest'}`
+}
+
+/** @param run minimal run that is shown in place of the found one */
+export function sentenceOf(search: ReplayableStates, finding: Finding, run?: MinimalRun): string {
+  const { property: name, state } = finding
+  const { decidedBy, isGoal, judges, decisive } = propertyOf(search.model.protocol, name)!
+  const isInitial = search.states.predecessor(state) < 0 && !hasGivenSteps(search)
+  const place = isInitial ? 'initial state' : 'last state'
+  switch (decidedBy) {
+    case 'state':
+      return isGoal ? `The ${place} satisfies “${name}”.` : `In the ${place} “${name}” is ${decisive}.`
+    case 'step':
+      return judges ? `The last step breaks “${name}”.` : unrefined(search, finding, run)
+    case 'deadlock':
+      return `In the ${place} nothing can happen${isInitial ? '' : ' any more'}${judges ? `, and “${name}” is false` : ''}.`
+    default:
+      return observed(search, finding, run)
+  }
+}
+
+/** Sentence of the property's observer about the state in which the property is violated. */
+function observed(
+  { model, states, configurations }: ReplayableStates,
+  { property, state }: Finding,
+  run: MinimalRun | undefined,
+): string {
+  const configuration = new Int32Array(model.width)
+  configurations.read(run?.configuration ?? states.configuration(state), configuration)
+  const found = model.observers.of(property, configuration)
+  return (found && whyViolated(found.observer, found.state)) ?? `In the last state “${property}” is violated.`
+}
+
+function unrefined(
+  search: ReplayableStates,
+  { property, state, last: found }: Finding,
+  run: MinimalRun | undefined,
+): string {
+  const refinement = search.judge.refinement(property)
+  if (!refinement) return `The last step breaks “${property}”.`
+  const shown = run?.steps.at(-1)
+  const from = shown?.from ?? state
+  const before = vectorsOf(search, from)
+  const last = shown?.action ?? found
+  return last ? refinement.whyNot(before, vectorsAfter(search, from, last)) : refinement.whyNotStart(before)
+}
+
+export const moreMessagesText = 'This run was found with any number of messages, whatever number `within` allows.'
+
+export const withoutBoundText = 'This was checked without `within`.'
+
+export const violatedWithoutBoundText =
+  'No run inside the bound violates it, but one that leaves the bound does. Remove `within` to see that run.'
+
+export const alsoHoldsText = 'It also holds with any number of messages.'
+
+export const withoutText = (without: readonly Restriction[]): string =>
+  `without ${listed(without.map((each) => (each === 'timing' ? 'the timing' : `\`${each}\``)))}`
+
+export const looserModelText = (without: readonly Restriction[]): string =>
+  `This was checked ${withoutText(without)}, in a model that has all runs of the declared one, and more.`
+
+// Sentences about what may happen between two ticks.
+
+export const looseTiesText = 'The order of timers that are due in the same tick makes no difference.'
+
+export const foundWithTickText = (tick: number): string =>
+  `The run was found with \`tick: ${tick}\`, because steps between two longer ticks matter.`
+
+export const roundedAwayText = (tick: number): string =>
+  `This is with \`tick: ${tick}\`, because longer ticks round drifting timers too much.`
+
+/**
+ * Sentences that say how a verdict about machines that read clocks depends on the tick.
+ *
+ * @param tick the finest tick that was searched
+ * @param states number of its states; `undefined` if it is the tick of the report
+ */
+export function finerTickText(tick: number, states: number | undefined): string {
+  const searched = states === undefined ? [] : [`Ticks of ${tick} ms give the same verdict (${number(states)} states).`]
+  const assumed = `This assumes that finer ticks than ${tick} ms add nothing: the constants of time were probed, and a long chain of strict comparisons could need a finer tick.`
+  return [...searched, ...(tick > 1 ? [assumed] : [])].join(' ')
+}
+
+interface Doubt {
+  readonly isGoal: boolean
+  /** The finest tick with which all states were visited. */
+  readonly tick: number
+  /** The tick to try; `undefined` if there is no finer one. */
+  readonly next: number | undefined
+  /** Are ties between timers the reason? Otherwise clocks are. */
+  readonly isOfTies: boolean
+  /** Error of the search with the next tick. */
+  readonly fault: string | undefined
+}
+
+/** Why a verdict is unknown although all states were visited. */
+export function betweenTicksText({ isGoal, tick, next, isOfTies, fault }: Doubt): string {
+  const found = `${isGoal ? 'No such state' : 'No violation'} was found in ticks of ${tick} ms, but there may be one between two ticks`
+  const why = isOfTies
+    ? 'timers of a node are due in the same tick, and their order may matter'
+    : 'machines or properties tell apart times that are closer than that'
+  const advice = !next
+    ? 'To try a finer tick, multiply all times by 10 and set `tick: 1`.'
+    : fault
+      ? `With \`tick: ${next}\` in the timing, the check fails: ${fault}`
+      : `Try \`tick: ${next}\` in the timing: that search met a limit.`
+  return `${found}: ${why}. ${advice}${next && !isOfTies && !fault ? ` ${coarseClocksText(tick)}` : ''}`
+}
+
+/** Nothing lies between two ticks of 1 ms, so one search decides a model whose times are counted in ticks. */
+export const coarseClocksText = (tick: number): string =>
+  `For a verdict on clocks that count in steps of ${tick} ms, divide all times by ${tick}: those in the timing, and those in the code.`
+
+/** Names of the options that have cut a search; `undefined` if that is only `within`. */
+export function boundsOf({ model: { protocol, coverage }, border }: Search): string[] | undefined {
+  if (coverage.excesses.size === 0 && !border.isCutByApart) return undefined
+  const ofChildren = [...coverage.excesses.values()].map(
+    ({ role, name, max }) => `\`actors: { ${keyText(name)}: { max: ${max} } }\` of ${role}`,
+  )
+  const hasCut = unprepared(protocol).within && (!border.isCutByApart || border.cutFacts.met.length > 1)
+  return [...(hasCut ? ['`within`'] : []), ...(border.isCutByApart ? ['`growing.apart`'] : []), ...ofChildren.sort()]
+}
+
+/** An `unknown` that the reuse of ids has not decided. */
+export const withReadIds = (property: PropertyReport): PropertyReport => ({
+  ...property,
+  text: `${property.text} ${readIdsText}`.trim(),
+  hints: [{ kind: 'readIds' }, ...(property.hints ?? []).filter(({ kind }) => kind === 'partlyJudged')],
+})
+
+const readIdsText =
+  'New ids keep making new states, and reusing old ones proves nothing here, because the property or a condition ' +
+  'depends on their values. Bound the loop that makes them, or do not read them.'

@@ -1,0 +1,73 @@
+/**
+ * One object of options may serve both `check` and `simulate`. Each ignores the options of the other with a warning,
+ * unless they would have changed the model: a check that ignored `chaos` would seem to have survived its faults.
+ */
+import type { Protocol, SimulationOptions } from '../../../protocols/model/index.js'
+import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { type CheckOptions, checkFields, optionNamesFor } from '../search/index.js'
+
+const onlyOfCheck: readonly string[] = optionNamesFor('checkOnly')
+
+const onlyOfSimulation: readonly string[] = [
+  'available',
+  'deadlines',
+  'duration',
+  'failFast',
+  'guided',
+  'liveness',
+  'metrics',
+  'module',
+  'places',
+  'runs',
+  'sample',
+  'shortest',
+  'shrink',
+  'stop',
+  'warmUp',
+] satisfies (keyof SimulationOptions | 'module')[]
+
+/** Options of a simulated network that set only its speed. A check tries every speed that the protocol allows. */
+const speeds = ['latency', 'jitter', 'bandwidth', 'bytes']
+
+const isOnlySpeed = (network: unknown): boolean =>
+  typeof network === 'object' && network !== null && Object.keys(network).every((name) => speeds.includes(name))
+
+type Option = readonly [name: string, value: unknown]
+
+const isOfCheck = ([name]: Option): boolean => onlyOfCheck.includes(name)
+
+const isOfSimulation = ([name, value]: Option): boolean =>
+  onlyOfSimulation.includes(name) || (name === 'network' && isOnlySpeed(value))
+
+/** The options without those that a check ignores. */
+export const forCheck = <Options extends object>(options: Options): Options => without(options, isOfSimulation)
+
+/**
+ * The options without those that a simulation ignores.
+ *
+ * @throws ProtocolError if a check would refuse one of these, such as a misplaced `order: 'fifo'`
+ */
+export function forSimulation<Options extends object>(where: string, protocol: Protocol, options: Options): Options {
+  const ofCheck = Object.fromEntries(Object.entries(options).filter(isOfCheck))
+  validateOptions<Omit<CheckOptions, 'from' | 'tick'>>(where, ofCheck, checkFields(protocol))
+  return without(options, isOfCheck)
+}
+
+export const ignoredByCheck = (options: object): string[] => warningsOf(options, isOfSimulation, 'check', 'simulation')
+
+export const ignoredBySimulation = (options: object): string[] => warningsOf(options, isOfCheck, 'simulation', 'check')
+
+function without<Options extends object>(options: Options, isIgnored: (option: Option) => boolean): Options {
+  const all = Object.entries(options ?? {})
+  // A description is a note for the reader.
+  const kept = all.filter((option) => !isIgnored(option) && option[0] !== 'description')
+  return kept.length === all.length ? options : (Object.fromEntries(kept) as Options)
+}
+
+function warningsOf(options: object, isIgnored: (option: Option) => boolean, own: string, other: string): string[] {
+  const names = Object.entries(options)
+    .filter(isIgnored)
+    .flatMap(([name, value]) => (value === undefined ? [] : [`\`${name}\``]))
+  return names.length === 0 ? [] : [`The ${own} ignores ${listed(names)}, which only a ${other} uses.`]
+}

@@ -1,0 +1,91 @@
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { now, TimedOut } from '../confinement/index.js'
+import {
+  directSearch,
+  graceAfter,
+  isOutOfMemory,
+  type Search,
+  type SearchRunner,
+  type ShownRun,
+  secondsOf,
+} from '../search/index.js'
+import { Minimiser } from '../traces/index.js'
+
+/**
+ * Runs that are shown in place of those that the search found, by property: a minimal run if few states precede the
+ * finding, and otherwise one that is chosen by its content. A property is missing if that work was not finished.
+ */
+export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<string, ShownRun>> {
+  const { search, options } = runner
+  const runs = new Map<string, ShownRun>()
+  const complete = async (work: Iterator<void, void>, isOver?: () => boolean) => {
+    try {
+      await runner.complete(work, () => ({ doing: 'minimising' }), isOver)
+    } catch (error) {
+      // A machine or predicate can fail in a state beyond the violation that the search never reached.
+      // That is no fault of the check.
+      if (error instanceof TimedOut || !(error instanceof ProtocolError || isOutOfMemory(error))) throw error
+    }
+  }
+  const most = secondsOf(search, options)
+  // The runs of hunts, macro steps and partial-order reduction may be far too long, so they are always replaced.
+  const until =
+    most === undefined || search.sampled || search.reductions?.partialOrder || search.reductions?.macroSteps
+      ? undefined
+      : secondsForChoosing(most, runner.seconds)
+  await complete(minimise(search, runs))
+  await complete(
+    choose(search, runs),
+    () => until !== undefined && runner.ownSeconds + (options.spentSeconds ?? 0) >= until,
+  )
+  return runs
+}
+
+/**
+ * Deadline for choosing runs, in seconds from the start of a check. A search that checkpoints have continued for far
+ * longer than the `limit` gets as much time again as it has taken in total (`searched`).
+ */
+export const secondsForChoosing = (limit: number, searched: number): number =>
+  limit + (searched > 2 * limit ? searched : graceAfter(limit))
+
+function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
+  if (search.store.isIndexed) return yield* new Minimiser(search, runs).run()
+  // Minimising without a state index needs a second search, which would more than double the cost of a small check.
+  if (search.result.counts.distinct <= Minimiser.mostStates || !search.shortest || search.reductions) return
+  const { model, limits, complete, findings } = search
+  const near = findings.filter((finding) => Minimiser.reaches(search, finding)).map(({ property }) => property)
+  yield* minimiseFirstLevels(directSearch(model, { ...limits, complete }), near, runs)
+}
+
+function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
+  for (const finding of search.findings) {
+    // Skip the findings that the minimiser has handled. It handles none of a reduced or sampled search.
+    if (!search.reductions && !search.sampled && Minimiser.reaches(search, finding)) continue
+    const run = yield* search.chooseRun(finding)
+    if (run) runs.set(finding.property, run)
+  }
+}
+
+/**
+ * Searches the first levels again and minimises their runs, so that a check without a state index shows the same runs
+ * as a check with one. Yields often.
+ *
+ * @param search has the initial states
+ * @param properties properties that are decided in the levels which the minimiser looks at
+ * @param runs gets the minimal runs, by property
+ */
+export function* minimiseFirstLevels(
+  search: Search,
+  properties: readonly string[],
+  runs: Map<string, ShownRun>,
+): Generator<void, void> {
+  if (properties.length === 0) return
+  const isFound = (property: string) => search.findings.some((each) => each.property === property)
+  try {
+    while (!properties.every(isFound) && !search.run(now, 0)) yield
+    yield* new Minimiser(search, runs).run()
+  } catch (error) {
+    // A machine or predicate can fail in a state beyond the findings. That is no fault of the check.
+    if (!(error instanceof ProtocolError)) throw error
+  }
+}

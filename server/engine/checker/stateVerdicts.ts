@@ -1,0 +1,178 @@
+/** Verdicts on the properties that are about all states of the machines: `noDeadEnd` and `noUnreachableState`. */
+import type { DeadEndOptions, StateOptions } from '../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { isListed, stateEntry } from '../../../protocols/model/roles/stateEntries.js'
+import { untestedFields } from '../../common/wire/caveats.js'
+import { invariant } from '../../common/wire/invariant.js'
+import type { PropertyReport } from '../../common/wire/report.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import type { Untested } from '../../common/wire/untested.js'
+import { type AnyStateNode, type AnyTransition, stateNodes, transitionsOf } from '../confinement/index.js'
+import type { DeadEnd, Liveness, Search, StateOfNode } from '../search/index.js'
+import { actorsOf, exitsOf, isWithin, type Model, statesPassed, transitionText } from '../semantics/index.js'
+import { trapTraceOf } from '../traces/index.js'
+import { overdrawnTimer } from './pathVerdict.js'
+import { allVisited, trappedText } from './sentences.js'
+
+type Judged = Pick<PropertyReport, 'verdict' | 'text' | 'trace' | 'otherTraces' | 'exceptions' | 'untested' | 'notes'>
+
+const maxRuns = 10
+const maxNamedTransitions = 3
+
+const pathOf = ({ path }: AnyStateNode): string => path.join('.')
+const named = (texts: readonly string[]): string => listed(texts.map((text) => `\`${text}\``))
+const isCut = (search: Search): boolean => search.outside > 0 || overdrawnTimer(search) !== undefined
+
+const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): string[] => [
+  ...new Set(states.map(({ node, state }) => stateEntry(protocol.nodes, nodes[node].role, pathOf(state)))),
+]
+
+/** Neither property looks into child machines, so a verdict that holds names those that have run. */
+function holds({ localStates }: Model, text: string, own: readonly Untested[] = []): Judged {
+  const children = localStates.all.flatMap(({ chart }) => actorsOf(chart)).filter(({ chart }) => chart)
+  const names = [...new Set(children.map(({ name }) => name))].sort()
+  const untested: Untested[] = names.length > 0 ? [...own, { kind: 'childStates', names }] : [...own]
+  return { verdict: 'holds', text, ...(untested.length > 0 && untestedFields(untested)) }
+}
+
+/** @param unknown why nothing is known if no violation was found; `undefined` if all states were explored */
+export function deadEndVerdict(
+  { search, deadEnds }: Liveness,
+  name: string,
+  { finishes }: DeadEndOptions,
+  unknown: string | undefined,
+): Judged {
+  const ends = deadEnds.get(name)
+  if (ends?.found.length) {
+    const shown = ends.found.toSorted((a, b) => a.run.stem.length - b.run.stem.length).slice(0, maxRuns)
+    const isShortest = search.shortest && unknown === undefined && !isCut(search)
+    const [trace, ...otherTraces] = shown.map((end) =>
+      trapTraceOf(search, name, end.run, deadEndText(search, end), isShortest),
+    )
+    const exceptions = entriesOf(search.model, shown)
+    return { verdict: 'violated', text: trace.text, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }
+  }
+  if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
+  invariant(ends !== undefined, 'dead ends were sought before a verdict says that there are none')
+  if (ends.undecided.length === 0) {
+    const promise = `Every state can be left${finishes ? ', and a final one stays within reach' : ''}`
+    return holds(search.model, `${promise}, without the help of a fault. ${allVisited(search)}.`)
+  }
+  const exceptions = entriesOf(
+    search.model,
+    ends.undecided.filter(({ state }) => state.parent),
+  )
+  const way = exceptions.length > 0 ? `out of ${named(exceptions)}` : 'to a final state'
+  const text = `No dead end was found, but in some states the way ${way} may lie beyond the bound. Make the bound larger.`
+  return { verdict: 'unknown', text, ...(exceptions.length > 0 && { exceptions }) }
+}
+
+function deadEndText(search: Search, { node, state, cannotFinish, run }: DeadEnd): string {
+  const { id } = search.model.nodes[node]
+  const when = trappedText(search, run)
+  if (cannotFinish) return `${when}, ${id} is in \`${pathOf(state)}\` and can never reach a final state.`
+  const exits = exitsOf(state)
+  const why =
+    exits.length === 0 ? 'No transition leads out of it.' : `From there, no run takes ${transitionsText(exits)}.`
+  return `${when}, ${id} can never leave \`${pathOf(state)}\`. ${why}`
+}
+
+function transitionsText(transitions: readonly AnyTransition[]): string {
+  const texts = transitions.slice(0, maxNamedTransitions).map((each) => `\`${transitionText(each)}\``)
+  return listed([...texts, ...(transitions.length > texts.length ? [`${transitions.length - texts.length} more`] : [])])
+}
+
+/** @param unknown as for {@link deadEndVerdict} */
+export function unreachableVerdict(search: Search, { except = [] }: StateOptions, unknown: string | undefined): Judged {
+  const { model } = search
+  const gaps = model.nodes.flatMap(({ role, stepper: { machine } }, node) => {
+    if (asyncTraitsOf(machine) || model.nodes.findIndex((each) => each.role === role) < node) return []
+    const unentered = unenteredIn(model, machine.root)
+    const isAsked = ({ state }: { state: AnyStateNode }) => !isListed(except, role, pathOf(state))
+    const bypassed = bypassedIn(machine.root, unentered).map((state) => ({ node, state }))
+    return { node, role, all: gapsIn(machine.root, unentered).filter(isAsked), bypassed: bypassed.filter(isAsked) }
+  })
+  const found = gaps.flatMap(({ node, role, all }) => {
+    // Before the search has ended, only the structure of the machine rules a state out.
+    const certain = all.filter(({ doors }) => unknown === undefined || doors.length === 0)
+    if (certain.length === 0) return []
+    const states = certain.map(({ state }) => state)
+    const doors = [...new Set(certain.flatMap((gap) => gap.doors))]
+    const inside = doors.length > 0 && isCut(search) ? ' inside the bound' : ''
+    const why = doors.length > 0 ? `No run takes ${transitionsText(doors)}.` : 'No transition leads there.'
+    const text = `${role} never enters ${named(states.map(pathOf))}${inside}. ${why}`
+    return {
+      entries: entriesOf(
+        model,
+        states.map((state) => ({ node, state })),
+      ),
+      text,
+    }
+  })
+  const exceptions = found.flatMap(({ entries }) => entries)
+  if (found.length > 0) return { verdict: 'violated', text: found.map(({ text }) => text).join(' '), exceptions }
+  if (unknown) return { verdict: 'unknown', text: unknown }
+  const states = entriesOf(
+    model,
+    gaps.flatMap(({ bypassed }) => bypassed),
+  )
+  const but = states.length > 0 ? `, except perhaps the initial ${named(states)}` : ''
+  const own: Untested[] = states.length > 0 ? [{ kind: 'bypassedInitial', states }] : []
+  return holds(model, `Every state is entered${but}. ${allVisited(search)}.`, own)
+}
+
+/** The initial states that were never seen, although a state beside them was. */
+const bypassedIn = (root: AnyStateNode, unentered: readonly string[]): AnyStateNode[] =>
+  stateNodes(root).flatMap(({ type, states, config }) => {
+    const children =
+      type === 'compound' ? Object.values<AnyStateNode>(states).filter((each) => each.type !== 'history') : []
+    const unseen = children.filter((each) => unentered.includes(pathOf(each)))
+    return unseen.length < children.length ? unseen.filter(({ key }) => key === config.initial) : []
+  })
+
+/** Coverage also counts the target of a transition that XState has dropped, so each state needs a second proof. */
+function unenteredIn({ coverage, localStates }: Model, root: AnyStateNode): string[] {
+  const all = stateNodes(root)
+  const seen = new Set(all.filter((state) => transitionsOf(state).some((each) => coverage.hasTaken(each))))
+  for (const { chart } of localStates.all) for (const state of chart?._nodes ?? []) seen.add(state)
+  for (const { taken, transitions } of localStates.remembered())
+    if (taken && transitions.length > 1) for (const state of statesPassed(transitions)) seen.add(state)
+  const unseen = all.filter((state) => !stateNodes(state).some((each) => seen.has(each)))
+  return [...coverage.unentered(root.machine), ...unseen.map(pathOf)]
+}
+
+/** An outermost state that was never entered, and the transitions of entered states that might lead to it. */
+interface Gap {
+  readonly state: AnyStateNode
+  readonly doors: readonly AnyTransition[]
+}
+
+function gapsIn(root: AnyStateNode, unentered: readonly string[]): Gap[] {
+  // XState demands an initial state even if every transition goes past it.
+  const comesWithParent = ({ type, key, parent }: AnyStateNode) =>
+    type === 'history' || parent!.type === 'parallel' || parent!.config.initial === key
+  const isEntered = (state: AnyStateNode): boolean =>
+    state === root || (comesWithParent(state) ? isEntered(state.parent!) : !unentered.includes(pathOf(state)))
+  const all = stateNodes(root)
+  const missed = all.filter((state) => !isEntered(state))
+  const outermost = missed.filter(({ parent }) => isEntered(parent!))
+  const opened = (transition: AnyTransition) =>
+    outermost.filter((state) => mayEnter(transition).some((target) => isWithin(target, state)))
+  const ways = all
+    .filter(isEntered)
+    .flatMap(transitionsOf)
+    .map((door) => {
+      const behind = new Set(opened(door))
+      for (const state of behind)
+        for (const next of stateNodes(state).flatMap(transitionsOf).flatMap(opened)) behind.add(next)
+      return { door, behind }
+    })
+  return outermost.map((state) => ({
+    state,
+    doors: ways.flatMap(({ door, behind }) => (behind.has(state) ? door : [])),
+  }))
+}
+
+/** The default target of a history state may be any state around it. */
+const mayEnter = ({ target = [] }: AnyTransition): AnyStateNode[] =>
+  target.flatMap((state) => (state.type === 'history' && state.config.target ? stateNodes(state.parent!) : state))

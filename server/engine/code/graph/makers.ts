@@ -1,0 +1,40 @@
+/** Tells who has written a function. */
+import { givenTo } from '../../../../protocols/model/actions/action.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { exportedName } from '../effects/builtins.js'
+import { type AnyFunction, isNative } from '../functions.js'
+import { type Closure, isOfYarn, isOurBundle, urlOf } from '../inspector.js'
+import { isOfXState } from '../objects.js'
+import { isOfEngine } from '../scripts.js'
+import { closuresOfCheck } from './closures.js'
+
+/** XState counts as a part of the engine. */
+export interface Maker {
+  readonly kind: 'host' | 'engine' | 'package' | 'user'
+  /** The name of the package, or the URL of the script. */
+  readonly name: string
+}
+
+const makers = new WeakMap<AnyFunction, Maker>()
+const engine: Maker = { kind: 'engine', name: '' }
+
+/** Is it an action of XState or of the library that shows all that the author has given it? Its source is not needed. */
+export const isDescribed = (value: object): boolean => givenTo(value) !== undefined || isOfXState(value)
+
+/** @param closure saves a call of the inspector */
+export function makerOf(value: AnyFunction, closure?: Closure): Maker {
+  return getOrMake(makers, value, (): Maker => {
+    if (isNative(value)) return { kind: 'host', name: '' }
+    if (isDescribed(value) || exportedName(value)) return engine
+    const { scopes, script = '' } = closure ?? closuresOfCheck().of(value)
+    if (scopes.some(isOurBundle)) return engine
+    const url = urlOf(script)
+    if (url.startsWith('node:') || isOfYarn(script)) return { kind: 'host', name: url }
+    const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(url)?.[1]
+    if (isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook') return engine
+    return name ? { kind: 'package', name } : { kind: 'user', name: url }
+  })
+}
+
+/** Is it the code of the user, or of a package? */
+export const isOfAuthor = (value: AnyFunction): boolean => ['user', 'package'].includes(makerOf(value).kind)

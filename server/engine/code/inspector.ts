@@ -1,0 +1,323 @@
+/** Closures, private members and scripts. Only V8 knows them, so they are read as a debugger does. */
+import { type Debugger, url as debuggerUrl, type Runtime, Session } from 'node:inspector'
+import { runInThisContext } from 'node:vm'
+import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { getOrMake } from '../../common/wire/collections.js'
+import { workDone } from '../../common/wire/workDone.js'
+import type { AnyFunction } from './functions.js'
+import { globalScopes } from './standIns.js'
+
+/** Those variables of a scope that some function uses, with the values that they had when it was read. */
+export type Variables = Readonly<Record<string, unknown>>
+
+/** What a function consists of, apart from its source. */
+export interface Closure {
+  /** The scopes around it, the innermost first, without the global one. */
+  readonly scopes: readonly Variables[]
+  /** Is it part of an ES module? */
+  readonly isInModule: boolean
+  readonly bound: readonly [target: unknown, self: unknown, args: readonly unknown[]] | undefined
+  /** Id of its script; `undefined` for a native or bound function. */
+  readonly script: string | undefined
+  /** Position of its parameters in the script, from 0. */
+  readonly line: number
+  readonly column: number
+}
+
+/** Takes a fifth of a millisecond, and more in a large scope. The result is not cached, because variables change. */
+export const closureOf = (value: AnyFunction): Closure =>
+  readSlots(value, ({ internalProperties = [] }, fetch) => {
+    const slot = <T>(key: string) => fetch(internalProperties.find(({ name }) => name === `[[${key}]]`)?.value) as T
+    const scopes = Array.from(slot<{ description: string; object: Variables }[]>('Scopes') ?? [])
+    const target = slot('TargetFunction')
+    const location = slot<Debugger.Location | undefined>('FunctionLocation')
+    return {
+      scopes: scopes
+        .filter(({ description, object }) => description !== 'Global' && !globalScopes.has(object))
+        .map(({ object }) => object),
+      isInModule: scopes.some(({ description }) => description === 'Module'),
+      bound: target ? [target, slot('BoundThis'), slot('BoundArgs')] : undefined,
+      script: location?.scriptId,
+      line: location?.lineNumber ?? 0,
+      column: location?.columnNumber ?? 0,
+    }
+  })
+
+/** The innermost of the scopes that declare a variable. */
+export function scopeWith(name: string, scopes: readonly Variables[]): Variables | undefined {
+  const scope = scopes.find((each) => Object.hasOwn(each, name))
+  try {
+    if (scope) Object.getOwnPropertyDescriptor(scope, name)
+  } catch {
+    // From Node.js 22 on, V8 throws for a variable that is not initialised yet. The scope is a copy.
+    Reflect.deleteProperty(scope!, name)
+    Reflect.set(scope!, name, undefined)
+  }
+  return scope
+}
+
+/** All variables of a scope. `Object.entries` would throw for one that is not initialised. */
+export const variablesOf = (scope: Variables): [name: string, value: unknown][] =>
+  Object.keys(scope).map((name) => [name, scopeWith(name, [scope])![name]])
+
+/** A variable that identifies our own top-level scope in the bundle. */
+const scopeOfThisProgram = Symbol()
+
+/** That scope, without the variables that no analysis reads. */
+export const ourBundle: Variables = { scopeOfThisProgram }
+
+/** The bundle of protocols/drivers has a variable with this value. */
+const markOfDrivers = Symbol.for('protocol-notebook.statesOfRun')
+
+export const isOurBundle = (scope: Variables): boolean =>
+  scope.scopeOfThisProgram === scopeOfThisProgram || scope.statesOfRun === markOfDrivers
+
+export type NamedValue = readonly [name: string, value: unknown]
+
+export const privateFieldsOf = (object: object): NamedValue[] =>
+  readSlots(object, ({ privateProperties = [] }, fetch) =>
+    privateProperties.filter(({ value }) => value).map(({ name, value }) => [name, fetch(value)]),
+  )
+
+export const privateMethodsOf = (object: object): NamedValue[] =>
+  readSlots(object, ({ internalProperties = [] }, fetch) => {
+    const methods = fetch(internalProperties.find(({ name }) => name === '[[PrivateMethods]]')?.value) ?? []
+    return Array.from(methods as { name: string; value: unknown }[], ({ name, value }) => [name, value])
+  })
+
+/** What V8 keeps in an object: the target and the handler of a Proxy, the entries of a WeakMap, a promise's result. */
+export const internalsOf = (object: object): unknown[] =>
+  readSlots(object, ({ internalProperties = [] }, fetch) =>
+    internalProperties.flatMap(({ name, value }) => {
+      if (name !== '[[Entries]]') return name === '[[Prototype]]' ? [] : [fetch(value)]
+      return Array.from(fetch(value) as object[], Object.values).flat()
+    }),
+  )
+
+/** All objects of this realm that have a prototype. It takes a full garbage collection. */
+export const allObjects = (): object[] => objectsInheriting(Object.prototype)
+
+/** Like {@link allObjects}, for those that have this prototype in their chain. */
+export const objectsInheriting = (prototype: object): object[] =>
+  withRemote(prototype, (session, prototypeObjectId, fetch) => {
+    const { objects } = post<Runtime.QueryObjectsReturnType>(session, 'Runtime.queryObjects', { prototypeObjectId })
+    return fetch(objects) as object[]
+  })
+
+/** URLs of this thread's scripts, by script id. */
+const urls = new Map<string, string>()
+
+/** URL of a script, with `/` between folders. The first call takes some tens of milliseconds. */
+export function urlOf(script: string): string {
+  if (!urls.has(script)) {
+    urls.set(script, '')
+    withSession(listScripts)
+  }
+  return urls.get(script)!
+}
+
+/** Says under which name a function was compiled, which saves {@link urlOf} from listing all scripts again. */
+export const noteScript = (value: AnyFunction, url = ''): void => void urls.set(closureOf(value).script ?? '', url)
+
+/** URLs of all scripts that this thread has loaded. */
+export const loadedUrls = (): string[] => withSession(listScripts).map(({ url }) => url)
+
+/** Is it Yarn's Plug'n'Play, which replaces the functions of `fs` with its own? They count as those of Node.js. */
+export const isOfYarn = (script: string | undefined): boolean =>
+  process.versions.pnp !== undefined && script !== undefined && urlOf(script).endsWith('/.pnp.cjs')
+
+/** @param script its id, or the hash of its text */
+export const sourceOfScript = (script: string): string | undefined =>
+  withSession((session) => {
+    const { scriptId } = listScripts(session).find(({ scriptId, hash }) => scriptId === script || hash === script) ?? {}
+    return scriptId && post<{ scriptSource: string }>(session, 'Debugger.getScriptSource', { scriptId }).scriptSource
+  })
+
+/** Then the user would have to step through our breakpoints, so we set none. */
+export const isDebuggerAttached = (): boolean => debuggerUrl() !== undefined
+
+/** The stack at which `work` first throws the value that it throws last, even if it catches that value itself. */
+export function stackOfLastThrow(work: () => void): string | undefined {
+  if (isDebuggerAttached()) return undefined
+  const throws: { readonly what: unknown; readonly stack?: string }[] = []
+  withSession((session) => {
+    // The listener runs on top of the frames that throw, and they go on when it returns.
+    session.on('Debugger.paused', function record({ params }) {
+      const { description, value } = (params.data ?? {}) as Runtime.RemoteObject
+      const thrown = { what: description ?? value }
+      Error.captureStackTrace(thrown, record)
+      throws.push(thrown)
+      // Each pause copies the variables of every frame's scopes, some 20 MB in the bundle, and would keep them.
+      post(session, 'Runtime.releaseObjectGroup', { objectGroup: 'backtrace' })
+    })
+    post(session, 'Debugger.enable', {})
+    post(session, 'Debugger.setPauseOnExceptions', { state: 'all' })
+    work()
+  })
+  return throws.find(({ what }) => what === throws.at(-1)?.what)?.stack
+}
+
+/**
+ * Calls `onCall` on top of each call of a function, also a native one.
+ *
+ * @param condition an expression that selects calls, or an empty text
+ * @returns a function that ends the watch
+ */
+export function watchCalls(callee: object, condition: string, onCall: () => void): () => void {
+  const session = connected()
+  post(session, 'Debugger.enable', {})
+  const { breakpointId } = withObjectId(session, callee, (objectId) =>
+    post<{ breakpointId: string }>(session, 'Debugger.setBreakpointOnFunctionCall', { objectId, condition }),
+  )
+  session.on('Debugger.paused', ({ params }) => params.hitBreakpoints?.includes(breakpointId) && onCall())
+  return () => session.disconnect()
+}
+
+/**
+ * Breakpoints that never pause. V8's own coverage misses functions that are already compiled, and belongs to the user's
+ * test runner. Keep them briefly: while the debugger is on, WebAssembly is slow.
+ */
+export class Breakpoints {
+  static #made = 0
+  readonly #session = connected()
+  readonly #key = `protocol-notebook.breakpoints.${++Breakpoints.#made}`
+  /** The ids of those that have not been hit, by their places. */
+  readonly waiting = new Map<string, string>()
+  readonly #hit = new Set<string>()
+
+  constructor() {
+    Reflect.set(globalThis, Symbol.for(this.#key), this.#hit)
+    post(this.#session, 'Debugger.enable', {})
+  }
+
+  /** Sets one wherever the engine can stop in a range of one function. @returns these places */
+  add(start: Debugger.Location, end: Debugger.Location): string[] {
+    const ask = <R>(method: string, parameters: object) => post<R>(this.#session, `Debugger.${method}`, parameters)
+    const range = { start, end, restrictToFunction: true }
+    return ask<{ locations: Debugger.Location[] }>('getPossibleBreakpoints', range).locations.map((location) => {
+      const place = `${location.scriptId}:${location.lineNumber}:${location.columnNumber}`
+      const condition = `!globalThis[Symbol.for('${this.#key}')].add('${place}')`
+      getOrMake(
+        this.waiting,
+        place,
+        () => ask<{ breakpointId: string }>('setBreakpoint', { location, condition }).breakpointId,
+      )
+      return place
+    })
+  }
+
+  removeHit(): void {
+    for (const place of this.#hit) {
+      post(this.#session, 'Debugger.removeBreakpoint', { breakpointId: this.waiting.get(place) })
+      this.waiting.delete(place)
+    }
+    this.#hit.clear()
+  }
+
+  close(): void {
+    this.#session.disconnect()
+    Reflect.deleteProperty(globalThis, Symbol.for(this.#key))
+  }
+}
+
+/** Takes some tens of milliseconds, so each call also serves {@link urlOf}. */
+function listScripts(session: Session): Debugger.ScriptParsedEventDataType[] {
+  const scripts: Debugger.ScriptParsedEventDataType[] = []
+  session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params))
+  post(session, 'Debugger.enable', {})
+  for (const { scriptId, url } of scripts) urls.set(scriptId, url.replaceAll('\\', '/'))
+  return scripts
+}
+
+/** The session evaluates in the thread's main context, but Jest runs this code in another one. */
+const mainGlobal: object = runInThisContext('globalThis')
+
+/** Global property through which objects pass between this code and the session. */
+const hook = Symbol.for('protocol-notebook.closures')
+const hookExpression = `globalThis[Symbol.for('${hook.description}')]`
+
+/** Node's type declarations lack the private fields. */
+type Slots = Partial<Record<'internalProperties' | 'privateProperties', Runtime.InternalPropertyDescriptor[]>>
+
+/** Turns the inspector's handle of a value into the value. */
+type Fetch = (remote?: Runtime.RemoteObject) => unknown
+
+/** @param read gets the object's hidden slots */
+const readSlots = <T>(object: object, read: (slots: Slots, fetch: Fetch) => T): T =>
+  withRemote(object, (session, objectId, fetch) =>
+    read(post(session, 'Runtime.getProperties', { objectId, ownProperties: true }), fetch),
+  )
+
+/** @param work gets the id by which the session knows the object */
+function withRemote<T>(object: object, work: (session: Session, id: string | undefined, fetch: Fetch) => T): T {
+  return inOneSession(() => {
+    const session = (shared!.session ??= connected())
+    const fetch: Fetch = (slot) => {
+      if (!slot?.objectId) return slot?.unserializableValue ?? slot?.value
+      const functionDeclaration = `function () { ${hookExpression} = this }`
+      post(session, 'Runtime.callFunctionOn', { objectId: slot.objectId, functionDeclaration })
+      return Reflect.get(mainGlobal, hook)
+    }
+    return withObjectId(session, object, (objectId) => work(session, objectId, fetch))
+  })
+}
+
+function withObjectId<T>(session: Session, object: object, work: (objectId: string | undefined) => T): T {
+  Reflect.set(mainGlobal, hook, object)
+  const level = defer(() => Reflect.deleteProperty(mainGlobal, hook))
+  try {
+    return work(
+      post<Runtime.EvaluateReturnType>(session, 'Runtime.evaluate', { expression: hookExpression }).result.objectId,
+    )
+  } finally {
+    unwind(level)
+  }
+}
+
+let shared: { session?: Session } | undefined
+
+/** Runs work that may read many objects. They share a session, which halves the time for each. */
+export function inOneSession<T>(work: () => T): T {
+  if (shared) return work()
+  // A timeout may come between any two of these statements, and must not leave a closed session behind.
+  const own: { session?: Session } = {}
+  const level = defer(() => {
+    shared = undefined
+    own.session?.disconnect()
+  })
+  try {
+    shared = own
+    return work()
+  } finally {
+    unwind(level)
+  }
+}
+
+function connected(): Session {
+  const session = new Session()
+  session.connect()
+  return session
+}
+
+/** The end of a session releases its objects, and turns its debugger off. */
+function withSession<T>(work: (session: Session) => T): T {
+  const session = connected()
+  const level = defer(() => session.disconnect())
+  try {
+    return work(session)
+  } finally {
+    unwind(level)
+  }
+}
+
+/** Sends a command and returns its result. A session that is connected to its own thread answers at once. */
+function post<R>(session: Session, method: string, parameters: object): R {
+  workDone.inspectorCalls++
+  let answer: { error: Error | null; result?: object } | undefined
+  // If a timeout ends this call, the callback gets an error later, and nobody could catch it there.
+  session.post(method, parameters, (error: Error | null, result?: object) => {
+    answer = { error, result }
+  })
+  if (answer?.error) throw answer.error
+  return answer?.result as R
+}

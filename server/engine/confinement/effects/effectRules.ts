@@ -1,0 +1,428 @@
+/**
+ * Decides which plain actions run. An action that only computes, prints, asserts or sends is run. One that may have
+ * side effects is skipped, and recorded as an observation. A role's options `effects` and `runs` override this.
+ * A simulation also runs an action whose only side effects are on the notebook's own variables.
+ */
+
+import { type AnyStateMachine, enqueueActions } from 'xstate'
+import { isSync, type Machines, type Protocol, type Role } from '../../../../protocols/model/index.js'
+import { anonymous, type WrittenAction, withActions } from '../../../../protocols/model/roles/actionNames.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { withCure } from '../../../common/wire/cures.js'
+import { listed } from '../../../common/wire/text/amounts.js'
+import type { Reading } from '../../code/effects/reader.js'
+import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
+import { isMachine, isObject } from '../../code/objects.js'
+import { engineName } from '../../code/standIns.js'
+import { refuseClients } from '../outside/machines.js'
+import { ImpureError, UndeclaredRead, unguarded } from '../values/purity.js'
+import { running } from '../values/running.js'
+import { conductOf, type Info } from './conduct.js'
+import { DryRuns } from './dryRun/dryRun.js'
+import { Readings } from './readings.js'
+import {
+  consultedBy,
+  decidersOf,
+  feedersOf,
+  findOutsideVariable,
+  mayReadStorage,
+  type OutsideVariable,
+  type Read,
+  readBy,
+  startersOf,
+} from './sharedState.js'
+import { type Skipped, skipped } from './skipped.js'
+import { noting } from './suspects.js'
+
+type Plain = (info: Info, params: unknown) => unknown
+
+interface Simulated extends Protocol {
+  /** The protocol with all its properties: a simulation judges monitors outside of its model. */
+  readonly simulationOf: Protocol
+}
+
+/** Marks a protocol as simulated. Copies that are made by spreading keep the mark. */
+export const asSimulated = (protocol: Protocol): Simulated => ({ ...protocol, simulationOf: protocol })
+
+/** What a machine runs in. In a real program, all side effects must happen. */
+type Mode = 'check' | 'simulation' | 'program'
+
+export const modeOf = (protocol: Protocol): Mode => ('simulationOf' in protocol ? 'simulation' : 'check')
+
+/** What an action with side effects returns, so that the step records it. */
+export class Skip {
+  /**
+   * @param laterEvents types of the inputs that stand for what the action would send later
+   * @param changed name of an object that it would change, and of which a step or a property may read the same part
+   */
+  constructor(
+    readonly observation: Skipped,
+    readonly laterEvents: string[] = [],
+    readonly changed?: string,
+  ) {}
+}
+
+const sendsEvent = 'send an event'
+
+/** Marks a function that is already wrapped to run or skip itself. */
+const ruled = Symbol('ruled')
+
+/** Names of an action, most specific first: qualified by its machine's path, by each suffix of that path, then bare. */
+function namesOf(path: string, name: string): string[] {
+  const parts = path ? path.split('.') : []
+  return [...parts.map((_, i) => [...parts.slice(i), name].join('.')), name]
+}
+
+const applied = new WeakMap<AnyStateMachine, EffectRules>()
+
+/** The rules that decide which of a machine's plain actions run. @param machine result of `prepareMachine` */
+export const rulesOf = (machine: AnyStateMachine): EffectRules => applied.get(machine)!
+
+export class EffectRules {
+  /** The side effect of each skipped action that the role's options do not mention, by the action's name. */
+  readonly reasons = new Map<string, string>()
+  readonly isProgram: boolean
+  /** The role's machines as the user wrote them: its own, and those of the children seen so far. */
+  readonly #machines = new Set<AnyStateMachine>()
+  readonly #read = new Map<string, Read>()
+  readonly #consulted = new WeakMap<Reading, readonly Read[]>()
+  readonly #readings = new Readings(false)
+  #isStorageRead: boolean | undefined
+  readonly #dryRuns = new DryRuns()
+  /** In a simulation: analyses that allow changes of the notebook's own variables. */
+  readonly #ownReadings: Readings | undefined
+
+  /** @param role name of the role; `undefined` for the machine of a property, which has no options */
+  constructor(
+    readonly role?: string,
+    readonly options: Pick<Role, 'effects' | 'runs'> = {},
+    mode: Mode = 'check',
+    readonly protocol?: Protocol,
+  ) {
+    this.isProgram = mode === 'program'
+    this.#ownReadings = mode === 'simulation' ? new Readings(true) : undefined
+  }
+
+  /**
+   * The machine's configuration and named actions, with each plain action wrapped to run or skip itself.
+   *
+   * @param path names of the actors from the node down to this machine, joined by dots; empty for the node's own
+   *   machine
+   */
+  applyTo(
+    machine: AnyStateMachine,
+    path: string,
+  ): { config: AnyStateMachine['config']; actions: Record<string, unknown> } {
+    this.#machines.add(machine)
+    this.#read.clear()
+    const named = machine.implementations.actions as Record<string, Plain | undefined>
+    const actions: Record<string, unknown> = {}
+    const ruledAction = (action: Plain | undefined, name: string): unknown => {
+      const names = namesOf(path, name)
+      const meaning = this.#meaningOf(names)
+      if (meaning === undefined || (meaning === null && this.isProgram)) return action && this.#guarded(action, names)
+      const record = recording(names[0])
+      if (meaning === null && !(action && this.#isNamesake(action, names))) return record
+      if (meaning === null) {
+        if ('resolve' in action!) return this.#guarded(action, names)
+        const either: Plain = (info, params) => this.#unlessItSends(action!, names, false, info, params)
+        return Object.assign(either, record)
+      }
+      const parts = [meaning].flat().map((part: WrittenAction, i) => {
+        if (typeof part !== 'function') return () => part
+        // Register the function under a name, because XState passes parameters only to named actions.
+        const type = `meaning ${i + 1} of ${name}`
+        actions[type] = this.#guarded(part as Plain, [type])
+        return (params: unknown) => ({ type, params: () => params })
+      })
+      return enqueueActions(({ enqueue }, params) => {
+        if (!this.isProgram) enqueue(Object.assign((info: Info) => record(info, params), record) as never)
+        for (const part of parts) enqueue(part(params) as never)
+      })
+    }
+    const names = new Set(Object.keys(named))
+    const config = withActions(machine.config, (action, name) => {
+      if (typeof action === 'function') return ruledAction(action as Plain, name)
+      names.add(name)
+      return action
+    })
+    // `enqueue` may name an action that the machine neither implements nor lists.
+    for (const name of Object.keys(this.options.effects ?? {})) names.add(name.slice(name.lastIndexOf('.') + 1))
+    for (const name of names) {
+      const action = ruledAction(named[name], name)
+      if (action || !this.isProgram) actions[name] = action ?? recording(namesOf(path, name)[0])
+    }
+    return { config, actions }
+  }
+
+  /** Associates these rules with a machine built from the result of {@link applyTo}, for {@link rulesOf}. */
+  adopt(prepared: AnyStateMachine): void {
+    applied.set(prepared, this)
+  }
+
+  /** Runs or skips an action that is not XState's own. @param name `type` by which XState reports it */
+  run(action: Plain | undefined, name: string, info: Info, params: unknown): unknown {
+    if (this.isProgram || (action && (ruled in action || isSync(action)))) return action?.(info, params)
+    // An action that `applyTo` has not wrapped must come from `enqueue`.
+    const own = name === '' || name === '(anonymous)' ? action?.name || anonymous : name
+    if (action && this.#meaningOf([own]) !== null) return this.#decide(action, [own], true, info, params)
+    if (action && own === anonymous) return this.#unlessItSends(action, [own], true, info, params)
+    return new Skip(skipped(own, params))
+  }
+
+  /** Is it an action of a child that `effects` names only because the node has another, plain one of that name? */
+  #isNamesake(action: Plain, names: readonly string[]): boolean {
+    const own = this.#declared?.implementations.actions[names.at(-1)!]
+    const isOther = own !== undefined && own !== action && !('resolve' in own)
+    return isOther && names.length > 1 && this.#meaningOf(names.slice(0, -1)) === undefined
+  }
+
+  /** Skips one of several actions that share a `null`. That is not meant for one which sends and has no side effect. */
+  #unlessItSends(action: Plain, names: readonly string[], isEnqueued: boolean, info: Info, params: unknown): unknown {
+    const reading = this.#readings.of(action, info, isEnqueued)
+    const { touches, sends } = conductOf(reading, info, params, this.#readings, () => true)
+    if (sends && touches === undefined) return this.#decide(action, names, isEnqueued, info, params)
+    return new Skip(skipped(names[0], params))
+  }
+
+  #meaningOf(names: readonly string[]): WrittenAction | readonly WrittenAction[] | null | undefined {
+    const { effects = {}, runs = [] } = this.options
+    const name = names.find(
+      (each) => runs.includes(each) || (Object.hasOwn(effects, each) && effects[each] !== undefined),
+    )
+    return name === undefined || !Object.hasOwn(effects, name) ? undefined : (effects[name] as WrittenAction | null)
+  }
+
+  #guarded(action: Plain, names: readonly string[]): unknown {
+    if (this.isProgram || typeof action !== 'function' || isSync(action)) return action
+    if ('resolve' in action) return noting(action, names[0])
+    const guarded: Plain = (info, params) => this.#decide(action, names, false, info, params)
+    return Object.assign(Object.defineProperty(guarded, 'name', { value: action.name }), { [ruled]: true })
+  }
+
+  #decide(action: Plain, names: readonly string[], isEnqueued: boolean, info: Info, params: unknown): unknown {
+    const [name] = names
+    const reading = this.#readings.of(action, info, isEnqueued)
+    if (reading.drops) throw dropped(name, reading.drops)
+    if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
+    const judge = (read: Reading) => conductOf(read, info, params, this.#readings, () => this.#readsStorage(info))
+    const { touches, sends, changesContext, changedClients } = judge(reading)
+    if (touches === undefined) return perform(action, name, info, params)
+    const enqueued = isEnqueued ? action.toString() : undefined
+    const own = this.#ownReadings?.of(action, info, isEnqueued)
+    const reason = own ? judge(own).touches : touches
+    if (reason === undefined) {
+      const feedback = this.#feedback(action, own!, info, enqueued)
+      if (feedback) throw this.#unclear(name, touches, feedback, 'assign({ ... })')
+      perform(action, name, info, params)
+      // Record it all the same: monitors must observe what they would in a check.
+      return new Skip({ ...skipped(name, params), ran: true }, [], this.#heldInContext(own!, new Set(), info, enqueued))
+    }
+    if (sends) throw this.#unclear(name, touches, sendsEvent, "raise({ type: '...' })")
+    const laterEvents = [...reading.laterEvents].sort()
+    if (laterEvents.length > 0) this.#requireInputs(laterEvents, name, touches, info)
+    if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
+    if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
+    const shared = this.#shared(reading, changedClients, info, enqueued)
+    if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
+    this.#dryRuns.run(action, reading, isEnqueued, info, params)
+    this.reasons.set(name, reason)
+    const changed = this.#heldInContext(reading, changedClients, info, enqueued) ?? this.#judged(reading)
+    return new Skip(skipped(name, params), laterEvents, changed)
+  }
+
+  /** Refuses a skipped action unless inputs stand for the events that it would send later. */
+  #requireInputs(types: readonly string[], name: string, touches: string, { self = {} }: Info): void {
+    // Inputs do not reach a child.
+    if (this.role === undefined || !(engineName in self))
+      throw this.#unclear(name, touches, sendsEvent, "raise({ type: '...' })")
+    const inputs = this.protocol?.inputs[this.role] ?? []
+    const missing = types.filter((type) => !inputs.some(({ event }) => event.type === type))
+    if (missing.length === 0) return
+    throw new ImpureError(
+      `The action "${name}" ${touches}, so it is not run. But it may also send ` +
+        `${listed(missing.map((type) => `"${type}"`))} later. Add each such event to inputs.${this.role}, as in ` +
+        `{ event: { type: '${missing[0]}' }, max: 'unbounded' }, or replace the action with the option effects.`,
+    )
+  }
+
+  /** The role's machine, without the wrappers that measure coverage. */
+  get #declared(): AnyStateMachine | undefined {
+    return this.protocol?.nodes[this.role as string].machine
+  }
+
+  /**
+   * Refuses a machine whose steps would use a real client.
+   * @param child the machine, unless it is the node's own
+   * @param data its input or its first context, by that name
+   */
+  refuseClients(child: AnyStateMachine | undefined, data: object): void {
+    const machine = child ?? this.#declared
+    if (this.isProgram || !machine) return
+    unguarded(() => {
+      refuseClients(machine, this.options, data)
+      if (child || !('input' in data)) return
+      for (const { event } of this.protocol?.inputs[this.role as string] ?? [])
+        refuseClients(machine, this.options, { event })
+    })
+  }
+
+  /** May a step read what an action has put into browser storage? */
+  #readsStorage(info: Info): boolean {
+    if (this.#isStorageRead !== undefined) return this.#isStorageRead
+    const machine = this.#declared
+    if (!this.protocol || !machine) return false
+    const { faults, membership } = this.protocol
+    const restarts = Boolean(faults.crash || membership) || modeOf(this.protocol) === 'simulation'
+    const matters = (action: AnyFunction) => 'resolve' in action || affectsStep(this.#readings.of(action, info))
+    this.#isStorageRead = mayReadStorage(readBy([...decidersOf(machine, matters), ...startersOf(machine, restarts)]))
+    return this.#isStorageRead
+  }
+
+  /** May a step see the order in which actors were registered? */
+  get listsActors(): boolean {
+    const matters = (action: AnyFunction) => 'resolve' in action || /\bsystem\b/.test(sourceOf(action))
+    return unguarded(() => this.#readBy('system', matters, undefined)).words.has('getAll')
+  }
+
+  /** A variable outside of the role's machines that their guards or assigners change. */
+  findOutsideVariable(): OutsideVariable | undefined {
+    return unguarded(() => this.#declared && findOutsideVariable(this.#declared))
+  }
+
+  /**
+   * Describes a change of a variable on which a step or a verdict depends. They would be wrong, because a step may be
+   * computed several times, or taken from the cache.
+   */
+  #feedback(action: Plain, reading: Reading, info: Info, enqueued: string | undefined): string | undefined {
+    const shared = this.#shared(reading, new Set(), info, enqueued)
+    if (shared) return `change ${shared}, which the machine reads`
+    const reads = getOrMake(this.#consulted, reading, () => this.#consultedWith(action, info, enqueued))
+    const [name] = reads.flatMap(({ state }) => [...reading.written].flatMap((each) => state.get(each) ?? []))
+    return name && `change ${name}, which a machine or a property reads`
+  }
+
+  /** What the machines and properties of a simulation depend on, and the action itself if it affects its step. */
+  #consultedWith(action: Plain, info: Info, enqueued: string | undefined): Read[] {
+    const { nodes, properties } = (this.protocol as Simulated).simulationOf as Protocol<Machines>
+    const matters = (each: AnyFunction) => 'resolve' in each || affectsStep(this.#ownReadings!.of(each, info))
+    const parts = Object.values<object>(properties).flatMap(Object.values)
+    const machines = [...Object.values(nodes).map(({ machine }) => machine), ...parts.filter(isMachine)]
+    const deciders = () => [
+      ...machines.flatMap((machine) => [...decidersOf(machine, matters)]),
+      ...parts.filter((part) => typeof part === 'function'),
+    ]
+    const key = `protocol ${enqueued}`
+    const read = getOrMake(this.#read, key, () => consultedBy(deciders(), enqueued))
+    return matters(action) ? [read, consultedBy([action])] : [read]
+  }
+
+  /**
+   * Name of an outside variable or client that the action changes and that the machine's steps depend on, if any.
+   *
+   * @param enqueued source of the action, if it is made by other code of the machine
+   */
+  #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
+    const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
+    for (const each of written) {
+      const { state, words } = this.#readBy('variables', matters, enqueued)
+      const global = typeof each === 'string' && /^(?:globalThis|global|process\.env)\.([\w$]+)$/.exec(each)
+      const name = global && words.has(global[1]) ? global[0] : state.get(each)
+      if (name !== undefined) return name
+    }
+    // Ignore plain actions: one that refers to a client is usually a side effect itself.
+    return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key)) ?? this.#fed(written)
+  }
+
+  /** A key of the context that steps mention, and that may hold what the action changes. It may as well hold a copy. */
+  #heldInContext(
+    { written, writers }: Reading,
+    clients: ReadonlySet<string>,
+    info: Info,
+    enqueued?: string,
+  ): string | undefined {
+    const keys = [...clients, ...[...written, ...writers].flatMap((each) => this.#keysHolding(each, info))]
+    const sends = (action: AnyFunction) => isBuiltin(action) || onlySends(this.#readings.of(action, info))
+    return keys.find((key) => this.#readBy('senders', sends, enqueued).words.has(key))
+  }
+
+  /** The keys of the context that began as this outside object. Plain data is copied, so only its name shows that. */
+  #keysHolding(written: string | object, { context }: Info): string[] {
+    const machine = this.#declared
+    if (typeof written === 'string' || !machine) return []
+    const first: unknown = machine.config.context
+    const name = getOrMake(this.#read, 'start', () => readBy([first].filter(isFunction))).state.get(written)
+    return Object.keys(context).filter(
+      (key) => key === name || [context, first].some((each) => Object(each)[key] === written),
+    )
+  }
+
+  /** Name of a variable that is assigned, and whose value goes into the input of a child. */
+  #fed(written: Reading['written']): string | undefined {
+    if (written.size === 0 || [...written].some(isObject)) return undefined
+    const { state } = getOrMake(this.#read, 'inputs', () => readBy([...this.#machines].flatMap(feedersOf)))
+    return [...written].map((each) => state.get(each)).find(Boolean)
+  }
+
+  /** Name of an outside variable that the action changes, and that a property would always find as it is at first. */
+  #judged({ written }: Reading): string | undefined {
+    if (written.size === 0 || !this.protocol) return undefined
+    const parts = () => Object.values<object>(this.protocol!.properties).flatMap(Object.values)
+    const { state } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
+    return [...written].map((each) => state.get(each)).find(Boolean)
+  }
+
+  #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {
+    const key = `${purpose} ${apart}`
+    const deciders = () => [...this.#machines].flatMap((machine) => [...decidersOf(machine, matters)])
+    return getOrMake(this.#read, key, () => readBy(deciders(), apart))
+  }
+
+  #unclear(name: string, touches: string, might: string, example: string): ImpureError {
+    const key = /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(name) ? name : `'${name}'`
+    const meaning =
+      name === anonymous ? 'give the action around it a meaning in effects' : `effects: { ${key}: ${example} }`
+    const advice =
+      this.role === undefined
+        ? 'Split it into two actions.'
+        : `Say what it means in nodes.${this.role}: ${meaning}, or effects: { ${key}: null } if it means nothing ` +
+          `for the model. If it is safe to run, write runs: ['${name}'].`
+    return new ImpureError(
+      `The action "${name}" ${touches}, so it is not run. But it may also ${might}, and skipping that could hide a violation. ${advice}`,
+      { kind: 'ignoreEffect', action: name, might, sends: might === sendsEvent },
+    )
+  }
+}
+
+/** Is the action run, and may it change the outcome of its step? */
+function affectsStep({ touches, sends, laterEvents, changesContext, asserts, uses }: Reading): boolean {
+  const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
+  return touches === undefined && (sends || laterEvents.size > 0 || changesContext || asserts || acts)
+}
+
+const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
+
+const onlySends = ({ touches, sends }: Reading): boolean => touches === undefined && sends
+
+function perform(action: Plain, name: string, info: Info, params: unknown): unknown {
+  running.actions.push(name)
+  try {
+    const result = action(info, params)
+    if (typeof result === 'function' && 'resolve' in result) throw dropped(name, result.name)
+    return result
+  } catch (error) {
+    if (!(error instanceof UndeclaredRead)) throw error
+    error.message += ` Or set the action "${name}" to null in effects.`
+    throw withCure(error, { kind: 'ignoreReader', action: name })
+  }
+}
+
+const recording = (name: string): Plain =>
+  Object.assign((_: Info, params: unknown) => new Skip(skipped(name, params)), { [ruled]: true })
+
+const dropped = (name: string, creator: string): ImpureError =>
+  new ImpureError(
+    `The action "${name}" calls ${creator}(...) inside a plain function, where it does nothing: ${creator}(...) only ` +
+      `returns an action. Use ${creator}(...) as the action itself, or write ` +
+      `enqueueActions(({ enqueue }) => { enqueue(${creator}(...)) }).`,
+  )

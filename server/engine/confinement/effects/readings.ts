@@ -1,0 +1,41 @@
+/**
+ * Caches the analyses of actions and methods, which are slow. They depend on the values of captured variables, which
+ * the user may change between two checks, so each model has its own.
+ */
+import { getOrMake } from '../../../common/wire/collections.js'
+import { type Reading, readAction, readClientCall, readMethod } from '../../code/effects/reader.js'
+import { type Path, pathText } from '../../code/effects/things.js'
+import type { AnyFunction } from '../../code/functions.js'
+import { unguarded } from '../values/purity.js'
+
+export class Readings {
+  readonly #actions = new WeakMap<AnyFunction, Reading>()
+  /** Analyses of enqueued functions, by source text: each step creates new closures. */
+  readonly #general = new Map<string, Reading>()
+  readonly #methods = new WeakMap<AnyFunction, Map<string, Reading>>()
+  readonly #clients = new WeakMap<object, Map<AnyFunction, Reading[]>>()
+
+  /** @param allowsOwn see {@link readAction} */
+  constructor(readonly allowsOwn: boolean) {}
+
+  of(action: AnyFunction, { system }: { readonly system?: unknown }, isEnqueued = false): Reading {
+    const known = (isEnqueued && this.#general.get(action.toString())) || this.#actions.get(action)
+    if (known) return known
+    const reading = unguarded(() => readAction(action, system, this.allowsOwn))
+    this.#actions.set(action, reading)
+    if (isEnqueued && reading.isGeneral) this.#general.set(action.toString(), reading)
+    return reading
+  }
+
+  /** @param owner path of the method's object in the arguments of an action */
+  ofMethod(method: AnyFunction, owner: Path, system: unknown): Reading {
+    const byOwner = getOrMake(this.#methods, method, () => new Map<string, Reading>())
+    return getOrMake(byOwner, pathText(owner), () => unguarded(() => readMethod(method, owner, system)))
+  }
+
+  ofClient(method: AnyFunction, client: object, isUsed: boolean, system: unknown): Reading {
+    const byMethod = getOrMake(this.#clients, client, () => new Map<AnyFunction, Reading[]>())
+    const byUse = getOrMake(byMethod, method, () => [])
+    return (byUse[Number(isUsed)] ??= unguarded(() => readClientCall(method, client, isUsed, system)))
+  }
+}

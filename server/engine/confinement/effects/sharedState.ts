@@ -1,0 +1,184 @@
+/** Finds mutable state outside a machine that one of its functions writes and another reads. */
+import { types } from 'node:util'
+import type { AnyStateMachine } from 'xstate'
+import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
+import { type AnyFunction, isFunction, mayContain, sourceOf, wordsIn } from '../../code/functions.js'
+import { isThisOf } from '../../code/graph/arrows.js'
+import { graphOfCheck, max } from '../../code/graph/graph.js'
+import { computed, isOnlyWritten, membersIn, writesIn } from '../../code/graph/summary.js'
+import { type NamedValue, privateFieldsOf } from '../../code/inspector.js'
+import {
+  isBuiltIn,
+  isCollection,
+  isData,
+  isMachine,
+  isModule,
+  isObject,
+  itemsOf,
+  propertyOf,
+} from '../../code/objects.js'
+import { positionIn, stackAt } from '../../code/scripts.js'
+import { isStorageName, storageNames } from '../../code/standIns.js'
+import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
+import { type Follow, walk } from '../../code/walk.js'
+import { stateNodes, transitionsOf } from './stateNodes.js'
+
+/** What a set of functions reads, including through their helpers. */
+export interface Read {
+  /** Maps each variable name that is read, and each object reachable from a variable, to that variable's name. */
+  readonly state: ReadonlyMap<string | object, string>
+  /** Identifiers in their source. `context` counts only where a function in the context is called. */
+  readonly words: ReadonlySet<string>
+  /** The functions and their helpers, the nearest first. */
+  readonly functions: readonly AnyFunction[]
+}
+
+/**
+ * The functions on which the steps of a machine and its children depend: guards, assigners, delays and the like.
+ *
+ * @param matters decides whether to include an action
+ */
+export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) => boolean): Set<AnyFunction> {
+  const functions = new Set<AnyFunction>()
+  const meet = (value: unknown): void => {
+    if (typeof value !== 'function') {
+      if (isObject(value) && 'params' in value) meet(value.params)
+    } else if (!isBuiltIn(value)) functions.add(value as AnyFunction)
+    else {
+      const { assignment, collect, event, to, delay, guards = [] } = value as unknown as Record<string, object>
+      for (const part of [assignment, collect, event, to, delay, ...Object.values({ ...assignment, ...guards })])
+        meet(part)
+    }
+  }
+  const machines = new Set([top])
+  for (const { root, implementations } of machines) {
+    const states = stateNodes(root)
+    const transitions = states.flatMap(transitionsOf)
+    const actions: unknown[] = [
+      ...Object.values(implementations.actions),
+      ...states.flatMap(({ entry, exit }) => [...entry, ...exit]),
+      ...transitions.flatMap(({ actions }) => actions),
+    ]
+    for (const action of actions) {
+      const meant = typeof action === 'function' ? action : implementations.actions[Object(action).type]
+      if (typeof meant === 'function' && matters(meant as AnyFunction)) meet(action)
+    }
+    for (const each of Object.values({ ...implementations.guards, ...implementations.delays })) meet(each)
+    for (const { guard } of transitions) meet(guard)
+    const invoked = states.flatMap(({ config }) => [config.invoke ?? []].flat().map(({ src }) => src))
+    for (const logic of [...Object.values(implementations.actors), ...invoked])
+      if (isMachine(logic)) machines.add(logic)
+      else if (isObject(logic) && !('start' in logic)) meet(Object(logic).config)
+  }
+  return functions
+}
+
+/**
+ * Finds the outside state that some functions read.
+ * @param apart source text to exclude; functions that contain it are skipped
+ */
+export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrites = false): Read {
+  const state = new Map<string | object, string>()
+  const functions: AnyFunction[] = []
+  // The way to a method is the object on which it was found, with the variable that leads there.
+  graphOfCheck().query<NamedValue>(roots, {
+    visit(vertex, follow, owner) {
+      const user = vertex.value
+      if (!isFunction(user) || (apart !== undefined && sourceOf(user).includes(apart))) return
+      functions.push(user)
+      const { uses, maker, closure } = vertex.code
+      const bound = closure?.bound
+      const variables = owner ? [owner] : []
+      for (const { variable: name, value, node, scope } of maker?.kind === 'host' ? [] : uses) {
+        if (!scope || isThisOf(value) || (ignoresWrites && isOnlyWritten(node, user) && isData(value))) continue
+        const variable = bound ? user.name : node ? textOf(node) : name
+        // In its own module, `flags.isOn` is `isOn`.
+        for (const each of bound ? [] : [variable, name]) state.set(each, variable)
+        // The target of a bound function is a method of its `this`.
+        if (isFunction(value)) follow(value, bound && [variable, bound[1]])
+        variables.push([variable, value])
+      }
+      for (const [variable, root] of variables) {
+        const objects = objectsReadIn(root, membersIn(user), (method, owner) => follow(method, [variable, owner]))
+        for (const object of objects) state.set(object, variable)
+      }
+    },
+  })
+  const words = new Set(functions.flatMap((each) => wordsIn(each)))
+  if (!functions.some((each) => mayContain(each, isCallInContext))) words.delete('context')
+  return { state, words, functions }
+}
+
+/** May the functions read browser storage, under its own name or another? */
+export const mayReadStorage = ({ words, functions }: Read): boolean =>
+  words.has('getItem') ||
+  [...words].some(isStorageName) ||
+  functions.some((each) =>
+    graphOfCheck()
+      .at(each)
+      .code.uses.some(({ value }) => storageNames.has(value)),
+  )
+
+/** The functions that compute the first contexts of a machine's actors, their inputs and their outputs. */
+export function startersOf(machine: AnyStateMachine, restarts: boolean): AnyFunction[] {
+  return withDescendants(machine)
+    .flatMap((each) => [
+      (restarts || each !== machine) && each.config.context,
+      ...stateNodes(each.root).flatMap(({ invoke, output }) => [output, ...invoke.map(({ input }) => input)]),
+    ])
+    .filter(isFunction)
+}
+
+/** The functions that compute the inputs of the child machines, which really run. */
+export const feedersOf = (top: AnyStateMachine): AnyFunction[] =>
+  withDescendants(top).flatMap(({ root, implementations: { actions, actors } }) =>
+    stateNodes(root)
+      .flatMap((node) => [
+        ...[node.config.invoke ?? []].flat(),
+        ...[...node.entry, ...node.exit, ...transitionsOf(node).flatMap((each) => each.actions)].map((action) =>
+          Object(typeof action === 'string' ? actions[action] : action),
+        ),
+      ])
+      .flatMap(({ src, input }) => (isMachine(typeof src === 'string' ? actors[src] : src) ? [input] : []))
+      .filter(isFunction),
+  )
+
+/** Like {@link readBy}, but without the variables that the functions only write to, as in `samples.push(level)`. */
+export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): Read => readBy(functions, apart, true)
+
+const isCallInContext = (node: AnyNode): boolean =>
+  'callee' in node && node.callee.type === 'MemberExpression' && nameOf(node.callee.object) === 'context'
+
+/** The objects that a function can reach from one, following only the members that it names and collection items. */
+function objectsReadIn(root: unknown, members: readonly string[], followMethod: Follow<object>): object[] {
+  const isPrivate = members.some((name) => name.startsWith('#'))
+  const visit = (object: object, follow: Follow): void => {
+    if (types.isProxy(object) || isModule('', object)) return
+    const hidden = new Map(isPrivate ? privateFieldsOf(object) : [])
+    for (const name of members) {
+      const { get, value = get } = propertyOf(object, name) ?? {}
+      const part = hidden.get(name) ?? value
+      if (isFunction(part)) followMethod(part, object)
+      else follow(part)
+    }
+    if (isCollection(object) || members.includes(computed)) for (const item of itemsOf(object)) follow(item)
+  }
+  return walk([root], visit, max.values)
+}
+
+export interface OutsideVariable {
+  readonly name: string
+  /** The stack frame of the code that changes it. */
+  readonly stack: string
+}
+
+/** The likely cause of a step with two results: a variable outside of the machine, such as a counter of ids. */
+export function findOutsideVariable(machine: AnyStateMachine): OutsideVariable | undefined {
+  for (const user of readBy([...decidersOf(machine, isBuiltIn), ...startersOf(machine, true)]).functions) {
+    const { uses, maker } = graphOfCheck().at(user).code
+    // What packages change is mostly a cache.
+    const [changed] = maker?.kind === 'user' ? uses.flatMap(({ node }) => writesIn(user).through.get(node) ?? []) : []
+    if (changed) return { name: textOf(changed), stack: stackAt(positionIn(user, changed)) }
+  }
+  return undefined
+}

@@ -1,0 +1,38 @@
+/** Runs the user's JavaScript so that it has no effect, and depends on nothing but its arguments. */
+
+export { browserStorages, forgetItemsOf, isProvided } from './effects/browserStorage.js'
+export { asSimulated } from './effects/effectRules.js'
+export { watchLateEvents } from './effects/lateEvents.js'
+export { inTask } from './effects/microtasks.js'
+export { decidersOf, readBy } from './effects/sharedState.js'
+export { isSkipped } from './effects/skipped.js'
+export type { AnyStateNode, AnyTransition } from './effects/stateNodes.js'
+export { actionsOf, stateNodes, transitionsOf } from './effects/stateNodes.js'
+export { watchMachines } from './outside/machines.js'
+export { holdingPatches, withPatches } from './patches.js'
+export { pause, type SliceRunner, Slices, unlimited } from './realTime.js'
+export { Speculation } from './speculation.js'
+export { loadingAssumptions, loadingScope, noteLoading, packageFailures, substitutionsOf } from './substitutions.js'
+export { now, slice, TimedOut, tryBriefly, withTimeout } from './timeouts.js'
+export { createCount } from './values/counters.js'
+export { evaluate } from './values/evaluate.js'
+export { ForgottenOrders } from './values/forgottenOrders.js'
+export { hasItems, isObject, partsOf, replaced } from './values/identity/parts.js'
+export { valuesFor } from './values/inPlace/needsTraps.js'
+export { fieldsOf, withFields } from './values/instances/classes.js'
+export { isSame } from './values/isSame.js'
+export { lossIn } from './values/losses.js'
+export { clockLooks, clockReads, needsClocks } from './values/nodeClock.js'
+export { inAnyOrder, keysIn, OrderMatters, type OrderRead, runOnProxies } from './values/orders.js'
+export {
+  BlockedEffect,
+  guardedSetUp,
+  ImpureError,
+  isPure,
+  patchProcess,
+  pure,
+  refuseStep,
+  unguarded,
+} from './values/purity.js'
+export { running } from './values/running.js'
+export { CanonicalValues, NotPlainError } from './values/values.js'

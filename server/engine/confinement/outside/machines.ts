@@ -1,0 +1,182 @@
+/** What the guards, assigners and properties of a protocol use outside of the model. */
+import { types } from 'node:util'
+import type { AnyStateMachine } from 'xstate'
+import { type Machines, type Protocol, ProtocolError, type Role } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import type { Assumption } from '../../../common/wire/assumptions.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { withStackOf } from '../../../common/wire/errors.js'
+import { type AnyFunction, isFunction, nodesIn } from '../../code/functions.js'
+import { parentsIn } from '../../code/graph/summary.js'
+import { isBuiltIn, isCollection, itemsOf, propertyOf } from '../../code/objects.js'
+import { sinceLastCheck } from '../../code/perCheck.js'
+import { isTrapped } from '../../code/readOnly.js'
+import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
+import { walk } from '../../code/walk.js'
+import { isChildOfNode } from '../effects/realActors.js'
+import { consultedBy, decidersOf, startersOf } from '../effects/sharedState.js'
+import { withPatches } from '../patches.js'
+import { isActor, uniquesIn } from '../values/instances/opaque.js'
+import { type Changed, OutsideState } from './outsideState.js'
+import { ClientSearch, realClientError } from './realClients.js'
+
+const inMachine =
+  'Move its use into a plain action, which a check records and does not run, or give the machine a stub: as its ' +
+  'input, with machine.provide({ ... }), or with replaceModule.'
+
+/** The functions of a machine that a check runs in its steps. A plain action is read first, and skipped if need be. */
+function runBy(machine: AnyStateMachine, { effects = {} }: Pick<Role, 'effects'>): AnyFunction[] {
+  const replaced = Object.keys(effects).map((name) => machine.implementations.actions[name])
+  const meanings = Object.values<unknown>(effects).flat().filter(isFunction).filter(isBuiltIn)
+  return [...decidersOf(machine, (action) => isBuiltIn(action) && !replaced.includes(action as never)), ...meanings]
+}
+
+/** Is it outside of what goes to a plain action or to an actor? */
+function isRunAtOnce(node: AnyNode, user: AnyFunction): boolean {
+  const parents = parentsIn(user)
+  for (let at = node, parent = parents.get(at); parent; at = parent, parent = parents.get(at)) {
+    if (parent.type !== 'CallExpression' || parent.callee === at) continue
+    const name = textOf(parent.callee)
+    if (/\bassign$/.test(name)) return true
+    if (/\b(enqueue|spawn|spawnChild|from(Promise|Callback|(Event)?Observable))$/.test(name)) return false
+  }
+  return true
+}
+
+/** A `context` function may hand a client on. Only a call uses it. */
+function isCalled(node: AnyNode, user: AnyFunction): boolean {
+  const parent = parentsIn(user).get(node)
+  if (parent?.type === 'MemberExpression' || parent?.type === 'SequenceExpression') return isCalled(parent, user)
+  return parent?.type === 'CallExpression' && parent.callee === node && isRunAtOnce(node, user)
+}
+
+const isChild = (value: object): value is { _snapshot?: { context?: unknown } } =>
+  !types.isProxy(value) && isActor(value) && isChildOfNode(value as object)
+
+/** Refuses the real clients that a machine's steps would use. It may hold others, for its plain actions and actors. */
+class MachineClients {
+  /** The names of the members that its code reads, and of those that it calls. */
+  readonly #read = new Set<string>()
+  readonly #called = new Set<string>()
+  readonly #harmless = new WeakSet<object>()
+
+  /** @throws ImpureError if one of its variables leads to a real client */
+  constructor(machine: AnyStateMachine, role: Pick<Role, 'effects'>) {
+    const steps = new ClientSearch({ isRun: isRunAtOnce })
+    const starts = new ClientSearch({ isRun: isCalled })
+    const found = steps.find(runBy(machine, role)) ?? starts.find(startersOf(machine, true))
+    if (found) throw realClientError(found, inMachine)
+    for (const user of [...steps.functions, ...starts.functions]) {
+      for (const node of nodesIn(user)) {
+        if (!/^(MemberExpression|Property|CallExpression|TaggedTemplateExpression)$/.test(node.type)) continue
+        if (!isRunAtOnce(node, user)) continue
+        if (node.type === 'CallExpression') this.#called.add(nameOf(node.callee))
+        else if (node.type === 'TaggedTemplateExpression') this.#called.add(nameOf(node.tag))
+        else this.#read.add(nameOf(node))
+      }
+    }
+  }
+
+  /** @param data a context, an input or an event. A part is used if the code names it, and calls one of its methods. */
+  refuseIn(data: unknown, name: string): void {
+    walk<string>([data], (value, follow, key = name) => {
+      if (this.#harmless.has(value)) return
+      if (isCollection(value)) for (const item of itemsOf(value)) follow(item, key)
+      // Its methods are XState's, and the machine that it runs is searched by itself.
+      else if (isChild(value)) follow(value._snapshot?.context, key)
+      else if (this.#isUsed(value, key)) {
+        const found = new ClientSearch().find([value], { origin: { variable: key } })
+        if (found) throw realClientError({ ...found, origin: { variable: key } }, inMachine)
+        this.#harmless.add(value)
+      } else if (!isFunction(value)) {
+        for (const member of Object.keys(value))
+          if (this.#read.has(member)) follow(Object.getOwnPropertyDescriptor(value, member)?.value, member)
+      }
+    })
+  }
+
+  #isUsed(value: object, key: string): boolean {
+    if (isFunction(value) && this.#called.has(key)) return true
+    // A Proxy may have any method.
+    if (types.isProxy(value) && !isTrapped(value)) return true
+    return [...this.#called].some((name) => !(name in Object.prototype) && isFunction(propertyOf(value, name)?.value))
+  }
+}
+
+/** Searching is slow, so the models of one check share it. By machine, and then by the role's option `effects`. */
+const searched = sinceLastCheck(() => new WeakMap<AnyStateMachine, Map<object | undefined, MachineClients>>())
+const searchedProperties = sinceLastCheck(() => new WeakSet<object>())
+
+/**
+ * @param data by name: the input, the first context, or an event
+ * @throws ImpureError if a step of the machine would use a real client
+ */
+export function refuseClients(machine: AnyStateMachine, role: Pick<Role, 'effects'>, data: object): void {
+  const traits = asyncTraitsOf(machine)
+  // Nothing is skipped in a handler or a service, so it must not even hold one. `WatchedCode` searches its functions.
+  const held =
+    traits && !traits.store && new ClientSearch().find(uniquesIn(data), { origin: { variable: Object.keys(data)[0] } })
+  if (held) throw realClientError(held, 'Model that system with service() or a ready-made store.')
+  if (traits) return
+  const ofMachine = getOrMake(searched(), machine, () => new Map<object | undefined, MachineClients>())
+  const clients = getOrMake(ofMachine, role.effects, () => new MachineClients(machine, role))
+  for (const [name, value] of Object.entries(data)) clients.refuseIn(value, name)
+}
+
+/** @throws ProtocolError if a property can reach a real client */
+export function refuseClientsOfProperties({ properties }: Protocol): void {
+  for (const [name, property] of Object.entries(properties)) {
+    const functions = Object.values(property).filter((part) => isFunction(part) && !searchedProperties().has(part))
+    const found = new ClientSearch().find(functions)
+    for (const each of found ? [] : functions) searchedProperties().add(each)
+    if (!found) continue
+    const cause = realClientError(found, 'A property may read only the state.')
+    const error = new ProtocolError(`The property "${name}": ${cause.message}`, { cause })
+    throw Object.assign(error, { stack: withStackOf(cause, String(error)) })
+  }
+}
+
+/** Apart from the changes that are refused, because most of these are harmless caches. */
+const changed: Changed = new WeakMap()
+
+interface Outside {
+  readonly assumed: readonly Assumption[]
+  /** The variables that steps have changed, and that steps read. What one run has written, all others have seen. */
+  readonly shared: readonly string[]
+}
+
+/**
+ * Running a step twice does not reveal a change that leaves its result as it was, such as filling a cache. So this
+ * watches all that the steps can reach. Both looks have the patches in place, whatever other checks do meanwhile.
+ *
+ * @returns a function that names what has changed, or could not be watched
+ */
+export function watchMachines(protocol: Protocol): () => Outside {
+  const roles = Object.entries((protocol as Protocol<Machines>).nodes).filter(
+    ([, role]) => !asyncTraitsOf(role.machine),
+  )
+  const watched = withPatches(() => roles.map(([role, options]) => ({ role, state: stateOutside(options) })))
+  return () => {
+    const assumed: Assumption[] = []
+    const written = new Set<string>()
+    for (const { role, state } of watched) {
+      const changes = withPatches(() => state.changes())
+      const names = [...new Set([...changes.map(({ variable }) => variable), ...state.unwatched])].sort()
+      if (names.length > 0) assumed.push({ kind: 'unwatchedState', role, names })
+      if (changes.length > 0) for (const { variable } of withPatches(() => state.changesOfUser())) written.add(variable)
+    }
+    const read = written.size > 0 ? consultedBy(roles.flatMap(([, role]) => codeOf(role))).state : undefined
+    return { assumed, shared: [...written].filter((name) => read?.has(name)).sort() }
+  }
+}
+
+const codeOf = (role: Role): AnyFunction[] => [...runBy(role.machine, role), ...startersOf(role.machine, true)]
+
+function stateOutside(role: Role): OutsideState {
+  const { machine, input } = role
+  const state = new OutsideState({ packageDepth: Number.POSITIVE_INFINITY, changed })
+  state.add([...codeOf(role), input])
+  for (const [variable, value] of Object.entries(machine.config.context ?? {}))
+    state.add([...uniquesIn(value)], { variable })
+  return state
+}

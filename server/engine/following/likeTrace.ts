@@ -1,0 +1,31 @@
+/** Recognises the initial state and the steps of a trace in a model. */
+import { fromJson } from '../../common/wire/text/json.js'
+import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
+import { CanonicalValues } from '../confinement/index.js'
+import type { StateSpace } from '../properties/index.js'
+import { Replay } from '../traces/index.js'
+
+/** Ignores the order of Sets, Maps and keys, because the search that made a trace may have ignored it too. */
+export const keyOf = (...parts: unknown[]): string =>
+  new CanonicalValues().of(fromJson(JSON.parse(JSON.stringify(parts)))).sortedKey
+
+/** A key that distinguishes the steps out of one state. What only a whole trace can know, such as `deciding`, is no part. */
+export function keyOfStep({ action, nodes, sent, clocks, chosen }: TraceStep): string {
+  const messages = sent.map(({ id, from, to, event }) => [id, from, to, event])
+  return keyOf(action, nodes, messages, clocks, chosen)
+}
+
+export const keyOfStart = ({ nodes, clocks, chosen }: Trace['initial']): string => keyOf(nodes, clocks, chosen)
+
+/**
+ * Ids of the initial states that look like that of a trace. They may differ in what no trace shows, such as the input
+ * for a restart. If none does, because the protocol has changed, just the first.
+ *
+ * @param property property of the walk
+ */
+export function startsOf({ initial }: Trace, space: StateSpace, property: string): number[] {
+  if (space.initialCount === 1) return [0]
+  const wanted = keyOfStart(initial)
+  const found = space.initial.filter((state) => keyOfStart(new Replay(space, property).initial(state)) === wanted)
+  return found.length > 0 ? found : [0]
+}

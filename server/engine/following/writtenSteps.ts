@@ -1,0 +1,73 @@
+/** A step as an author writes it: its validation, and its text. */
+import { about } from '../../../protocols/model/errorSubject.js'
+import { ProtocolError, type RunStep, runStepKinds } from '../../../protocols/model/index.js'
+import { anything, byName, type Names, type Shape } from '../../../protocols/model/validation/shape.js'
+import { kindsWithNode, namesAbout } from '../../common/wire/actionKinds.js'
+import { capital } from '../../common/wire/text/amounts.js'
+import { nodeOf, stepText } from '../../common/wire/text/steps.js'
+import { stateText, valueText } from '../../common/wire/text/values.js'
+import type { Model } from '../semantics/index.js'
+import { kindOf, nodeKeys } from './fits.js'
+
+/** Validates the keys of a step. The names in it are checked against the protocol later. */
+export const runStep: Shape<RunStep> = (value, path, fail) => byName(stepKeys, anything)(value as never, path, fail)
+
+const stepKeys: Names = {
+  known: [...runStepKinds, 'at', 'to', 'from', 'seen', 'state', 'context', 'chosen'],
+  lack: 'is unknown',
+}
+
+/** @throws ProtocolError for the first entry that is invalid by itself, such as one that names an unknown node */
+export function refuseFaults(
+  entries: readonly { readonly step: RunStep; readonly place: string; readonly index?: number }[],
+  model: Model,
+  file: string | undefined,
+): void {
+  for (const { step, place, index } of entries) {
+    const fault = faultOf(step, model)
+    if (!fault) continue
+    if (file) throw new ProtocolError(`${file}, ${place}: ${fault}`)
+    throw about(new ProtocolError(`${capital(place)} of the run: ${fault}`), { runStep: index })
+  }
+}
+
+/** Why an entry is invalid regardless of the run, such as an unknown node; `undefined` if it is valid. */
+export function faultOf(entry: RunStep, model: Model): string | undefined {
+  const ids = model.nodes.map(({ id }) => id)
+  const named = Object.entries(entry).filter(([key]) => nodeKeys.includes(key))
+  if ('disconnect' in entry) {
+    if (!Array.isArray(entry.disconnect) || entry.disconnect.length !== 2)
+      return 'disconnect must be a list of two nodes.'
+    for (const end of entry.disconnect) named.push(['disconnect', end])
+  }
+  for (const [key, value] of named) {
+    if (value !== undefined && !ids.includes(value)) {
+      return `${key}: "${value}" is not a node of "${model.protocol.name}"; there are ${ids.join(', ')}.`
+    }
+  }
+  if (kindOf(entry) === undefined && !('at' in entry) && !('seen' in entry)) {
+    return `it does not say what happened: write deliver, lose, timer, input, ${kindsWithNode.join(', ')}, seen, or at.`
+  }
+  const has = (key: string) => named.some(([given, value]) => given === key && value !== undefined)
+  if (namesAbout('message', 'lie').some((kind) => kind in entry) && !has('to')) {
+    return 'it does not name the receiver of the message: add to.'
+  }
+  if (namesAbout('timer', 'input', 'lie').some((kind) => kind in entry) && !has('at')) {
+    const remedy = has('to') && !('byzantine' in entry) ? 'write at in place of to' : 'add at'
+    return `it does not name the node at which it happens: ${remedy}.`
+  }
+  return undefined
+}
+
+/** Text of a written step, in one line. */
+export function writtenStepText(step: RunStep): string {
+  const after = [
+    ...(step.chosen === undefined ? [] : [`chosen ${valueText(step.chosen)}`]),
+    ...(step.state === undefined ? [] : [stateText(step.state)]),
+    ...Object.entries(step.context ?? {}).map(([key, value]) => `${key} ${valueText(value)}`),
+  ]
+  // The text is embedded in a sentence, so only the name of a node or a message keeps its capital.
+  const beginsWithName = nodeOf(step) !== undefined || 'lose' in step
+  const text = beginsWithName ? stepText(step) : stepText(step).replace(/^./, (first) => first.toLowerCase())
+  return `${text}${after.length > 0 ? ` (${after.join(', ')})` : ''}`
+}

@@ -1,0 +1,227 @@
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { OrderMatters } from '../../confinement/index.js'
+import { Judge, type StatePredicate } from '../../properties/index.js'
+import {
+  type CodedAction,
+  copyOf,
+  exceedsDeclaredMax,
+  type Model,
+  type StateVectors,
+  Successors,
+  stepsFrom,
+  Views,
+} from '../../semantics/index.js'
+import { PropertyTest } from '../contentRuns/propertyTest.js'
+import { runOf } from '../contentRuns/runs.js'
+import { unprepared } from '../incidents.js'
+import { ContentOrder } from '../leastPaths.js'
+import type { ShownRun } from '../parts.js'
+import { TableStore } from '../storage/tableStore.js'
+import { pairOf, pathTo } from '../vectorPairs.js'
+import { MessageBound } from './messageBound.js'
+
+/** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */
+const maxWiderSteps = 40
+
+/** A real run that leaves the bound of a check, and violates a property. */
+export interface RunBeyond {
+  readonly shown: ShownRun
+  /** What it exceeds: only the default number of children, the number of messages, or another declared bound. */
+  readonly exceeds: 'children' | 'messages' | 'declared'
+}
+
+export interface BeyondTask {
+  /** Safety properties that hold within the bound. */
+  readonly names: readonly string[]
+  /** Those for which every step out of the bound is to be judged. */
+  readonly sought: readonly string[]
+  /** Has `within` read nothing of the messages but their number? */
+  readonly countsMessages: boolean
+  /** Are states the same if they differ only in absolute time, or in the size of growing numbers? */
+  readonly isRelative: boolean
+  readonly maxInsideStates: number
+  /** Limit on the states beyond the bounds that excuse no run. */
+  readonly maxWiderStates: number
+}
+
+/**
+ * Looks for violations beyond the bound. It visits the states inside again, and judges the steps out. Then it goes on
+ * past the bounds that excuse no run: the default number of children, and a mere number of messages. It uses no
+ * reduction and takes steps in the order of their contents, so its runs do not depend on how the check has searched.
+ */
+export class BeyondSearch {
+  readonly isSpeculative = true
+  /** Were all steps out of the bound judged? */
+  isComplete = false
+  readonly #runs = new Map<string, RunBeyond>()
+  readonly #store: TableStore
+  readonly #judge: Judge
+  readonly #order: ContentOrder
+  readonly #tests: readonly PropertyTest[]
+  readonly #bound: MessageBound
+  /** The declared `within`, as it is and with any number of messages. */
+  readonly #within: { readonly declared: StatePredicate; readonly lifted: StatePredicate }
+  /** States inside the bound that have a step past a bound that excuses no run. */
+  readonly #exits = new Set<number>()
+  #isWider = false
+  #hasFailed = false
+
+  constructor(
+    readonly model: Model,
+    readonly task: BeyondTask,
+  ) {
+    const views = new Views(model)
+    const judge = new Judge(model, views)
+    const bound = new MessageBound(unprepared(model.protocol).within ?? (() => true))
+    const declared = judge.predicate('within', bound.within)
+    const successors = new Successors(model)
+    let initialCount = 0
+    for (const start of successors.starts) {
+      successors.initialise(start)
+      const { configuration, network } = copyOf(successors)
+      const { messages } = views.of(configuration, network) as { messages: readonly unknown[] }
+      initialCount = Math.max(initialCount, messages.length)
+    }
+    const lifted = task.countsMessages
+      ? judge.predicate('within', (state) => bound.admitsAnyNumber(state, initialCount))
+      : declared
+    this.#store = new TableStore(successors, task.isRelative ? model.relative : undefined)
+    this.#judge = judge
+    this.#order = new ContentOrder(model)
+    this.#tests = task.names.map((name) => new PropertyTest(name, judge, views))
+    this.#bound = bound
+    this.#within = { declared, lifted }
+  }
+
+  get runs(): RunBeyond[] {
+    // `within` may read a message for the first time after a run was found.
+    return [...this.#runs.values()].map((run) =>
+      run.exceeds === 'messages' && this.#bound.hasReadContents ? { ...run, exceeds: 'declared' } : run,
+    )
+  }
+
+  get bytes(): number {
+    return this.#store.bytes + this.model.bytes
+  }
+
+  /** Yields after each state. */
+  *run(): Generator<void, void> {
+    const store = this.#store
+    const { sought, maxInsideStates, maxWiderStates } = this.task
+    const isNeeded = () => this.#exits.size < maxWiderStates || sought.some((name) => !this.#isSettled(name))
+    this.#start()
+    let state = 0
+    for (; state < Math.min(store.size, maxInsideStates) && isNeeded(); state++) yield this.#expand(state)
+    this.isComplete = state === store.size && !this.#hasFailed
+
+    this.#isWider = true
+    const first = store.size
+    this.#start()
+    for (const exit of this.#exits) yield this.#expand(exit)
+    let [steps, levelEnd] = [1, store.size]
+    for (state = first; state < Math.min(store.size, first + maxWiderStates); state++) {
+      if (state === levelEnd) [steps, levelEnd] = [steps + 1, store.size]
+      if (steps === maxWiderSteps || this.task.names.every((name) => this.#isSettled(name))) return
+      yield this.#expand(state)
+    }
+  }
+
+  /** A run that a declared bound excuses is not the last word while another run may violate the property. */
+  #isSettled(name: string): boolean {
+    const run = this.#runs.get(name)
+    return run !== undefined && (run.exceeds !== 'declared' || this.task.maxWiderStates === 0)
+  }
+
+  #start(): void {
+    const { successors } = this.#store
+    for (const start of successors.starts) {
+      successors.initialise(start)
+      const state = this.#store.numbered(copyOf(successors))
+      this.#visit(-1, state, (test) => test.property.decidedBy === 'state' && test.isDecidedAt(state))
+    }
+  }
+
+  #expand(state: number): void {
+    const { successors } = this.#store
+    const { relative, timerBudgets } = this.model
+    const pair = pairOf(this.#store, state)
+    const before = this.#store.numbered(pair)
+    const steps = this.#unlessFailing(() =>
+      stepsFrom(successors, pair, () => !this.task.isRelative || relative!.isInside(successors)),
+    )
+    if (!steps) return
+    if (this.#isWider && !successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
+      const from = this.#store.predecessor(state)
+      this.#record(from, before, false, (test) => test.isOfStuckStates && test.isDecidedIn(before))
+    }
+    for (const step of this.#order.sorted(steps)) {
+      const after = this.#store.numbered(step)
+      this.#visit(state, after, (test) => test.isDecidedBy(before, step.action, after), step.action)
+    }
+  }
+
+  /** @param from the state before; -1 for an initial state */
+  #visit(from: number, state: StateVectors, violates: (test: PropertyTest) => boolean, action?: CodedAction): void {
+    const { configuration, locals, network } = state
+    if (!this.#isWider && this.#unlessFailing(() => this.#judge.inside(configuration, locals, network))) {
+      this.#add(from, state)
+      return
+    }
+    const isExcused = this.#hasDeclaredExcess(locals) || !this.#admits('lifted', state)
+    this.#record(from, state, isExcused, violates, action)
+    if (isExcused) return
+    if (this.#isWider) this.#add(from, state)
+    else if (from >= 0 && this.#exits.size < this.task.maxWiderStates) this.#exits.add(from)
+  }
+
+  /** Keeps the run to a state, for each property that it is the first to violate in this way. */
+  #record(
+    from: number,
+    state: StateVectors,
+    isExcused: boolean,
+    violates: (test: PropertyTest) => boolean,
+    action?: CodedAction,
+  ): void {
+    for (const test of this.#tests) {
+      const { name: property } = test
+      if (this.#isSettled(property) || (isExcused && this.#runs.has(property))) continue
+      if (!this.#unlessFailing(() => violates(test))) continue
+      const earlier = pathTo(this.#store, from).map((each) => pairOf(this.#store, each))
+      const path = [...earlier, { configuration: state.locals, network: state.network }]
+      const searched = { model: this.model, limits: {}, shortest: false }
+      const shown =
+        test.property.decidedBy === 'step'
+          ? runOf(searched, earlier, { property, last: action })
+          : runOf(searched, path, { property })
+      const staysWithin = path.every((each) => this.#admits('declared', this.#store.numbered(each)))
+      this.#runs.set(property, { shown, exceeds: isExcused ? 'declared' : staysWithin ? 'children' : 'messages' })
+    }
+  }
+
+  #admits(how: 'declared' | 'lifted', { configuration, locals, network }: StateVectors): boolean {
+    return this.#unlessFailing(() => this.#within[how].at(configuration, locals, network)) ?? false
+  }
+
+  #hasDeclaredExcess(locals: Int32Array): boolean {
+    const { nodes, localStates, coverage } = this.model
+    return (
+      coverage.excesses.size > 0 &&
+      nodes.some(({ stepper }, node) => exceedsDeclaredMax(localStates.all[locals[node]].chart, stepper.logics!))
+    )
+  }
+
+  #add(from: number, { locals, network }: StateVectors): void {
+    this.#store.add({ configuration: locals, network }, from)
+  }
+
+  /** Machines and predicates may rely on the bound, so their failure beyond it is no fault. */
+  #unlessFailing<T>(work: () => T): T | undefined {
+    try {
+      return work()
+    } catch (error) {
+      if (!(error instanceof ProtocolError || error instanceof OrderMatters)) throw error
+      this.#hasFailed = true
+      return undefined
+    }
+  }
+}

@@ -1,0 +1,130 @@
+/** Names the bounds that cut a search. */
+import { type EnvelopeView, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { truthOf } from '../../../../protocols/model/results.js'
+import type { BoundReport } from '../../../common/wire/bounds.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import { listed, plural } from '../../../common/wire/text/amounts.js'
+import { evaluate, OrderMatters } from '../../confinement/index.js'
+import {
+  actorsBeyondBound,
+  emptyMailbox,
+  type Model,
+  messagesView,
+  type VectorPair,
+  Views,
+  withMessages,
+} from '../../semantics/index.js'
+import { unprepared } from '../incidents.js'
+import { declaredWithin, MessageBound } from './messageBound.js'
+import { WithinParts } from './withinParts.js'
+
+/** A helper may get a limit that depends on the state. With more values than this, `within` is shown as a whole. */
+const maxParts = 12
+
+export class Cuts {
+  readonly #views: Views
+  readonly #quiet: Int32Array
+  readonly #within: Protocol['within']
+  readonly #parts: WithinParts | undefined
+  readonly #seen = new Set<BoundReport>()
+  #hasWhole = false
+
+  constructor(readonly model: Model) {
+    this.#views = new Views(model)
+    this.#quiet = new Int32Array(model.nodes.length).fill(emptyMailbox)
+    this.#within = unprepared(model.protocol).within
+    const declared = declaredWithin(model.protocol)
+    this.#parts = declared && new WithinParts(declared, Object.keys(model.protocol.nodes))
+  }
+
+  /** The parts of `within` that exclude a noted state. */
+  get parts(): BoundReport[] {
+    return this.#hasWhole ? [this.#parts!.whole] : [...this.#seen]
+  }
+
+  /** Records which part of `within` excludes a state, if any does. Costs nothing once all parts are known. */
+  note(state: VectorPair): void {
+    const parts = this.#parts
+    if (!parts || this.#hasWhole || (this.#seen.size > 0 && parts.isExhausted)) return
+    // Only the bound on children can have excluded a state that `within` admits.
+    if (this.#childBound(state) && this.#admits(state)) return
+    this.#seen.add(this.#partExcluding(state))
+    this.#hasWhole = this.#seen.size > maxParts
+  }
+
+  /** The bound that excludes a state; `undefined` if it is inside. `messages` only if it would be with fewer. */
+  excluding(state: VectorPair): BoundReport | undefined {
+    const { relative, protocol } = this.model
+    if (protocol.growing && relative && !relative.isInside(state)) return apartBound(protocol)
+    const ofChildren = this.#childBound(state)
+    if (ofChildren || this.#admits(state)) return ofChildren
+    const part = this.#partExcluding(state)
+    const bound = new MessageBound(this.#within!)
+    if (isTrue(() => bound.admitsAnyNumber(this.#viewOf(state)))) return { ...part, kind: 'messages' }
+    if (part.kind !== 'messages') return part
+    // Fewer messages would not help if another part excludes the state, too.
+    const uncounted = withoutLength(this.#viewOf(state))
+    return isTrue(() => truthOf(this.#within!(uncounted))) ? part : this.#parts!.excluding(uncounted)
+  }
+
+  withoutMessages(configuration: Int32Array): VectorPair {
+    return { configuration, network: this.#quiet }
+  }
+
+  #partExcluding(state: VectorPair): BoundReport {
+    const isLifted = this.#parts!.within !== this.#within
+    return this.#parts!.excluding(this.#viewOf(isLifted ? this.withoutMessages(state.configuration) : state))
+  }
+
+  #admits(state: VectorPair): boolean {
+    const within = this.#within
+    return !within || isTrue(() => truthOf(within(this.#viewOf(state))))
+  }
+
+  #childBound({ configuration }: VectorPair): BoundReport | undefined {
+    const { coverage, nodes, localStates } = this.model
+    if (coverage.excesses.size === 0) return undefined
+    for (const [node, { role }] of nodes.entries()) {
+      const excess = actorsBeyondBound(localStates.all[configuration[node]].chart)
+      if (excess) return childBound({ role, ...excess })
+    }
+    return undefined
+  }
+
+  #viewOf({ configuration, network }: VectorPair): never {
+    return this.#views.of(configuration, network) as never
+  }
+}
+
+/** The state with its messages, whose `length` says 0 until one of them is read. */
+const withoutLength = (state: { messages: EnvelopeView[] }): never =>
+  withMessages(state, () =>
+    messagesView(
+      () => 0,
+      () => state.messages,
+      () => {},
+    ),
+  ) as never
+
+const isTrue = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
+
+export const childBound = ({ role, name, max }: { role: string; name: string; max: number }): BoundReport => ({
+  kind: 'children',
+  text: `≤ ${max} live “${name}” per ${role}`,
+  value: max,
+})
+
+export const apartBound = ({ growing }: Protocol): BoundReport => ({
+  kind: 'apart',
+  text: `${listed(growing!.keys)} ≤ ${growing!.apart} apart`,
+  value: growing!.apart,
+})
+
+export const timerBound = (name: string, max: number): BoundReport => ({
+  kind: 'timer',
+  text: `≤ ${plural(max, 'firing')} of ${name === '*' ? 'timers' : `timer ${name}`}`,
+  value: max,
+})
+
+/** Machines and predicates may rely on the bound, so their failure beyond it is no fault. */
+export const unlessFailing = <T>(work: () => T): T | undefined => unlessThrown(work, ProtocolError, OrderMatters)

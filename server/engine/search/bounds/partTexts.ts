@@ -1,0 +1,73 @@
+/** Words one condition of `within` for the line of a verdict: `term ≤ 2`, `≤ 3 messages`, or else its source. */
+import type { BoundReport } from '../../../common/wire/bounds.js'
+import { plural, shortened } from '../../../common/wire/text/amounts.js'
+import { type AnyNode, rewritten, writtenText } from '../../code/syntax.js'
+
+const maxChars = 60
+
+/** For each comparison: its sign, its negation, and the same with the sides swapped. */
+const comparisons: Readonly<Record<string, { sign: string; negated: string; swapped: string }>> = {
+  '<': { sign: '<', negated: '>=', swapped: '>' },
+  '<=': { sign: '≤', negated: '>', swapped: '>=' },
+  '>': { sign: '>', negated: '<=', swapped: '<' },
+  '>=': { sign: '≥', negated: '<', swapped: '<=' },
+  '===': { sign: '=', negated: '!==', swapped: '===' },
+  '!==': { sign: '≠', negated: '===', swapped: '!==' },
+}
+
+/** A condition that must have the value `wanted` in every state inside the bound. */
+export interface Condition {
+  readonly node: AnyNode
+  readonly wanted: boolean
+  /** The largest parts of it whose values do not depend on the state, except literals. */
+  readonly constants: readonly AnyNode[]
+  /** Its operand `messages.length`, if it has one. */
+  readonly count: AnyNode | undefined
+  /** The members of the state by the names of their variables, which a bundler may have numbered. */
+  readonly aliases: ReadonlyMap<string, string>
+}
+
+/**
+ * @param source the text to which the offsets of the nodes refer
+ * @param values of the condition's constants
+ */
+export function boundOf(
+  source: string,
+  { node, wanted, constants, count, aliases }: Condition,
+  values: readonly unknown[],
+): BoundReport {
+  const numberOf = (part: AnyNode) => {
+    const value = part.type === 'Literal' ? part.value : values[constants.indexOf(part)]
+    return typeof value === 'number' ? value : undefined
+  }
+  const textOf = (part: AnyNode) =>
+    tidied(
+      rewritten(
+        source,
+        part,
+        (each) => numberOf(each)?.toString() ?? aliases.get(each.type === 'Identifier' ? each.name : ''),
+      ),
+    )
+  if (node.type !== 'BinaryExpression' || !(node.operator in comparisons)) {
+    const negation = /^(Call|Member)Expression$|^Identifier$/.test(node.type)
+      ? `!${textOf(node)}`
+      : `!(${textOf(node)})`
+    return sourceBound(wanted ? textOf(node) : negation)
+  }
+  const isSwapped = numberOf(node.right) === undefined && numberOf(node.left) !== undefined
+  const [subject, limit] = isSwapped ? [node.right, node.left] : [node.left, node.right]
+  const operator = wanted ? node.operator : comparisons[node.operator].negated
+  const { sign } = comparisons[isSwapped ? comparisons[operator].swapped : operator]
+  const value = numberOf(limit)
+  if (value === undefined) return sourceBound(`${textOf(subject)} ${sign} ${textOf(limit)}`)
+  if (subject === count && '≤<'.includes(sign))
+    return { kind: 'messages', text: `${sign} ${plural(value, 'message')}`, value }
+  const name = textOf(subject).replace(/^[\w$.[\]]+\.context\.(?=[\w$.]+$)/, '')
+  return { kind: 'within', text: `${shortened(name, maxChars)} ${sign} ${value}`, value }
+}
+
+/** A bound that can only be shown as it is written. */
+export const sourceBound = (text: string): BoundReport => ({ kind: 'within', text: shortened(tidied(text), maxChars) })
+
+const tidied = (text: string): string =>
+  writtenText({ text }, { start: 0, end: text.length }).replace(/(?<![\w$.])context\./g, '')

@@ -1,0 +1,220 @@
+/**
+ * Finds the transitions that a bound cuts every time, and the timers whose budgets cut a run. The core does not tell
+ * which step it has dropped, so this looks at the stored states after they are expanded. It seeks one step inside the
+ * bound for each transition that was tried, and expands only the nodes that can take a missing one.
+ */
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import type { BoundReport } from '../../../common/wire/bounds.js'
+import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import type { ReductionReport } from '../../../common/wire/report.js'
+import { branchText } from '../../../common/wire/text/transitions.js'
+import type { ReplayableStates } from '../../properties/index.js'
+import {
+  budgetedTimers,
+  copyOf,
+  type States,
+  type Step,
+  type Successors,
+  transitionId,
+  transitionText,
+  type VectorPair,
+} from '../../semantics/index.js'
+import type { Schedule } from '../parts.js'
+import { pairOf } from '../vectorPairs.js'
+import { type Cuts, timerBound, unlessFailing } from './cuts.js'
+
+/** What a survey reads of a search. */
+export interface SurveyedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
+  readonly states: States
+  readonly schedule: Pick<Schedule, 'kind'>
+  readonly reductions: ReductionReport | undefined
+}
+
+/** Plain JSON, because the workers of a cluster send it. */
+export interface SurveyFacts {
+  /** What some step inside the bound does: its transitions, and its kinds of messages. */
+  readonly passed: string[]
+  /** What a step out of the bound does, as `name`. Its `transitions` say it better, if one of them is always cut. */
+  readonly cut: { readonly name: string; readonly bound: BoundReport; readonly transitions: readonly string[] }[]
+  readonly timers: BoundReport[]
+}
+
+/** What a step does. */
+interface Names {
+  readonly transitions: readonly string[]
+  /** With its messages, because one transition may send them in only some of its steps. */
+  readonly all: readonly string[]
+}
+
+/** Above this many states, a step to a local state that is outside by itself is not tried in each of them. */
+const maxPlainStates = 20_000
+/** Most states are deep. So after the first ones, the survey takes every n-th, and meets all levels soon. */
+const order = { first: 1024, stride: 61 }
+/** In place of an envelope: a step that no delivery causes. */
+const noEnvelope = -1
+
+export class Survey {
+  readonly facts: SurveyFacts = { passed: [], cut: [], timers: [] }
+  readonly #passed = new Set<string>()
+  readonly #cut = new Set<string>()
+  readonly #names = new Map<string, Map<Step['effects'], Names>>()
+  /** By local state and envelope: the steps that may still show something to pass. */
+  readonly #open = new Map<number, Map<number, Step[]>>()
+  /** The states before this one are surveyed. */
+  #next = 0
+
+  constructor(
+    readonly search: SurveyedSearch,
+    readonly cuts: () => Cuts,
+  ) {}
+
+  /** Surveys the states that are new since the last call. All must be expanded. Yields often. */
+  *run(mayCut: boolean): Generator<void, void> {
+    const { states, schedule, model, successors } = this.search
+    const [from, to] = [this.#next, states.size]
+    this.#next = to
+    if (mayCut) yield* this.#findOpenSteps()
+    let timers = this.#openTimers()
+    // A proof has no states, and macro steps skip some, so every budget may have cut a run.
+    if (schedule.kind === 'proofs' || this.search.reductions?.macroSteps)
+      this.facts.timers.push(...timers.splice(0).map(({ bound }) => bound))
+    let count = 0
+    for (const state of spread(from, to)) {
+      if (this.#open.size === 0 && timers.length === 0) return
+      this.search.load(state)
+      for (const { timer } of timers.length > 0 ? model.timerBudgets.overdrawn(successors.configuration) : []) {
+        const key = model.timerBudgets.keyOf(timer.name)
+        this.facts.timers.push(...timers.filter(({ name }) => name === key).map(({ bound }) => bound))
+        timers = timers.filter(({ name }) => name !== key)
+      }
+      for (let node = 0; node < model.nodes.length; node++)
+        if (this.#hasOpenStep(successors, node)) this.#expand(state, node)
+      if (++count % 256 === 0) yield
+    }
+  }
+
+  #openTimers(): { name: string; bound: BoundReport }[] {
+    const { protocol, localStates, timerBudgets } = this.search.model
+    return budgetedTimers(protocol)
+      .filter(({ name }) =>
+        localStates.all.some(({ timers }) => timers.some((timer) => timerBudgets.keyOf(timer.name) === name)),
+      )
+      .map(({ name, max }) => ({ name, bound: timerBound(name, max) }))
+      .filter(({ bound }) => !this.facts.timers.some(({ text }) => text === bound.text))
+  }
+
+  *#findOpenSteps(): Generator<void, void> {
+    const { model, states, reductions } = this.search
+    const hasRealStates = !reductions?.messageSets && !reductions?.proofs && !reductions?.macroSteps
+    const cached = [...model.localStates.origins()]
+    const expanded = new Set(cached.map(({ local }) => local))
+    const { configuration: start } = pairOf(this.search, 0)
+    const ownBounds = new Map<number, BoundReport | undefined>()
+    const ownBoundOf = (local: number) => {
+      const state = this.cuts().withoutMessages(start.with(model.localStates.all[local].node, local))
+      const bound = this.cuts().excluding(state)
+      if (bound && reductions?.proofs) this.cuts().note(state)
+      // Numbers are apart only in comparison with those of the other nodes.
+      return bound?.kind === 'apart' ? undefined : bound
+    }
+    const usesOwnBounds = !hasRealStates || states.size > maxPlainStates
+    this.#open.clear()
+    for (const [count, { local, envelope = noEnvelope, step }] of cached.entries()) {
+      if (count % 256 === 255) yield
+      if (!step.taken) continue
+      const mayBeOutside = usesOwnBounds && !expanded.has(step.next)
+      const bound = mayBeOutside ? getOrMake(ownBounds, step.next, () => ownBoundOf(step.next)) : undefined
+      if (bound || !hasRealStates) this.#note(step, bound)
+      else if (this.#isOpen(step)) {
+        const byEnvelope = getOrMake(this.#open, local, () => new Map<number, Step[]>())
+        // A Byzantine message is in no mailbox.
+        getOrMake(byEnvelope, model.lies.length > 0 ? noEnvelope : envelope, () => []).push(step)
+      }
+    }
+  }
+
+  #hasOpenStep({ configuration, network }: Successors, node: number): boolean {
+    const byEnvelope = this.#open.get(configuration[node])
+    if (!byEnvelope) return false
+    if (byEnvelope.has(noEnvelope)) return true
+    const { mailboxes } = this.search.model
+    for (let position = mailboxes.count(network[node]) - 1; position >= 0; position--)
+      if (byEnvelope.has(mailboxes.at(network[node], position))) return true
+    return false
+  }
+
+  #expand(state: number, node: number): void {
+    const { successors } = this.search
+    const found: { step: Step; after: VectorPair }[] = []
+    const successor = (_kind: number, _a: number, _b: number, step: Step | undefined) => {
+      if (step && this.#isOpen(step)) found.push({ step, after: copyOf(successors) })
+      return true
+    }
+    // Partial-order reduction may have left out a step that fails.
+    if (!unlessFailing(() => successors.expandNode(node, { successor }))) this.search.load(state)
+    const known = this.#passed.size
+    for (const { step, after } of found) if (this.#isOpen(step)) this.#note(step, this.cuts().excluding(after))
+    if (this.#passed.size > known) this.#close()
+  }
+
+  #close(): void {
+    for (const [local, byEnvelope] of this.#open) {
+      for (const [envelope, steps] of byEnvelope)
+        if (!steps.some((step) => this.#isOpen(step))) byEnvelope.delete(envelope)
+      if (byEnvelope.size === 0) this.#open.delete(local)
+    }
+  }
+
+  #isOpen(step: Step): boolean {
+    return this.#namesOf(step).all.some((name) => !this.#passed.has(name))
+  }
+
+  /** @param bound the one that cuts the step; `undefined` if it stays inside */
+  #note(step: Step, bound: BoundReport | undefined): void {
+    const { all, transitions } = this.#namesOf(step)
+    for (const name of all) {
+      if (this.#passed.has(name)) continue
+      const key = bound && `${name}\n${bound.kind} ${bound.text}\n${transitions}`
+      if (!key) {
+        this.#passed.add(name)
+        this.facts.passed.push(name)
+      } else if (!this.#cut.has(key)) {
+        this.#cut.add(key)
+        this.facts.cut.push({ name, bound, transitions: transitions.includes(name) ? [] : transitions })
+      }
+    }
+  }
+
+  #namesOf(step: Step): Names {
+    const { nodes, localStates, envelopes } = this.search.model
+    const { role, stepper } = nodes[localStates.all[step.next].node]
+    const known = getOrMake(this.#names, role, () => new Map<Step['effects'], Names>())
+    return getOrMake(known, step.effects, () => {
+      // The transitions of an async function are ours. Its steps differ in their calls, and in how many they make.
+      const isAsync = asyncTraitsOf(stepper.machine)?.internalKeys !== undefined
+      const transitions = (isAsync ? [] : step.transitions).map(
+        (each) => `${role}: ${branchText({ ...transitionId(each), words: transitionText(each) })}`,
+      )
+      const sent = [...groupBy(step.sent, (envelope) => envelopes.all[envelope].sent.type)].map(
+        ([type, { length }]) => `${role}: sending ${isAsync && length > 1 ? `${length} × ` : ''}${type}`,
+      )
+      return { transitions, all: [...transitions, ...sent] }
+    })
+  }
+}
+
+function* spread(from: number, to: number): Iterable<number> {
+  const first = Math.min(to, from + order.first)
+  for (let state = from; state < first; state++) yield state
+  for (let offset = 0; offset < order.stride; offset++)
+    for (let state = first + offset; state < to; state += order.stride) yield state
+}
+
+/** The bounds that cut something every time, from the surveys of all parts of a complete search. */
+export function alwaysCutting(surveys: readonly SurveyFacts[]): BoundReport[] {
+  const passed = new Set(surveys.flatMap((each) => each.passed))
+  return surveys
+    .flatMap((each) => each.cut)
+    .filter(({ name, transitions }) => !passed.has(name) && transitions.every((each) => passed.has(each)))
+    .map(({ name, bound }) => ({ ...bound, alwaysCuts: [name] }))
+}

@@ -1,0 +1,136 @@
+/**
+ * Tells which part of `within` excludes a state. It runs a copy of the function, and of the helpers that this calls,
+ * in which each condition reports its value. No verdict depends on the copy: if it cannot be made, or disagrees with
+ * the original, the answer is the source of `within`.
+ */
+import { compileFunction } from 'node:vm'
+import type { BoundReport } from '../../../common/wire/bounds.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import { type AnyFunction, isFunction, nodesIn, referencesOf, sourceOf, syntaxOf } from '../../code/functions.js'
+import { closureOf, scopeWith, urlOf } from '../../code/inspector.js'
+import { type AnyNode, rewritten } from '../../code/syntax.js'
+import { Conditions, isQuantifier } from './conditions.js'
+import { boundOf, type Condition, sourceBound } from './partTexts.js'
+
+/** A `within` may make new closures in every call, and copying one takes about a millisecond. */
+const maxCopies = 32
+
+type Predicate = (state: object) => unknown
+
+interface Part extends Condition {
+  readonly source: string
+  /** Its wordings, by the values of its constants. */
+  readonly bounds: Map<string, BoundReport>
+  /** Can it give no wording but one? Not if it calls a helper, or belongs to one. */
+  readonly isFixed: boolean
+}
+
+export class WithinParts {
+  readonly #parts: Part[] = []
+  readonly #copies = new Map<unknown, unknown>()
+  readonly #copy: Predicate | undefined
+  /** The innermost condition that has failed last. */
+  #failed: BoundReport | undefined
+
+  constructor(
+    readonly within: AnyFunction,
+    readonly roles: readonly string[],
+  ) {
+    this.#copy = this.#compile(within, false)
+  }
+
+  /** Has {@link excluding} given every answer that it can? */
+  get isExhausted(): boolean {
+    return this.#parts.every(({ isFixed, bounds }) => isFixed && bounds.size > 0)
+  }
+
+  /** `within` as a whole. */
+  get whole(): BoundReport {
+    const root = syntaxOf(this.within)
+    if (!root || !('params' in root)) return sourceBound('within')
+    const { start, end } = root.body
+    return sourceBound(
+      textOf(this.within, root)
+        .slice(start, end)
+        .replace(/^\{\s*(return\s+)?|;?\s*\}$/g, ''),
+    )
+  }
+
+  /** @param state one that `within` excludes */
+  excluding(state: object): BoundReport {
+    this.#failed = undefined
+    // The original has not thrown, so a copy that throws lacks something, such as its `this`.
+    return unlessThrown(() => !this.#copy?.(state) && this.#failed) || this.whole
+  }
+
+  #evaluate = (index: number, evaluate: () => unknown, constants: () => unknown[]): unknown => {
+    const part = this.#parts[index]
+    this.#failed = undefined
+    const value = evaluate()
+    if (Boolean(value) === part.wanted) this.#failed = undefined
+    else this.#failed ??= wordingOf(part, constants())
+    return value
+  }
+
+  /** The copy of a function that must return true, if it is the user's. */
+  #helper = (value: unknown): unknown => {
+    if (!isFunction(value) || (!this.#copies.has(value) && this.#copies.size >= maxCopies)) return value
+    return getOrMake(this.#copies, value, () => this.#compile(value, true) ?? value)
+  }
+
+  #compile(value: AnyFunction, isHelper: boolean): Predicate | undefined {
+    const root = syntaxOf(value)
+    if (!root || !('params' in root) || nodesIn(value).some(needsSurroundings)) return undefined
+    const { scopes, script } = closureOf(value)
+    if (isHelper && script && urlOf(script).includes('/node_modules/')) return undefined
+    const source = textOf(value, root)
+    const conditions = new Conditions(value, root, isHelper, this.roles)
+    const indexes = new Map<AnyNode, number>()
+    const helpers = new Set<AnyNode>()
+    for (const condition of conditions.all) {
+      const helper = helperOf(condition, conditions)
+      if (helper) helpers.add(helper)
+      const isFixed = !helper && !isHelper
+      indexes.set(condition.node, this.#parts.push({ ...condition, source, bounds: new Map(), isFixed }) - 1)
+    }
+    const plain = ({ start, end }: AnyNode) => source.slice(start, end)
+    const print = (node: AnyNode): string => rewritten(source, node, replacement)
+    const replacement = (node: AnyNode): string | undefined => {
+      const inlined = conditions.inlined.get(node)
+      if (inlined) return `(${print(inlined)})`
+      const index = indexes.get(node)
+      if (index === undefined) return undefined
+      const own = rewritten(source, node, (each) => (helpers.has(each) ? `__helper((${plain(each)}))` : undefined))
+      return `__evaluate(${index}, () => (${own}), () => [${this.#parts[index].constants.map((each) => `(${plain(each)})`)}])`
+    }
+    const names = [...new Set(referencesOf(value).map(({ name }) => name))].filter((name) => scopeWith(name, scopes))
+    const body = `return ${source.slice(0, root.start)}${print(root)}${source.slice(root.end)}`
+    try {
+      const make = compileFunction(body, ['__evaluate', '__helper', ...names])
+      const made = make(this.#evaluate, this.#helper, ...names.map((name) => scopeWith(name, scopes)![name]))
+      return typeof made === 'function' ? made : (Object.values(made)[0] as Predicate)
+    } catch {
+      // Some syntax is valid only where it was written, such as `import.meta`.
+      return undefined
+    }
+  }
+}
+
+/** The text to which the offsets of a function's syntax refer. A method is in an object. */
+const textOf = (value: AnyFunction, root: AnyNode): string =>
+  root.start === 1 ? `(${sourceOf(value)})` : `({${sourceOf(value)}})`
+
+const needsSurroundings = ({ type }: AnyNode): boolean => type === 'ThisExpression' || type === 'Super'
+
+/** The expression for the function that decides a condition, as in `helper(state)` and `server.every(helper)`. */
+function helperOf({ node, wanted }: Condition, conditions: Conditions): AnyNode | undefined {
+  if (node.type !== 'CallExpression' || !wanted) return undefined
+  const called = isQuantifier(node, wanted) ? node.arguments[0] : node.callee
+  return called.type === 'Identifier' || conditions.isCaptured(called) ? called : undefined
+}
+
+function wordingOf(part: Part, values: readonly unknown[]): BoundReport {
+  const key = values.filter((value) => typeof value === 'number').join()
+  return getOrMake(part.bounds, key, () => boundOf(part.source, part, values))
+}

@@ -1,0 +1,228 @@
+/**
+ * File with the state of a search, so that the search can continue after an interruption, a limit, or the end of the
+ * process. Each write creates a new file and then renames it, so that the file is complete whenever the process dies.
+ */
+import fs from 'node:fs/promises'
+import path from 'node:path'
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { portableDigestOf } from '../../code/digest.js'
+import { inTask, OrderMatters, type OrderRead, pure } from '../../confinement/index.js'
+import { haveMadeIds, prefixOf } from '../../semantics/index.js'
+import type { CoreSearch } from '../assemble.js'
+import { OtherSteps } from '../core/journal.js'
+import { DirectExpander } from '../directExpander.js'
+import { assertPreparedFor, type Incident, incidentsOf, unprepared } from '../incidents.js'
+import type { CheckOptions } from '../options.js'
+import { optionsFor } from '../optionTable.js'
+import { SavesTooLittle } from '../reductions/refusal.js'
+import { DatesMatter } from '../relative/invariance.js'
+import type { ShortHorizon } from '../relative/shortHorizon.js'
+import type { Search } from '../search.js'
+import { markTemporary } from '../storage/temporaryFiles.js'
+import { CoreImage } from './coreImage.js'
+import { ExpansionLog } from './expansionLog.js'
+import { BadFile, OtherCheck, type Resumable, readContent, writeContent } from './fileFormat.js'
+
+const keys = [
+  'identity',
+  'nodes',
+  'initially',
+  'network',
+  'timing',
+  'faults',
+  'membership',
+  'capacity',
+  'inputs',
+  'delays',
+  'timers',
+  'within',
+  'growing',
+  'properties',
+] as const
+
+/** The parts of a protocol that determine its states, and what a search finds in them. */
+export const decidingParts = (protocol: Protocol): unknown[] => keys.map((key) => unprepared(protocol)[key])
+
+interface Header {
+  /** See {@link subjectOf}. `undefined` in files of earlier releases, like the next two fields. */
+  readonly subject?: string
+  /** Digest of the protocol. A file with another one is not refused, but verified more thoroughly. */
+  readonly protocol?: string
+  /** Does the search distinguish states by the order in which Sets, Maps and objects were filled? */
+  readonly keepsOrders?: boolean
+  /** Only in files of earlier releases: a hash that no other build can compute, then " ordered" for `keepsOrders`. */
+  readonly fingerprint?: string
+  /** Incidents for which the search was prepared. `undefined` in files of earlier releases. */
+  readonly incidents?: readonly Incident[]
+  /** `undefined` in files of releases that generated numbered ids, and reused them too soon. */
+  readonly hasRealisticIds?: true
+  readonly datesMatter?: boolean
+  readonly partialOrder?: boolean
+  readonly orderRead?: OrderRead
+  readonly shortHorizon?: ShortHorizon
+  /** Wall time of the search so far. */
+  readonly seconds: number
+  readonly scalars: unknown
+}
+
+const defaultIntervalSeconds = 60
+
+export class Checkpoint {
+  readonly file: string
+  readonly intervalSeconds: number
+  /** Failed writes and deletions, one sentence each. They do not end a check. */
+  readonly warnings = new Set<string>()
+  /** Why the search keeps orders, for the report of the check that resumes it. */
+  orderRead: OrderRead | undefined
+  /** Likewise, why it keeps dates. */
+  shortHorizon: ShortHorizon | undefined
+  /** True if the file's states differ from this model's because of its ids. The search then has to begin again. */
+  isOutdated = false
+  /** True if the file is of a release that generated numbered ids, and never reused the numbers of calls. */
+  hasNumberedIds = false
+  readonly #resumable: Resumable
+  readonly #identity: Required<Omit<Header, 'fingerprint' | 'orderRead' | 'shortHorizon' | 'seconds' | 'scalars'>>
+
+  /** @param search must not have expanded a state yet */
+  constructor(
+    readonly search: Search,
+    options: CheckOptions,
+  ) {
+    const { model, expander } = search
+    const wanted = options.checkpoint!
+    this.file = typeof wanted === 'string' ? wanted : wanted.file
+    this.intervalSeconds = typeof wanted === 'string' ? defaultIntervalSeconds : wanted.every
+    this.#resumable =
+      expander instanceof DirectExpander ? new ExpansionLog(expander) : new CoreImage(search as CoreSearch)
+    this.#identity = {
+      subject: subjectOf(search, options),
+      protocol: portableDigestOf(decidingParts(model.protocol)),
+      keepsOrders: !model.values.forgotten,
+      incidents: incidentsOf(model.protocol),
+      hasRealisticIds: true,
+      datesMatter: model.datesMatter,
+      partialOrder: search.reductions?.partialOrder !== undefined,
+    }
+  }
+
+  /**
+   * Restores the search from the file. {@link judgeAgain} has to follow.
+   *
+   * @returns wall time of the saved search; `undefined` if there is no file, or if it assumes what this check has disproved
+   * @throws NewIncident, OrderMatters, DatesMatter or SavesTooLittle if the saved search had to restart for that reason
+   * @throws ProtocolError if the file belongs to another check, is damaged, or if its folder is not writable
+   */
+  async load(): Promise<number | undefined> {
+    // A folder that is not writable is reported at the start, not at the first write.
+    await fs.access(path.dirname(this.file), fs.constants.W_OK).catch(({ message }) => {
+      throw new ProtocolError(`The checkpoint "${this.file}" cannot be written: ${message}`)
+    })
+    let handle: fs.FileHandle | undefined
+    try {
+      handle = await fs.open(this.file)
+      const { header, arrays } = readContent<Header>(handle.fd)
+      if (!this.#continues(header)) return undefined
+      this.hasNumberedIds = !header.hasRealisticIds
+      const isRecognised = header.protocol === this.#identity.protocol
+      await inTask(() => pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised)))
+      return header.seconds
+    } catch (error) {
+      if (this.#noteOutdated(error)) return undefined
+      if (error instanceof BadFile || error instanceof OtherSteps) throw this.#error(error.message)
+      const { code, syscall, message } = error as NodeJS.ErrnoException
+      if (code === 'ENOENT') return undefined
+      throw syscall ? new ProtocolError(`The checkpoint "${this.file}" cannot be read: ${message}`) : error
+    } finally {
+      await handle?.close()
+    }
+  }
+
+  *judgeAgain(): Generator<void, void> {
+    try {
+      yield* this.#resumable.judgeAgain()
+    } catch (error) {
+      if (!this.#noteOutdated(error)) throw error instanceof OtherSteps ? this.#error(error.message) : error
+    }
+  }
+
+  #noteOutdated(error: unknown): boolean {
+    this.isOutdated = error instanceof OtherSteps && this.hasNumberedIds && haveMadeIds(this.search.model.nodes)
+    // That release reused ids, so the file may fit a search that does.
+    if (this.isOutdated) assertPreparedFor(this.search.model.protocol, ['manyIds'])
+    return this.isOutdated
+  }
+
+  /** Saves the search, which must not change meanwhile. If that fails, the file stays as it was. */
+  async write(seconds: number): Promise<void> {
+    const { scalars, arrays } = this.#resumable.save()
+    let unmark = () => {}
+    try {
+      const handle = await fs.open(this.#part, 'w')
+      unmark = markTemporary(this.#part)
+      await writeContent(
+        handle,
+        { ...this.#identity, orderRead: this.orderRead, shortHorizon: this.shortHorizon, seconds, scalars },
+        arrays,
+      )
+        .then(() => handle.sync())
+        .finally(() => handle.close())
+      await fs.rename(this.#part, this.file)
+    } catch (error) {
+      await this.#removePart()
+      this.warnings.add(`The checkpoint "${this.file}" could not be written: ${(error as Error).message}.`)
+    }
+    unmark()
+  }
+
+  /** Deletes the checkpoint, and any partial file that a killed process has left. */
+  async remove(): Promise<void> {
+    await this.#removePart()
+    await fs.rm(this.file, { force: true }).catch(({ message }) => {
+      this.warnings.add(`The checkpoint "${this.file}" is no longer needed, but could not be deleted: ${message}.`)
+    })
+  }
+
+  get #part(): string {
+    return `${this.file}.part`
+  }
+
+  /** Errors are ignored: nothing reads this file, and the next write replaces it. */
+  #removePart(): Promise<void> {
+    return fs.unlink(this.#part).catch(() => {})
+  }
+
+  /** Can this search go on from the file? For the errors, see {@link load}. */
+  #continues({
+    subject = this.#identity.subject,
+    fingerprint = '',
+    keepsOrders = fingerprint.endsWith(' ordered'),
+    orderRead,
+    shortHorizon,
+    incidents = [],
+    hasRealisticIds,
+    datesMatter = false,
+    partialOrder = false,
+  }: Header): boolean {
+    const own = this.#identity
+    if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new OtherCheck()
+    assertPreparedFor(this.search.model.protocol, incidents)
+    const needed = own.incidents.filter((each) => hasRealisticIds || (each !== 'manyIds' && each !== 'freshIds'))
+    if (incidents.length < needed.length) return false
+    if (partialOrder !== own.partialOrder) throw new SavesTooLittle()
+    if (datesMatter && !own.datesMatter) throw new DatesMatter(shortHorizon)
+    if (keepsOrders && !own.keepsOrders) throw new OrderMatters(undefined, orderRead)
+    return keepsOrders === own.keepsOrders && datesMatter === own.datesMatter
+  }
+
+  /** @param what the fault of the file, as the end of a sentence */
+  #error(what: string): ProtocolError {
+    return new ProtocolError(`The checkpoint "${this.file}" ${what}. Delete it to start again, or name another file.`)
+  }
+}
+
+/** The protocol's name and the options that shape the search. One check continues another only if both have the same. */
+function subjectOf({ model, schedule, store, reductions }: Search, options: CheckOptions): string {
+  const method = { order: schedule.kind, isIndexed: store.isIndexed, symmetry: reductions?.symmetry?.roles }
+  const from = prefixOf(model.protocol)?.digest
+  return JSON.stringify({ name: model.protocol.identity, ...optionsFor('checkpoint', options), ...method, from })
+}

@@ -1,0 +1,177 @@
+import { OrderMatters } from '../../confinement/index.js'
+import { type Finding, propertyOf } from '../../properties/index.js'
+import type { CoreSearch } from '../assemble.js'
+import { judgesSuccessors } from '../core/coreJudging.js'
+import { type CoreMemory, field, isOutOfMemory } from '../core/coreMemory.js'
+import { OtherSteps } from '../core/journal.js'
+import type { Counts } from '../parts.js'
+import { isOneOf, pairOf } from '../vectorPairs.js'
+import { arrayOf, OtherCheck, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
+
+/** Fields that say how a model's states and moves are laid out in the memory, and what limits the search. */
+const setupFields = [
+  field.components,
+  field.configuration,
+  field.nodes,
+  field.observers,
+  field.messageBytes,
+  field.mailboxMoves,
+  field.judgesStuck,
+  field.bounded,
+  field.mostStates,
+  field.mostInFlight,
+]
+/** Fields with the address of a table that only some searches have. */
+const optionalTables = [field.steps, field.symmetry]
+
+const setupOf = (memory: CoreMemory): string =>
+  [
+    ...setupFields.map((offset) => memory.get(offset)),
+    ...optionalTables.map((offset) => memory.get(offset) !== 0),
+  ].join()
+
+/** Number of stored states that are expanded again between two yields. */
+const stride = 1024
+
+/** These names are part of the file format. */
+interface Scalars {
+  readonly cursor: number
+  readonly level: number
+  readonly levelEnds: number[]
+  readonly whole: Counts | undefined
+  readonly findings: readonly Finding[]
+  /** Successors: all, those outside `within`, and those with too many messages. Initial states do not count. */
+  readonly counts: readonly number[]
+  readonly room: readonly (readonly number[])[]
+  readonly reductions?: readonly (readonly number[])[]
+}
+
+/** Saves a search in the core as an image of its memory, with the journal that explains the numbers in it. */
+export class CoreImage implements Resumable {
+  readonly #initial: Counts
+  #savedFindings: readonly Finding[] = []
+  /** May the saved search have passed over deadlocks or successors, because it had other properties? */
+  #mayHaveGaps = false
+
+  /** @param search must not have expanded a state yet */
+  constructor(readonly search: CoreSearch) {
+    this.#initial = search.countsNow()
+    search.store.moves.journal.words = []
+  }
+
+  save(): SavedSearch {
+    const { store, expander, schedule, reducers, findings, generated, outside, cutByInFlight } = this.search
+    const { level, levelEnds, levelCounts: whole } = schedule
+    const scalars: Scalars = {
+      ...{ cursor: expander.cursor, level, levelEnds, whole, findings, room: store.moves.room },
+      counts: [generated - this.#initial.generated, outside - this.#initial.outside, cutByInFlight],
+      reductions: reducers.map((each) => each.save?.() ?? []),
+    }
+    const arrays = [Int32Array.from(store.moves.journal.words!), store.components.save(), store.memory.image()]
+    return { scalars, arrays: arrays.map(wordsOf) }
+  }
+
+  restore(saved: SavedSearch, isRecognised = true): void {
+    const { search } = this
+    const { schedule, expander } = search
+    const { cursor, level, levelEnds, whole, findings, counts } = saved.scalars as Scalars
+    if (saved.arrays.length !== 3) throw new OtherCheck()
+    this.#restoreTables(saved)
+    search.generated += counts[0]
+    search.outside += counts[1]
+    search.cutByInFlight = counts[2]
+    Object.assign(schedule, { level, levelEnds: [...levelEnds], levelCounts: whole })
+    if (schedule.depth > (search.limits.depth ?? Number.POSITIVE_INFINITY)) throw new OtherCheck()
+    // States at a depth limit were only probed, which records no moves and counts no successors. So they are visited again.
+    const mayBeProbed = schedule.isAtDepthLimit || search.generated === whole?.generated
+    expander.cursor = mayBeProbed ? (levelEnds.at(-2) ?? 0) : cursor
+    const { memory } = search.store
+    this.#mayHaveGaps = (!isRecognised && search.judge.judgesStuck) || memory.get(field.stopped) !== 0
+    memory.set(field.stopped, 0)
+    // The moves alone decide `noDeadlock`. All other findings depend on predicates.
+    const deadlocks = (isRecognised ? findings : []).filter(({ property, state }) => {
+      const { decidedBy, judges } = propertyOf(search.model.protocol, property)!
+      return decidedBy === 'deadlock' && !judges && state < expander.cursor
+    })
+    this.#savedFindings = findings
+    search.setFindings([...search.findings, ...deadlocks])
+    search.afterFinding()
+    expander.judging.updateFlags()
+  }
+
+  /** Restores the core's tables, and verifies that the model has the saved initial states and moves. */
+  #restoreTables({ scalars, arrays: [journal, components, image], version }: SavedSearch): void {
+    const { search } = this
+    const { store } = search
+    const { memory } = store
+    const { room, reductions = [] } = scalars as Scalars
+    const { mailboxes, protocol } = search.model
+    // These versions do not mark arrived messages, so resuming would miss deadlocks.
+    if (version! < 8 && mailboxes.marksArrivals && protocol.timing.kind === 'asynchronous') throw new OtherSteps()
+    const setup = setupOf(memory)
+    const initial = Array.from({ length: store.size }, (_, state) => isOneOf([pairOf(search, state)]))
+    const calls = arrayOf(journal)
+    memory.putBack(image)
+    if (version === 6) memory.core.migrateVersion6()
+    if (setupOf(memory) !== setup) throw new OtherCheck()
+    store.components.restore(arrayOf(components))
+    const isInitial = (state: number) => state < store.size && search.isInitial(state)
+    if (isInitial(initial.length) || !initial.every((is, state) => isInitial(state) && is(pairOf(search, state))))
+      throw new OtherSteps()
+    try {
+      for (const [index, each] of search.reducers.entries()) each.restore?.(reductions[index])
+      store.moves.restore(calls, room)
+    } catch (error) {
+      // The journal of another model has numbers that mean nothing here, so any error is possible.
+      throw error instanceof OrderMatters || isOutOfMemory(error) ? error : new OtherSteps()
+    }
+  }
+
+  *judgeAgain(): Generator<void, void> {
+    const { model, store, judge, expander, findings, reductions } = this.search
+    const { judging } = expander
+    this.search.border.forget()
+    const needsSuccessors = this.#mayHaveGaps || judgesSuccessors(model) || !(yield* judging.areStillOutside())
+    store.memory.core.forgetJudgements(Number(model.protocol.within !== undefined && !needsSuccessors))
+    judge.forget()
+    if (!(yield* judging.judgeStored(0)) || (needsSuccessors && !(yield* this.#expandAgain())))
+      throw new OtherSteps('is of another protocol: its `within` admits other states')
+    // Partial-order reduction stops preserving a property once it is decided.
+    const isReopened = ({ property }: Finding) =>
+      (propertyOf(model.protocol, property)?.decidedBy ?? 'state') === 'state' &&
+      !findings.some((each) => each.property === property)
+    if (reductions?.partialOrder && this.#savedFindings.some(isReopened))
+      throw new OtherSteps('is of another protocol: a property has changed')
+  }
+
+  /**
+   * Expands the states before the cursor once more. Those with postponed actions are skipped: they are not stuck, and
+   * `within` cannot see the actions that they took.
+   *
+   * @returns `false` if that finds a new state
+   */
+  *#expandAgain(): Generator<void, boolean> {
+    const { search } = this
+    const { expander, store, generated, outside, cutByInFlight } = search
+    const { cursor } = expander
+    const { size, memory } = store
+    const postpones = memory.get(field.postpones)
+    memory.set(field.postpones, 0)
+    let next = 0
+    for (const levelEnd of search.levelEnds) {
+      while (next < Math.min(levelEnd, cursor) && !search.stopped) {
+        const end = postpones ? next + 1 : Math.min(levelEnd, cursor)
+        expander.cursor = postpones && memory.core.countReduced(next, end) ? end : next
+        do expander.advance(Math.min(next + stride, end), end)
+        while (!expander.isConsistent && !search.stopped)
+        if (store.size > size || search.cutByStates) return false
+        next = expander.cursor
+        expander.cursor = cursor
+        Object.assign(search, { generated, outside, cutByInFlight })
+        yield
+      }
+    }
+    memory.set(field.postpones, postpones)
+    return true
+  }
+}

@@ -1,0 +1,138 @@
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { OrderMatters } from '../../confinement/index.js'
+import { Judge } from '../../properties/index.js'
+import {
+  type CodedAction,
+  copyOf,
+  type Model,
+  mapSteps,
+  type StateVectors,
+  type Step,
+  Successors,
+  type VectorPair,
+  Views,
+} from '../../semantics/index.js'
+import { ContentOrder } from '../leastPaths.js'
+import type { ShownRun } from '../parts.js'
+import { TableStore } from '../storage/tableStore.js'
+import { pairOf, pathTo } from '../vectorPairs.js'
+import { PropertyTest } from './propertyTest.js'
+import { runOf } from './runs.js'
+
+/** An unhandled error, a deadlock or a step that breaks an invariant. */
+export interface FoundFailure {
+  readonly property: string
+  /** The local states of the nodes at the end. */
+  readonly locals: Int32Array
+  /** The step that fails, with the local states before it; `undefined` for a deadlock, and for a failure at the start. */
+  readonly last?:
+    | { readonly action: CodedAction; readonly step: Step | undefined; readonly before: Int32Array }
+    | undefined
+  makeRun(): ShownRun
+}
+
+interface FailureTask {
+  /** Invariants, and properties about unhandled errors or deadlocks. */
+  readonly names: readonly string[]
+  /** Are states the same if they differ only in absolute time, or in the size of growing numbers? */
+  readonly isRelative: boolean
+  readonly maxStates: number
+  onFailure(failure: FoundFailure): void
+}
+
+/**
+ * Visits the states of a check again, and reports all failures, the nearest first. It uses no reduction and takes steps
+ * in the order of their contents, so its runs do not depend on how the check has searched.
+ */
+export class FailureSearch {
+  isComplete = false
+  readonly #store: TableStore
+  readonly #judge: Judge
+  readonly #order: ContentOrder
+  readonly #invariantTests: readonly PropertyTest[]
+  readonly #deadlockTests: readonly PropertyTest[]
+
+  constructor(
+    readonly model: Model,
+    readonly task: FailureTask,
+  ) {
+    const views = new Views(model)
+    this.#store = new TableStore(new Successors(model), task.isRelative ? model.relative : undefined)
+    this.#judge = new Judge(model, views)
+    this.#order = new ContentOrder(model)
+    const tests = task.names.map((name) => new PropertyTest(name, this.#judge, views))
+    this.#invariantTests = tests.filter((test) => !test.isOfStuckStates)
+    this.#deadlockTests = tests.filter((test) => test.isOfStuckStates)
+  }
+
+  get bytes(): number {
+    return this.#store.bytes + this.model.bytes
+  }
+
+  /** Yields after each state. */
+  *run(): Generator<void, void> {
+    try {
+      this.#start()
+      let state = 0
+      for (; state < Math.min(this.#store.size, this.task.maxStates); state++) yield this.#expand(state)
+      this.isComplete = state === this.#store.size
+    } catch (error) {
+      // A machine or predicate can fail in a state that the verdicts did not need.
+      if (!(error instanceof ProtocolError || error instanceof OrderMatters)) throw error
+    }
+  }
+
+  #start(): void {
+    const { successors } = this.#store
+    for (const start of successors.starts) {
+      successors.initialise(start)
+      this.#addIfInside(copyOf(successors), -1)
+    }
+    for (let state = 0; state < this.#store.size; state++) {
+      const initial = this.#store.numbered(pairOf(this.#store, state))
+      for (const test of this.#invariantTests) if (test.isDecidedAt(initial)) this.#report(test, state, initial)
+    }
+  }
+
+  #expand(state: number): void {
+    const { successors } = this.#store
+    const { relative, timerBudgets } = this.model
+    const before = this.#store.numbered(pairOf(this.#store, state))
+    this.#store.load(state)
+    const steps = mapSteps(successors, (action, step) =>
+      !this.task.isRelative || relative!.isInside(successors) ? [{ action, step, pair: copyOf(successors) }] : [],
+    ).flat()
+    if (!successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
+      for (const test of this.#deadlockTests) if (test.isDecidedIn(before)) this.#report(test, state, before)
+    }
+    for (const { action, step, pair } of this.#order.sorted(steps)) {
+      const after = this.#addIfInside(pair, state)
+      if (!after) continue
+      for (const test of this.#invariantTests) {
+        if (test.property.kind === 'noUnhandledError' && !step?.failure) continue
+        if (test.isDecidedAt(after) && !test.isDecidedAt(before))
+          this.#report(test, state, after, { action, step, before: before.locals })
+      }
+    }
+  }
+
+  #addIfInside(pair: VectorPair, from: number): StateVectors | undefined {
+    const state = this.#store.numbered(pair)
+    if (!this.#judge.inside(state.configuration, state.locals, state.network)) return undefined
+    this.#store.add(pair, from)
+    return state
+  }
+
+  #report(
+    { name: property }: PropertyTest,
+    state: number,
+    { locals }: StateVectors,
+    last?: FoundFailure['last'],
+  ): void {
+    const makeRun = (): ShownRun => {
+      const path = pathTo(this.#store, state).map((each) => pairOf(this.#store, each))
+      return runOf({ model: this.model, limits: {}, shortest: false }, path, { property, last: last?.action })
+    }
+    this.task.onFailure({ property, locals, last, makeRun })
+  }
+}

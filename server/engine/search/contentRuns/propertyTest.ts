@@ -1,0 +1,55 @@
+import { evaluate } from '../../confinement/index.js'
+import { type Judge, type KnownProperty, propertyOf, type StatePredicate } from '../../properties/index.js'
+import { actionOf, type CodedAction, continuesStep, type StateVectors, type Views } from '../../semantics/index.js'
+
+/** Tests which steps and states decide one property. Unlike a `Judge`, it keeps testing after the first hit. */
+export class PropertyTest {
+  readonly property: KnownProperty
+  /** Number of the property's observer; -1 if it has none. */
+  readonly observer: number
+  /** `undefined` if the property has no predicate of states. */
+  readonly #predicate: StatePredicate | undefined
+
+  /** @param views makes the views for a predicate of steps */
+  constructor(
+    readonly name: string,
+    readonly judge: Judge,
+    readonly views: Views,
+  ) {
+    const { protocol, observers } = judge.model
+    const property = propertyOf(protocol, name)!
+    this.property = property
+    this.observer = observers.all.findIndex((each) => each.property === name)
+    this.#predicate = property.judges === 'states' ? judge.predicate(name, property.predicate) : undefined
+  }
+
+  /** Do only stuck states decide the property? */
+  get isOfStuckStates(): boolean {
+    return this.property.decidedBy === 'deadlock'
+  }
+
+  /** Does a step, or the state after it, decide the property? Never if it {@link isOfStuckStates}. */
+  isDecidedBy(before: StateVectors, action: CodedAction, after: StateVectors): boolean {
+    if (this.isOfStuckStates) return false
+    const { name, property, judge, views } = this
+    const { model } = judge
+    if (property.judges === 'steps') {
+      const [view, next] = [views.of(before.locals, before.network), views.of(after.locals, after.network)]
+      const taken = actionOf(model, action, before.locals[action.a])
+      return !continuesStep(taken) && !evaluate(name, () => property.predicate(view as never, next as never, taken))
+    }
+    if (property.decidedBy === 'step') return !judge.refinement(name)!.allows(before, after)
+    return this.isDecidedAt(after)
+  }
+
+  /** Does a state violate the invariant or the observer, or satisfy the `reachable` goal? */
+  isDecidedAt({ configuration, locals, network }: StateVectors): boolean {
+    if (!this.#predicate) return this.judge.model.observers.violated(this.observer, locals)
+    return this.#predicate.at(configuration, locals, network) === this.property.decisive
+  }
+
+  /** Does a stuck state decide a property that {@link isOfStuckStates}? */
+  isDecidedIn({ configuration, locals, network }: StateVectors): boolean {
+    return !this.#predicate?.at(configuration, locals, network)
+  }
+}

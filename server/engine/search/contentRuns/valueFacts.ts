@@ -1,0 +1,106 @@
+/** Tells the core what the values of components mean, and gives it hashes of their contents. */
+
+import { sumOf } from '../../../common/wire/collections.js'
+import { faultBudgets, type Model, slot, statesText } from '../../semantics/index.js'
+import type { Components } from '../core/components.js'
+import type { Orbits } from '../core/coreJudging.js'
+import { Numbers } from '../core/numbers.js'
+import { NumberedTexts } from '../reductions/numbered.js'
+import { ValueHashes } from './valueHashes.js'
+
+/** Number of values between two yields. */
+const stride = 256
+
+export class ValueFacts {
+  /** For each component, four words for each value; see core/assembly/order/catalogue.ts. */
+  readonly #values: readonly Numbers[]
+  /** Number of written values of each component. */
+  readonly #written: number[]
+  readonly #classes = new NumberedTexts()
+  readonly #classOf: number[] = []
+  readonly #hashes: ValueHashes
+  /** For each envelope, a hash of its message that ignores node ids. */
+  readonly #outlines: (number | undefined)[] = []
+
+  /**
+   * @param address place for the address of each component's values
+   * @param orbits makes the summaries of values the same for all renamings
+   */
+  constructor(
+    readonly model: Model,
+    readonly components: Components,
+    address: number,
+    readonly orbits?: Orbits,
+  ) {
+    this.#values = components.kinds.map((_, component) => new Numbers(components.memory, address + 4 * component))
+    this.#hashes = new ValueHashes(model)
+    this.#written = components.kinds.map(() => 0)
+  }
+
+  /** Writes the content hashes and summaries of all new values into the core's memory. */
+  update(): void {
+    for (const _ of this.updating());
+  }
+
+  /** Does the same as {@link update}. Yields often. */
+  *updating(): Generator<void, void> {
+    const { components } = this
+    for (const [component, values] of this.#values.entries()) {
+      while (this.#written[component] < components.valuesOf(component)) {
+        const number = this.#written[component]++
+        for (const [at, word] of this.of(component, components.meaning(component, number)).entries())
+          values.set(4 * number + at, word)
+        if (number % stride === stride - 1) yield
+      }
+    }
+  }
+
+  /** The core's four words for a value: meaning, hash (two words), summary. @param value its number in the model */
+  of(component: number, value: number): readonly number[] {
+    const { nodes, width } = this.components
+    // An observer's state gets no hash: its lists are sorted by internal numbers, which depend on thread timing.
+    if (component > nodes && component < width) return [value, 0, 0, 0]
+    const hash = this.#hashes.of(component, value)
+    if (component < nodes) return [value, ...hash, this.#untimedHash(value)]
+    if (component >= width) return [value, ...hash, this.#messageBits(value)]
+    const faultsLeft = sumOf(faultBudgets, (budget) => this.model.surroundings.at(value, budget.slot))
+    return [this.classOf(value), ...hash, faultsLeft]
+  }
+
+  /**
+   * Equivalence class of surroundings: the active network partition, and which budgets are used up. Nothing else in the
+   * surroundings affects an ample set.
+   */
+  classOf(surroundings: number): number {
+    this.#classOf[surroundings] ??= this.#classes.of(
+      this.model.surroundings
+        .contentOf(surroundings)
+        .map((left, at) => (at === slot.partition ? left : Math.sign(left)))
+        .join(),
+    )
+    return this.#classOf[surroundings]
+  }
+
+  /** Hash of the parts of a local state that time does not change; 0 if nothing needs it. */
+  #untimedHash(local: number): number {
+    const { localStates, values, clock } = this.model
+    const { chart, context } = localStates.all[local]
+    if (this.orbits) return this.orbits.outlineOf([chart && statesText(chart._nodes), context])
+    if (!clock) return 0
+    return values.of(context).a ^ values.of(chart && statesText(chart._nodes)).b
+  }
+
+  /** 32-bit Bloom filter of a mailbox's messages, ignoring the time that they have left. */
+  #messageBits(mailbox: number): number {
+    const { mailboxes, envelopes } = this.model
+    let bits = 0
+    for (let position = 0; position < mailboxes.count(mailbox); position++)
+      bits |= 1 << this.#bitOf(envelopes.all[mailboxes.at(mailbox, position)].content)
+    return bits
+  }
+
+  #bitOf(envelope: number): number {
+    if (!this.orbits) return this.#hashes.ofEnvelope(envelope)[0]
+    return (this.#outlines[envelope] ??= this.orbits.outlineOf(this.model.envelopes.all[envelope].sent))
+  }
+}

@@ -1,0 +1,73 @@
+/**
+ * Content hashes of values. Unlike the values' numbers, they do not depend on thread timing. They only order states,
+ * and never decide whether two are equal.
+ */
+import { mix, textHashes } from '../../interning/index.js'
+import { beyondContext, type Model, snapshotKey, treeOf, withoutData } from '../../semantics/index.js'
+
+/** Hash of 64 bits. */
+type Hash = readonly [low: number, high: number]
+
+export class ValueHashes {
+  readonly #envelopes: Hash[] = []
+
+  constructor(readonly model: Model) {}
+
+  /** Hash of a local state, of surroundings or of a mailbox. @param value the model's number of the value */
+  of(component: number, value: number): Hash {
+    const { length } = this.model.nodes
+    if (component > length) return this.#ofMailbox(value)
+    return hashOf(component === length ? this.model.surroundings.contentOf(value) : this.#contentOf(value))
+  }
+
+  ofEnvelope(envelope: number): Hash {
+    if (!this.#envelopes[envelope]) {
+      const { to, event, left, arrived } = this.model.envelopes.all[envelope]
+      const { a, b } = this.model.values.of(event)
+      this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined && !arrived ? [] : [left, arrived])])
+    }
+    return this.#envelopes[envelope]
+  }
+
+  #contentOf(local: number): unknown {
+    const { localStates, values } = this.model
+    const { node, shape, chart, context, timers, survivors } = localStates.all[local]
+    const hashes = (value: unknown) => [values.of(value).a, values.of(value).b]
+    // Leave the output out of the key, because its interned name depends on thread timing.
+    const key = chart && snapshotKey(withoutData(chart), values).key
+    const hasMore = chart?.error !== undefined || treeOf(chart) !== undefined
+    return [
+      [node, shape.input, key, hashes(context), hashes(hasMore ? beyondContext(chart) : chart?.output)],
+      timers.map(({ id, to, forgotten, held, event, left, owner }) => [
+        id,
+        to,
+        forgotten,
+        held,
+        // Keep the `undefined`: a different hash would change which runs the reports show.
+        hashes([event, undefined]),
+        ...(left ? [left.earliest, left.latest, left.turn] : []),
+        ...(owner === undefined ? [] : [owner]),
+      ]),
+      survivors?.map(({ a, b }) => [a, b]),
+    ]
+  }
+
+  #ofMailbox(mailbox: number): Hash {
+    const { mailboxes } = this.model
+    let [low, high] = [0, 0]
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      const hash = this.ofEnvelope(mailboxes.at(mailbox, position))
+      // Only FIFO positions count: other mailboxes are sorted by message number, which depends on thread timing.
+      const place = mailboxes.discipline === 'fifo' ? mix(position) : 0
+      low = (low + mix(hash[0] ^ place)) | 0
+      high = (high + mix(hash[1] + place)) | 0
+    }
+    return [low, high]
+  }
+}
+
+/** Hash of a value that JSON can write. */
+export function hashOf(content: unknown): Hash {
+  const { a, b } = textHashes(JSON.stringify(content))
+  return [mix(a), mix(b)]
+}

@@ -1,0 +1,201 @@
+import { sumOf } from '../../../common/wire/collections.js'
+import { grown } from '../../interning/index.js'
+import { emptyMailbox, type Model } from '../../semantics/index.js'
+import { type CoreMemory, field } from './coreMemory.js'
+
+/**
+ * Components of a state in the core: first those of the configuration, then the mailboxes. The core has its own numbers
+ * for the values of each component, from 0 on in the order in which they are found. These numbers are small, so that a
+ * state takes few bits.
+ */
+export class Components {
+  /**
+   * Largest number of states whose keys are repacked at once. More are repacked piece by piece. Tests set a smaller
+   * number.
+   */
+  static packedAtOnce = 1 << 14
+  /**
+   * Largest number of combinations of small components; see assembly/tables/combinations.ts. Tests set a smaller
+   * number.
+   */
+  static mostCombinations = 1 << 10
+  readonly width: number
+  readonly nodes: number
+  readonly count: number
+  /** Kind of each component. Components of the same kind get room for the same values. */
+  readonly kinds: readonly string[]
+  /** For each component, the model's number of each value, by the core's number. */
+  readonly #modelNumbers: Int32Array[]
+  /** Number of known values of each component. */
+  readonly #counts: Int32Array
+  /**
+   * The core's number of each value, by the model's number; -1 if it has none. All nodes share one array, and so do all
+   * mailboxes, because a local state or a mailbox belongs to one node only. The empty mailbox is the exception; see
+   * {@link #ofEmpty}.
+   */
+  readonly #numbers: Int32Array[]
+  /** The core's number of the empty mailbox, by node. */
+  readonly #ofEmpty: Int32Array
+  /** Address of the vector through which states are passed to the core. */
+  readonly #scratch: number
+
+  constructor(
+    readonly memory: CoreMemory,
+    model: Model,
+  ) {
+    this.width = model.width
+    this.nodes = model.nodes.length
+    this.count = this.width + this.nodes
+    const roles = model.nodes.map(({ role }) => role)
+    const others = Array.from({ length: this.width - this.nodes }, (_, index) => `${index}`)
+    this.kinds = [...roles.map((role) => `node ${role}`), ...others, ...roles.map((role) => `mailbox ${role}`)]
+    this.#modelNumbers = Array.from({ length: this.count }, () => new Int32Array(16))
+    this.#counts = new Int32Array(this.count)
+    this.#numbers = Array.from({ length: this.width - this.nodes + 2 }, () => new Int32Array(16).fill(-1))
+    this.#ofEmpty = new Int32Array(this.nodes).fill(-1)
+    this.#scratch = memory.allocate(4 * this.count)
+    memory.set(field.mostCombinations, Components.mostCombinations)
+  }
+
+  /**
+   * The core's number of a value. A new value gets the next number.
+   *
+   * @param modelNumber the model's number of the value
+   */
+  number(component: number, modelNumber: number): number {
+    const known = this.#known(component, modelNumber)
+    if (known >= 0) return known
+    const number = this.#counts[component]++
+    if (number === this.#modelNumbers[component].length)
+      this.#modelNumbers[component] = grown(this.#modelNumbers[component], number)
+    this.#modelNumbers[component][number] = modelNumber
+    this.#note(component, modelNumber, number)
+    this.#admit(component, number)
+    return number
+  }
+
+  /** Does a value have a core number in this component, not just in one that shares its `#numbers` array? */
+  has(component: number, modelNumber: number): boolean {
+    const known = this.#known(component, modelNumber)
+    return known >= 0 && known < this.#counts[component] && this.meaning(component, known) === modelNumber
+  }
+
+  /** The core's number of a value; -1 if it has none. */
+  #known(component: number, modelNumber: number): number {
+    if (component >= this.width && modelNumber === emptyMailbox) return this.#ofEmpty[component - this.width]
+    const numbers = this.#numbers[this.#arrayOf(component)]
+    return modelNumber < numbers.length ? numbers[modelNumber] : -1
+  }
+
+  #note(component: number, modelNumber: number, number: number): void {
+    if (component >= this.width && modelNumber === emptyMailbox) {
+      this.#ofEmpty[component - this.width] = number
+      return
+    }
+    const array = this.#arrayOf(component)
+    const numbers = this.#numbers[array]
+    if (modelNumber >= numbers.length) {
+      this.#numbers[array] = new Int32Array(Math.ceil(1.25 * (modelNumber + 1))).fill(-1)
+      this.#numbers[array].set(numbers)
+    }
+    this.#numbers[array][modelNumber] = number
+  }
+
+  /** Index of a component's array in {@link #numbers}. */
+  #arrayOf(component: number): number {
+    return component < this.nodes ? 0 : component >= this.width ? 1 : 2 + component - this.nodes
+  }
+
+  /**
+   * Makes room in the keys for a new number of a component, and for the same number in all components of its kind,
+   * which will need it soon. If other threads work, or if repacking would take long and the core can leave the current
+   * state, it only requests the room.
+   */
+  #admit(component: number, number: number): void {
+    const { memory } = this
+    const { core } = memory
+    if (!core.outgrows(component, number)) return
+    const kind = this.kinds[component]
+    for (let other = 0; other < this.count; other++) if (this.kinds[other] === kind) core.outgrows(other, number)
+    const isLong = core.size(memory.get(field.states)) > Components.packedAtOnce
+    if (memory.isRound || (isLong && memory.get(field.mayWait))) {
+      memory.set(field.outgrown, 1)
+    } else core.adapt()
+  }
+
+  /** Number of known values of a component. */
+  valuesOf(component: number): number {
+    return this.#counts[component]
+  }
+
+  /** Translates the WebAssembly core's id of a component's value to the model's id. */
+  meaning(component: number, number: number): number {
+    return this.#modelNumbers[component][number]
+  }
+
+  /** Copies the state in the core's `shown` vector into two vectors of the model's numbers. */
+  shown(configuration: Int32Array, network: Int32Array | undefined): void {
+    const { memory, width, nodes } = this
+    const from = memory.core.view()
+    for (let i = 0; i < width; i++) configuration[i] = this.#modelNumbers[i][memory.at(from + 4 * i)]
+    if (network)
+      for (let i = 0; i < nodes; i++) network[i] = this.#modelNumbers[width + i][memory.at(from + 4 * (width + i))]
+  }
+
+  /** Writes a state to a place where the core can read it. @returns the address */
+  put(configuration: Int32Array, network: Int32Array | undefined): number {
+    const { width, nodes } = this
+    // `number` is evaluated before `put` writes, because a new number may enlarge the memory.
+    for (let i = 0; i < width; i++) this.memory.put(this.#scratch + 4 * i, this.number(i, configuration[i]))
+    if (network) {
+      for (let i = 0; i < nodes; i++)
+        this.memory.put(this.#scratch + 4 * (width + i), this.number(width + i, network[i]))
+    }
+    return this.#scratch
+  }
+
+  /**
+   * Does the same as {@link put}, but gives no new numbers.
+   *
+   * @returns 0 if a value has no number. Then the core has no such state.
+   */
+  putKnown(configuration: Int32Array, network: Int32Array): number {
+    const { width, nodes } = this
+    for (let i = 0; i < width + nodes; i++) {
+      const number = this.#known(i, i < width ? configuration[i] : network[i - width])
+      if (number < 0) return 0
+      this.memory.put(this.#scratch + 4 * i, number)
+    }
+    return this.#scratch
+  }
+
+  get bytes(): number {
+    return sumOf([...this.#modelNumbers, ...this.#numbers], ({ byteLength }) => byteLength)
+  }
+
+  /**
+   * Content for a checkpoint: for each component, the number of its values, and then the model's number of each value.
+   */
+  save(): Int32Array {
+    return Int32Array.from(
+      this.#modelNumbers.flatMap((all, component) => [
+        this.#counts[component],
+        ...all.subarray(0, this.#counts[component]),
+      ]),
+    )
+  }
+
+  /** Restores the saved content. The core's memory has to be restored first. */
+  restore(saved: Int32Array): void {
+    let from = 0
+    for (let component = 0; component < this.count; component++) {
+      const all = saved.slice(from + 1, from + 1 + saved[from])
+      from += 1 + all.length
+      this.#modelNumbers[component] = all
+      this.#counts[component] = all.length
+      all.forEach((modelNumber, number) => {
+        this.#note(component, modelNumber, number)
+      })
+    }
+  }
+}

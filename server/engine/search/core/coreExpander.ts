@@ -1,0 +1,313 @@
+import { now, slice } from '../../confinement/index.js'
+import { exceedsInFlight } from '../limits.js'
+import type { Expander, RecordedEdges } from '../parts.js'
+import type { Search } from '../search.js'
+import type { CoreJudging } from './coreJudging.js'
+import { type CoreMemory, field, Trap } from './coreMemory.js'
+import type { CoreStore } from './coreStore.js'
+import { type Round, type RoundReport, Rounds, roundList } from './rounds.js'
+import { mostThreads } from './threads.js'
+
+const none = -1
+
+/** Largest number of edges of a state that the core passes on after the search. */
+const mostEdges = 512
+
+/** Within this many states of the `states` limit, only one thread works, so that the search stops exactly there. */
+const marginOfStates = 1 << 20
+
+/**
+ * Expands states in the core, a WebAssembly module (assembly/), in one thread or in several. The core applies moves that
+ * are recorded from `Successors`, once for each combination of local state, message and surroundings.
+ */
+export class CoreExpander implements Expander {
+  /**
+   * Number of states at which keys get a new layout to group their small components, even if all numbers fit. Tests set a
+   * smaller number.
+   */
+  static groupedFrom = 1 << 16
+  readonly memory: CoreMemory
+  cursor = 0
+  #rounds: Rounds | undefined
+  /** Are keys being repacked? Meanwhile the tables cannot be read. */
+  #repacking = false
+  #hasTriedGrouping = false
+  /** Rest of the work that the first thread does after a round, in steps; `undefined` if there is none. */
+  #restOfRound: Iterator<void, void> | undefined
+  /** States that the other threads have postponed, and that the first thread expands after the round. */
+  #postponed: number[] = []
+  /** Value of `cursor` after the postponed states are expanded. */
+  #cursorAfterPostponed = 0
+  /** Smallest number of remaining states in a level for which the other threads are used. */
+  #fewestForThreads = 0
+  /** Each thread's counters when last read: all successors, those outside `within`, those with too many messages. */
+  readonly #counted: (readonly number[])[] = []
+
+  constructor(
+    readonly search: Search,
+    readonly store: CoreStore,
+    readonly judging: CoreJudging,
+  ) {
+    this.memory = store.memory
+  }
+
+  begin(): void {
+    this.judging.updateFlags()
+  }
+
+  /**
+   * Starts other threads, unless they are running. The search uses them as soon as all have started.
+   *
+   * @param count number of threads, including the first one
+   * @param worth smallest number of remaining states in a level for which the other threads are used
+   */
+  startThreads(count: number, worth = 2048): void {
+    if (count > 1) this.#rounds ??= new Rounds(this.memory, Math.min(count, mostThreads))
+    this.#fewestForThreads = worth
+  }
+
+  /** Have the other threads started? */
+  get threadsReady(): boolean {
+    return this.#rounds?.ready ?? false
+  }
+
+  stopThreads(): void {
+    this.#rounds?.close()
+    this.#rounds = undefined
+  }
+
+  recordedEdges(): RecordedEdges | undefined {
+    const { memory } = this
+    if (this.store.isFull || memory.get(field.exhausted) || !this.isConsistent) return undefined
+    const [targets, actions] = [memory.allocate(4 * mostEdges), memory.allocate(12 * mostEdges)]
+    const wordsAt = (address: number, count: number) =>
+      new Int32Array(memory.block(address, 4 * count).buffer, address, count)
+    const { writeEdges } = memory.core
+    return {
+      targets: wordsAt(targets, mostEdges),
+      actions: wordsAt(actions, 3 * mostEdges),
+      expand: (state) => writeEdges(state, targets, actions, mostEdges),
+    }
+  }
+
+  get isConsistent(): boolean {
+    return !this.#restOfRound && !this.#repacking && this.#postponed.length === 0 && !this.#rounds?.isOpen
+  }
+
+  advance(to: number, levelEnd: number): void {
+    this.judging.conditions?.makeRoom()
+    const mustFetch = !this.store.isIndexed && this.isConsistent
+    const end = mustFetch ? Math.min(levelEnd, this.store.fetch(this.cursor, to, this.#rounds?.count ?? 1)) : levelEnd
+    if (this.#repacking) this.#repackPiece()
+    else if (this.#restOfRound) this.#continueRound(this.#restOfRound)
+    else if (this.#postponed.length > 0) this.#expandPostponed()
+    else if (this.#isGroupingNext()) this.#beginRepacking()
+    else if (this.#rounds && this.#isRoundNext(this.#rounds, end)) this.#advanceInRound(this.#rounds, end)
+    else this.#advanceAlone(to)
+    const { core } = this.memory
+    this.#count(0, [core.generated.value, core.outside.value, core.cutByInFlight.value])
+    if (this.memory.get(field.cutByStates)) this.search.cutByStates = true
+  }
+
+  #count(thread: number, counts: readonly number[]): void {
+    const [generated, outside, cutByInFlight] = counts.map((count, at) => count - (this.#counted[thread]?.[at] ?? 0))
+    this.#counted[thread] = counts
+    this.search.generated += generated
+    this.search.outside += outside
+    this.search.cutByInFlight += cutByInFlight
+  }
+
+  #advanceAlone(to: number): void {
+    const { core } = this.memory
+    try {
+      this.cursor = core.run(this.cursor, to)
+    } catch (error) {
+      if (error instanceof Trap) throw error
+      this.memory.set(field.mayWait, 0)
+      // States before the fault may still wait to be judged. If they decide all properties, the fault does not count.
+      core.settle()
+      if (!this.search.stopped) throw error
+    }
+    if (this.memory.get(field.stopped)) this.search.stopped = true
+    this.#repackIfOutgrown()
+  }
+
+  /** Repacks the keys if a number does not fit into them. */
+  #repackIfOutgrown(): void {
+    if (!this.memory.get(field.outgrown)) return
+    if (this.search.stopped) this.memory.core.adapt()
+    else this.#beginRepacking()
+  }
+
+  #beginRepacking(): void {
+    this.memory.core.beginAdapting()
+    this.#repacking = true
+  }
+
+  #repackPiece(): void {
+    if (!this.#rounds?.repack()) this.#repacking = this.memory.core.repackPiece() === 0
+  }
+
+  /** Is it time to try a key layout that groups small components? Returns `true` at most once. */
+  #isGroupingNext(): boolean {
+    if (this.#hasTriedGrouping || this.store.size < CoreExpander.groupedFrom) return false
+    this.#hasTriedGrouping = true
+    return this.memory.core.mayBeginGrouping() !== 0
+  }
+
+  /** Expands the postponed states, until all are expanded, the search stops, or keys have to be repacked first. */
+  #expandPostponed(): void {
+    const states = this.#postponed
+    this.#postponed = []
+    try {
+      for (const [at, state] of states.entries()) {
+        if (this.search.stopped) return
+        this.cursor = state
+        this.#advanceAlone(state + 1)
+        if (this.#repacking) {
+          this.#postponed = states.slice(at)
+          return
+        }
+      }
+      if (this.search.stopped) return
+      const fault = this.judging.errorInRound
+      this.judging.errorInRound = undefined
+      if (fault) throw fault
+    } catch (error) {
+      // The search expands all states of an interrupted round again, one at a time.
+      if (this.#rounds?.isOpen) this.cursor = this.#cursorAfterPostponed
+      this.#rounds?.leave()
+      throw error
+    }
+    this.cursor = this.#cursorAfterPostponed
+  }
+
+  /** Is the next step a round of all threads? */
+  #isRoundNext(rounds: Rounds, levelEnd: number): boolean {
+    if (rounds.isOpen) return true
+    if (!rounds.ready || levelEnd - this.cursor < this.#fewestForThreads) return false
+    const { states } = this.search.limits
+    // One thread alone finds the last states before the limit, so that the search stops exactly there.
+    return states === undefined || this.store.size + marginOfStates < states
+  }
+
+  /** Runs a round in all threads, and then does the work that only the first thread can do. */
+  #advanceInRound(rounds: Rounds, levelEnd: number): void {
+    this.judging.judgedUntil = now() + slice
+    this.store.moves.makeRoom()
+    const round = rounds.work(this.cursor, levelEnd)
+    this.#continueRound(this.#judgeRound(round))
+  }
+
+  /** Continues the work after a round, until it is done or has taken {@link slice}. */
+  #continueRound(after: Iterator<void, void>): void {
+    const until = now() + slice
+    this.#restOfRound = undefined
+    try {
+      while (!after.next().done) {
+        if (this.search.stopped || now() < until) continue
+        this.#restOfRound = after
+        return
+      }
+    } catch (error) {
+      // The search expands all states of the round again, one at a time.
+      this.#postponed = []
+      this.#rounds?.leave()
+      throw error
+    }
+    this.#repackIfOutgrown()
+    if (!this.#repacking) this.#expandPostponed()
+  }
+
+  /** Judges the states and transitions that could not be judged during the round. Yields often. */
+  *#judgeRound(round: Round): Generator<void, void> {
+    const { from, to, isOver, reports } = round
+    const { core } = this.memory
+    const gaps = reports.map((report) => report.list(roundList.gaps))
+    const moved = closeGaps(gaps, this.store.size, (to) => core.moveLast(this.store.table, to))
+    const putOff = reports.flatMap((report) => [...report.list(roundList.putOff).filter((state) => state !== none)])
+    const stuck = reports.flatMap((report) => [...report.list(roundList.stuck)])
+    reports.forEach((report, index) => {
+      if (index > 0) this.#count(index, report.counts)
+    })
+    this.#postponed = putOff.sort((a, b) => a - b)
+    this.#cursorAfterPostponed = isOver ? to : from
+    for (const state of reports.flatMap((report) => report.unjudgedStates)) {
+      if (!this.search.stopped) this.judging.judgeShown(moved(state), this.judging.show(moved(state)))
+      yield
+    }
+    yield* this.#judgeStepsAfter(reports, moved, from, to)
+    for (const state of stuck) {
+      if (!this.search.stopped) this.judging.judgeStuck(state)
+      yield
+    }
+    this.#rounds?.end(round)
+  }
+
+  /** Judges the transitions that occurred for the first time in a round. Yields often. */
+  *#judgeStepsAfter(
+    reports: readonly RoundReport[],
+    moved: (state: number) => number,
+    from: number,
+    to: number,
+  ): Generator<void, void> {
+    let readNetwork = false
+    for (const report of reports) {
+      const steps = report.list(roundList.unjudgedSteps)
+      for (let at = 0; at < steps.length && !this.search.stopped; at += 5) {
+        const action = { kind: steps[at + 1], a: steps[at + 2], b: steps[at + 3] }
+        // A compact store does not know the number of the successor.
+        const shown = steps[at + 4] === none ? undefined : this.judging.show(moved(steps[at + 4]))
+        if (!this.judging.judgeStep(steps[at], action, shown)) readNetwork = true
+        yield
+      }
+    }
+    if (!readNetwork || this.search.stopped) return
+    // A step property reads the network, so it is not enough to judge an action once for each configuration. All
+    // transitions of the round are judged again, and in later rounds the first thread expands such states.
+    this.memory.set(field.stepsReadNetwork, 1)
+    this.memory.core.forgetSteps()
+    const { search } = this
+    const { configuration: locals, network } = search.successors
+    for (let state = from; state < to && !search.stopped; state++, yield) {
+      search.load(state)
+      search.successors.expand({
+        successor: (kind, a, b) => {
+          const configuration = search.configurations.intern(locals)
+          if (search.judge.inside(configuration, locals, network) && !exceedsInFlight(search, network))
+            search.judgeStepTo(state, { kind, a, b }, { configuration, locals, network })
+          return !search.stopped
+        },
+      })
+      this.judging.updateFlags()
+    }
+  }
+}
+
+/**
+ * Closes gaps in the numbers of states. Threads reserve numbers and do not use all of them. The states with the last
+ * numbers get the unused numbers, each state at most once. The other threads wait meanwhile, so it has to be quick.
+ *
+ * @param lists unused numbers below `size`, in any order
+ * @param size number of reserved numbers, including the gaps
+ * @param moveLast gives the state with the last number the number `to`, and removes the last number. If `to` is the
+ * last number itself, it is unused, and only removed.
+ * @returns a function that gives the new number of a state, for its old number
+ */
+export function closeGaps(
+  lists: readonly Int32Array[],
+  size: number,
+  moveLast: (to: number) => void,
+): (state: number) => number {
+  const gaps = Int32Array.from(lists.flatMap((list) => [...list])).sort()
+  let end = gaps.length
+  const sizeAfter = size - gaps.length
+  const moved = new Int32Array(gaps.length)
+  // The first gaps are filled first, because a state that moves to a gap near the end would have to move again.
+  for (let first = 0, last = size - 1; first < end; last--) {
+    const to = gaps[end - 1] === last ? gaps[--end] : gaps[first++]
+    moved[last - sizeAfter] = to
+    moveLast(to)
+  }
+  return (state) => (state < sizeAfter ? state : moved[state - sizeAfter])
+}

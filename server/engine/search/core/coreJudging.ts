@@ -1,0 +1,306 @@
+import { now } from '../../confinement/index.js'
+import { type Judge, propertiesOf } from '../../properties/index.js'
+import {
+  type CodedAction,
+  copyOf,
+  type Model,
+  type RoleViews,
+  type StateVectors,
+  type VectorPair,
+  vectorsAfter,
+} from '../../semantics/index.js'
+import { messagesIn } from '../limits.js'
+import type { Search } from '../search.js'
+import { Conditions } from './conditions.js'
+import { type CoreImports, type CoreMemory, field, Trap } from './coreMemory.js'
+import type { CoreStore } from './coreStore.js'
+
+/** Facts about a configuration, as bits; see assembly/tables/configurations.ts. */
+const flag = { judged: 1, inside: 2, depends: 4, decidesNothing: 8 } as const
+
+const none = -1
+
+/** A limit as a word of the core. One that does not fit cannot be reached. */
+const limitOf = (limit: number | undefined): number => (limit === undefined || limit >= 2 ** 32 ? none : limit)
+
+/** Number of stored states that are judged again between two yields. */
+const stride = 1024
+
+/** What the core needs to keep only one of all states that differ in the names of nodes; see assembly/symmetry. */
+export interface Orbits extends Pick<CoreImports, 'describe' | 'rename'> {
+  /** Hash of a value that no renaming changes. */
+  outlineOf(value: unknown): number
+  /** Returns a test: is a state a renaming of one of `states`? */
+  isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean
+}
+
+/** What the core needs to expand states in macro steps; see assembly/macroSteps.ts. */
+export interface MacroAnswers extends Pick<CoreImports, 'fill'> {
+  /** The state after a macro step, as far as predicates read it. */
+  vectorsAfter(state: number, action: CodedAction): StateVectors
+  /** Records that a configuration decides no property, in place of {@link HarmlessExcerpts}. */
+  addHarmless(configuration: number, locals: Int32Array): void
+}
+
+/** Does any property have a predicate that runs when a state is expanded: on its steps, or because it is stuck? */
+export const judgesSuccessors = ({ protocol }: Model): boolean =>
+  propertiesOf(protocol).some(
+    ([, { decidedBy, judges }]) => decidedBy === 'step' || (decidedBy === 'deadlock' && judges),
+  )
+
+/** Answers what the core asks while it searches, and tells it which answers it may cache. */
+export class CoreJudging {
+  /** Time after which a round judges no more states. */
+  judgedUntil = 0
+  /** First error of a machine or predicate in a round. Its state is postponed, and usually fails again. */
+  errorInRound: unknown
+  readonly memory: CoreMemory
+  readonly judge: Judge
+  readonly conditions: Conditions | undefined
+  readonly #harmless: HarmlessExcerpts
+  /** Vectors of the state that the core shows. */
+  readonly #vectors: VectorPair
+  /** Number of states that were judged during rounds. */
+  #judged = 0
+
+  constructor(
+    readonly search: Search,
+    readonly store: CoreStore,
+    views: RoleViews,
+    readonly orbits?: Orbits,
+    readonly macros?: MacroAnswers,
+  ) {
+    const { model, limits, judge } = search
+    const { memory, moves } = store
+    this.memory = memory
+    this.judge = judge
+    // `within` and step properties number every configuration anyway, so turn `HarmlessExcerpts` off.
+    if (model.protocol.within || judge.judgesSteps) views.unread.clear()
+    this.#harmless = new HarmlessExcerpts(memory, views)
+    this.#vectors = copyOf(search.successors)
+    this.conditions = model.hasConditions ? new Conditions(model, store) : undefined
+    memory.checker = {
+      fill: (what, node, position) => this.#answer(() => (macros ?? moves).fill(what, node, position), 0),
+      putIn: (mailbox, envelope) => this.#answer(() => moves.putIn(mailbox, envelope), none),
+      observe: (observer, state, observations) =>
+        this.#answer(() => moves.observe(observer, state, observations), none),
+      judgeCondition: (input) => this.#answer(() => this.conditions!.judge(input), 0),
+      describe: (component, value) => this.#answer(() => orbits!.describe(component, value), 0),
+      rename: (...question) => this.#answer(() => orbits!.rename(...question), none),
+      judgeConfiguration: (number) => this.#answer(() => this.#judgeConfiguration(number), 0),
+      isInside: (number) => this.#isInside(number),
+      judgeState: (state, number) => this.judgeShown(state, number),
+      judgeInRound: (number) => this.#judgeInRound(number),
+      judgeStep: (state, kind, a, b, number) => Number(this.judgeStep(state, { kind, a, b }, number)),
+      judgeStuck: (state) => this.judgeStuck(state),
+    }
+    memory.set(field.mostStates, limitOf(limits.states))
+    memory.set(field.mostInFlight, limitOf(limits.inFlight))
+    memory.set(field.insideByCount, memory.memo())
+    memory.set(field.sound, memory.memo())
+    memory.set(field.judgesNodes, Number(this.#judgesNodes))
+    memory.set(field.bounded, Number(model.protocol.within !== undefined))
+    memory.set(field.judgesStuck, Number(this.judge.judgesStuck))
+    if (this.judge.judgesSteps) memory.set(field.steps, memory.allocate(8 << 20))
+  }
+
+  /** A search in macro steps has to see what conditions and step properties read in each state, too. */
+  get #judgesNodes(): boolean {
+    return this.judge.judgesNodes || this.macros !== undefined
+  }
+
+  /** Judges the stored states from `first` on. Yields often. @returns `false` if one of them is outside `within` */
+  *judgeStored(first: number): Generator<void, boolean> {
+    const { size } = this.store
+    for (let from = first; from < size && !this.search.stopped; from += stride, yield)
+      if (!this.memory.core.judgeStored(from, Math.min(from + stride, size))) return false
+    return true
+  }
+
+  /**
+   * Does `within` still exclude every configuration that a restored checkpoint excluded? Also `false` if the answer
+   * depends on messages in flight, which are not stored. Yields often.
+   */
+  *areStillOutside(): Generator<void, boolean> {
+    if (!this.search.model.protocol.within) return true
+    const { configuration } = this.search.successors
+    this.judge.forget()
+    this.search.load(0)
+    for (let number = 0; number < this.search.configurations.size; number++) {
+      const flags = this.memory.core.marks(number)
+      if (flags & flag.depends) return false
+      if (!(flags & flag.judged) || flags & flag.inside) continue
+      this.search.configurations.read(number, configuration)
+      if (this.search.admitsConfiguration(this.search.successors, number) !== false) return false
+      for (const each of this.search.reducers) each.noteBound?.(this.search.successors, number)
+      yield
+    }
+    return true
+  }
+
+  /**
+   * Answers a request of the core. If a machine or predicate fails while other threads work, the answer is `nothing`.
+   */
+  #answer(ask: () => number, nothing: number): number {
+    if (!this.memory.isRound) return ask()
+    try {
+      return ask()
+    } catch (error) {
+      if (error instanceof Trap) throw error
+      this.errorInRound ??= error
+      return nothing
+    }
+  }
+
+  #judgeConfiguration(number: number): number {
+    const inside = this.search.admitsConfiguration(this.#shown(), number)
+    for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
+    const flags = flag.judged | (inside === undefined ? flag.depends : inside ? flag.inside : 0)
+    this.memory.core.mark(number, flags)
+    return flags
+  }
+
+  #isInside(number: number): number {
+    const inside = Number(this.search.admitsNetwork(this.#shown(), number))
+    for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
+    if (this.judge.insideByCount) {
+      const { core } = this.memory
+      const count = messagesIn(this.search.model, this.#vectors.network)
+      const memo = this.memory.get(field.insideByCount)
+      if (core.remembered(memo, number, count, 0) === 0) this.memory.remember(memo, number, count, 0, 1 + inside)
+    }
+    return inside
+  }
+
+  /** Judges the state that the core shows. @param number number of its configuration */
+  judgeShown(state: number, number: number): void {
+    const { configuration: locals, network } = this.#shown()
+    if (!this.judge.knowsState(number)) this.search.judgeVectors(state, number, locals, network)
+    this.#noteKnown(number, locals)
+    this.updateFlags()
+  }
+
+  /**
+   * Judges the state that the core shows, while other threads work.
+   *
+   * @returns 0 if the state has to be judged again after the round, because it decides a property or a predicate fails
+   */
+  #judgeInRound(number: number): number {
+    // Judging after the round can pause. So a round that takes too long ends here, and the other states are judged
+    // after it.
+    if ((++this.#judged & 63) === 0 && now() > this.judgedUntil) this.memory.endRound()
+    const { configuration: locals, network } = this.#shown()
+    const { judge } = this
+    try {
+      if (!judge.knowsState(number) && judge.found(number, locals, network).length > 0) return 0
+    } catch {
+      // The predicate fails again after the round, and the error is reported then.
+      return 0
+    }
+    this.#noteKnown(number, locals)
+    return 1
+  }
+
+  /** Tells the core if no state with this configuration decides a property. */
+  #noteKnown(number: number, locals: Int32Array): void {
+    const { core } = this.memory
+    for (const each of this.search.reducers) each.noteProperties?.(this.#vectors)
+    if (!this.judge.knowsState(number)) return
+    core.mark(number, core.marks(number) | flag.decidesNothing)
+    this.#rememberSound(locals)
+    if (this.macros) this.macros.addHarmless(number, locals)
+    else if (this.judge.judgesNodes) this.#harmless.add(number)
+  }
+
+  /** Records that the observers' states in a configuration violate nothing. */
+  #rememberSound(locals: Int32Array): void {
+    const memory = this.memory
+    const memo = memory.get(field.sound)
+    this.search.model.observers.all.forEach((_, observer) => {
+      const component = this.search.model.observers.first + observer
+      const state = this.store.components.number(component, locals[component])
+      if (memory.core.remembered(memo, observer, state, 0) === 0) memory.remember(memo, observer, state, 0, 1)
+    })
+  }
+
+  /**
+   * Judges a step. With symmetry the core shows only a representative, so the real successor is computed again.
+   *
+   * @param configuration that of the state which the core shows; `undefined` if it does not show the successor
+   * @returns `true` if the same action in the same configuration need not be judged again
+   */
+  judgeStep(state: number, action: CodedAction, configuration: number | undefined): boolean {
+    const { search } = this
+    const isShown = configuration !== undefined && !this.orbits
+    const after =
+      this.macros?.vectorsAfter(state, action) ??
+      (isShown
+        ? { configuration, locals: this.#shown().configuration, network: this.#vectors.network }
+        : vectorsAfter(search, state, action))
+    const isSettled = search.judgeStepTo(state, action, after)
+    this.updateFlags()
+    return isSettled
+  }
+
+  judgeStuck(state: number): void {
+    this.search.judgeStuck(state)
+    this.updateFlags()
+  }
+
+  /** Updates the core's flags after a judgement. */
+  updateFlags(): void {
+    this.memory.set(field.judgesNodes, Number(this.#judgesNodes))
+    if (this.search.stopped) this.memory.set(field.stopped, 1)
+  }
+
+  /** Makes the core show a state. @returns the number of its configuration */
+  show(state: number): number {
+    const { core } = this.memory
+    const configuration = core.configurationOf(state)
+    core.readState(state)
+    return configuration
+  }
+
+  /** Vectors of the state that the core shows. The next call overwrites them. */
+  #shown(): VectorPair {
+    this.store.components.shown(this.#vectors.configuration, this.#vectors.network)
+    return this.#vectors
+  }
+}
+
+/**
+ * Lets the core skip judging a state if, in all roles that predicates read, it equals a state that decided no property.
+ * See assembly/tables/harmless.ts.
+ */
+export class HarmlessExcerpts {
+  /** This cache is worth its memory only from this many configurations on. Tests set a smaller number. */
+  static worth = 1 << 14
+  /** Number of roles that no predicate had read when the core's cache was created; `undefined` if there is none yet. */
+  #unread: number | undefined
+
+  constructor(
+    readonly memory: CoreMemory,
+    readonly views: RoleViews,
+  ) {}
+
+  /** Records that a configuration decides no property. The predicates must have read it through `views`. */
+  add(configuration: number): void {
+    const { size } = this.views.unread
+    if (size === 0 || (this.#unread === undefined && configuration < HarmlessExcerpts.worth)) return
+    // A predicate has read another role, so start a new cache whose keys include that role.
+    if (size !== this.#unread) this.#begin()
+    this.memory.core.markHarmless(configuration)
+  }
+
+  #begin(): void {
+    const { memory } = this
+    const { model, unread } = this.views
+    const read = model.nodes.flatMap(({ role }, node) => (unread.has(role) ? [] : [node]))
+    // In a timed model, predicates can also read whether the network is stable, which is in the surroundings.
+    const components = model.clock ? [...read, model.nodes.length] : read
+    const address = memory.allocateWords(components.length + 1)
+    memory.write(address, components)
+    memory.core.beginHarmless(address, components.length)
+    this.#unread = unread.size
+  }
+}

@@ -1,0 +1,176 @@
+/** Parallel search in *rounds*. A round is a batch of states from one level, which all threads expand together. */
+
+import { now } from '../../confinement/index.js'
+import { type CoreMemory, crowded, field } from './coreMemory.js'
+import { roundSize, Threads } from './threads.js'
+
+const none = -1
+/** Target duration of one parallel batch of states. It is short because an interrupt has to wait for its end. */
+const roundMs = 60
+
+/** Result of expanding the states from `from` to `to` (exclusive) in parallel. */
+export interface Round {
+  readonly from: number
+  readonly to: number
+  /** True if all states of the batch are expanded or postponed; false if it was interrupted. */
+  readonly isOver: boolean
+  /** Report of each thread. */
+  readonly reports: readonly RoundReport[]
+}
+
+export class Rounds {
+  readonly #threads: Threads
+  /** Number of states per thread in a batch. It adapts to the speed of the machine. */
+  #size = roundSize.first
+  /** New states per expanded state in the last batch. */
+  #growth = 1
+  /** Time at which the threads started the current batch of states. */
+  #began = 0
+  /** End of the batch of states that was interrupted and is partly expanded; {@link none} if there is no such batch. */
+  #open = none
+
+  /** @param count number of threads, including the first one */
+  constructor(
+    readonly memory: CoreMemory,
+    readonly count: number,
+  ) {
+    this.#threads = new Threads(memory, count - 1)
+  }
+
+  /** Have all threads started? */
+  get ready(): boolean {
+    return this.#threads.ready
+  }
+
+  /** Was a batch of states interrupted, so that the next call of {@link work} continues it? */
+  get isOpen(): boolean {
+    return this.#open !== none
+  }
+
+  /**
+   * Runs a round in all threads, or continues an interrupted one. Call {@link end} when its states are judged.
+   *
+   * @param from first state of the round; the same one if the round was interrupted
+   * @param levelEnd number after the last state of the level
+   * @throws RangeError if there is no more memory. The tables can still be read.
+   */
+  work(from: number, levelEnd: number): Round {
+    const memory = this.memory
+    const isNew = !this.isOpen
+    if (isNew) this.#began = now()
+    const to = isNew ? Math.min(from + this.#size * this.count, levelEnd) : this.#open
+    this.#open = none
+    const states = memory.get(field.states)
+    const mostStates = memory.get(field.mostStates)
+    const { core } = memory
+    const before = core.size(states)
+    memory.beginRound(this.count)
+    try {
+      this.#threads.prepare()
+      if (isNew) this.#threads.open(from, to)
+      const reports = this.#threads.reports.map((address) => new RoundReport(memory, address))
+      for (const report of reports) report.clear()
+      memory.set(field.expected, Math.min((to - from) * this.#growth, before / 4))
+      memory.set(field.mostStates, none)
+      memory.set(field.crowded, crowded.tell)
+      const isOver = this.#threads.work()
+      if (isNew && isOver) this.#growth = (core.size(states) - before) / (to - from)
+      if (!isOver) this.#open = to
+      return { from, to, isOver, reports }
+    } finally {
+      memory.set(field.crowded, crowded.enlarge)
+      memory.set(field.mostStates, mostStates)
+      memory.beginRound(1)
+    }
+  }
+
+  /**
+   * Repacks the next piece of the keys in all threads.
+   *
+   * @returns `false` if the first thread has to do the next step alone
+   * @throws RangeError if there is no more memory
+   */
+  repack(): boolean {
+    if (!this.ready || !this.memory.core.chooseSharedPiece(this.count)) return false
+    this.#threads.prepare()
+    this.#threads.repack()
+    return true
+  }
+
+  /** Finishes a parallel batch after its states have been judged. */
+  end({ from, to, isOver }: Round): void {
+    if (!isOver) return
+    const [tookMs, states] = [now() - this.#began, (to - from) / this.count]
+    if (tookMs > roundMs) this.#size = Math.max(roundSize.least, Math.ceil((states * roundMs) / tookMs))
+    else if (states >= this.#size) this.#size = Math.min(roundSize.most, Math.ceil(this.#size * 1.5))
+  }
+
+  /** Drops the rest of an interrupted batch of states. */
+  leave(): void {
+    this.#open = none
+  }
+
+  /** Ends the threads. */
+  close(): void {
+    this.#threads.close()
+  }
+}
+
+/**
+ * Lists of a report: `index` is the position of the list's address in the report, `width` the number of words of an
+ * item.
+ */
+export const roundList = {
+  putOff: { index: 0, width: 1 },
+  /** Words of an item: parent, kind, a, b, successor. */
+  unjudgedSteps: { index: 2, width: 5 },
+  stuck: { index: 3, width: 1 },
+  gaps: { index: 4, width: 1 },
+} as const
+
+/** Ring buffer of the states that are not judged; see assembly/unjudged.ts. */
+const ring = { index: 1, taken: 16, items: 32, room: 1 << 14 } as const
+
+/**
+ * A thread's report on one parallel batch of states; see `report` in assembly/thread.ts. Read it before the next batch
+ * overwrites it.
+ */
+export class RoundReport {
+  constructor(
+    readonly memory: CoreMemory,
+    readonly address: number,
+  ) {}
+
+  /**
+   * Numbers of successors in the whole search: all, those outside `within`, and those with too many messages in flight.
+   */
+  get counts(): readonly number[] {
+    const at = (this.address + 24) >>> 2
+    return [...new Float64Array(this.memory.words.slice(at, at + 6).buffer)]
+  }
+
+  /** Empties the report's lists before the threads expand a batch of states. */
+  clear(): void {
+    for (const { index } of Object.values(roundList)) this.memory.put(this.memory.at(this.address + 4 * index), 0)
+    const at = this.memory.at(this.address + 4 * ring.index)
+    this.memory.put(at, 0)
+    this.memory.put(at + 4 * ring.taken, 0)
+  }
+
+  /** States that are not judged yet. */
+  get unjudgedStates(): number[] {
+    const { words } = this.memory
+    const at = this.memory.at(this.address + 4 * ring.index) >>> 2
+    const first = words[at + ring.taken]
+    return Array.from(
+      { length: words[at] - first },
+      (_, index) => words[at + ring.items + ((first + index) % ring.room)],
+    )
+  }
+
+  /** Words of all items of a list. */
+  list({ index, width }: (typeof roundList)[keyof typeof roundList]): Int32Array {
+    const at = (this.memory.at(this.address + 4 * index) >>> 2) + 1
+    return this.memory.words.slice(at, at + this.memory.words[at - 1] * width)
+  }
+}

@@ -1,0 +1,167 @@
+/** Threads that expand states together with the first one, one batch (round) at a time, in the core's shared memory. */
+
+import { Worker } from 'node:worker_threads'
+import { unguarded } from '../../confinement/index.js'
+import { type CoreMemory, field, header, isOutOfMemory } from './coreMemory.js'
+
+/** Byte offsets of the header words that threads use to synchronise. */
+const word = { ready: 128, round: 132, done: 136, failed: 140, over: 144, repacks: 148, reports: 160 } as const
+/** Index of the word that is set when a thread has failed, so that no other thread waits for it. */
+const exhausted = field.exhausted / 4
+/** Largest number of threads, because the header has room for no more. */
+export const mostThreads = 32
+/** Number of states per thread in one parallel batch. */
+export const roundSize = { least: 1024, first: 16384, most: 65536 }
+
+/**
+ * Program of the other threads. They have only the core and its memory; machines and properties belong to the first
+ * thread. The program is a string, so that the bundles need no extra file.
+ */
+const thread = `
+const { workerData: { module, memory, number } } = require('node:worker_threads')
+const words = new Int32Array(memory.buffer, ${header}, 256)
+const [ready, round, done, failed, over, repacks, reports] = ${JSON.stringify(Object.values(word).map((offset) => offset / 4))}
+const refuse = () => { throw new Error('a thread of the search asked the checker') }
+const imports = new Proxy({}, { get: () => refuse })
+const core = new WebAssembly.Instance(module, { imports, env: { memory } }).exports
+let seen = 0
+let prepared = false
+Atomics.add(words, ready, 1)
+for (;;) {
+  Atomics.wait(words, round, seen)
+  seen = Atomics.load(words, round)
+  if (Atomics.load(words, over)) break
+  try {
+    if (prepared && Atomics.load(words, repacks)) core.sharePiece()
+    else if (prepared) core.work(0)
+    else {
+      Atomics.store(words, reports + number, core.prepare())
+      core.prepareLists(number + 1)
+      prepared = true
+    }
+  } catch (error) {
+    if (error.message === 'unreachable') Atomics.compareExchange(words, failed, 0, 1)
+    else Atomics.store(words, failed, 2)
+    Atomics.store(words, ${exhausted}, 1)
+  }
+  Atomics.add(words, done, 1)
+  Atomics.notify(words, done)
+}
+`
+
+export class Threads {
+  readonly #workers: readonly Worker[]
+  readonly #words: Int32Array
+  #prepared = false
+
+  /** @param count number of threads besides the first one */
+  constructor(
+    readonly memory: CoreMemory,
+    readonly count: number,
+  ) {
+    this.#words = new Int32Array(memory.shared.buffer, header, 256)
+    this.#workers = Array.from({ length: count }, (_, number) => {
+      const workerData = { module: memory.module, memory: memory.shared, number }
+      // An inherited `--input-type=module` would make the program a module, which has no `require`.
+      const worker = unguarded(() => new Worker(thread, { eval: true, workerData, execArgv: [] }))
+      worker.unref()
+      return worker
+    })
+  }
+
+  /** Have all threads started? */
+  get ready(): boolean {
+    return Atomics.load(this.#words, word.ready / 4) === this.count
+  }
+
+  /** Addresses of the threads' reports on the last batch of states, starting with the first thread's. */
+  get reports(): number[] {
+    const first = word.reports / 4
+    return [this.memory.report, ...this.#words.subarray(first, first + this.count)]
+  }
+
+  /** Allocates the memory that the threads need to work in parallel. @throws RangeError if there is no more memory */
+  prepare(): void {
+    if (this.#prepared) return
+    const { core } = this.memory
+    core.prepareLists(0)
+    core.preparePortions(roundSize.most * (this.count + 1))
+    this.#wake()
+    this.#wait()
+    this.#prepared = true
+    this.#assertWhole()
+  }
+
+  /** Sets up the parallel expansion of the states from `from` to `to` (exclusive). */
+  open(from: number, to: number): void {
+    this.memory.set(field.from, from)
+    this.memory.set(field.to, to)
+    this.memory.core.openRound()
+  }
+
+  /**
+   * Enlarges the table of states, so that the round does not fill it, and expands the states of the round in all
+   * threads. The threads stop when no states are left, or when the first thread has to do something alone.
+   *
+   * @returns `true` if no states are left
+   * @throws RangeError if there is no more memory
+   */
+  work(): boolean {
+    this.memory.set(field.nextPart, 0)
+    this.memory.set(field.madeRoom, 0)
+    this.memory.core.chooseEarlyParts()
+    this.#together(() => this.memory.core.work(1))
+    return this.memory.core.isRoundOver() !== 0
+  }
+
+  /** Repacks the chosen piece of a table in all threads. @throws RangeError if there is no more memory */
+  repack(): void {
+    Atomics.store(this.#words, word.repacks / 4, 1)
+    this.#together(() => this.memory.core.sharePiece())
+    Atomics.store(this.#words, word.repacks / 4, 0)
+  }
+
+  /** Wakes the other threads, does the part of the first one, and waits for the others. */
+  #together(ownPart: () => void): void {
+    this.#wake()
+    let fault: unknown
+    try {
+      ownPart()
+    } catch (error) {
+      fault = error
+      Atomics.store(this.#words, exhausted, 1)
+    }
+    this.#wait()
+    // A thread that stops because another one has failed reports a false out-of-memory error. So any other error takes
+    // precedence.
+    if (fault !== undefined && !isOutOfMemory(fault)) throw fault
+    this.#assertWhole()
+    if (fault !== undefined) throw fault
+  }
+
+  #assertWhole(): void {
+    const failed = Atomics.load(this.#words, word.failed / 4)
+    if (failed === 1) throw new RangeError('Array buffer allocation failed')
+    if (failed) throw new Error('a thread of the search failed')
+  }
+
+  /** Ends the threads. */
+  close(): void {
+    Atomics.store(this.#words, word.over / 4, 1)
+    this.#wake()
+    for (const worker of this.#workers) void worker.terminate()
+  }
+
+  #wake(): void {
+    Atomics.store(this.#words, word.done / 4, 0)
+    Atomics.add(this.#words, word.round / 4, 1)
+    Atomics.notify(this.#words, word.round / 4)
+  }
+
+  #wait(): void {
+    const done = word.done / 4
+    for (let count = 0; count < this.count; count = Atomics.load(this.#words, done)) {
+      Atomics.wait(this.#words, done, count, 1000)
+    }
+  }
+}

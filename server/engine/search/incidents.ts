@@ -1,0 +1,85 @@
+/**
+ * Judging errors and bounding children takes time in every state, and few protocols need it. So a check begins without
+ * both, and begins again when a step first shows that it needs one.
+ */
+import type { Protocol } from '../../../protocols/model/index.js'
+import { impliedName, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
+import { carriersOf, type Fitted, type Model, type Observed, withCallCarriers, withIds } from '../semantics/index.js'
+
+/**
+ * - `error`: a node stops with an error.
+ * - `excess`: a node has more live children than it may.
+ * - `failure`: an operation fails, so `readYourWrites` has to remember which open writes were read.
+ * - `manyIds`: a node seems to make ids in a loop, so they are reused.
+ * - `freshIds`: they must not be reused, however many they are.
+ * - `manyCalls`: a node seems to call in a loop, so the numbers of calls are reused.
+ * - a number: a timer needs a tick of this many milliseconds, which is finer than the default.
+ */
+export type Incident = 'error' | 'excess' | 'failure' | 'manyIds' | 'freshIds' | 'manyCalls' | number
+
+/** A node that makes more ids in one run may be in a loop. */
+const maxIdsWithoutLoop = 8
+
+/**
+ * A protocol that says whether its search handles node errors and excess children. Without `preparedFor`, a search
+ * ignores both.
+ */
+interface Prepared extends Observed, Fitted {
+  readonly preparedFor?: readonly Incident[]
+  /** The protocol without the additions that handle node errors and excess children. */
+  readonly unprepared?: Protocol
+}
+
+/** Thrown to restart a search that meets an {@link Incident} for which it is not prepared. */
+export class NewIncident extends Error {
+  /** @param incidents all incidents that the next search must handle */
+  constructor(readonly incidents: readonly Incident[]) {
+    super('a node does what only the usual search can prepare for, such as making ids in a loop')
+    // Its frames would keep the failed search in memory during the next one.
+    this.stack = undefined
+  }
+}
+
+/** @param declared the protocol with all its properties, if some were left out */
+export function prepared(protocol: Protocol, declared: Protocol, incidents: readonly Incident[]): Protocol {
+  const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
+  const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged
+  const preparedFor = united(incidents, impliedName(declared) === undefined ? ['error'] : [])
+  const ticks = incidents.filter((incident) => typeof incident === 'number')
+  const fittedTick = ticks.length > 0 ? Math.min(...ticks) : undefined
+  const reusesIds = incidents.includes('manyIds') && !incidents.includes('freshIds')
+  const carriers = incidents.includes('manyCalls') ? carriersOf(protocol) : undefined
+  return {
+    ...withIds(withCallCarriers(bounded, carriers && [...carriers]), reusesIds ? 'unsorted' : 'fresh'),
+    fittedTick,
+    preparedFor,
+    unprepared: protocol,
+    isWithoutFailures: !incidents.includes('failure'),
+  } as Prepared
+}
+
+export const incidentsOf = (protocol: Prepared): readonly Incident[] => protocol.preparedFor ?? []
+
+/** The protocol without the additions for node errors and excess children. Checkpoints use it to identify a check. */
+export const unprepared = (protocol: Prepared): Protocol => protocol.unprepared ?? protocol
+
+/** @throws NewIncident if the protocol is not prepared for one of the `incidents` */
+export function assertPreparedFor({ preparedFor }: Prepared, incidents: readonly Incident[]): void {
+  if (preparedFor && incidents.some((incident) => !preparedFor.includes(incident)))
+    throw new NewIncident(united(preparedFor, incidents))
+}
+
+/** @throws NewIncident if a step has caused an incident that the search does not handle yet */
+export function assertPrepared({ protocol, coverage, nodes }: Model): void {
+  if (coverage.hasErrors) assertPreparedFor(protocol, ['error'])
+  if (coverage.excesses.size > 0) assertPreparedFor(protocol, ['excess'])
+  if (coverage.hasFailures && Object.values(protocol.properties).some(({ kind }) => kind === 'readYourWrites'))
+    assertPreparedFor(protocol, ['failure'])
+  for (const { stepper } of nodes) {
+    if ((stepper.generatedIds?.maxCount ?? 0) > maxIdsWithoutLoop) assertPreparedFor(protocol, ['manyIds'])
+    if (stepper.generatedIds?.needsOrder) assertPreparedFor(protocol, ['freshIds'])
+  }
+}
+
+const united = (some: readonly Incident[], others: readonly Incident[]): Incident[] =>
+  [...new Set([...some, ...others])].sort()

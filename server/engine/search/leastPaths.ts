@@ -1,0 +1,115 @@
+/**
+ * Paths from the initial state to other states. Paths with the fewest faults are kept, and of these the ones with the
+ * fewest nodes.
+ */
+
+import { chainTo } from '../../common/wire/collections.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  isAboutMessage,
+  isRejection,
+  kindsWith,
+  type Model,
+} from '../semantics/index.js'
+
+/** A step out of a state of the search. */
+export interface CodedStep {
+  readonly from: number
+  readonly action: CodedAction
+}
+
+/** Path to a state, as its last step and the path before that step. */
+export interface Path {
+  /** Nodes that act on the path, one bit for each. */
+  readonly acted: number
+  readonly step?: CodedStep
+  readonly before?: Path
+}
+
+/** The paths to a state that have the fewest faults. No path's set of acting nodes is a superset of another's. */
+export interface Label {
+  faults: number
+  paths: Path[]
+}
+
+const isAvoided = kindsWith((traits) => traits.isAvoided)
+
+/** What an action adds to the faults of a path: 1 or 0. Restarts and joins count, too. */
+export const faultsOf = (kind: number): number => (isAvoided(kind) ? 1 : 0)
+
+/** Returns the path with one more step. */
+export function longerBy(model: Model, path: Path, step: CodedStep): Path {
+  const { kind, a } = step.action
+  const node = kind === ActionKind.lose && !isRejection(step.action) ? -1 : actorOf(model, kind, a)
+  return { acted: node < 0 ? path.acted : path.acted | (1 << node), step, before: path }
+}
+
+/** Adds a path to a state, unless a known path is at least as good. */
+export function merge(labels: Map<number, Label>, state: number, path: Path, faults: number): void {
+  const label = labels.get(state)
+  if (label === undefined || faults < label.faults) labels.set(state, { faults, paths: [path] })
+  else if (faults === label.faults && label.paths.every(({ acted }) => (acted & path.acted) !== acted)) {
+    label.paths = [...label.paths.filter(({ acted }) => (acted & path.acted) !== path.acted), path]
+  }
+}
+
+/** Steps of a path, from the initial state on. */
+export const stepsOf = (path: Path): CodedStep[] => chainTo(path).flatMap(({ step }) => step ?? [])
+
+/** Number of nodes that act on a path. */
+export function nodesOf({ acted }: Path): number {
+  let count = 0
+  for (let rest = acted; rest !== 0; rest &= rest - 1) count++
+  return count
+}
+
+/**
+ * Order of the actions of a state that does not depend on the course of the search. `Successors` has a fixed order,
+ * with one exception: it orders the messages for a node by their numbers, which depend on the order of discovery. Here
+ * the content of the messages decides.
+ */
+export class ContentOrder {
+  /** Content of each envelope as a text that can be compared, by the envelope's number. */
+  readonly #keys: string[] = []
+
+  constructor(readonly model: Model) {}
+
+  /** Sorts a list in place. @param found all or some actions of a state, in the order of `Successors` */
+  sorted<T extends { readonly action: CodedAction }>(found: T[]): readonly T[] {
+    for (let from = 0; from < found.length; ) {
+      let to = from + 1
+      while (to < found.length && this.#areAlike(found[from].action, found[to].action)) to++
+      if (to - from > 1) {
+        const part = found.slice(from, to).sort((a, b) => this.#compare(a.action, b.action))
+        for (const [index, each] of part.entries()) found[from + index] = each
+      }
+      from = to
+    }
+    return found
+  }
+
+  /** Do both actions concern messages for the same node? */
+  #areAlike(one: CodedAction, other: CodedAction): boolean {
+    const { all } = this.model.envelopes
+    return isAboutMessage(one.kind) && isAboutMessage(other.kind) && all[one.a].to === all[other.a].to
+  }
+
+  #compare(one: CodedAction, other: CodedAction): number {
+    if (one.a === other.a) return one.kind - other.kind || one.b - other.b
+    return this.compareEnvelopes(one.a, other.a)
+  }
+
+  compareEnvelopes(one: number, other: number): number {
+    const [a, b] = [this.#key(one), this.#key(other)]
+    return a < b ? -1 : a > b ? 1 : 0
+  }
+
+  #key(envelope: number): string {
+    const { envelopes, values } = this.model
+    const { from, event, left, arrived } = envelopes.all[envelope]
+    this.#keys[envelope] ??= `${from} ${values.of(event).key} ${left} ${arrived}`
+    return this.#keys[envelope]
+  }
+}

@@ -1,0 +1,144 @@
+/** Judges `noDeadEnd`: looks for a trap in each state of each node's machine. */
+import type { DeadEndOptions } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { isListed } from '../../../../protocols/model/roles/stateEntries.js'
+import { type AnyStateNode, stateNodes } from '../../confinement/index.js'
+import {
+  actorOf,
+  areExclusive,
+  type CodedAction,
+  exitsOf,
+  findStep,
+  hasEnd,
+  isWithin,
+  statesPassed,
+} from '../../semantics/index.js'
+import type { Search } from '../search.js'
+import type { LeastStems } from './leastStem.js'
+import { FaultlessGraph, firstTrap, type RunToTrap } from './traps.js'
+
+export interface StateOfNode {
+  readonly node: number
+  readonly state: AnyStateNode
+}
+
+/** A state that cannot be left. With `cannotFinish`, one in which the run ends. */
+export interface DeadEnd extends StateOfNode {
+  readonly cannotFinish: boolean
+  readonly run: RunToTrap
+}
+
+export interface DeadEnds {
+  readonly found: DeadEnd[]
+  /** States whose way out may lie beyond a cut. A root stands for the way to a final state. */
+  readonly undecided: StateOfNode[]
+}
+
+/** Yields often. */
+export function* findDeadEnds(
+  search: Search,
+  { except = [], finishes = false }: DeadEndOptions,
+  stems: LeastStems | undefined,
+  size: number,
+): Generator<void, DeadEnds> {
+  const ends: DeadEnds = { found: [], undecided: [] }
+  const graph = new FaultlessGraph(search, size)
+  for (const [node, { role, stepper }] of search.model.nodes.entries()) {
+    if (asyncTraitsOf(stepper.machine)) continue
+    const { root } = stepper.machine
+    const all = stateNodes(root)
+    const reported = ends.found.flatMap((each) => (search.model.nodes[each.node].role === role ? each.state : []))
+    const isNamed = ({ path }: AnyStateNode) =>
+      isListed(except, role, path.join('.')) || reported.some((other) => other.path.join() === path.join())
+    const stops = all.filter(isNamed)
+    // Inner states come first, because a dead end also holds the node in all states around it.
+    const asked = all.filter((state) => needsWayOut(state) && !stops.includes(state)).reverse()
+    for (const state of finishes && hasEnd(root) ? [...asked, root] : asked) {
+      const way = new WayOut(graph, node, state, stops)
+      if (!(yield* firstTrap(graph, (from) => way.targetsOf(from, false), undefined))) continue
+      const mayLeaveLater = state === root || exitsOf(state).length > 0
+      const run = yield* firstTrap(graph, (from) => way.targetsOf(from, mayLeaveLater), stems)
+      if (!run) ends.undecided.push({ node, state })
+      else {
+        const last = state === root ? way.innermostAt(run.least?.states.at(-1) ?? run.stem.at(-1)!) : state
+        ends.found.push({ node, state: last, cannotFinish: state === root, run })
+        stops.push(state)
+      }
+    }
+  }
+  return ends
+}
+
+/** A region, and the only state of its parent, can be left only together with the state around it. */
+const needsWayOut = (state: AnyStateNode): boolean =>
+  state.parent?.type === 'compound' &&
+  state.type !== 'final' &&
+  state.type !== 'history' &&
+  Object.values<AnyStateNode>(state.parent.states).some((other) => other !== state && other.type !== 'history')
+
+/** After a limit, most stored states may still wait in the queue. To expand them would take longer than the search. */
+const isExpanded = ({ done, shortest, states, schedule }: Search, state: number): boolean =>
+  done || (shortest && state < states.size - schedule.queue)
+
+/** The part of the state graph in which one node stays in one state of its machine. The root is left by finishing. */
+class WayOut {
+  readonly #locals: Int32Array
+  /** The states inside that are ends themselves. */
+  readonly #stops: readonly AnyStateNode[]
+
+  constructor(
+    readonly graph: FaultlessGraph,
+    readonly node: number,
+    readonly state: AnyStateNode,
+    stops: readonly AnyStateNode[],
+  ) {
+    this.#locals = new Int32Array(graph.search.model.width)
+    this.#stops = stops.filter((stop) => isWithin(stop, state))
+  }
+
+  /**
+   * @param trustsCuts true if any step that is cut counts as a way out. Otherwise it must leave the state itself.
+   * @returns `undefined` if the node is outside, or one step takes it there
+   */
+  targetsOf(from: number, trustsCuts: boolean): number[] | undefined {
+    if (this.#isOutside(this.#localAt(from))) return undefined
+    if (!isExpanded(this.graph.search, from)) return trustsCuts ? undefined : []
+    const edges = this.graph.edgesOf(from).filter(({ target }) => target < 0 || !this.#hasFailed(this.#localAt(target)))
+    const targets = edges.map(({ target }) => target).filter((target) => target >= 0)
+    if (trustsCuts && (targets.length < edges.length || this.graph.isOverdrawn(from))) return undefined
+    if (targets.some((target) => this.#isOutside(this.#localAt(target)))) return undefined
+    return edges.some(({ action }) => this.#leaves(from, action)) ? undefined : targets
+  }
+
+  innermostAt(state: number): AnyStateNode {
+    const active: AnyStateNode[] = this.graph.search.model.localStates.all[this.#localAt(state)].chart!._nodes
+    return active.find(({ type }) => type === 'atomic') ?? active.at(-1)!
+  }
+
+  #localAt(state: number): number {
+    const { states, configurations } = this.graph.search
+    configurations.read(states.configuration(state), this.#locals)
+    return this.#locals[this.node]
+  }
+
+  /** A step that ends in an error is no way out, even if the error is accepted. */
+  #hasFailed(local: number): boolean {
+    return this.graph.search.model.localStates.all[local].chart?.status === 'error'
+  }
+
+  #isOutside(local: number): boolean {
+    const { up, chart } = this.graph.search.model.localStates.all[local]
+    if (!up || chart?.status !== 'active') return true
+    return !chart._nodes.includes(this.state) || this.#stops.some((stop) => chart._nodes.includes(stop))
+  }
+
+  /** The stored states show neither a step that is cut, nor one that comes back at once through `always`. */
+  #leaves(from: number, action: CodedAction): boolean {
+    const { search } = this.graph
+    if (actorOf(search.model, action.kind, action.a) !== this.node) return false
+    search.load(from)
+    const step = findStep(search.successors, action, (found) => found)
+    if (!step || this.#hasFailed(step.next)) return false
+    return this.#isOutside(step.next) || statesPassed(step.transitions).some((each) => areExclusive(each, this.state))
+  }
+}

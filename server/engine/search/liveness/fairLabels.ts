@@ -1,0 +1,184 @@
+import type { EventObject } from 'xstate'
+import { otherNames } from '../../../../protocols/model/fairness.js'
+import type { Fairness, FairnessLevel } from '../../../../protocols/model/index.js'
+import { actionNames, actionTraits } from '../../../common/wire/actionKinds.js'
+import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
+import { type Labels, Level } from './fairGraph.js'
+
+/** Kinds of actions that have a level of fairness. */
+export type FairKind = Exclude<keyof Fairness, 'rejections' | 'chance'>
+
+/** Default fairness of each kind of action. */
+export const defaultFairness = {
+  deliveries: 'weak',
+  timers: 'weak',
+  inputs: 'none',
+  restarts: 'none',
+  heals: 'none',
+} as const satisfies { [K in FairKind]: FairnessLevel }
+
+/** An event whose growing numbers are rewritten so that they are the same in all states; see `Shifts`. */
+export interface Unshifted {
+  readonly event: EventObject
+  /** Newest block of growing numbers that occurs in the event. */
+  readonly block: number
+}
+
+/** Converts the events of one state. @returns `undefined` if the event has no numbers that shift */
+export type Unshift = (event: EventObject) => Unshifted | undefined
+
+/** A cache of labels for each way to unshift, because they depend on it. Many states share one way. */
+export class ByUnshift<Cache> {
+  readonly #plain: Cache
+  readonly #others = new WeakMap<Unshift, Cache>()
+
+  constructor(readonly make: () => Cache) {
+    this.#plain = make()
+  }
+
+  of(unshift: Unshift | undefined): Cache {
+    if (!unshift) return this.#plain
+    return this.#others.get(unshift) ?? this.#others.set(unshift, this.make()).get(unshift)!
+  }
+}
+
+type NamedTimer = Model['localStates']['all'][number]['timers'][number]
+
+/** Gives numbers to the labels of fair actions. `Fairness` in the library says which actions have a label. */
+export class FairLabels implements Labels {
+  readonly #levels: number[] = []
+  readonly #groups: number[] = []
+  readonly #numbers = new Map<string, number>()
+  readonly #ofEnvelopes = new ByUnshift<(readonly number[])[]>(() => [])
+  /** Cached labels of timers, at index `timer.number * nodes.length + node`. */
+  readonly #ofTimers = new ByUnshift<(readonly number[])[]>(() => [])
+  readonly #ofOthers: (readonly number[])[][] = []
+
+  /**
+   * @param fairness assumptions of the property that is judged
+   * @param inputLevels the fairness that each of `model.inputs` has by itself
+   */
+  constructor(
+    readonly model: Model,
+    readonly fairness: Fairness,
+    readonly inputLevels: readonly FairnessLevel[] = model.inputs.map(({ declared }) => declared.fairness ?? 'none'),
+  ) {}
+
+  levelOf(label: number): number {
+    return this.#levels[label]
+  }
+
+  groupOf(label: number): number {
+    return this.#groups[label]
+  }
+
+  /** Group label for the messages and timers whose newest growing number is in `block`; see `Shifts`. */
+  ofBlock(block: number): number {
+    return this.#labels(`block ${block}`, 'strong')[0]
+  }
+
+  /** Fairness that is declared for the deliveries of a message. */
+  levelOfMessage(envelope: number): FairnessLevel {
+    return this.declaredFor('deliveries', this.model.envelopes.all[envelope].event.type)
+  }
+
+  /**
+   * Labels of a message. Equal messages share them, because a state cannot tell which of them is the oldest. A duplicate
+   * has none.
+   */
+  ofMessage(envelope: number, unshift?: Unshift): readonly number[] {
+    const { envelopes, values } = this.model
+    const { to, event, arrived } = envelopes.all[envelope]
+    if (arrived) return none
+    const known = this.#ofEnvelopes.of(unshift)
+    if (known[envelope]) return known[envelope]
+    const unshifted = unshift?.(event)
+    const name = `message ${to} ${values.of(unshifted?.event ?? event).name}`
+    const labels = this.#timed(name, this.levelOfMessage(envelope), envelopes.isDue(envelope), unshifted)
+    known[envelope] = labels
+    return labels
+  }
+
+  /** Labels of a pending timer. They are never strong, because a timer that is set again is another timer. */
+  ofTimer(node: number, timer: NamedTimer, unshift?: Unshift): readonly number[] {
+    if (timer.held !== undefined) return this.ofSending(node)
+    // A timer that XState remembers is known by its id alone.
+    const own = timer.id === undefined || timer.forgotten ? unshift : undefined
+    const key = timer.number * this.model.nodes.length + node
+    const known = this.#ofTimers.of(own)
+    if (known[key]) return known[key]
+    const unshifted = own?.(timer.event)
+    const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
+    // A promise settles whatever the fairness of timers is.
+    const isFair = timer.outcome ? isOwed(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
+    const level = isFair ? 'weak' : 'none'
+    const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
+    known[key] = labels
+    return labels
+  }
+
+  /** Labels of a node in the middle of a step. It always continues, whatever the fairness of timers is. */
+  ofSending(node: number): readonly number[] {
+    return this.ofOther(ActionKind.timer, node, 0)
+  }
+
+  /** Labels that an action owes and settles in any state. Those of timers and losses depend on the state, and are left out. */
+  ofAction(kind: number, a: number, b: number, unshift?: Unshift): readonly number[] {
+    if (kind === ActionKind.deliver) return this.ofMessage(a, unshift)
+    return isAboutMessage(kind) || kind === ActionKind.timer ? none : this.ofOther(kind, a, b)
+  }
+
+  /** Labels of an action that is not about one message or timer. */
+  ofOther(kind: number, a: number, b: number): readonly number[] {
+    const known = (this.#ofOthers[kind] ??= [])
+    return (known[b * this.model.nodes.length + (kind === ActionKind.tick ? 0 : a)] ??= this.#other(kind, a, b))
+  }
+
+  #other(kind: number, a: number, b: number): readonly number[] {
+    if (kind === ActionKind.timer) return this.#labels(`sending ${a}`, 'weak')
+    if (kind === ActionKind.input) {
+      const { type } = this.model.inputs[b].event
+      const ofType = this.#labels(`input ${a} ${type}`, this.declaredFor('inputs', type))
+      return [...ofType, ...this.#labels(`payload ${a} ${b}`, this.inputLevels[b])]
+    }
+    const name = actionNames[kind]
+    const { subject, fairness } = actionTraits(name)
+    if (!fairness) return none
+    const level = fairness === 'weak' || fairness === 'strong' ? fairness : this.declaredFor(fairness)
+    return this.#labels(subject === 'node' ? `${name} ${a}` : name, level)
+  }
+
+  /**
+   * Labels of a message or timer. One that is due has a second label, whatever its fairness is, because time waits for
+   * it. Equal ones that are not due do not settle this label.
+   */
+  #timed(name: string, level: FairnessLevel, isDue: boolean, unshifted: Unshifted | undefined): readonly number[] {
+    const group = unshifted && this.ofBlock(unshifted.block)
+    return [...this.#labels(name, level, group), ...this.#labels(`due ${name}`, isDue ? 'weak' : 'none', group)]
+  }
+
+  /** Fairness that is declared for a kind of action, or for a message type, timer or event type of that kind. */
+  declaredFor(kind: FairKind, name?: string): FairnessLevel {
+    const declared = this.fairness[kind]
+    if (typeof declared !== 'object') return declared ?? defaultFairness[kind]
+    return (
+      (name !== undefined && Object.hasOwn(declared, name) ? declared[name] : undefined) ??
+      declared[otherNames] ??
+      defaultFairness[kind]
+    )
+  }
+
+  /** A list with the label called `name`, which is created on first use; empty if `level` is `none`. */
+  #labels(name: string, level: FairnessLevel, group?: number): readonly number[] {
+    if (level === 'none') return none
+    let label = this.#numbers.get(name)
+    if (label === undefined) {
+      label = this.#levels.push(Level[level]) - 1
+      this.#groups.push(group ?? label)
+      this.#numbers.set(name, label)
+    }
+    return [label]
+  }
+}
+
+const none: readonly number[] = []

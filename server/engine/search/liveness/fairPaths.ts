@@ -1,0 +1,211 @@
+/** Search for fair paths that a property forbids, in any {@link FairGraph}. */
+
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { pathTo } from '../vectorPairs.js'
+import { type Draws, endComponentsIn, positionsIn } from './endComponents.js'
+import { FairComponents, type SetTest } from './fairComponents.js'
+import type { FairGraph, StateTest } from './fairGraph.js'
+import { type Forbidden, isOneValue } from './forbidden.js'
+import { type Edge, type Lasso, Loops, type Luck, leastLoop, type Tour } from './lasso.js'
+import type { LeastStem } from './leastStem.js'
+
+/** Chooses one of several shortest stems; see `LeastStems`. */
+interface Stems {
+  of(forbidden: Forbidden, isEnd: StateTest, length: number): Generator<void, LeastStem | undefined>
+}
+
+/** What chance decides in a graph, and whether only the violations count that have a positive probability. */
+interface Chance {
+  readonly draws: Draws
+  readonly isFair: boolean
+}
+
+type Components = FairComponents<FairGraph>
+
+const all = () => true
+
+function hasOne(states: Iterable<number>, test: StateTest): boolean {
+  for (const state of states) if (test(state)) return true
+  return false
+}
+
+/** Number of states between two yields. */
+const stride = 512
+/** A large component has at least this number of states, and this share of all. */
+const large = { least: 2048, share: 1 / 32 }
+/** Nobody has asked whether a loop needs bad luck, so the answer may cost little. */
+const mostPositionsForAdvice = 500_000
+
+/** Fair paths of a graph. */
+export class FairPaths {
+  #core: Components | 'large' | undefined
+
+  /**
+   * @param stems chooses one of several shortest stems. Default: any of them.
+   * @param whole `graph` with the edges that only a stem may take
+   */
+  constructor(
+    readonly graph: FairGraph,
+    readonly stems?: Stems,
+    readonly whole = graph,
+    readonly chance?: Chance,
+  ) {}
+
+  /**
+   * Finds a forbidden fair path with the shortest stem. Yields often.
+   *
+   * @returns `undefined` if there is no such path
+   */
+  *lasso(forbidden: Forbidden): Generator<void, Lasso | undefined> {
+    const { among, entered, visiting = all, valueIn } = forbidden
+    const isWanted: SetTest = (states) =>
+      hasOne(states, visiting) || (valueIn !== undefined && !isOneValue(states, valueIn))
+    const fair = yield* this.#components(among, isWanted)
+    const { chance } = this
+    const components = chance?.isFair && fair.count > 0 ? yield* endComponentsIn(fair, chance.draws, isWanted) : fair
+    const shortest = yield* this.#stem(forbidden, components)
+    if (shortest === undefined) return undefined
+    const isEnd = (state: number) => components.of[state] !== 0
+    const least = this.stems && (yield* this.stems.of({ among, entered }, isEnd, shortest.length - 1))
+    const stem = least?.states ?? shortest
+    const start = stem[stem.length - 1]
+    const component = components.of[start]
+    const inside = (state: number) => components.of[state] === component
+    const visited = valueIn ? (state: number) => visiting(state) || valueIn(state) !== valueIn(start) : visiting
+    const tour = chance?.isFair ? yield* tourOf(components.graph, inside, chance.draws) : undefined
+    const first: Edge[] = new Loops(components.graph).from(start, inside, visited, tour)
+    const shorter = tour ? 'unknown' : yield* leastLoop(components.graph, start, inside, visited, first.length)
+    const loop = shorter === undefined || shorter === 'unknown' ? first : shorter
+    const luck: Luck | undefined = tour
+      ? { kind: 'no help', states: components.of.filter((each) => each === component).length }
+      : yield* this.#badLuckOf(loop, fair, forbidden, isWanted)
+    return { stem, loop, isLeastLoop: shorter !== 'unknown', ...(least && { least }), ...(luck && { luck }) }
+  }
+
+  /** A shortest stem of a forbidden path that ends in one of the components. */
+  *#stem({ among, entered }: Forbidden, components: Components): Generator<void, number[] | undefined> {
+    if (components.count === 0) return undefined
+    if (entered) return yield* this.#stemWithin(among, entered, components)
+    return pathTo(this.graph, components.of.findIndex(Boolean))
+  }
+
+  /** @param components those in which the loop was found */
+  *#badLuckOf(
+    loop: readonly Edge[],
+    components: Components,
+    forbidden: Forbidden,
+    isWanted: SetTest,
+  ): Generator<void, Luck | undefined> {
+    const { chance, graph } = this
+    if (!chance || chance.isFair) return undefined
+    const isDrawn = ({ from, edge }: Edge) => {
+      graph.expand(from)
+      return chance.draws.resultsOf(from, edge).length > 0
+    }
+    if (!loop.some(isDrawn)) return undefined
+    if (positionsIn(components, chance.draws) > mostPositionsForAdvice) return undefined
+    const ends = yield* endComponentsIn(components, chance.draws, isWanted)
+    if (ends.of[loop[0].from] !== 0) return undefined
+    try {
+      return { kind: 'bad', isOnlyCause: (yield* this.#stem(forbidden, ends)) === undefined }
+    } catch (error) {
+      // A predicate may fail in a state that the verdict does not need.
+      if (error instanceof ProtocolError) return undefined
+      throw error
+    }
+  }
+
+  /** Fair components among some states. */
+  *#components(among: StateTest, isWanted: SetTest): Generator<void, Components> {
+    this.#core ??= yield* this.#fairCore(Math.max(large.least, this.graph.size * large.share))
+    const core = this.#core
+    if (core !== 'large' && core.count === 0) return core
+    try {
+      const components = new FairComponents(this.graph)
+      yield* components.find(core === 'large' ? among : (state) => core.of[state] !== 0 && among(state), isWanted)
+      return components
+    } catch (error) {
+      if (core !== 'large') throw error
+      // A predicate may fail outside the core. That must not depend on a guess, which depends on the numbers of states.
+      this.#core = yield* this.#fairCore(Number.POSITIVE_INFINITY)
+      return yield* this.#components(among, isWanted)
+    }
+  }
+
+  /**
+   * Fair components of the whole graph. They serve all properties, because every fair path ends in one of them.
+   *
+   * @returns `large` if a component seems to have more than `most` states. Such a core costs more than it saves.
+   */
+  *#fairCore(most: number): Generator<void, Components | 'large'> {
+    const core = new FairComponents(this.graph)
+    for (const _ of core.find(all, all)) {
+      if (core.open > most) return 'large'
+      yield
+    }
+    return core
+  }
+
+  /** Shortest path to a fair component that enters `among` in a state of `entered`, and then does not leave `among`. */
+  *#stemWithin(among: StateTest, entered: StateTest, components: Components): Generator<void, number[] | undefined> {
+    const graph = this.whole
+    /**
+     * Predecessor of each state on the path inside `among`; its own number if the path enters there; -1 if it is not
+     * reached.
+     */
+    const before = new Int32Array(graph.size).fill(-1)
+    let level: number[] = []
+    let entry = 0
+    let levelStart = 0
+    while (level.length > 0 || entry < graph.size) {
+      // Adds the states in which a path of the same length can enter. Initial states have the predecessor -1.
+      for (; entry < graph.size && graph.predecessor(entry) < levelStart; entry++) {
+        if (entry % stride === 0) yield
+        if (before[entry] >= 0 || !among(entry) || !entered(entry)) continue
+        before[entry] = entry
+        level.push(entry)
+      }
+      levelStart = entry
+      const next: number[] = []
+      for (const state of level) {
+        if (components.of[state] !== 0) {
+          const path: number[] = []
+          let at = state
+          for (; before[at] !== at; at = before[at]) path.push(at)
+          return pathTo(graph, at).concat(path.reverse())
+        }
+      }
+      for (const [position, state] of level.entries()) {
+        if (position % stride === 0) yield
+        const count = graph.expand(state)
+        for (let edge = 0; edge < count; edge++) {
+          const to = graph.targets[edge]
+          if (to < 0 || before[to] >= 0 || !among(to)) continue
+          before[to] = state
+          next.push(to)
+        }
+      }
+      level = next
+    }
+    return undefined
+  }
+}
+
+/**
+ * The results that are drawn in an end component. The shortest loop would look like mere bad luck. One with all results
+ * shows what goes wrong after good luck. Yields often.
+ *
+ * @returns `undefined` if nothing is drawn
+ */
+function* tourOf(graph: FairGraph, inside: StateTest, draws: Draws): Generator<void, Tour | undefined> {
+  const results = new Set<string>()
+  for (let state = 0; state < graph.size; state++) {
+    if (state % stride === 0) yield
+    const count = inside(state) ? graph.expand(state) : 0
+    for (let edge = 0; edge < count; edge++) {
+      if (graph.targets[edge] < 0 || !inside(graph.targets[edge])) continue
+      for (const result of draws.resultsOf(state, edge)) results.add(result)
+    }
+  }
+  return results.size > 0 ? { all: results, shownBy: ({ from, edge }) => draws.resultsOf(from, edge) } : undefined
+}

@@ -1,0 +1,79 @@
+/** Paths that a property of infinite paths forbids. */
+import type { PathDemand } from '../../../common/wire/propertyKinds.js'
+import { type KnownProperty, noValue } from '../../properties/index.js'
+import type { StateTest } from './fairGraph.js'
+
+/** Set of paths that, from some moment on, stay in a set of states. */
+export interface Forbidden {
+  /** States in which the path stays. */
+  readonly among: StateTest
+  /** States in which the path enters `among` for good. Default: any state. */
+  readonly entered?: StateTest
+  /** States of which the path visits at least one infinitely often. Default: any state. */
+  readonly visiting?: StateTest
+  /**
+   * Id of the property's value in a state. If given, a path whose value never settles is also forbidden, even if
+   * {@link visiting} accepts none of its states.
+   */
+  readonly valueIn?: (state: number) => number
+}
+
+/** Tests of the state of a property's observer. */
+export interface ObserverTests {
+  /** Is the monitor in a state tagged `pending`? */
+  readonly isPending: StateTest
+  /** A marker that changes with each wrong answer to a client. Its only other change is a reset to 0. */
+  readonly mistake: (state: number) => number
+}
+
+/** Do all states have the same value? */
+export const isOneValue = (states: Iterable<number>, valueIn: (state: number) => number): boolean => {
+  let first: number | undefined
+  for (const state of states) {
+    const value = valueIn(state)
+    first ??= value
+    if (value !== first) return false
+  }
+  return true
+}
+
+/**
+ * @param holds turns a predicate into a test of state numbers
+ * @param numberOf makes a function that numbers the values of a function of the state
+ * @param observed tests of the state of the property's observer
+ * @param isOwed does a path that begins in this state owe the predicate from the start?
+ */
+export function forbiddenBy(
+  property: Extract<KnownProperty, { readonly demand: Exclude<PathDemand, 'possible'> }>,
+  holds: (predicate: (state: never) => boolean) => StateTest,
+  numberOf: (value: (state: never) => unknown) => (state: number) => number,
+  observed: ObserverTests,
+  isOwed: StateTest,
+): Forbidden {
+  switch (property.demand) {
+    case 'once':
+      return { among: not(holds(property.predicate)), entered: isOwed }
+    case 'each': {
+      const isAsked = holds(property.antecedent)
+      return { among: not(holds(property.predicate)), entered: (state) => isAsked(state) || isOwed(state) }
+    }
+    case 'again':
+      return { among: not(holds(property.predicate)) }
+    case 'for ever':
+      return { among: () => true, visiting: not(holds(property.predicate)) }
+    case 'one value': {
+      const valueIn = numberOf(property.value)
+      return { among: () => true, visiting: (state) => valueIn(state) === noValue, valueIn }
+    }
+    case 'not pending':
+      return { among: observed.isPending }
+    case 'right answers':
+      // The mark goes on changing if and only if the mistakes never stop.
+      return { among: () => true, visiting: () => false, valueIn: observed.mistake }
+  }
+}
+
+const not =
+  (test: StateTest): StateTest =>
+  (state) =>
+    !test(state)

@@ -1,0 +1,244 @@
+/** Judges the liveness properties of a protocol in the states of a search, or in the first of them. */
+
+import { instancesOf } from '../../../../protocols/model/forEach.js'
+import type { Fairness } from '../../../../protocols/model/index.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import {
+  fairnessFor,
+  isOwedAtStart,
+  type KnownProperty,
+  prefixRunsByEnd,
+  propertiesOf,
+  type StatePredicate,
+  type StateValue,
+} from '../../properties/index.js'
+import { ActionKind, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
+import type { LoopStep, Run } from '../parts.js'
+import { mayPend } from '../plan.js'
+import type { Search } from '../search.js'
+import { type DeadEnds, findDeadEnds } from './deadEnds.js'
+import { type DebtsAtCuts, debtsAtCuts } from './debtsAtCuts.js'
+import type { StateTest } from './fairGraph.js'
+import { FairPaths } from './fairPaths.js'
+import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
+import type { Lasso, Luck } from './lasso.js'
+import { type LeastStem, LeastStems } from './leastStem.js'
+import { Shifts } from './shifts.js'
+import { StateDraws } from './stateDraws.js'
+import { StateGraph } from './stateGraph.js'
+import { findTrap, type RunToTrap } from './traps.js'
+
+/** Fair path that violates a property; see {@link Lasso}. */
+export interface FairViolation {
+  readonly property: string
+  /** Index of the instance of a `forEach` that the path violates; 0 for any other property. */
+  readonly instance: number
+  readonly stem: readonly number[]
+  readonly loop: readonly LoopStep[]
+  /** Has the states, if they are not those of the search. */
+  readonly run?: Run
+  /**
+   * Steps of the stem. `undefined` if it is not known that no other stem of its length has fewer faults, or the same
+   * number of faults and fewer nodes.
+   */
+  readonly least?: LeastStem | undefined
+  readonly luck?: Luck | undefined
+}
+
+/**
+ * Judges the liveness properties in the states of a search, and collects the violations. A step that leaves these states
+ * stays possible and leads nowhere. So a violation is real, however few they are.
+ */
+export class Liveness {
+  readonly violations: FairViolation[] = []
+  /** Violations of `alwaysPossible`, by property. */
+  readonly traps = new Map<string, RunToTrap & Pick<FairViolation, 'instance' | 'run'>>()
+  /** Results of `noDeadEnd`, by property. */
+  readonly deadEnds = new Map<string, DeadEnds>()
+  /**
+   * Properties that fail only in loops that take no time while a timer waits. Such a loop is not fair. But there may be
+   * no way out of it, and then the lack of a fair violation proves nothing.
+   */
+  readonly timelocked: string[] = []
+  /** By property, for those that a bound may leave true: `eventually` and `leadsTo`. Only in a complete search. */
+  readonly debts = new Map<string, DebtsAtCuts>()
+  /** Are all liveness properties judged? */
+  finished = false
+
+  /** @param size number of the first states that are judged */
+  constructor(
+    readonly search: Search,
+    readonly size = search.states.size,
+  ) {}
+
+  /** Is any liveness property undecided? */
+  get isNeeded(): boolean {
+    return this.undecided.length > 0
+  }
+
+  /** Names of the properties to judge. Once all states are known, an early violation may give way to a shorter one. */
+  get undecided(): string[] {
+    const { model, findings, violatedOnPaths, done } = this.search
+    return propertiesOf(model.protocol).flatMap(([name, { kind, decidedBy }]) => {
+      const isOfPaths = decidedBy === 'path' ? kind !== 'noUnreachableState' : mayPend(model, name)
+      const isDecided = findings.some(({ property }) => property === name) || (violatedOnPaths.has(name) && !done)
+      return isOfPaths && !isDecided ? name : []
+    })
+  }
+
+  /** Judges the undecided properties. Yields often. */
+  *run(): Generator<void, void> {
+    const { search, size, undecided } = this
+    const isOpen = ([name]: readonly [string, ...unknown[]]) => undecided.includes(name)
+    const open = forbiddenPaths(search).filter(isOpen)
+    const stems = this.isNeeded && search.shortest ? new LeastStems(search, size) : undefined
+    for (const [name, isGoal, instance] of goalsOf(search).filter(isOpen)) {
+      const run = yield* findTrap(search, isGoal, stems, size)
+      const shown = run && search.shownPath(name, run)
+      if (shown && isShorter(shown, this.traps.get(name))) this.traps.set(name, { ...shown, instance })
+    }
+    for (const [name, property] of propertiesOf(search.model.protocol).filter(isOpen))
+      if (property.kind === 'noDeadEnd')
+        this.deadEnds.set(name, yield* findDeadEnds(search, property.states, stems, size))
+    if (open.length > 0) {
+      const shifts = yield* Shifts.of(search, size)
+      /** One graph per fairness setting, because the fair components depend on it. */
+      const known = new Map<string, { graph: StateGraph; paths: FairPaths }>()
+      function* violationOf([property, forbidden, fairness, instance]: ForbiddenPath, owesEveryTimer: boolean) {
+        const key = JSON.stringify([fairness, owesEveryTimer])
+        const found = getOrMake(known, key, () => {
+          const graph = new StateGraph(search, fairness, shifts, owesEveryTimer, size)
+          const loops =
+            fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, owesEveryTimer, size) : graph
+          const chance = { draws: new StateDraws(loops), isFair: fairness.chance === 'fair' }
+          return { graph, paths: new FairPaths(loops, stems, graph, chance) }
+        })
+        const lasso = yield* found.paths.lasso(forbidden)
+        return lasso && search.shownPath(property, { property, instance, ...withActions(found.graph, lasso) })
+      }
+      for (const path of open) {
+        const first = yield* violationOf(path, false)
+        if (!first) continue
+        const violation = search.model.clock && takesNoTime(first.loop) ? yield* violationOf(path, true) : first
+        if (violation) this.#note(violation)
+        else this.timelocked.push(first.property)
+      }
+    }
+    for (const [name, forbidden] of open) yield* this.#noteDebts(name, forbidden)
+    this.finished = true
+  }
+
+  *#noteDebts(name: string, forbidden: Forbidden): Generator<void, void> {
+    const { search } = this
+    const { model } = search
+    const mayBeCut = search.outside > 0 || model.timerBudgets.slots.size > 0
+    const isViolated = this.violations.some(({ property }) => property === name)
+    if (!forbidden.entered || !search.done || !mayBeCut || isViolated) return
+    const debts = yield* debtsAtCuts(new StateGraph(search, {}, undefined, false), forbidden)
+    if (search.hasStartOutside && isOwedAtStart(model, name)) debts.isOutside = true
+    // A `forEach` is cut in debt if any of its instances is.
+    const { isOutside = false, timers = [] } = this.debts.get(name) ?? {}
+    this.debts.set(name, { isOutside: isOutside || debts.isOutside, timers: new Set([...timers, ...debts.timers]) })
+  }
+
+  /** Keeps one violation of each property: the shortest among its instances. */
+  #note(violation: FairViolation): void {
+    const known = this.violations.findIndex(({ property }) => property === violation.property)
+    if (known < 0) this.violations.push(violation)
+    else if (isShorter(violation, this.violations[known])) this.violations[known] = violation
+  }
+}
+
+type Stem = Pick<FairViolation, 'stem' | 'least'>
+
+/** Compares by steps, then by faults, then by nodes. True if there is no other. */
+function isShorter(one: Stem, other: Stem | undefined): boolean {
+  if (!other) return true
+  const [a, b] = [one.least, other.least]
+  return (one.stem.length - other.stem.length || (a && b ? a.faults - b.faults || a.nodes - b.nodes : 0)) < 0
+}
+
+const takesNoTime = (loop: readonly LoopStep[]): boolean =>
+  loop.length > 0 && loop.every(({ action }) => action.kind !== ActionKind.tick)
+
+const withActions = (graph: StateGraph, { stem, loop, least, luck }: Lasso) => ({
+  stem,
+  least,
+  luck,
+  loop: loop.map(({ from, edge, to }) => ({ from, action: graph.actionOf(from, edge), to })),
+})
+
+/** The predicates that must stay possible, by property. */
+const goalsOf = (search: Search): [name: string, isGoal: StateTest, instance: number][] =>
+  propertiesOf(search.model.protocol).flatMap(([name, property]) =>
+    property.kind === 'alwaysPossible'
+      ? instancesOf(property).map(({ predicate }, instance): [string, StateTest, number] => [
+          name,
+          testOf(search, search.judge.predicate(name, predicate)),
+          instance,
+        ])
+      : [],
+  )
+
+type ForbiddenPath = [name: string, Forbidden, Fairness, instance: number]
+
+/** Paths that the properties forbid, and which of them are fair. Empty if no property is about infinite paths. */
+const forbiddenPaths = (search: Search): ForbiddenPath[] =>
+  propertiesOf(search.model.protocol).flatMap(([name, property]): ForbiddenPath[] => {
+    if (!property.demand || property.demand === 'possible') return []
+    const observer = search.model.observers.all.findIndex((other) => other.property === name && other.mayPend)
+    if (property.decidedBy === 'observations' && observer < 0) return []
+    const holds = (predicate: (state: never) => boolean) => testOf(search, search.judge.predicate(name, predicate))
+    const numberOf = (value: (state: never) => unknown) => numberIn(search, search.judge.value(name, value))
+    return instancesOf(property).map((each, instance) => {
+      const isOwed = owedFromStart(search, name, each, instance)
+      const forbidden = forbiddenBy(each, holds, numberOf, testsOf(search, observer), isOwed)
+      return [name, forbidden, fairnessFor(search.model.protocol, property), instance]
+    })
+  })
+
+/** Tests whether a run begins in a state, or its prefix ends there, with the predicate of the property owed. */
+function owedFromStart(search: Search, name: string, { demand }: KnownProperty, instance: number): StateTest {
+  if (!search.model.prefixRuns) return (state) => demand === 'once' && search.isInitial(state)
+  let runs: ReadonlyMap<number, PrefixRun> | undefined
+  return (state) => (runs ??= prefixRunsByEnd(search, name, instance)).get(state)?.owes(name, instance) ?? false
+}
+
+/** Adapts a function of the state to take a state number. @param known its value, if the configuration decides it */
+function byNumber<T>(search: Search, of: Evaluated<T>, known: (configuration: number) => T | undefined) {
+  const { configuration: locals, network } = copyOf(search.successors)
+  return (state: number): T => {
+    const configuration = search.states.configuration(state)
+    const value = known(configuration)
+    if (value !== undefined) return value
+    search.readState(state, locals, network)
+    return of.at(configuration, locals, network)
+  }
+}
+
+type Evaluated<T> = { at(configuration: number, locals: Int32Array, network: Int32Array): T }
+export const testOf = (search: Search, test: StatePredicate): StateTest =>
+  byNumber(search, test, (each) => test.knownValue(each))
+const numberIn = (search: Search, value: StateValue) => byNumber(search, value, (each) => value.known(each))
+
+/** Tests that read one observer's part of a stored state. */
+function testsOf({ states, configurations, model }: Search, observer: number): ObserverTests {
+  const configuration = new Int32Array(model.width)
+  const read = (state: number) => {
+    configurations.read(states.configuration(state), configuration)
+    return configuration
+  }
+  return {
+    isPending: (state) => model.observers.pending(observer, read(state)),
+    mistake: (state) => model.observers.mistake(observer, read(state)),
+  }
+}
+
+/** The graph in which loops are sought under `rejections: 'finite'`: a rejection leads nowhere, so no loop has one. */
+class LoopGraph extends StateGraph {
+  override expand(state: number): number {
+    const count = super.expand(state)
+    for (let edge = 0; edge < count; edge++) if (isRejection(this.actionAt(edge))) this.targets[edge] = -1
+    return count
+  }
+}

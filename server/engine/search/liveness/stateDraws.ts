@@ -1,0 +1,153 @@
+/** What chance decides in the states of a search: coins, and the timers with a random delay. */
+
+import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { codeOf } from '../../properties/index.js'
+import {
+  ActionKind,
+  actorOf,
+  anyTime,
+  type CodedAction,
+  changeTimers,
+  driftOf,
+  findStep,
+  indexIn,
+  type Model,
+  outcomeIn,
+  type Step,
+} from '../../semantics/index.js'
+import type { Draws, Fork, Passage } from './endComponents.js'
+import type { StateGraph } from './stateGraph.js'
+
+/** An open timer: its node, its index among the node's timers, and its index among the open ones of the node. */
+interface Open {
+  readonly node: number
+  readonly place: number
+  readonly rank: number
+  readonly name: string
+}
+
+/** An edge with the choices of its step. */
+interface Outcome {
+  readonly edge: number
+  readonly choices: NonNullable<Step['choices']>
+}
+
+export class StateDraws implements Draws {
+  readonly #model: Model
+  /** Caches, by local state. */
+  readonly #open: (readonly Open[])[] = []
+  readonly #steps: Map<number, Step | undefined>[] = []
+  readonly #locals: Int32Array
+
+  constructor(readonly graph: StateGraph) {
+    this.#model = graph.search.model
+    this.#locals = new Int32Array(this.#model.width)
+  }
+
+  openIn(state: number): number {
+    return this.#openTimers(state).length
+  }
+
+  at(state: number, edges: number): ReturnType<Draws['at']> {
+    const actions = Array.from({ length: edges }, (_, edge) => this.graph.actionAt(edge))
+    const open = this.#openTimers(state)
+    const passages = actions.map((action, edge) => this.#passage(state, open, action, this.graph.targets[edge]))
+    return { forks: this.#forks(state, actions), passages }
+  }
+
+  resultsOf(state: number, edge: number): readonly string[] {
+    const action = this.graph.actionAt(edge)
+    const open = this.#openTimers(state)
+    if (action.kind === ActionKind.tick) return open.length > 0 ? ['late'] : []
+    const node = actorOf(this.#model, action.kind, action.a)
+    const choices = (node >= 0 && this.#stepOf(state, action)?.choices) || []
+    const coins = choices.filter(({ isChance, options }) => isChance && options.length > 1)
+    const fired = open.filter((timer) => fires(action, timer))
+    return [...fired.map(({ name }) => `${node} fires ${name}`), ...coins.map(({ index }) => `${node} draws ${index}`)]
+  }
+
+  #forks(state: number, actions: readonly CodedAction[]): Fork[] {
+    if (actions.every(({ b }) => outcomeIn(b) === 0)) return []
+    const ofSteps = groupBy([...actions.entries()], ([, { kind, a, b }]) => `${kind} ${a} ${indexIn(b)} ${b < 0}`)
+    return [...ofSteps.values()]
+      .filter(({ length }) => length > 1)
+      .map((own) => own.map(([edge, action]) => ({ edge, choices: this.#stepOf(state, action)!.choices! })))
+      .filter((outcomes) => outcomes.some(({ choices }) => choices.some(({ isChance }) => isChance)))
+      .map((outcomes) => forkOf(outcomes, 0))
+  }
+
+  #passage(state: number, open: readonly Open[], action: CodedAction, target: number): Passage {
+    const { kind, a } = action
+    if (kind === ActionKind.tick) return { due: 0, notDue: (1 << open.length) - 1, carried: [] }
+    const fired = open.findIndex((timer) => fires(action, timer))
+    const later = open.length > 0 && target >= 0 ? this.#openTimers(target) : []
+    const actor = actorOf(this.#model, kind, a)
+    const carried = open.map((timer) => {
+      const rank = timer.node === actor ? this.#rankAfter(state, action, timer) : timer.rank
+      return later.findIndex((other) => other.node === timer.node && other.rank === rank)
+    })
+    return { due: fired < 0 ? 0 : 1 << fired, notDue: 0, carried }
+  }
+
+  /** Rank of an open timer after an action of its node; `undefined` if the step ends the timer or sets it again. */
+  #rankAfter(state: number, action: CodedAction, { node, place, rank }: Open): number | undefined {
+    const step = this.#stepOf(state, action)
+    if (!step) return rank
+    const origins = [...this.#model.localStates.all[this.#localsOf(state)[node]].timers.keys()]
+    changeTimers(origins, step.timers, () => -1)
+    return this.#openAt(step.next).find((later) => origins[later.place] === place)?.rank
+  }
+
+  #stepOf(state: number, action: CodedAction): Step | undefined {
+    const { search } = this.graph
+    const local = this.#localsOf(state)[actorOf(this.#model, action.kind, action.a)]
+    return getOrMake((this.#steps[local] ??= new Map()), codeOf(this.#model, action), () => {
+      search.load(state)
+      return findStep(search.successors, action, (step) => step)
+    })
+  }
+
+  #localsOf(state: number): Int32Array {
+    const { configurations, states } = this.graph.search
+    configurations.read(states.configuration(state), this.#locals)
+    return this.#locals
+  }
+
+  #openTimers(state: number): readonly Open[] {
+    if (!this.#model.clock) return []
+    const locals = this.#localsOf(state)
+    return this.#model.nodes.flatMap((_, node) => this.#openAt(locals[node]))
+  }
+
+  #openAt(local: number): readonly Open[] {
+    return (this.#open[local] ??= openTimersOf(this.#model, local))
+  }
+}
+
+const fires = ({ kind, a, b }: CodedAction, { node, place }: Open): boolean =>
+  kind === ActionKind.timer && a === node && indexIn(b) === place
+
+/** @param depth number of the choices that all these outcomes share */
+function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
+  const [{ edge, choices }] = outcomes
+  if (depth === choices.length) return edge
+  const branches = [...groupBy(outcomes, (outcome) => outcome.choices[depth].index).values()]
+  return { isChance: choices[depth].isChance === true, branches: branches.map((branch) => forkOf(branch, depth + 1)) }
+}
+
+/**
+ * Are the ranges of a node's timers those of random delays? Not if they also stand for drift, which is not chance.
+ * Stabilisation widens them too, but only once, so no loop has such a timer.
+ */
+export const drawsDelays = ({ clock, protocol, nodes }: Model, node: number): boolean =>
+  clock !== undefined && (clock.timing.skew !== undefined || driftOf(protocol, nodes[node]) === 0)
+
+/** In an order that does not depend on their events, whose numbers may shift from one stored state to the next. */
+function openTimersOf(model: Model, local: number): Open[] {
+  const { node, timers } = model.localStates.all[local]
+  if (!drawsDelays(model, node)) return []
+  return [...timers.entries()]
+    .filter(([, { left, outcome }]) => !outcome && left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
+    .sort(([, a], [, b]) => a.left!.latest - b.left!.latest || Number(a.name > b.name) - Number(a.name < b.name))
+    .map(([place, { name }], rank) => ({ node, place, rank, name }))
+}

@@ -1,0 +1,158 @@
+import type { Fairness } from '../../../../protocols/model/index.js'
+import { grown } from '../../interning/index.js'
+import { ActionKind, type CodedAction, indexIn } from '../../semantics/index.js'
+import { ContentOrder } from '../leastPaths.js'
+import type { RecordedEdges } from '../parts.js'
+import type { Search } from '../search.js'
+import type { FairGraph } from './fairGraph.js'
+import { FairLabels } from './fairLabels.js'
+import { Obligations } from './obligations.js'
+import type { Frame, Shifts } from './shifts.js'
+
+/**
+ * Graph of the states that a search has found. Successors are computed again, by the core if possible. If a limit or
+ * `within` has excluded a successor, the edge to it has the target -1, but its action still counts as possible.
+ */
+export class StateGraph implements FairGraph {
+  targets: Int32Array
+  /** Actions of the edges, each as three numbers: `kind`, `a` and `b`. */
+  #actions: Int32Array
+  readonly #settled: (readonly number[])[] = []
+  readonly #labels: FairLabels
+  readonly #obligations: Obligations
+  readonly #order: ContentOrder
+  readonly #recorded: RecordedEdges | undefined
+  /** Room for the edges that `Successors` computes. */
+  readonly #computed = { targets: new Int32Array(64), actions: new Int32Array(192) }
+  /** The expanded state while its labels are not computed; otherwise -1. Most expansions need only the targets. */
+  #unlabelled = -1
+  /** Frame of the state that is expanded; `undefined` if no numbers shift. */
+  #frame: Frame | undefined
+  #count = 0
+
+  /**
+   * @param owesEveryTimer see {@link Obligations}
+   * @param size number of the first states that belong to the graph. An edge to a later one counts as cut.
+   */
+  constructor(
+    readonly search: Search,
+    fairness: Fairness,
+    readonly shifts: Shifts | undefined,
+    owesEveryTimer: boolean,
+    readonly size = search.states.size,
+  ) {
+    this.targets = this.#computed.targets
+    this.#actions = this.#computed.actions
+    this.#labels = new FairLabels(search.model, fairness)
+    this.#order = new ContentOrder(search.model)
+    this.#obligations = new Obligations(search.successors, this.#labels, owesEveryTimer)
+    this.#recorded = search.expander.recordedEdges?.()
+  }
+
+  get owed(): readonly number[] {
+    this.#label()
+    return this.#obligations.owed
+  }
+
+  get settled(): readonly (readonly number[])[] {
+    this.#label()
+    return this.#settled
+  }
+
+  get mustLeave(): boolean {
+    const state = this.#unlabelled
+    if (state < 0) return false
+    for (let edge = 0; edge < this.#count; edge++) {
+      if (this.targets[edge] === state) continue
+      const labels = this.#plainLabelsOf(edge)
+      if (labels.length > 0) return !this.#mayLoopSettle(state, labels[0])
+    }
+    return false
+  }
+
+  #mayLoopSettle(state: number, label: number): boolean {
+    for (let edge = 0; edge < this.#count; edge++) {
+      if (this.targets[edge] !== state) continue
+      if (this.#actions[3 * edge] === ActionKind.lose || this.#plainLabelsOf(edge).includes(label)) return true
+    }
+    return false
+  }
+
+  #plainLabelsOf(edge: number): readonly number[] {
+    const actions = this.#actions
+    return this.#labels.ofAction(actions[3 * edge], actions[3 * edge + 1], indexIn(actions[3 * edge + 2]))
+  }
+
+  #label(): void {
+    if (this.#unlabelled < 0) return
+    this.search.load(this.#unlabelled)
+    this.#unlabelled = -1
+    this.#obligations.label(this.#actions, this.#count, this.#settled)
+  }
+
+  groupOf(label: number): number {
+    return this.#labels.groupOf(label)
+  }
+
+  levelOf(label: number): number {
+    return this.#labels.levelOf(label)
+  }
+
+  predecessor(state: number): number {
+    return this.search.states.predecessor(state)
+  }
+
+  expand(state: number): number {
+    this.#count = this.#recorded?.expand(state) ?? -1
+    this.#unlabelled = this.#count < 0 ? -1 : state
+    const { targets, actions } = this.#count < 0 ? this.#compute(state) : this.#recorded!
+    this.targets = targets
+    this.#actions = actions
+    for (let edge = 0; edge < this.#count; edge++) if (targets[edge] >= this.size) targets[edge] = -1
+    return this.#count
+  }
+
+  #compute(state: number): Pick<RecordedEdges, 'targets' | 'actions'> {
+    this.#count = 0
+    this.search.load(state)
+    this.#frame = this.shifts?.frameOf(state)
+    this.#obligations.expand(this.#addEdge, this.#frame?.unshift)
+    return this.#computed
+  }
+
+  inOrder(count: number): Iterable<number> {
+    const edges = Array.from({ length: count }, (_, place) => ({ place, action: this.actionAt(place) }))
+    return this.#order.sorted(edges).map(({ place }) => place)
+  }
+
+  /** Action of an edge of the state that was expanded last. */
+  actionAt(place: number): CodedAction {
+    const actions = this.#actions
+    return { kind: actions[3 * place], a: actions[3 * place + 1], b: actions[3 * place + 2] }
+  }
+
+  readonly #addEdge = (kind: number, a: number, b: number, settled: readonly number[]): void => {
+    const edges = this.#computed
+    const count = this.#count++
+    if (count === edges.targets.length) {
+      edges.targets = grown(edges.targets, count, count + 1)
+      edges.actions = grown(edges.actions, 3 * count, 3 * edges.targets.length)
+    }
+    const target = this.search.find(this.search.representative())
+    const blocks =
+      target < 0 || target >= this.size ? undefined : this.#frame?.settledBlocks(this.search.successors, target)
+    edges.targets[count] = target
+    this.#settled[count] = blocks?.length
+      ? [...settled, ...blocks.map((block) => this.#labels.ofBlock(block))]
+      : settled
+    edges.actions[3 * count] = kind
+    edges.actions[3 * count + 1] = a
+    edges.actions[3 * count + 2] = b
+  }
+
+  /** Action of an edge. @param edge index of the edge among those of its state */
+  actionOf(state: number, edge: number): CodedAction {
+    this.expand(state)
+    return this.actionAt(edge)
+  }
+}

@@ -1,0 +1,157 @@
+/** Judges `alwaysPossible`. A trap is a state from which no steps without faults lead to the goal. */
+import { asyncTraitsOf, maxFailuresOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  findStep,
+  indexIn,
+  isFailure,
+  isFault,
+  outcomeIn,
+} from '../../semantics/index.js'
+import type { Search } from '../search.js'
+import { pathTo } from '../vectorPairs.js'
+import type { StateTest } from './fairGraph.js'
+import type { LeastStem, LeastStems } from './leastStem.js'
+import { StateGraph } from './stateGraph.js'
+
+/** A run whose last state is its first trap. */
+export interface RunToTrap {
+  readonly stem: readonly number[]
+  readonly least: LeastStem | undefined
+}
+
+/** Marks of states. A state that is still open has a positive one: its place among the open states, from 1. */
+const [unvisited, free, trapped] = [0, -1, -2]
+/** Number of states between two yields. */
+const stride = 256
+
+/** Yields often. @returns `undefined` if no stored state is known to be a trap */
+export function* findTrap(
+  search: Search,
+  isGoal: StateTest,
+  stems: LeastStems | undefined,
+  size = search.states.size,
+): Generator<void, RunToTrap | undefined> {
+  const graph = new FaultlessGraph(search, size)
+  return yield* firstTrap(graph, (state) => (isGoal(state) ? undefined : graph.targetsOf(state)), stems)
+}
+
+/** As {@link findTrap}. @param targetsOf returns `undefined` for a state that is free by itself */
+export function* firstTrap(
+  { search, size }: FaultlessGraph,
+  targetsOf: (state: number) => number[] | undefined,
+  stems: LeastStems | undefined,
+): Generator<void, RunToTrap | undefined> {
+  const marks = yield* markStates(size, targetsOf)
+  // Every state has a higher number than its predecessor.
+  const first = marks.indexOf(trapped)
+  if (first < 0) return undefined
+  const stem = pathTo(search.states, first)
+  const isTrap = (state: number) => marks[state] === trapped
+  return { stem, least: stems && (yield* stems.of({ among: isTrap }, isTrap, stem.length - 1)) }
+}
+
+/**
+ * Gabow's search for strongly connected components, which expands each state once and needs no reversed edges. All open
+ * states lead to the current one, so they are free as soon as it is. A component that closes before that is trapped.
+ *
+ * @param targetsOf returns `undefined` for a state that is free by itself
+ */
+function* markStates(size: number, targetsOf: (state: number) => number[] | undefined): Generator<void, Int32Array> {
+  const marks = new Int32Array(size)
+  let visits = 0
+  for (let start = 0; start < size; start++) {
+    if (marks[start] !== unvisited) continue
+    const open: number[] = []
+    const roots: number[] = []
+    const path = [{ place: 0, targets: [start] }]
+    while (path.length > 0) {
+      const { place, targets } = path.at(-1)!
+      const next = targets.pop()
+      if (next === undefined) {
+        path.pop()
+        if (roots.at(-1) === place) for (const state of open.splice(roots.pop()! - 1)) marks[state] = trapped
+      } else if (marks[next] === unvisited) {
+        if (++visits % stride === 0) yield
+        marks[next] = open.push(next)
+        const later = targetsOf(next)
+        if (!later || later.some((state) => marks[state] === free)) break
+        roots.push(marks[next])
+        path.push({ place: marks[next], targets: later })
+      } else if (marks[next] !== trapped) {
+        while (roots.at(-1)! > marks[next]) roots.pop()
+      }
+    }
+    for (const state of open) marks[state] = free
+  }
+  return marks
+}
+
+/** The steps that are no faults. */
+export class FaultlessGraph extends StateGraph {
+  constructor(search: Search, size: number) {
+    super(search, {}, undefined, false, size)
+  }
+
+  /** `undefined` if a bound, a limit or a timer's budget cuts one of the steps, because the goal may lie beyond it. */
+  targetsOf(state: number): number[] | undefined {
+    if (this.isOverdrawn(state)) return undefined
+    const found = this.edgesOf(state).map(({ target }) => target)
+    return found.includes(-1) ? undefined : found
+  }
+
+  /** True if a timer could fire in the state, but for its budget. */
+  isOverdrawn(state: number): boolean {
+    const { model, successors } = this.search
+    if (model.timerBudgets.slots.size === 0) return false
+    this.search.load(state)
+    return model.timerBudgets.overdrawn(successors.configuration).length > 0
+  }
+
+  /** A step that a bound or a limit cuts has the target -1. */
+  edgesOf(state: number): { action: CodedAction; target: number }[] {
+    const found = []
+    for (let edge = this.expand(state) - 1; edge >= 0; edge--) {
+      const action = this.actionAt(edge)
+      if (isFault(action.kind) || this.#isOptional(state, action)) continue
+      if (this.#isFailure(state, action) || this.#choosesFault(state, action)) continue
+      found.push({ action, target: this.targets[edge] })
+    }
+    return found
+  }
+
+  #isOptional(state: number, { kind, a, b }: CodedAction): boolean {
+    if (kind !== ActionKind.deliver) return false
+    const { model, successors } = this.search
+    const { from, to, arrived } = model.envelopes.all[a]
+    if (!model.envelopes.overlaps(from, to)) return arrived
+    this.search.load(state)
+    return model.mailboxes.isOptional(successors.network[to], indexIn(b))
+  }
+
+  #isFailure(state: number, { kind, a, b }: CodedAction): boolean {
+    const { model, successors } = this.search
+    if (kind !== ActionKind.timer || !model.nodes[a].stepper.logics?.areUsed) return false
+    this.search.load(state)
+    return isFailure(model.localStates.all[successors.configuration[a]].timers[indexIn(b)])
+  }
+
+  /** A handler's failed call and a queue's duplicate are faults, but no actions of their own: they are outcomes of steps. */
+  #choosesFault(state: number, action: CodedAction): boolean {
+    // The first outcome has no fault.
+    if (outcomeIn(action.b) === 0) return false
+    const { model, successors } = this.search
+    const node = actorOf(model, action.kind, action.a)
+    const role = model.protocol.nodes[model.nodes[node].role]
+    const isFaultOfStore = asyncTraitsOf(role.machine)?.store?.isFault
+    if (!maxFailuresOf(role) && !isFaultOfStore) return false
+    this.search.load(state)
+    const before = model.localStates.all[successors.configuration[node]]
+    const step = findStep(successors, action, (found) => found)!
+    const { timers, context } = model.localStates.all[step.next]
+    if (isFaultOfStore) return isFaultOfStore(before.context as never, context as never)
+    return step.timers.put.some(({ place, from }) => from < 0 && timers[place].name === 'callFailure')
+  }
+}

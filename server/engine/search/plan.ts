@@ -1,0 +1,222 @@
+/** Chooses the parts of a search, or says why its options do not go together. */
+
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
+import { propertyOf } from '../properties/index.js'
+import { type Model, prefixOf } from '../semantics/index.js'
+import type { SearchOrder } from './limits.js'
+import type { SetTask } from './messageSets/task.js'
+import type { CheckOptions, Reductions } from './options.js'
+import type { ProofTask } from './proofs/task.js'
+import type { MacroTask } from './reductions/macroSteps/task.js'
+import { ReductionRefused } from './reductions/refusal.js'
+import { SymmetricNodes } from './reductions/symmetry/symmetricNodes.js'
+
+export interface Plan {
+  /** The store and the expander: those of the WebAssembly core, or those in TypeScript. */
+  readonly engine: 'core' | 'direct'
+  readonly order: SearchOrder
+  /** When do states move to disk? */
+  readonly disk: 'never' | 'when full' | 'at once'
+  readonly symmetry: true | readonly string[] | undefined
+  readonly partialOrder: boolean
+  /** Are states merged if they differ only in absolute time, or in the size of growing numbers? */
+  readonly relative: boolean
+  /** See {@link SearchOptions.messageSets}. Such a search has its own store, expander and schedule. */
+  readonly messageSets?: SetTask
+  /** See {@link SearchOptions.proofs}. */
+  readonly proofs?: ProofTask
+  /** See {@link SearchOptions.macroSteps}. */
+  readonly macroSteps?: MacroTask
+}
+
+/** Options of one search of a check. */
+export interface SearchOptions extends CheckOptions {
+  /** Forces the TypeScript engine instead of the WebAssembly core. */
+  readonly isDirect?: boolean
+  /** Keeps only the largest sets of messages for each configuration, in place of all networks. */
+  readonly messageSets?: SetTask
+  /** Decides properties from the tables of single nodes, and visits no states. */
+  readonly proofs?: ProofTask
+  /** Searches in macro steps. With a liveness property, they only drop dead messages. */
+  readonly macroSteps?: MacroTask
+  /** Makes a hunt pause by its work, so that it can take turns with another search. */
+  readonly takesTurns?: true
+  /** The part of `seconds` that earlier searches of the check have used up. */
+  readonly spentSeconds?: number
+  /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
+  readonly untilViolation?: boolean
+  /** The reductions that the author has named, also if this search goes without them. Advice has to fit them. */
+  readonly askedFor?: Reductions
+}
+
+/** Ways to search. `hunt` includes random walks. */
+export const techniques = [
+  'symmetry',
+  'partialOrder',
+  'checkpoint',
+  'fingerprints',
+  'depth-first',
+  'hunt',
+  'cluster',
+] as const
+/** Features of a protocol or of its check that limit the ways to search it. */
+export const modelFeatures = [
+  'liveness',
+  'when',
+  'capacity',
+  'skew',
+  'growing',
+  'connections',
+  'maxDown',
+  'from',
+] as const
+type Technique = (typeof techniques)[number]
+export type Feature = Technique | (typeof modelFeatures)[number]
+
+const ownReduction =
+  'the protocol has numbers that only grow (`growing`), which are a reduction of their own. Use only one of the two.'
+const needsLevels = 'it needs a breadth-first search. Remove `order`.'
+const onCluster = (what: string, option?: string) => `${what}. Remove ${option ? `\`${option}\`, or ` : ''}\`cluster\`.`
+
+/** Why a technique does not work with a feature. All other pairs work. `NAME` is that of a liveness property. */
+export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?: string } } = {
+  cluster: {
+    'depth-first': onCluster('is breadth-first', 'order'),
+    hunt: onCluster('is breadth-first', 'order'),
+    fingerprints: onCluster('stores states exactly', 'storage'),
+    symmetry: onCluster('has no reductions', 'reductions'),
+    partialOrder: onCluster('has no reductions', 'reductions'),
+    checkpoint: onCluster('keeps its checkpoints in the store', 'checkpoint'),
+    liveness:
+      'cannot judge "NAME", because a liveness property needs all states on one machine. Name the other properties in `only`, or remove `cluster`.',
+    skew: onCluster('cannot hold clocks that machines read (`skew` in the timing)'),
+    growing: onCluster('cannot hold numbers that only grow (`growing`)'),
+    when: onCluster('cannot hold inputs with a condition (`when`)'),
+    connections: onCluster('cannot hold connections'),
+    capacity: onCluster('cannot hold full queues (`capacity`)'),
+    from: onCluster('begins in the initial states', 'from'),
+  },
+  hunt: {
+    checkpoint: 'Walks and hunts have no checkpoints. Remove `checkpoint`, and run them again with another `seed`.',
+    fingerprints:
+      'Walks and hunts return to stored states, which fingerprints cannot find. Remove `storage` or `order`.',
+  },
+  symmetry: {
+    skew: 'the protocol has clocks (`skew`), and each node has its own.',
+    capacity: 'it does not know the queues of `capacity`.',
+    growing: ownReduction,
+    from: 'the steps of `from` tell the nodes apart.',
+    liveness:
+      '"NAME" is a liveness property, and the fairness of a single node or link is lost when nodes are exchanged.',
+  },
+  partialOrder: {
+    'depth-first': needsLevels,
+    hunt: needsLevels,
+    growing: ownReduction,
+    skew: 'in a protocol with timing, a tick of the clock depends on every node and every message.',
+    capacity: 'a full queue depends on the messages of all senders, so no node is independent.',
+    connections: 'whether a connection loses a message depends on both of its ends, so no node is independent.',
+    maxDown: 'with `maxDown`, the restart of one node lets another crash, so no node is independent.',
+    when: 'the condition of an input may look at every node, so no node is independent.',
+    liveness:
+      '"NAME" is a liveness property, which the reduction does not preserve. Check it separately without this reduction, with `only`.',
+  },
+}
+
+/** Largest number of components of a state in the core; as in core/assembly/thread.ts. */
+const mostComponents = 1024
+/** Largest number of symmetric nodes in the core, which has 4 bits for each in a 64-bit word. */
+const mostSymmetric = 15
+
+/** @throws ProtocolError with the reason if no search can do what the options ask for */
+export function planOf(model: Model, options: SearchOptions): Plan {
+  const { order = 'breadth-first', storage, checkpoint, reductions } = options
+  const { symmetry, partialOrder = false } = typeof reductions === 'object' ? reductions : {}
+  const liveness = livenessIn(model)
+  const has: Record<Feature, unknown> = {
+    ...{
+      symmetry,
+      partialOrder,
+      liveness: liveness !== undefined,
+      checkpoint: checkpoint !== undefined,
+      cluster: options.cluster,
+    },
+    from: prefixOf(model.protocol),
+    connections: model.connections,
+    maxDown: model.protocol.faults.crash?.maxDown,
+    fingerprints: storage === 'fingerprints',
+    'depth-first': order === 'depth-first',
+    hunt: order !== 'depth-first' && order !== 'breadth-first',
+    ...{ when: model.hasConditions, capacity: model.queues, skew: model.times, growing: model.protocol.growing },
+  }
+  const refuse = (technique: string, reason: string): never => {
+    if (technique === 'symmetry' || technique === 'partialOrder') throw new ReductionRefused(technique, reason)
+    throw new ProtocolError(
+      technique === 'cluster' ? `"${model.protocol.name}": a check on a cluster ${reason}` : reason,
+    )
+  }
+  for (const [technique, reasons] of Object.entries(conflicts)) {
+    const conflict = Object.entries(reasons).find(([other]) => has[other as Feature])
+    if (conflict && has[technique as Technique])
+      refuse(
+        technique,
+        conflict[1].replace('NAME', () => liveness!),
+      )
+  }
+  // The core knows no normal forms, and only one successor of a tick. Its moves read only their own node's mailbox.
+  const fitsCore =
+    model.width + model.nodes.length <= mostComponents && !model.relative && !model.connections && !model.callNumbers
+  if (has.cluster) {
+    refuseHandlers(model.protocol, 'A check on a cluster')
+    if (reductions === 'auto' || reductions === 'verify') refuse('cluster', conflicts.cluster!.symmetry!)
+    if (options.states !== undefined)
+      refuse('cluster', 'cannot stop at a number of states. Use `depth` or `seconds` in place of `states`.')
+    if (!fitsCore) refuse('cluster', onCluster('cannot hold so many nodes'))
+  }
+  if (partialOrder && model.callNumbers)
+    refuse('partialOrder', 'the numbers of calls are reused, and which are free depends on every node.')
+  if (symmetry && !model.values.forgotten)
+    refuse(
+      'symmetry',
+      'a machine or a property reads the order of a Set, a Map or the keys of an object, and renamed nodes change this order.',
+    )
+  const isDirect =
+    options.isDirect ||
+    !fitsCore ||
+    order !== 'breadth-first' ||
+    // An image of the core's memory would lack the states on disk.
+    (has.checkpoint && has.fingerprints) ||
+    // Checkpoints of these protocols are logs of expansions, which also verify the conditions in each state.
+    (has.checkpoint && (has.when || has.capacity)) ||
+    // Only the direct expander compares conditions under renamings.
+    (symmetry && has.when) ||
+    (symmetry && new SymmetricNodes(model, symmetry).classes.flat().length > mostSymmetric)
+  return {
+    ...{ order, partialOrder, symmetry: symmetry || undefined },
+    ...(options.messageSets && { messageSets: options.messageSets }),
+    ...(options.proofs && { proofs: options.proofs }),
+    ...(options.macroSteps && { macroSteps: options.macroSteps }),
+    engine: isDirect ? 'direct' : 'core',
+    // A check with a checkpoint ends when memory is full, so that it can continue with more memory and stay exact.
+    disk: has.fingerprints
+      ? 'at once'
+      : storage === 'exact' || has.checkpoint || has.hunt || options.proofs || options.macroSteps
+        ? 'never'
+        : 'when full',
+    // Walks and hunts need no finite state space, so they keep absolute times and assume nothing about them.
+    relative: Boolean(has.skew ? !model.datesMatter && !has.hunt : has.growing),
+  }
+}
+
+/** Name of the first liveness property; `undefined` if there is none. */
+export const livenessIn = (model: Model): string | undefined =>
+  Object.keys(model.protocol.properties).find((name) => isOfPathsIn(model, name))
+
+/** Do endless runs decide a property? */
+export const isOfPathsIn = (model: Model, name: string): boolean =>
+  propertyOf(model.protocol, name)?.decidedBy === 'path' || mayPend(model, name)
+
+/** Can the monitor of a property be in a state that is tagged pending? */
+export const mayPend = ({ observers }: Model, name: string): boolean =>
+  observers.all.some((observer) => observer.property === name && observer.mayPend)

@@ -1,0 +1,164 @@
+/** Reports the progress of a check, a few times a second. */
+
+import type { Estimate, Growing, Range } from '../../common/wire/estimate.js'
+import type { LargeParts } from '../../common/wire/largeParts.js'
+import type { CheckProgress } from '../../common/wire/report.js'
+import { now } from '../confinement/index.js'
+import type { Search } from './search.js'
+
+/** Time between two reports, in milliseconds. */
+const intervalMs = 250
+/** Time after which values that grow are looked for, in milliseconds. Most checks end earlier. */
+const growthAfterMs = 1000
+/** Explains why a search is large. That decides no verdict, so `checker/advice` does it. */
+export interface Advisor {
+  /** The latest results, which cost nothing to read. */
+  readonly latest: { readonly growing: Growing | undefined; readonly large: LargeParts | undefined }
+  /** Value of the search's model that grows without end, or seems to; `undefined` if there is none. */
+  findGrowth(search: Search): Growing | undefined
+  /** Measures the parts that multiply the states, if the last measurement is old enough. */
+  measureIfDue(search: Search, growing: Growing | undefined): void
+}
+
+export class Progress {
+  readonly #startedAt = now()
+  #reportedAt = this.#startedAt
+  #reportedStates = 0
+
+  constructor(
+    readonly progress: ((progress: CheckProgress) => void) | undefined,
+    readonly advisor: Advisor | undefined,
+  ) {}
+
+  /**
+   * Reports the progress, if the last report is old enough.
+   *
+   * @param stage work that follows the search, if that is under way
+   */
+  report(search: Search, stage?: () => CheckProgress['stage']): void {
+    const elapsed = now() - this.#reportedAt
+    if (elapsed < intervalMs) return
+    const growing = stage || now() - this.#startedAt < growthAfterMs ? undefined : this.advisor?.findGrowth(search)
+    if (!this.progress) {
+      this.#reportedAt = now()
+      return
+    }
+    if (!stage) this.advisor?.measureIfDue(search, growing)
+    this.#send(search, elapsed, growing, stage)
+  }
+
+  /**
+   * Reports at once that a search has noticed an interrupt. Its report may take a second more, and a cell that stays silent
+   * for so long is ended.
+   */
+  reportInterrupt(search: Search): void {
+    this.#send(search, Math.max(1, now() - this.#reportedAt), this.advisor?.latest.growing)
+  }
+
+  /** @param elapsed time since the last report, in milliseconds */
+  #send(search: Search, elapsed: number, growing: Growing | undefined, stage?: () => CheckProgress['stage']): void {
+    const { generated, bytes, states, levelEnds } = search
+    const { depth, queue } = search.schedule
+    const large = this.advisor?.latest.large
+    const statesPerSecond = Math.round((Math.max(0, states.size - this.#reportedStates) / elapsed) * 1000)
+    const estimate =
+      search.shortest && !stage && !growing ? estimateOf([0, ...levelEnds], states.size, statesPerSecond) : undefined
+    this.progress?.({
+      ...{ protocol: search.model.protocol.name, distinct: states.size, generated, depth, queue },
+      ...{ statesPerSecond, memoryBytes: bytes },
+      ...(estimate && { estimate }),
+      ...(growing && { growing }),
+      ...(large && { large }),
+      ...(stage && { stage: stage() }),
+    })
+    this.#reportedAt = now()
+    this.#reportedStates = states.size
+  }
+}
+
+/** Number of the last levels whose growth is used. */
+const observed = 8
+/** Smallest number of growth values that can show a trend. */
+const fewest = 4
+/** Smallest size of a level that is used, in states. The growth of smaller levels is mostly chance. */
+const tooSmall = 20
+/** An estimate needs the growth to slow down this many times faster than polynomial growth would. */
+const clearly = 2
+/** Largest estimate, in states. A larger one would help nobody. */
+const beyond = 1e12
+
+/**
+ * Estimate of the remaining part of a breadth-first search, from the sizes of its levels. "Growth" is the size of a
+ * level divided by the size of the level before.
+ *
+ * In a finite state space the level sizes form a bell, and the logarithm of the growth falls about linearly. A line
+ * through the last logarithms, with a slope that is steeper or flatter by two standard errors, gives the lowest and the
+ * highest estimate. If even the flatter line does not fall, there is no estimate.
+ *
+ * Counters give levels whose size is a power of the depth. Their growth slows, too, although the space may be infinite:
+ * the logarithm falls like 1/depth. So there is no estimate until it falls clearly faster.
+ * @param levelStarts number of the first state of each level
+ * @param size number of states found so far, including those of the level after the last one
+ * @param statesPerSecond number of new states in a second; 0 if unknown
+ */
+export function estimateOf(
+  levelStarts: readonly number[],
+  size: number,
+  statesPerSecond: number,
+): Estimate | undefined {
+  const sizes = levelStarts.slice(1).map((start, level) => start - levelStarts[level])
+  const last = sizes.length
+  const known = sizes.slice(-observed - 1).filter((level) => level >= tooSmall)
+  if (known.length < 2) return undefined
+  const logs = known.slice(1).map((level, index) => Math.log(level / known[index]))
+  const now = logs[logs.length - 1]
+  const growth = Math.exp(now)
+  if (logs.length < fewest) return { growth }
+  const { slope, error, mean } = lineThrough(logs)
+  const depth = last - logs.length / 2
+  if (growth >= 1 && slope + 2 * error > (-clearly * mean) / depth) return { growth }
+  const steep = left(known[known.length - 1], now, slope - 2 * error)
+  const flat = left(
+    known[known.length - 1],
+    now,
+    Math.min(slope + 2 * error, growth < 1 ? 0 : Number.POSITIVE_INFINITY),
+  )
+  if (steep === undefined || flat === undefined) return { growth }
+  // Number of states that are already found after the last complete level.
+  const found = size - levelStarts[last]
+  const states: Range = [Math.max(0, steep - found), Math.max(0, flat - found)]
+  if (statesPerSecond <= 0) return { growth, states }
+  return { growth, states, seconds: [states[0] / statesPerSecond, states[1] / statesPerSecond] }
+}
+
+/**
+ * Number of states in all levels to come; `undefined` if the levels do not shrink.
+ *
+ * @param level size of the last level
+ * @param log logarithm of the growth to the last level
+ * @param slope change of the logarithm from one level to the next
+ */
+function left(level: number, log: number, slope: number): number | undefined {
+  if (slope > 0 || (slope === 0 && log >= 0)) return undefined
+  let sum = 0
+  let size = level
+  let growth = log
+  while (size >= 1) {
+    growth += slope
+    size *= Math.exp(growth)
+    sum += size
+    if (sum > beyond) return undefined
+  }
+  return sum
+}
+
+/** Line through equally spaced values by least squares. `error` is the standard error of the slope. */
+function lineThrough(values: readonly number[]): { slope: number; error: number; mean: number } {
+  const count = values.length
+  const middle = (count - 1) / 2
+  const mean = values.reduce((sum, value) => sum + value, 0) / count
+  const spread = values.reduce((sum, _, index) => sum + (index - middle) ** 2, 0)
+  const slope = values.reduce((sum, value, index) => sum + (index - middle) * (value - mean), 0) / spread
+  const rest = values.reduce((sum, value, index) => sum + (value - mean - slope * (index - middle)) ** 2, 0)
+  return { slope, error: Math.sqrt(rest / Math.max(1, count - 2) / spread), mean }
+}

@@ -1,0 +1,72 @@
+/**
+ * Random numbers from a seed, equal on every machine (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public
+ * domain).
+ */
+import { imul, mix } from '../interning/index.js'
+
+export class Random {
+  readonly #state = new Uint32Array(4)
+
+  /**
+   * @param seed a whole number
+   * @param label name of the sequence; sequences of different labels are independent
+   */
+  constructor(seed: number, label = '') {
+    // SplitMix32 gives very different states to neighbouring seeds.
+    let x = seed >>> 0
+    for (let i = 0; i < 4; i++) {
+      x = (x + 0x9e3779b9) >>> 0
+      let z = x
+      z = imul(z ^ (z >>> 16), 0x85ebca6b)
+      z = imul(z ^ (z >>> 13), 0xc2b2ae35)
+      this.#state[i] = z ^ (z >>> 16)
+    }
+    // The upper half of a large seed, and the label.
+    const rest = Math.floor(seed / 2 ** 32) | 0
+    if (rest === 0 && label === '') return
+    let hash = mix(rest ^ 0x5bd1e995)
+    for (let i = 0; i < label.length; i++) hash = mix(imul(hash, 31) + label.charCodeAt(i))
+    // Mixed once more, because the generator turns states that differ in a fixed pattern into numbers that depend on
+    // each other.
+    for (let i = 0; i < 4; i++) this.#state[i] = mix(this.#state[i] ^ mix(hash + imul(i + 1, 0x9e3779b9)))
+  }
+
+  /** Returns a whole number from 0 to `bound` - 1. @param bound 1 to 2^32 */
+  below(bound: number): number {
+    // Values from the largest multiple of `bound` on are skipped, because they would make small results more probable.
+    for (;;) {
+      const value = this.#next()
+      if (value < 2 ** 32 - bound || value < 2 ** 32 - (2 ** 32 % bound)) return value % bound
+    }
+  }
+
+  /** Returns a multiple of 2^-53 that is at least 0 and less than 1. */
+  unit(): number {
+    const high = this.#next() >>> 5
+    return (high * 67108864 + (this.#next() >>> 6)) / 9007199254740992
+  }
+
+  /** Returns the numbers from 0 to `count` - 1 in random order. */
+  shuffled(count: number): number[] {
+    const all = Array.from({ length: count }, (_, index) => index)
+    for (let i = count - 1; i > 0; i--) {
+      const j = this.below(i + 1)
+      ;[all[i], all[j]] = [all[j], all[i]]
+    }
+    return all
+  }
+
+  #next(): number {
+    const s = this.#state
+    const product = imul(s[1], 5)
+    const result = imul((product << 7) | (product >>> 25), 9) >>> 0
+    const shifted = s[1] << 9
+    s[2] ^= s[0]
+    s[3] ^= s[1]
+    s[1] ^= s[2]
+    s[0] ^= s[3]
+    s[2] ^= shifted
+    s[3] = (s[3] << 11) | (s[3] >>> 21)
+    return result
+  }
+}

@@ -1,0 +1,359 @@
+/** Runs a search: in slices, with progress reports and checkpoints, until no states are left or a limit is met. */
+
+import os from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { traitsOf } from '../../common/wire/propertyKinds.js'
+import type { CheckProgress } from '../../common/wire/report.js'
+import {
+  type ForgottenOrders,
+  inTask,
+  now,
+  pause,
+  pure,
+  type SliceRunner,
+  Slices,
+  slice,
+  TimedOut,
+  unlimited,
+} from '../confinement/index.js'
+import { Model, withCodeOf } from '../semantics/index.js'
+import { searchOf } from './assemble.js'
+import { CallLoops } from './callLoops.js'
+import { Checkpoint } from './checkpoint/checkpoint.js'
+import { isOutOfMemory } from './core/coreMemory.js'
+import { assertPrepared, assertPreparedFor } from './incidents.js'
+import { Liveness } from './liveness/liveness.js'
+import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, worthThreads } from './options.js'
+import { isUnlimited } from './optionTable.js'
+import { type Plan, planOf, type SearchOptions } from './plan.js'
+import { type Advisor, Progress } from './progress.js'
+import { NextRound } from './reductions/macroSteps/task.js'
+import { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
+import type { Search } from './search.js'
+import { collectGarbage } from './storage/tableStore.js'
+
+const processors = os.availableParallelism()
+
+/** Interval between progress reports while a checkpoint is being written, in milliseconds. */
+const savingIntervalMs = 100
+
+export class SearchRunner {
+  readonly progress: Progress
+  checkpoint: Checkpoint | undefined
+  search: Search
+  /** Has a pause ended the search? Then only its findings are of interest. */
+  isSuperseded = false
+  /** Time that this check has taken to verify its checkpoint. */
+  resumingSeconds = 0
+  #isPaused = false
+  /** Wall time of the search before this check; `undefined` if it does not continue from a checkpoint. */
+  #earlierSeconds: number | undefined
+  /** Values of {@link seconds} when the search resumed, and when it was last saved. */
+  #resumedAt = 0
+  #savedAt = 0
+  /** Has the search come further than its checkpoint, and are its tables intact? */
+  #isWorthSaving = false
+  /** `undefined` unless the check may begin again, in order to reuse the numbers of calls. */
+  #callLoops: CallLoops | undefined
+
+  /** @param started moment at which the check began */
+  private constructor(
+    model: Model,
+    readonly plan: Plan,
+    readonly options: SearchOptions,
+    readonly started: number,
+    advisor: Advisor | undefined,
+    readonly runSlice: SliceRunner,
+  ) {
+    this.search = searchOf(model, options, plan)
+    const mayReuseCalls =
+      !this.search.sampled &&
+      !plan.partialOrder &&
+      !plan.messageSets &&
+      !plan.macroSteps &&
+      !options.askedFor?.partialOrder
+    if (mayReuseCalls && !model.callNumbers) this.#callLoops = new CallLoops()
+    if (plan.disk === 'at once') for (const _ of this.search.compact('asked'));
+    this.checkpoint = options.checkpoint === undefined ? undefined : new Checkpoint(this.search, options)
+    this.progress = new Progress(options.progress, advisor)
+  }
+
+  /**
+   * Begins at the initial state, or where a checkpoint ends.
+   *
+   * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
+   * @param datesMatter see {@link DatesMatter}
+   * @param started moment at which the check began
+   * @param runSlice if it times out, the search is lost: nothing may read its tables
+   */
+  static async begin(
+    protocol: Protocol,
+    options: SearchOptions,
+    forgotten: ForgottenOrders | undefined,
+    datesMatter: boolean,
+    started: number,
+    advisor?: Advisor,
+    runSlice = unlimited,
+  ): Promise<SearchRunner> {
+    const searched = options.milestones ? withCodeOf(protocol, options.milestones) : protocol
+    const model = pure(() => new Model(searched, undefined, forgotten))
+    model.datesMatter = datesMatter
+    const runner = await inTask(() =>
+      pure(() => new SearchRunner(model, planOf(model, options), options, started, advisor, runSlice)),
+    )
+    runner.#earlierSeconds = await runner.checkpoint?.load().catch((error) => {
+      runner.close()
+      throw error
+    })
+    return runner
+  }
+
+  /** Wall time of the whole search, earlier checks included. In seconds. */
+  get seconds(): number {
+    return this.ownSeconds + (this.#earlierSeconds ?? 0)
+  }
+
+  /** Wall time of this check, in seconds. */
+  get ownSeconds(): number {
+    return (now() - this.started) / 1000
+  }
+
+  /**
+   * Explores until no states are left or a limit is met. If memory runs out, goes on with fingerprints. If a limit
+   * is met, the checkpoint is written before this ends.
+   *
+   * @param pauseAbove see {@link Search.pauseAbove}. A pause is at the same place for any number of threads.
+   * @returns the limit; `undefined` if no states are left; after `paused`, call this again or {@link supersede}
+   */
+  async run(pauseAbove = Number.POSITIVE_INFINITY): Promise<Ended | 'paused' | undefined> {
+    const start = this.#isPaused ? this.#betweenSlices() : this.#resume()
+    this.#isPaused = false
+    try {
+      const ended = (await start) ?? (await this.#exploreAll(pauseAbove))
+      this.#isPaused = ended === 'paused'
+      return ended === 'paused' ? ended : ended && (await this.#endEarly(ended))
+    } catch (error) {
+      // The check now fails or restarts without the reduction, so the reduced search's checkpoint is useless.
+      if (error instanceof SavesTooLittle || error instanceof ReductionRefused) await this.checkpoint?.remove()
+      throw error
+    } finally {
+      if (!this.#isPaused) this.search.expander.stopThreads?.()
+    }
+  }
+
+  /** Ends a paused search, as if it were interrupted. */
+  supersede(): Promise<Ended> {
+    this.isSuperseded = true
+    this.search.expander.stopThreads?.()
+    return this.#endEarly('cancelled')
+  }
+
+  async #endEarly(ended: Ended): Promise<Ended> {
+    if (this.search.error) throw this.search.error
+    if (ended === 'cancelled') this.progress.reportInterrupt(this.search)
+    await this.save()
+    return ended
+  }
+
+  /** Writes the checkpoint, if there is one. Reports progress meanwhile, so that the kernel does not look stuck. */
+  async save(): Promise<void> {
+    if (!this.checkpoint || !this.#isWorthSaving) return
+    this.#isWorthSaving = false
+    this.#savedAt = this.seconds
+    const written = this.checkpoint.write(this.seconds).then(() => true)
+    while (!(await Promise.race([written, sleep(savingIntervalMs, false, { ref: false })])))
+      this.progress.report(this.search, () => ({ doing: 'saving' }))
+  }
+
+  /**
+   * Does work that follows the search, in slices.
+   *
+   * @param stage name of the work in progress reports
+   * @returns the limit that ended the work; `undefined` if it was completed
+   */
+  async complete<T>(
+    work: Iterator<T, void>,
+    stage: (lastYielded: T | undefined) => CheckProgress['stage'],
+    isOver = () => false,
+    runSlice = this.runSlice,
+  ): Promise<'seconds' | 'cancelled' | undefined> {
+    let ended: 'seconds' | 'cancelled' | undefined
+    let last: IteratorResult<T, void> | undefined
+    const untilEnded = function* () {
+      for (; !ended; yield) {
+        last = work.next()
+        if (last.done) return
+      }
+    }
+    const slices = new Slices(() => {
+      if (isOver()) ended = 'seconds'
+      else if (this.options.signal?.aborted) ended = 'cancelled'
+      else this.progress.report(this.search, () => stage(last?.value as T))
+    }, runSlice)
+    await slices.run(untilEnded())
+    return ended
+  }
+
+  /** Stops the threads, and removes the temporary files. @returns the housekeeping that has failed, one sentence each */
+  close(): string[] {
+    const { files } = this.search.store
+    this.search.expander.stopThreads?.()
+    files.close()
+    return [...(this.checkpoint?.warnings ?? []), ...files.folder.warnings]
+  }
+
+  /** Must even the work that follows the search end? */
+  get isGraceOver(): boolean {
+    const limit = secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY
+    return this.#usedSeconds >= limit + graceAfter(limit)
+  }
+
+  /** The time that counts towards the limit. */
+  get #usedSeconds(): number {
+    return this.seconds - this.#resumedAt + (this.options.spentSeconds ?? 0)
+  }
+
+  /**
+   * Judging liveness, or finding every failure, takes about as long as the search, and needs the time that it leaves.
+   * But a search that is past its widest level may still end in time, and so decide the other properties.
+   */
+  get #isTimeUp(): boolean {
+    const { search, options } = this
+    const limit = secondsOf(search, options) ?? Number.POSITIVE_INFINITY
+    if (this.#usedSeconds >= limit) return true
+    const spent = options.spentSeconds ?? 0
+    if (this.#usedSeconds - spent < (limit + graceAfter(limit) - spent) / 2) return false
+    const [first, second, third] = search.levelEnds.slice(-3)
+    const isNarrowing = third - second < second - first
+    const seeksFailures = options.everyFailure === true && search.findings.length > 0
+    return !isNarrowing && (seeksFailures || new Liveness(search).isNeeded)
+  }
+
+  get #hasViolation(): boolean {
+    const { findings, violatedOnPaths, model } = this.search
+    if (violatedOnPaths.size > 0) return true
+    return findings.some(({ property }) => !traitsOf(model.protocol.properties[property].kind).isGoal)
+  }
+
+  get #isMemoryFull(): boolean {
+    return this.search.store.isFull || this.search.bytes > (this.options.memory ?? defaultMemory)
+  }
+
+  /** Judges the states of a checkpoint again. That does not count towards the time limit. */
+  async #resume(): Promise<Ended | undefined> {
+    const { search, checkpoint, options } = this
+    if (!checkpoint || this.#earlierSeconds === undefined) return undefined
+    if (search.states.size > worthThreads.states) search.expander.startThreads?.(options.threads ?? processors)
+    const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
+    // The work of an earlier release is kept.
+    if (checkpoint.hasNumberedIds && this.#callLoops?.areFoundIn(search)) this.#callLoops = undefined
+    this.resumingSeconds = this.ownSeconds
+    this.#resumedAt = this.#savedAt = this.seconds
+    return ended
+  }
+
+  #startOver(): void {
+    this.close()
+    this.search = pure(() =>
+      searchOf(new Model(this.search.model.protocol, this.search.model), this.options, this.plan),
+    )
+  }
+
+  #replaceCheckpoint({ file, orderRead, shortHorizon }: Checkpoint): void {
+    this.#startOver()
+    if (this.plan.disk === 'at once') pure(() => [...this.search.compact('asked')])
+    this.checkpoint = pure(() => new Checkpoint(this.search, this.options))
+    this.checkpoint.orderRead = orderRead
+    this.checkpoint.shortHorizon = shortHorizon
+    this.checkpoint.warnings.add(
+      `The checkpoint "${file}" is of a release that generated other ids, which led to other states. The search began again.`,
+    )
+  }
+
+  async #exploreAll(pauseAbove: number): Promise<Ended | 'paused' | undefined> {
+    const { checkpoint } = this
+    if (checkpoint?.isOutdated) await inTask(() => this.#replaceCheckpoint(checkpoint))
+    this.search.pauseAbove = pauseAbove
+    const ended = await this.#explore()
+    if (ended === 'next round') {
+      this.close()
+      this.search = await inTask(() => pure(() => searchOf(this.search.model, this.options, this.plan)))
+      return this.#exploreAll(pauseAbove)
+    }
+    if (ended !== 'exhausted') return ended
+    if (this.search.error) throw this.search.error
+    this.#isWorthSaving = false
+    if (this.plan.disk === 'never' || !this.search.store.isIndexed) return 'memory'
+    // The tables may be incomplete, so the search starts over, with its states on disk.
+    await inTask(() => this.#startOver())
+    pure(() => [...this.search.compact('restart')])
+    collectGarbage()
+    return this.#exploreAll(pauseAbove)
+  }
+
+  /** Moves states to disk, if the plan allows it. @returns the limit that ends the search; `undefined` if there is room */
+  async #makeRoom(): Promise<Ended | undefined> {
+    const { store } = this.search
+    if (!store.isIndexed) store.spill()
+    else if (this.plan.disk !== 'never' && store.files.folder.isUsable) {
+      const cut = await this.complete(
+        this.search.compact('full'),
+        (share = 0) => ({ doing: 'storing', share }),
+        () => this.#isTimeUp,
+      )
+      if (cut) return cut
+    }
+    return this.#isMemoryFull ? 'memory' : undefined
+  }
+
+  /** @returns `exhausted` if an allocation has failed */
+  async #explore(): Promise<Ended | 'paused' | 'exhausted' | 'next round' | undefined> {
+    const { search, options } = this
+    for (;;) {
+      this.#isWorthSaving = true
+      try {
+        // After a slice that left the search inconsistent, the next one ends as soon as it is consistent. Otherwise it
+        // might never be so between two slices.
+        const explore = () => search.run(now, now() + slice, !search.isConsistent)
+        const hasEnded = await inTask(() => pure(() => this.runSlice(explore)))
+        assertPrepared(search.model)
+        if (this.#callLoops?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['manyCalls'])
+        if (hasEnded) return undefined
+        const cut = search.isConsistent && this.#isMemoryFull && (await this.#makeRoom())
+        if (cut) return cut
+      } catch (error) {
+        if (isOutOfMemory(error)) return 'exhausted'
+        if (error instanceof NextRound) return 'next round'
+        if (error instanceof TimedOut) throw error
+        // Restart for a new incident first: the error may lie beyond the bound on children, or an unhandled error.
+        if (error instanceof ProtocolError) assertPrepared(search.model)
+        throw error
+      }
+      if (options.untilViolation && search.isConsistent && this.#hasViolation) return 'cancelled'
+      const ended = search.isPaused ? 'paused' : await this.#betweenSlices()
+      if (ended) return ended
+    }
+  }
+
+  /** Starts threads, saves and reports as needed. @returns the limit that ends the search, if one is met */
+  async #betweenSlices(): Promise<Ended | undefined> {
+    const { search, options, checkpoint, progress } = this
+    const { signal, threads = processors } = options
+    const { isConsistent } = search
+    if (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)
+      search.expander.startThreads?.(threads)
+    if (isConsistent && this.#isTimeUp) return 'seconds'
+    const isOverdue = this.seconds - this.#resumedAt >= endlessSeconds && isUnlimited(search, options)
+    if (isConsistent && isOverdue && (await inTask(() => progress.advisor?.findGrowth(search)))) return 'endless'
+    await pause()
+    // A checkpoint cannot hold a deferred error.
+    const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
+    if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
+    // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.
+    if (signal?.aborted && (isConsistent || !(checkpoint || search.findings.length))) return 'cancelled'
+    const isProving = options.messageSets?.isProving
+    await inTask(() => progress.report(search, isProving ? () => ({ doing: 'proving' }) : undefined))
+    return undefined
+  }
+}

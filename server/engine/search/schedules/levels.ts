@@ -1,0 +1,102 @@
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { TimedOut } from '../../confinement/index.js'
+import type { Counts, Schedule } from '../parts.js'
+import type { Search } from '../search.js'
+import { workPerSlice } from './slices.js'
+
+/** Number of states that are expanded before the clock is read again. */
+const usualStride = 256
+/** With more renamings than this, the stride is shorter: a state may need an evaluation of a predicate for each. */
+const fewRenamings = 120
+
+/** Breadth-first order: level by level, so that counterexamples are the shortest. */
+export class Levels implements Schedule {
+  readonly kind = 'levels'
+  /** The current level; the initial states are level 1. */
+  level = 0
+  levelEnds: number[] = []
+  levelCounts: Counts | undefined
+  deferredError: ProtocolError | undefined
+  readonly #stride: number
+
+  constructor(readonly search: Search) {
+    const renamings = Math.max(fewRenamings, search.reductions?.symmetry?.renamings ?? 0)
+    this.#stride = workPerSlice(search, Math.ceil((usualStride * fewRenamings) / renamings))
+  }
+
+  get depth(): number {
+    return this.level + (this.search.states.size > this.#end ? 1 : 0)
+  }
+
+  get queue(): number {
+    return this.search.states.size - this.search.expander.cursor
+  }
+
+  get work(): number | undefined {
+    return this.search.reducers.find(({ work }) => work !== undefined)?.work
+  }
+
+  get isAtDepthLimit(): boolean {
+    return this.level >= (this.search.limits.depth ?? Number.POSITIVE_INFINITY)
+  }
+
+  get #end(): number {
+    return this.levelEnds.at(-1) ?? 0
+  }
+
+  advance(): void {
+    const { search, deferredError } = this
+    const { expander, reducers } = search
+    if (expander.cursor === this.#end) {
+      if (deferredError) throw deferredError
+      this.level++
+      this.levelEnds.push(search.states.size)
+      this.levelCounts = search.countsNow()
+      if (search.isPaused) return
+    }
+    const to = Math.min(expander.cursor + (deferredError ? 1 : this.#stride), this.#end)
+    try {
+      if (this.isAtDepthLimit) this.#probe(to)
+      else if (!reducers.some((each) => each.advance?.(to))) expander.advance(to, deferredError ? to : this.#end)
+    } catch (error) {
+      this.#defer(error)
+    }
+    if (expander.cursor !== this.#end || search.stopped) return
+    search.stopIfDecided()
+    for (const each of reducers) each.afterLevel?.()
+  }
+
+  /**
+   * Keeps the error of a machine or predicate until the end of the level. Another state of the level may decide all
+   * properties, and which of the two comes first depends on the threads. So the rest is expanded one state at a time.
+   */
+  #defer(error: unknown): void {
+    if (!(error instanceof ProtocolError) || error instanceof TimedOut || this.search.complete) throw error
+    // The first error comes from a batch of states, which is expanded again. Later ones come from a single state.
+    if (this.deferredError) this.search.expander.cursor++
+    if (!this.deferredError || error.message < this.deferredError.message) this.deferredError = error
+  }
+
+  /** Counts the states at the depth limit that have successors, and judges those that are stuck. */
+  #probe(to: number): void {
+    const { search } = this
+    const { expander, successors } = search
+    search.factsAtDepthLimit ??= search.stepFacts
+    for (; expander.cursor < to; expander.cursor++) {
+      search.load(expander.cursor)
+      let isCut = false
+      successors.expand({
+        successor: () => {
+          isCut = true
+          return !successors.progress
+        },
+      })
+      if (isCut) search.cutByDepth++
+      if (successors.progress) continue
+      search.load(expander.cursor)
+      for (const each of search.reducers) each.verifyState?.(successors, expander.cursor)
+      search.judgeStuck(expander.cursor)
+      if (search.stopped) return
+    }
+  }
+}

@@ -1,0 +1,364 @@
+import type { ProtocolError } from '../../../protocols/model/index.js'
+import type { ReductionReport, StorageReport } from '../../common/wire/report.js'
+import { workDone } from '../../common/wire/workDone.js'
+import { type Finding, JudgedStates, propertyOf } from '../properties/index.js'
+import {
+  type CodedAction,
+  copyInto,
+  copyOf,
+  type States,
+  type StateVectors,
+  type Successors,
+  type VectorPair,
+  type Vectors,
+  type Views,
+} from '../semantics/index.js'
+import { Border } from './bounds/border.js'
+import { runOf, runThroughOrbits } from './contentRuns/runs.js'
+import type { Limits } from './limits.js'
+import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore, StoredPath } from './parts.js'
+import { type StepFacts, stepFactsOf } from './stepFacts.js'
+import { fingerprintBits, missProbability } from './storage/fingerprints.js'
+import { pairOf, pathTo } from './vectorPairs.js'
+
+/** What a search is made of. Parts that work for the search are created by it, in this order. */
+export interface Parts<Store, E, S> {
+  readonly store: Store
+  /** Makes the views of states that properties read. */
+  readonly views?: Views
+  expander(search: Search): E
+  reductions(search: Search, expander: E): readonly Reduction[]
+  schedule(search: Search, expander: E): S
+  /** Chooses the run to show for a finding, after the search. Yields often. Default: the run by which it was found. */
+  chooseRun?(search: Search, finding: Finding): Generator<void, ShownRun | undefined>
+}
+
+/** How far a search has come. */
+export interface SearchResult {
+  /** If the search has `endedInLevel`, only complete levels count. */
+  readonly counts: Counts
+  readonly levelEnds: readonly number[]
+  /** Number of states that are not expanded. */
+  readonly queue: number
+  readonly bytes: number
+  /** Did the search stop mid-level, because all properties were decided? How far it got depends on thread timing. */
+  readonly endedInLevel: boolean
+  /** Fault budgets that any state has drawn on, as values of `slot`. Only a search on many machines sets it. */
+  readonly spent?: ReadonlySet<number>
+}
+
+/** A search of a state space. It keeps the limits, counts and findings; its parts do the rest. */
+export class Search<
+  Store extends StateStore = StateStore,
+  E extends Expander = Expander,
+  S extends Schedule = Schedule,
+> extends JudgedStates {
+  readonly store: Store
+  readonly expander: E
+  readonly reducers: readonly Reduction[]
+  readonly schedule: S
+  readonly border = new Border(this.model)
+  /** The liveness properties that were found violated during the search. */
+  readonly violatedOnPaths = new Set<string>()
+  generated = 0
+  /** Number of successors outside `within`. */
+  outside = 0
+  /** Is an initial state outside `within`? */
+  hasStartOutside = false
+  /** Number of states at the depth limit that have successors. */
+  cutByDepth = 0
+  cutByInFlight = 0
+  /** Did the state limit stop the search? */
+  cutByStates = false
+  stopped = false
+  /** The search pauses before the first level that begins with more states than this. */
+  pauseAbove = Number.POSITIVE_INFINITY
+  /** {@link stepFacts} before the level at the depth limit, whose computed steps depend on message numbering. */
+  factsAtDepthLimit: StepFacts | undefined
+  /** The result of a search on many machines, if this one only holds the runs to its findings. */
+  distributedResult: SearchResult | undefined
+  /** Number of states when the store became compact; `asked` if the options demand fingerprints. */
+  #exactUntil: number | 'asked' = 0
+  readonly #chooseRun: Parts<Store, E, S>['chooseRun']
+  readonly #before: VectorPair
+
+  /** Stores and judges the initial states. @param complete `true` to continue after all properties are decided */
+  constructor(
+    successors: Successors,
+    readonly limits: Limits,
+    readonly complete: boolean,
+    parts: Parts<Store, E, S>,
+  ) {
+    super(successors.model, successors, parts.views)
+    workDone.searches++
+    this.#before = copyOf(successors)
+    this.#chooseRun = parts.chooseRun
+    this.store = parts.store
+    this.expander = parts.expander(this)
+    this.reducers = parts.reductions(this, this.expander)
+    this.store.onRenumber = () => {
+      this.judge.forget()
+      this.border.forget()
+      for (const each of this.reducers) each.forgetConfigurations?.()
+    }
+    this.#addInitialStates()
+    this.stopIfDecided()
+    this.schedule = parts.schedule(this, this.expander)
+    for (const part of [this.expander, ...this.reducers]) part.begin?.()
+  }
+
+  get configurations(): Vectors {
+    return this.store.configurations
+  }
+
+  get states(): States {
+    return this.store
+  }
+
+  get bytes(): number {
+    return this.reducers.reduce((sum, { bytes = 0 }) => sum + bytes, this.store.bytes + this.model.bytes)
+  }
+
+  /** For each level, the number after its last state. Empty unless the search is breadth-first. */
+  get levelEnds(): readonly number[] {
+    return this.schedule.levelEnds ?? []
+  }
+
+  get sampled(): boolean {
+    return this.schedule.kind === 'sample'
+  }
+
+  /** Is the run to a finding a shortest one? */
+  get shortest(): boolean {
+    return (
+      this.schedule.kind === 'levels' && !this.reductions?.partialOrder && !this.reductions?.macroSteps && !this.storage
+    )
+  }
+
+  /** Does a stored state also stand for its copies with shifted times or terms? See {@link Reduction.shiftsNumbers}. */
+  get isRelative(): boolean {
+    return this.reducers.some(({ shiftsNumbers }) => shiftsNumbers)
+  }
+
+  /** Report on the symmetry and partial-order reductions in use; `undefined` if there is neither. */
+  get reductions(): ReductionReport | undefined {
+    const reports = this.reducers.flatMap(({ report }) => report ?? [])
+    return reports.length > 0 ? Object.assign({}, ...reports.reverse()) : undefined
+  }
+
+  /** Report on the storage of states as fingerprints; `undefined` if they are stored exactly. */
+  get storage(): StorageReport | undefined {
+    const { store, states } = this
+    const exactUntil = this.#exactUntil
+    if (exactUntil !== 'asked' && !store.mayMiss) return undefined
+    return {
+      kind: 'fingerprints',
+      bits: fingerprintBits,
+      bytesPerState: store.fingerprintBytes / states.size,
+      diskBytes: store.files.mostBytes,
+      missProbability: missProbability(states.size),
+      ...(exactUntil !== 'asked' && { exactUntil }),
+    }
+  }
+
+  /** Can the search be read and saved? If not, a few more calls of {@link run} get it there. */
+  get isConsistent(): boolean {
+    return this.expander.isConsistent && !this.reducers.some(({ isBusy }) => isBusy)
+  }
+
+  get isPaused(): boolean {
+    return (this.schedule.work ?? this.levelEnds.at(-1) ?? 0) > this.pauseAbove && this.isConsistent
+  }
+
+  /** Are all states expanded? */
+  get done(): boolean {
+    return !this.sampled && (this.distributedResult ?? this.schedule).queue === 0
+  }
+
+  /** The deferred error of a machine or predicate, unless its level has decided all properties. */
+  get error(): ProtocolError | undefined {
+    return this.stopped && !this.cutByStates ? undefined : this.schedule.deferredError
+  }
+
+  get result(): SearchResult {
+    const { levelEnds, bytes, schedule } = this
+    const whole = this.stopped && !this.cutByStates ? schedule.levelCounts : undefined
+    const counts = whole ?? this.countsNow()
+    return this.distributedResult ?? { counts, levelEnds, queue: schedule.queue, bytes, endedInLevel: counts === whole }
+  }
+
+  get stepFacts(): StepFacts {
+    return this.factsAtDepthLimit ?? stepFactsOf(this.model)
+  }
+
+  countsNow(): Counts {
+    const { states, generated, schedule, outside, cutByDepth, cutByInFlight, configurations, model } = this
+    return {
+      ...{ distinct: states.size, generated, depth: schedule.depth, outside, cutByDepth, cutByInFlight },
+      ...{ configurations: configurations.size, localSteps: model.localStates.computed },
+    }
+  }
+
+  /**
+   * Expands states until none is left, the search stops or pauses, or the clock passes `until`.
+   *
+   * @param untilConsistent `true` to return as soon as {@link isConsistent}
+   * @returns `true` if the search has ended
+   * @throws ProtocolError if a machine or predicate fails, or if a reduction is refused
+   */
+  run(now: () => number, until: number, untilConsistent = false): boolean {
+    const { generated } = this
+    try {
+      while (!this.stopped && !this.done && !this.isPaused) {
+        this.schedule.advance()
+        if (now() >= until || (untilConsistent && this.isConsistent)) break
+      }
+      if (this.schedule.deferredError && (this.done || this.cutByStates)) throw this.schedule.deferredError
+      return this.stopped || this.done
+    } finally {
+      workDone.successors += this.generated - generated
+      for (const each of this.reducers) each.verifySlice?.(this.schedule.depth)
+    }
+  }
+
+  /**
+   * Moves the states to disk; see {@link StateStore.compact}.
+   * @param why `restart`: an earlier search has run out of memory
+   */
+  compact(why: 'asked' | 'full' | 'restart'): Generator<number, void> {
+    this.#exactUntil = why === 'asked' ? why : why === 'full' ? this.states.size : 0
+    return this.store.compact(why === 'full')
+  }
+
+  /** Replaces the findings. Their properties are not judged any more. */
+  setFindings(findings: readonly Finding[]): void {
+    const known = this.findings.map(({ property }) => property)
+    this.judge.decide(findings.map(({ property }) => property).filter((property) => !known.includes(property)))
+    this.findings.splice(0, Number.POSITIVE_INFINITY, ...findings)
+  }
+
+  /** Notes a violation of a liveness property. The search stops if no other property is open. */
+  decideOnPaths(property: string): void {
+    this.violatedOnPaths.add(property)
+    this.judge.decide([property])
+    this.stopIfDecided()
+  }
+
+  stopIfDecided(): void {
+    if (!this.complete && this.judge.decided) this.stopped = true
+  }
+
+  override afterFinding(): void {
+    if (!this.reducers.some(({ finishesLevels }) => finishesLevels)) this.stopIfDecided()
+  }
+
+  /** Are all states with this configuration inside the bound? `undefined` if that depends on the network. */
+  admitsConfiguration(state: VectorPair, number: number): boolean | undefined {
+    const isInside = this.judge.insideWith(number, state.configuration, state.network)
+    if (isInside === false) this.border.judge(state, number)
+    return isInside
+  }
+
+  /** Is a state inside the bound, if that depends on its network? @param number of its configuration */
+  admitsNetwork(state: VectorPair, number: number): boolean {
+    const isInside = this.judge.inside(number, state.configuration, state.network)
+    this.border.noteRead(state, this.judge.insideByCount)
+    if (!isInside) this.border.judge(state, number)
+    return isInside
+  }
+
+  /** Does the state limit admit a new state? If not, stops the search. */
+  hasRoom(): boolean {
+    if (this.states.size < (this.limits.states ?? Number.POSITIVE_INFINITY)) return true
+    this.cutByStates = this.stopped = true
+    return false
+  }
+
+  /** The state to store for another one. */
+  representative(of: VectorPair = this.successors): VectorPair {
+    let state = of
+    for (const each of this.reducers) state = each.represent?.(state) ?? state
+    return state
+  }
+
+  /** Id of a successor of the loaded state; -1 if it is unknown, or if the step to it is cut. */
+  find(state: VectorPair = this.successors): number {
+    return this.model.relative?.gaps?.cuts(state) ? -1 : this.store.numberOf(state)
+  }
+
+  override load(state: number): void {
+    super.load(state)
+    this.model.relative?.gaps?.note(this.successors)
+  }
+
+  readState(state: number, locals: Int32Array, network: Int32Array): void {
+    this.store.read(state, locals, network)
+  }
+
+  numberOf(state: VectorPair): number {
+    return this.store.numberOf(state)
+  }
+
+  /** @param after the successor itself, not its representative */
+  override judgeStepTo(state: number, action: CodedAction, after: StateVectors): boolean {
+    let isSettled = true
+    for (const each of this.reducers) {
+      if (!each.verifyStep) continue
+      this.readState(state, this.#before.configuration, this.#before.network)
+      if (!each.verifyStep(this.#before, action, { configuration: after.locals, network: after.network }))
+        isSettled = false
+    }
+    return super.judgeStepTo(state, action, after) && isSettled
+  }
+
+  /** The run by which the search has reached a finding. */
+  runTo(finding: Finding): ShownRun {
+    const unfolding = [this.expander, ...this.reducers].find(({ runTo }) => runTo)
+    if (unfolding) return unfolding.runTo!(finding)
+    const symmetry = this.reducers.find(({ orbitOf }) => orbitOf)
+    if (!symmetry && this.store.isIndexed) return { run: this, finding }
+    const states = pathTo(this.states, finding.state).map((state) => pairOf(this, state))
+    if (!symmetry) return runOf(this, states, finding)
+    const orbits = states.map((state) => symmetry.orbitOf!(state))
+    return runThroughOrbits(this, orbits, finding, this.schedule.deferredError)
+  }
+
+  /** A violating path as it is shown. See {@link Reduction.realPathOf}. */
+  shownPath<Path extends StoredPath>(property: string, path: Path): Path | undefined {
+    const unfolding = this.reducers.find(({ realPathOf }) => realPathOf)
+    if (!unfolding) return path
+    const real = unfolding.realPathOf!(property, path)
+    return real && { ...path, ...real }
+  }
+
+  /** Chooses the run to show for a finding, after the search. See {@link Parts.chooseRun}. */
+  *chooseRun(finding: Finding): Generator<void, ShownRun | undefined> {
+    return this.#chooseRun && (yield* this.#chooseRun(this, finding))
+  }
+
+  /** Level, from 0, of the state whose expansion made a finding; -1 if an initial state decides the property by itself. */
+  lastLevelOf({ property, state, last }: Finding): number {
+    const isExpanded = last !== undefined || propertyOf(this.model.protocol, property)!.decidedBy === 'deadlock'
+    return pathTo(this.states, state).length - (isExpanded ? 1 : 2)
+  }
+
+  #addInitialStates(): void {
+    const { successors } = this
+    for (const inside of this.initialStates()) {
+      const configuration = inside ?? this.configurations.intern(successors.configuration)
+      this.generated++
+      if (!(this.admitsConfiguration(successors, configuration) ?? this.admitsNetwork(successors, configuration))) {
+        this.outside++
+        this.hasStartOutside = true
+        continue
+      }
+      for (const each of this.reducers) each.noteBound?.(successors, configuration)
+      copyInto(successors, this.representative())
+      if (this.find() >= 0) continue
+      if (!this.hasRoom()) return
+      this.store.add(successors)
+      this.judgeInitial(this.states.size - 1, this.configurations.intern(successors.configuration))
+      for (const each of this.reducers) each.noteProperties?.(successors)
+    }
+  }
+}

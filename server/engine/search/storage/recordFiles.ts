@@ -1,0 +1,179 @@
+import { closeSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { unguarded } from '../../confinement/index.js'
+import { markTemporary, tryToRemove } from './temporaryFiles.js'
+
+interface OpenFile {
+  readonly descriptor: number
+  readonly path: string
+  /** Size of the file, in bytes. */
+  bytes: number
+}
+
+export class RecordFiles {
+  /** Largest size of all files together, in bytes. Tests set a smaller one to see what happens when the disk is full. */
+  static roomBytes = Number.POSITIVE_INFINITY
+  /** Largest size that the files have had together, in bytes. */
+  mostBytes = 0
+  readonly folder = new TemporaryFolder()
+  readonly #files = new Map<number, OpenFile>()
+  #bytes = 0
+
+  /** Writes the record with an index. @returns `false` if the disk has no room */
+  write(file: number, index: number, record: Uint8Array): boolean {
+    const position = index * record.length
+    return this.folder.tryToWrite(() => {
+      const open = this.#open(file)
+      const more = Math.max(0, position + record.length - open.bytes)
+      if (this.#bytes + more > RecordFiles.roomBytes) throw new Error('no room is left')
+      // Loop on partial writes. If the disk is full, the next call throws the reason.
+      for (let at = 0; at < record.length; )
+        at += unguarded(() => writeSync(open.descriptor, record, at, record.length - at, position + at))
+      open.bytes += more
+      this.#bytes += more
+      this.mostBytes = Math.max(this.mostBytes, this.#bytes)
+    })
+  }
+
+  /** Reads the record with an index. @throws if it cannot be read */
+  read(file: number, index: number, record: Uint8Array): void {
+    const { descriptor, path } = this.#open(file)
+    if (readSync(descriptor, record, 0, record.length, index * record.length) < record.length)
+      throw new Error(`The temporary file "${path}" of the search is incomplete.`)
+  }
+
+  /** Removes all files except those in `kept`. */
+  keepOnly(kept: readonly number[]): void {
+    for (const [file, { descriptor, path, bytes }] of this.#files) {
+      if (kept.includes(file)) continue
+      // A network file system may report a failed write only now.
+      this.folder.tryToWrite(() => closeSync(descriptor))
+      // A file that stays is removed with the folder.
+      tryToRemove(path)
+      this.#files.delete(file)
+      this.#bytes -= bytes
+    }
+  }
+
+  /** Removes all files and their folder. */
+  close(): void {
+    this.keepOnly([])
+    this.folder.remove()
+  }
+
+  #open(file: number): OpenFile {
+    return getOrMake(this.#files, file, () => {
+      const path = this.folder.file(`records-${file}`)
+      return { descriptor: unguarded(() => openSync(path, 'w+')), path, bytes: 0 }
+    })
+  }
+}
+
+/** Temporary folder of a search, in the system's folder for temporary files. */
+class TemporaryFolder {
+  #created: { readonly path: string; readonly unmark: () => void } | undefined
+  #unwritten: string | undefined
+  #unremoved: string | undefined
+
+  /** Path of a file in the folder. The first call creates the folder. */
+  file(name: string): string {
+    return join(this.#path(), name)
+  }
+
+  /** Does the folder exist, or can it be created? */
+  get isUsable(): boolean {
+    return this.tryToWrite(() => this.#path())
+  }
+
+  /** Has a write failed? */
+  get isFull(): boolean {
+    return this.#unwritten !== undefined
+  }
+
+  /** What has failed, one sentence each. */
+  get warnings(): string[] {
+    return [this.#unwritten, this.#unremoved].filter((warning) => warning !== undefined)
+  }
+
+  /** @returns `false` if `write` throws */
+  tryToWrite(write: () => void): boolean {
+    try {
+      write()
+      return true
+    } catch (error) {
+      const { message } = error as Error
+      this.#unwritten ??= `States could not be moved to "${tmpdir()}", so they stayed in memory: ${message}.`
+      return false
+    }
+  }
+
+  /** Removes the folder and its files. */
+  remove(): void {
+    if (!this.#created) return
+    const { path, unmark } = this.#created
+    this.#created = undefined
+    const error = tryToRemove(path)
+    if (error) this.#unremoved = `The temporary folder "${path}" could not be removed: ${error.message}.`
+    unmark()
+  }
+
+  #path(): string {
+    if (!this.#created) {
+      const path = unguarded(() => mkdtempSync(join(tmpdir(), 'protocol-notebook-search-')))
+      this.#created = { path, unmark: markTemporary(path) }
+    }
+    return this.#created.path
+  }
+}
+
+const chunkWords = 1 << 12
+
+/** A growing list of 32-bit words in a temporary file. Chunks for which the disk has no room stay in memory. */
+export class Spool {
+  length = 0
+  readonly #inMemory = new Map<number, Int32Array>()
+  #tail = new Int32Array(chunkWords)
+  readonly #cached = { index: -1, words: new Int32Array(chunkWords) }
+
+  constructor(
+    readonly files: RecordFiles,
+    readonly file: number,
+  ) {}
+
+  get bytes(): number {
+    return 4 * chunkWords * (2 + this.#inMemory.size)
+  }
+
+  push(words: ArrayLike<number>): void {
+    for (let at = 0; at < words.length; at++) {
+      this.#tail[this.length++ % chunkWords] = words[at]
+      if (this.length % chunkWords > 0) continue
+      const index = this.length / chunkWords - 1
+      if (!this.files.write(this.file, index, new Uint8Array(this.#tail.buffer)))
+        this.#inMemory.set(index, this.#tail.slice())
+    }
+  }
+
+  /** @throws if the file cannot be read */
+  at(position: number): number {
+    return this.#chunk(Math.floor(position / chunkWords))[position % chunkWords]
+  }
+
+  /** All words. A piece is valid until the next one is asked for. */
+  *pieces(): Iterable<Int32Array> {
+    for (let at = 0; at < this.length; at += chunkWords)
+      yield this.#chunk(at / chunkWords).subarray(0, this.length - at)
+  }
+
+  #chunk(index: number): Int32Array {
+    const cached = this.#cached
+    if (index === cached.index) return cached.words
+    const words = (index + 1) * chunkWords > this.length ? this.#tail : this.#inMemory.get(index)
+    if (words) return words
+    this.files.read(this.file, index, new Uint8Array(cached.words.buffer))
+    cached.index = index
+    return cached.words
+  }
+}

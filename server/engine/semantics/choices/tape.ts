@@ -1,0 +1,126 @@
+/**
+ * The choices of one outcome of a step. A step runs several times: twice to find hidden state, in other orders of its
+ * collections, and with copies of its objects. The first run records its choices, and the others repeat them.
+ */
+
+import { ImpureError } from '../../confinement/values/purity.js'
+import { type Chooser, during, running } from '../../confinement/values/running.js'
+
+/** A call of `choose()` or `toss()`, and its result. */
+export interface Choice {
+  readonly options: readonly unknown[]
+  readonly index: number
+  /** True for a coin or a random number. The scheduler decides all other choices. */
+  readonly isChance?: true | undefined
+  readonly probability?: number | undefined
+}
+
+/**
+ * Returns the index of an option.
+ *
+ * @param probability see `drawnIndex`
+ * @param place number of earlier choices in the step
+ */
+export type Picker = (options: readonly unknown[], probability: number | undefined, place: number) => number
+
+/** A picker that replays `indices`, each modulo the number of options, and then always picks the first option. */
+export const pickerOf =
+  (indices: readonly number[] = []): Picker =>
+  ({ length }, _, place) =>
+    (indices[place] ?? 0) % length
+
+export const otherChoices =
+  'the same step made different choices when it ran again. A machine must depend only on its context and the event; ' +
+  'look for a variable outside of the machine that its guards or actions use.'
+
+export class Tape implements Chooser {
+  /** Largest number of choices that a run has made. */
+  used = 0
+  #place = 0
+  #runs = 0
+
+  /**
+   * @param picker decides the choices that are not on the tape yet
+   * @param choices choices with which the step begins. New ones are added.
+   */
+  constructor(
+    readonly picker: Picker,
+    readonly choices: Choice[] = [],
+  ) {}
+
+  /** Runs one outcome of a step. If `work` runs a machine several times, it calls {@link beginRun} before each run. */
+  play<T>(work: () => T): T {
+    return during('chooser', this, work)
+  }
+
+  rewind(): void {
+    this.#place = 0
+    this.#runs++
+  }
+
+  /** Begins the current run again. */
+  retry(): void {
+    this.#place = 0
+  }
+
+  /** Lets the next run append choices, like the first, because an earlier run may have been aborted. */
+  reopen(): void {
+    this.#runs = 0
+  }
+
+  choose(options: readonly unknown[], probability: number | undefined, isChance?: true): unknown {
+    const place = this.#place++
+    this.used = Math.max(this.used, this.#place)
+    if (place === this.choices.length && this.#runs <= 1) {
+      const index = this.picker(options, probability, place)
+      this.choices.push({ options, index, isChance, probability })
+      return options[index]
+    }
+    const first = this.choices[place] as Choice | undefined
+    if (first?.options.length !== options.length) throw new ImpureError(otherChoices)
+    // The same options in another order give the same outcomes, so a choice among them does not make the order matter.
+    return (isPermutation(options, first.options) ? first.options : options)[first.index]
+  }
+}
+
+function isPermutation(options: readonly unknown[], others: readonly unknown[]): boolean {
+  let same = 0
+  while (same < options.length && options[same] === others[same]) same++
+  if (same === options.length) return true
+  if (options.some((option) => typeof option === 'object')) return false
+  const [some, other] = [new Set(options), new Set(others)]
+  return some.size === other.size && options.every((option) => other.has(option))
+}
+
+/** Are choices being recorded or replayed, so that the machine may call `choose()`? */
+export const isOnTape = (): boolean => running.chooser instanceof Tape
+
+/** Rewinds to the first recorded choice. Call it before each run of a machine within a step. */
+export function beginRun(): void {
+  if (running.chooser instanceof Tape) running.chooser.rewind()
+}
+
+/** Like {@link beginRun}, after a run that was given up part-way. It has made the first choices of the next one. */
+export function retryRun(): void {
+  if (running.chooser instanceof Tape) running.chooser.retry()
+}
+
+/** Makes the next run count as the first one, because those so far were given up. */
+export function forgetRuns(): void {
+  if (running.chooser instanceof Tape) running.chooser.reopen()
+}
+
+/** Runs a variant of the current step with its choices so far, and records no further ones. */
+export function withSameChoices<T>(variant: () => T): T {
+  const { chooser } = running
+  return new Tape(pickerOf(), chooser instanceof Tape ? [...chooser.choices] : []).play(variant)
+}
+
+/** Returns a function that runs the current step again with the same choices, also in the middle of another step. */
+export function repeatable<T>(step: () => T): () => T {
+  const { chooser } = running
+  return () => {
+    if (chooser instanceof Tape) chooser.reopen()
+    return during('chooser', chooser, step)
+  }
+}

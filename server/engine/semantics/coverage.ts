@@ -1,0 +1,325 @@
+/** Coverage: the states, transitions, guards and messages that computed steps have used. */
+
+import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { getOrMake } from '../../common/wire/collections.js'
+import { actorTrigger, transitionText as describe, siteText } from '../../common/wire/text/transitions.js'
+import type { TransitionId } from '../../common/wire/trace/trace.js'
+import type { AnyStateNode, AnyTransition } from '../confinement/effects/stateNodes.js'
+import { stateNodes, transitionsOf } from '../confinement/effects/stateNodes.js'
+import type { Substitutions } from '../confinement/substitutions.js'
+import { actorsBeyondBound, childNameOf } from './actors/tree.js'
+
+/** Parts of a protocol that no computed step has used, as texts such as `server: waiting`. */
+export interface Gaps {
+  readonly states: string[]
+  readonly transitions: string[]
+  readonly guards: string[]
+  readonly unhandledMessages: string[]
+  readonly unsentMessages: string[]
+  readonly undeliveredMessages: string[]
+  readonly unreceivedMessages: string[]
+  readonly unseenObservations: string[]
+}
+
+/** Type of an event, and the role that receives it. */
+interface Received {
+  readonly role: string
+  readonly type: string
+}
+
+type Guard = ((...args: unknown[]) => unknown) & { check?: unknown }
+
+export class Coverage {
+  /** Has a step left a node with the status `error`? */
+  hasErrors = false
+  /** Has a step recorded that an operation failed? */
+  hasFailures = false
+  /** The types of all observations. */
+  readonly emitted = new Set<string>()
+  /** For each type of operation that was invoked: has one got a result? Those without a type count as `''`. */
+  readonly operations = new Map<string, boolean>()
+  /** The monitors and refinements whose machines have changed, and the consistency models that a stale read would violate. */
+  readonly testedObservers = new Set<string>()
+  /** Has a process invoked the operation for whose result it was still waiting? */
+  hasRepeatedOperation = false
+  /** The inputs whose `when` has been true, as indices of `Model.inputs`. */
+  readonly allowedInputs = new Set<number>()
+  /** The bounds on live children that steps have exceeded. */
+  readonly excesses = new Map<string, { readonly role: string; readonly name: string; readonly max: number }>()
+  /** What the machines of properties and their copies have skipped, each with the name of its machine. */
+  readonly propertySubstitutions = new Map<Substitutions, string>()
+  readonly #guards = new Map<string, { true: boolean }>()
+  /** Each guard at each transition, and each member of an `and` there. */
+  readonly #sites: { role: string; transition: AnyTransition; guard: unknown; wasFalse: boolean }[] = []
+  readonly #machines = new Map<string, AnyStateMachine>()
+  readonly #judging: { name: string; machine: AnyStateMachine; awaits: boolean }[] = []
+  readonly #observed = new Set<string>()
+  readonly #taken = new Set<AnyTransition>()
+  readonly #entered = new Set<AnyStateNode>()
+  /** For each delivered message type: has a receiver ever handled it? */
+  readonly #delivered = new Map<string, boolean>()
+  /** Types of the delivered messages, by the role of the receiver. */
+  readonly #received = new Map<string, Set<string>>()
+  readonly #occurred = new Set<string>()
+
+  /** Copy of a machine that records the evaluations of its named guards. */
+  watch(role: string, machine: AnyStateMachine): AnyStateMachine {
+    const guards: Record<string, Guard> = {}
+    for (const [name, guard] of Object.entries((machine.implementations.guards ?? {}) as Record<string, Guard>)) {
+      const results = { true: false }
+      this.#guards.set(`${role}: ${name}`, results)
+      // XState reads properties of the functions that and(), or() and not() return, so these functions are not wrapped.
+      // They are never listed as gaps, because the named guards inside them are recorded separately.
+      if (typeof guard !== 'function' || 'check' in guard) {
+        results.true = true
+        continue
+      }
+      guards[name] = (...args: unknown[]) => {
+        const result = guard(...args)
+        results.true ||= Boolean(result)
+        return result
+      }
+    }
+    return machine.provide({ guards } as never)
+  }
+
+  machines(byRole: Readonly<Record<string, AnyStateMachine>>): void {
+    for (const [role, machine] of Object.entries(byRole)) {
+      this.#machines.set(role, machine)
+      for (const transition of transitionsIn(machine))
+        transition.guard &&= this.#watchSite(role, transition, transition.guard) as never
+    }
+  }
+
+  #watchSite(role: string, transition: AnyTransition, guard: unknown): unknown {
+    if (joined.get(checkOf(guard)) === ' and ')
+      return and(Object(guard).guards.map((member: unknown) => this.#watchSite(role, transition, member)))
+    const site = { role, transition, guard, wasFalse: false }
+    this.#sites.push(site)
+    const noteFalse = () => {
+      site.wasFalse = true
+      return false
+    }
+    return Object.assign(or([guard as never, noteFalse]), { written: guard })
+  }
+
+  /** Guards that have never blocked a transition that was taken, as `role: guard in state on event`. */
+  neverFalse(): string[] {
+    return this.#sites.flatMap(({ role, transition, guard, wasFalse }) =>
+      wasFalse || !this.#taken.has(transition)
+        ? []
+        : [`${role}: ${guardText(guard)} in ${siteText(transitionId(transition))}`],
+    )
+  }
+
+  /**
+   * Adds the machine of a property: a monitor, or the abstract machine of a refinement.
+   *
+   * @param awaits true if the machine receives the nodes' observations as events
+   */
+  judging(name: string, machine: AnyStateMachine, substitutions: Substitutions, awaits = false): void {
+    this.propertySubstitutions.set(substitutions, name)
+    // Keep only the first machine with this name, which the search uses. Minimising a counterexample adds copies.
+    if (!this.#judging.some((known) => known.name === name)) this.#judging.push({ name, machine, awaits })
+  }
+
+  operation(operation: unknown, hasResult: boolean): void {
+    const { type } = Object(operation) as { type?: unknown }
+    const name = typeof type === 'string' ? type : ''
+    if (hasResult || !this.operations.has(name)) this.operations.set(name, hasResult)
+  }
+
+  /** Records an observation. @param transitions transitions that a monitor took on it */
+  observed(type: string, transitions: readonly AnyTransition[]): void {
+    this.#observed.add(type)
+    this.#pass(transitions)
+  }
+
+  took(transitions: readonly AnyTransition[]): void {
+    for (const transition of transitions) {
+      if (this.#taken.has(transition)) continue
+      this.#taken.add(transition)
+      this.#occurred.add(transition.eventType)
+      this.#pass([transition])
+    }
+  }
+
+  hasTaken(transition: AnyTransition): boolean {
+    return this.#taken.has(transition)
+  }
+
+  #pass(transitions: readonly AnyTransition[]): void {
+    for (const transition of transitions) {
+      // Count the source too: a state that an eventless transition leaves at once appears in no snapshot.
+      for (const node of [transition.source, ...(transition.target ?? [])]) this.#enter(node)
+    }
+  }
+
+  /** Records a snapshot of a node's machine. */
+  reached(role: string, snapshot: AnyMachineSnapshot): void {
+    this.visited(snapshot._nodes)
+    this.hasErrors ||= snapshot.status === 'error'
+    const excess = actorsBeyondBound(snapshot)
+    if (excess) this.excesses.set(`${role} ${excess.name}`, { role, ...excess })
+  }
+
+  /** Records the active states of a snapshot. */
+  visited(nodes: readonly AnyStateNode[]): void {
+    for (const node of nodes) this.#entered.add(node)
+  }
+
+  delivered(type: string, role: string, handled: boolean): void {
+    // A service needs this method only if a connection can hold something.
+    const isOptional = type === 'disconnected' && asyncTraitsOf(this.#machines.get(role)!) !== undefined
+    this.#delivered.set(type, handled || isOptional || (this.#delivered.get(type) ?? false))
+    getOrMake(this.#received, role, () => new Set()).add(type)
+  }
+
+  /**
+   * Lists everything that no step has used.
+   *
+   * @param given events that the declared inputs send, with the roles that receive them
+   * @param messages messages that were sent, with the roles of their receivers
+   */
+  gaps(given: readonly Received[], messages: readonly Received[]): Gaps {
+    const inputs = given.map(({ type }) => type)
+    const sent = messages.map(({ type }) => type)
+    const nameOf = ({ role, type }: Received) => `${role}: ${type}`
+    const received = [...this.#received].flatMap(([role, types]) => [...types].map((type) => nameOf({ role, type })))
+    const undelivered = new Set(messages.map(nameOf).filter((name) => !received.includes(name)))
+    const reached = new Set([...received, ...undelivered, ...given.map(nameOf)])
+    const byRole = (list: (machine: AnyStateMachine) => string[]) =>
+      [...this.#machines].flatMap(([role, machine]) => list(machine).map((text) => `${role}: ${text}`))
+    const isUntaken = (transition: AnyTransition) => !this.#taken.has(transition)
+    const isUnsent = (type: string) => !this.#occurred.has(type) && !inputs.includes(type) && !sent.includes(type)
+    // Sort the two lists whose order depends on threads and workers. The others are in declaration order.
+    const gaps: Gaps = {
+      states: byRole((machine) => this.unentered(machine)),
+      transitions: byRole((machine) => transitionsIn(machine).filter(isUntaken).map(transitionText)),
+      guards: [...this.#guards].flatMap(([name, results]) => (results.true ? [] : name)),
+      unhandledMessages: [...this.#delivered].flatMap(([type, handled]) => (handled ? [] : type)).sort(),
+      unsentMessages: awaitedBy([...this.#machines.values()]).filter(isUnsent),
+      undeliveredMessages: [...undelivered].sort(),
+      unreceivedMessages: byRole((machine) => this.#unreceived(machine, sent)).filter((name) => !reached.has(name)),
+      unseenObservations: [],
+    }
+    for (const { name, machine, awaits } of this.#judging) this.#gapsOfJudging(name, machine, awaits, gaps)
+    return gaps
+  }
+
+  /** Paths of the states of a machine that were never entered. */
+  unentered({ root }: AnyStateMachine): string[] {
+    return stateNodes(root)
+      .filter((node) => node !== root && node.type !== 'history' && !this.#entered.has(node))
+      .map(({ path }) => path.join('.'))
+  }
+
+  /** Messages that were sent and for which a machine has transitions, but never took one. */
+  #unreceived(machine: AnyStateMachine, sent: readonly string[]): string[] {
+    const all = transitionsIn(machine)
+    const types = new Set(all.map(({ eventType }) => eventType).filter((type) => sent.includes(type)))
+    for (const transition of all) if (this.#taken.has(transition)) types.delete(transition.eventType)
+    return [...types]
+  }
+
+  /**
+   * Adds the gaps of a property's machine: states, and observations that were never made. States tagged `violation` are
+   * not gaps, because a correct protocol never enters them. Transitions and guards are left out, because most of them
+   * lead to such states.
+   */
+  #gapsOfJudging(name: string, machine: AnyStateMachine, awaits: boolean, gaps: Gaps): void {
+    for (const node of stateNodes(machine.root)) {
+      const entered = node === machine.root || node.type === 'history' || this.#entered.has(node)
+      if (!entered && !isViolation(node)) gaps.states.push(`${name}: ${node.path.join('.')}`)
+    }
+    for (const type of awaitedBy([machine])) {
+      if (awaits && !this.#observed.has(type)) gaps.unseenObservations.push(`${name}: ${type}`)
+    }
+  }
+
+  #enter(node: AnyStateNode): void {
+    for (let at: AnyStateNode | undefined = node; at; at = at.parent) this.#entered.add(at)
+  }
+}
+
+/** The transitions that the author answers for. Nobody needs every command of a ready-made store. */
+const transitionsIn = (machine: AnyStateMachine): AnyTransition[] =>
+  asyncTraitsOf(machine)?.internalKeys ? [] : stateNodes(machine.root).flatMap(transitionsOf)
+
+/** Types of the events for which machines have transitions, without wildcards and XState's own events. */
+function awaitedBy(machines: readonly AnyStateMachine[]): string[] {
+  const types = new Set(machines.flatMap(transitionsIn).map(({ eventType }) => eventType))
+  return [...types].filter((type) => !/^xstate\.|\*|^$/.test(type))
+}
+
+/** Does the state, or a state around it, have the tag `violation`? */
+export const isViolation = (node: AnyStateNode): boolean =>
+  node.tags.includes('violation') || (node.parent !== undefined && isViolation(node.parent))
+
+/** Readable parts of a transition. `on` is one of "on requestVote", "after electionTimeout", "always", "when done", "onError". */
+export function transitionParts({ source, eventType, guard, target }: AnyTransition) {
+  const path = (node: unknown) => (node as AnyStateNode).path.join('.')
+  const after = /^xstate\.after\.(.*)$/s.exec(eventType)?.[1]
+  const delay = after?.endsWith(`.${source.id}`) ? after.slice(0, -source.id.length - 1) : after
+  const done = eventType.startsWith('xstate.done.state.')
+  return {
+    source: path(source),
+    on: delay !== undefined ? `after ${delay}` : done ? 'when done' : eventType ? onEvent(source, eventType) : 'always',
+    guard: guard === undefined ? undefined : guardText(guard),
+    target: target?.map((node) => path(node) || 'any state') ?? [],
+  }
+}
+
+/** Type prefixes of the events that an `invoke` handles. The id of the actor follows the prefix. */
+const actorEvents = [
+  ['onDone', 'xstate.done.actor.'],
+  ['onError', 'xstate.error.actor.'],
+  ['onSnapshot', 'xstate.snapshot.'],
+] as const
+
+/** Trigger of a transition on an event, as the user has written it. */
+function onEvent({ invoke }: AnyStateNode, type: string): string {
+  for (const [key, prefix] of actorEvents) {
+    const invocation = invoke.findIndex((each) => each[key] !== undefined && type === prefix + each.id)
+    if (invocation >= 0) return actorTrigger(key, invocation)
+  }
+  return `on ${type}`
+}
+
+/** Identifies a transition in its machine. `order` is its index among the state's transitions on the same event. */
+export function transitionId(transition: AnyTransition): TransitionId {
+  const { source, eventType } = transition
+  const alike = eventType ? (source.transitions.get(eventType) ?? []) : (source.always ?? [])
+  const actor = childNameOf(source.machine)
+  const { on } = transitionParts(transition)
+  return { state: source.path.join('.'), on, order: alike.indexOf(transition), ...(actor && { actor }) }
+}
+
+/** A transition in words: "follower on requestVote [upToDate] → candidate"; of a child: "job: working onDone → done". */
+export function transitionText(transition: AnyTransition): string {
+  const actor = childNameOf(transition.source.machine)
+  return `${actor ? `${actor}: ` : ''}${describe(transitionParts(transition))}`
+}
+
+/** Function with which XState evaluates a combined guard. It shows whether and(), or() or not() made the guard. */
+const checkOf = (guard: unknown) => (guard as { check?: unknown }).check
+const joined = new Map([
+  [checkOf(and([])), ' and '],
+  [checkOf(or([])), ' or '],
+])
+const negated = checkOf(not(''))
+const inState = checkOf(stateIn(''))
+
+export function guardText(guard: unknown): string {
+  if (typeof guard === 'string') return guard
+  const { guards, type, written } = guard as { guards?: readonly unknown[]; type?: string; written?: unknown }
+  if (written) return guardText(written)
+  const join = joined.get(checkOf(guard))
+  if (guards && join) return guards.map(guardText).join(join)
+  if (guards && checkOf(guard) === negated) return `not ${guards.map(guardText).join()}`
+  // A bundler numbers the name of this function.
+  if (checkOf(guard) === inState) return 'stateIn'
+  if (typeof guard === 'function') return guard.name && guard.name !== 'guard' ? guard.name : 'a condition'
+  return type ?? 'a condition'
+}

@@ -1,0 +1,142 @@
+/**
+ * Enumerates initial states. Nodes may start with several inputs, with different clock times, or make choices at their
+ * start. Each combination is a mixed-radix number with one digit per node.
+ */
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { number } from '../../../common/wire/text/amounts.js'
+import { clockReads } from '../../confinement/values/nodeClock.js'
+import { maxStarts } from '../choices/everyOutcome.js'
+import { type Picker, pickerOf } from '../choices/tape.js'
+import type { LocalStates } from '../locals/localStates.js'
+import type { Step } from '../locals/steps.js'
+import type { Clock } from '../timers/clock.js'
+
+export class Starts {
+  /**
+   * Number of ways in which each node may start: its inputs times its possible clock times. A Byzantine node has one,
+   * because its machine does not run. Unless only single runs are followed (`isSampled`), {@link possible} multiplies
+   * each count by the number of outcomes of the node's first step.
+   */
+  choices: readonly number[]
+  /** In a simulation: picks the outcome of the choices at a node's start. */
+  pickerOf: (node: number) => Picker = () => pickerOf()
+  /**
+   * Number of start settings (input and clock time) of each node: {@link choices} without the outcomes of `choose()`.
+   */
+  readonly #settings: readonly number[]
+  /** Cache of each node's first step, for each combination of its input and its initial clock time. */
+  readonly #steps: (Step | undefined)[][]
+  #possible: readonly number[] | undefined
+
+  /** @param clock `undefined` in an asynchronous model */
+  constructor(
+    readonly localStates: LocalStates,
+    readonly clock: Clock | undefined,
+  ) {
+    const times = clock ? 1 + (clock.timing.skew ?? 0) / clock.tick : 1
+    this.#settings = localStates.nodes.map(({ inputs, byzantine }) => (byzantine ? 1 : inputs.length * times))
+    this.choices = this.#settings
+    this.#steps = this.choices.map(() => [])
+  }
+
+  /** May some node start in several ways? See {@link choices}. */
+  get areSeveral(): boolean {
+    return this.choices.some((count) => count > 1)
+  }
+
+  /** Decodes a combination into one digit per node. Without clock skew or `choose()`, a digit is an input's index. */
+  inputs(combination: number): number[] {
+    let rest = combination
+    return this.choices.map((count) => {
+      const input = rest % count
+      rest = Math.floor(rest / count)
+      return input
+    })
+  }
+
+  /** First step of each node. @param inputs each node's digit, from {@link inputs} */
+  steps(inputs: readonly number[]): Step[] {
+    const { areSeveral } = this
+    return inputs.map((input, node) => {
+      const step = this.#step(node, input % this.#settings[node])
+      // With only one way to start, do not cache the step: recomputing it exposes a machine with hidden state.
+      if (!areSeveral) this.#steps[node][0] = undefined
+      if (!step.outcomes) return step
+      return this.localStates.isSampled ? step.outcomes.picked(this.pickerOf(node)) : this.outcome(node, input)!
+    })
+  }
+
+  /** First step of a node with one of its {@link choices}; `undefined` if that setting has fewer outcomes. */
+  outcome(node: number, choice: number): Step | undefined {
+    const settings = this.#settings[node]
+    const step = this.#step(node, choice % settings)
+    return (step.outcomes?.steps ?? [step])[Math.floor(choice / settings)]
+  }
+
+  #step(node: number, setting: number): Step {
+    const { length } = this.localStates.nodes[node].inputs
+    const clock = 1000 * (this.clock?.tick ?? 0) * Math.floor(setting / length)
+    const reads = clockReads()
+    const step = this.#steps[node][setting] ?? this.localStates.initial(node, setting % length, clock)
+    if (!this.localStates.dependsOnClock(reads)) this.#steps[node][setting] = step
+    return step
+  }
+
+  /** Largest number of outcomes that the start of a node has. */
+  #mostOutcomes(node: number): number {
+    let most = 1
+    for (let setting = 0; setting < this.#settings[node]; setting++) {
+      most = Math.max(most, this.#step(node, setting).outcomes?.steps.length ?? 1)
+    }
+    return most
+  }
+
+  /**
+   * The combinations in which the protocol may start.
+   *
+   * @param isInitial does `initially` allow the combination? Called once for each.
+   * @throws ProtocolError if there is none, or if there are too many to try
+   */
+  possible(isInitial: (combination: number) => boolean): readonly number[] {
+    this.#possible ??= this.#find(isInitial)
+    return this.#possible
+  }
+
+  /** Does the slowest clock begin at 0? Only differences between clocks matter. */
+  #isFirst(combination: number): boolean {
+    if (!this.clock?.timing.skew) return true
+    const { nodes } = this.localStates
+    return this.inputs(combination).some(
+      (input, node) => !nodes[node].byzantine && input % this.#settings[node] < nodes[node].inputs.length,
+    )
+  }
+
+  /** Does every node have the outcome that the combination selects? */
+  #exists(combination: number): boolean {
+    return this.inputs(combination).every((input, node) => input < this.#settings[node] || this.outcome(node, input))
+  }
+
+  #find(isInitial: (combination: number) => boolean): readonly number[] {
+    const { name } = this.localStates.protocol
+    const { isSampled } = this.localStates
+    if (!isSampled) this.choices = this.#settings.map((settings, node) => settings * this.#mostOutcomes(node))
+    const hasOutcomes = this.choices.some((choices, node) => choices > this.#settings[node])
+    const count = this.choices.reduce((product, choices) => product * choices, 1)
+    if (count > maxStarts) {
+      throw new ProtocolError(
+        `"${name}": the inputs of its nodes${hasOutcomes ? ' and the choices at their start' : ''} have ${number(count)} combinations, but at most ${number(maxStarts)} can be tried. ` +
+          `Use fewer nodes, ${hasOutcomes ? 'fewer options, ' : ''}fewer inputs in oneOf(...), or a smaller \`skew\`.`,
+      )
+    }
+    const found: number[] = []
+    for (let combination = 0; combination < count; combination++) {
+      if (hasOutcomes && !this.#exists(combination)) continue
+      if (this.#isFirst(combination) && isInitial(combination)) found.push(combination)
+    }
+    if (found.length > 0) return found
+    throw new ProtocolError(
+      `"${name}" has no initial state, because \`initially\` is false ${count === 1 ? 'at the start' : `for all ${number(count)} combinations of the nodes' inputs`}. ` +
+        'Change `initially`, or the inputs of the nodes.',
+    )
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Surroundings: the part of a global state that belongs to no node. It holds the remaining budgets of faults, inputs
+ * and timers, and the partition in force.
+ */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { actionKinds } from '../../../common/wire/actionKinds.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { PairMemo } from '../../interning/pairMemo.js'
+
+/**
+ * Indices into the vector of surroundings. The budgets of the inputs start at `inputs`, and those of timers follow.
+ * `stabilise` is 1 until the network of a partially synchronous model becomes stable; otherwise it is 0.
+ */
+export const slot = {
+  crash: 0,
+  loss: 1,
+  duplication: 2,
+  partitions: 3,
+  partition: 4,
+  stabilise: 5,
+  byzantine: 6,
+  join: 7,
+  leave: 8,
+  inputs: 9,
+} as const
+
+/** The budgets of faults, joins and leaves in the order of their slots, each with the option that sets it. */
+export const faultBudgets = Object.values(actionKinds)
+  .filter((traits) => 'budget' in traits)
+  .map(({ option, budget }) => ({ option, of: budget.of, slot: slot[budget.slot] }))
+  .sort((one, other) => one.slot - other.slot)
+
+/** Value of an unbounded budget. This value never changes, so it never makes two states different. */
+const unbounded = -1
+/** A larger budget does not fit into a component. No search could spend it, so it counts as unbounded. */
+const largestBudget = 2 ** 31 - 1
+
+/** Size of the budget that an option sets. Only Byzantine nodes may lack a `max`. */
+function amountOf(protocol: Protocol, [group, name]: (typeof faultBudgets)[number]['option']): number {
+  const budget =
+    group === 'network'
+      ? protocol.network[name]
+      : group === 'faults'
+        ? protocol.faults[name]
+        : protocol.membership?.[name]
+  return budget === undefined ? 0 : sizeOf(budget)
+}
+
+function sizeOf(budget: 'unbounded' | { readonly max?: number | 'unbounded' }): number {
+  return budget !== 'unbounded' && typeof budget.max === 'number' ? budget.max : unbounded
+}
+
+/** Distinct surroundings, each with an id. */
+export class Surroundings {
+  readonly #all: Int32Array[] = []
+  readonly #numbers = new Map<string, number>()
+  readonly #spent = new PairMemo()
+  readonly #parted = new PairMemo()
+  readonly #recovered: number[] = []
+  readonly initial: number
+  /** Slot of the budget of broken connections. It exists only if declared, so other protocols keep their vectors. */
+  readonly breakSlot: number | undefined
+  /** Slot of the number of further nodes that may be down, if `maxDown` is declared. */
+  readonly downSlot: number | undefined
+
+  /** @param others budgets of the inputs, then of the timers */
+  constructor(protocol: Protocol, others: readonly (number | 'unbounded')[]) {
+    const budgets = new Array<number>(slot.inputs).fill(0)
+    for (const each of faultBudgets) budgets[each.slot] = amountOf(protocol, each.option)
+    budgets[slot.stabilise] = protocol.timing.kind === 'partially synchronous' ? 1 : 0
+    budgets.push(...others.map((max) => (max === 'unbounded' ? unbounded : max)))
+    const breaks = protocol.network.connections?.breaks
+    const maxDown = protocol.faults.crash?.maxDown
+    if (breaks) this.breakSlot = budgets.push(sizeOf(breaks)) - 1
+    if (maxDown) this.downSlot = budgets.push(Math.min(maxDown, largestBudget)) - 1
+    this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
+  }
+
+  /** All components. Their hash assigns states to the machines of a cluster, and chooses among equally short runs. */
+  contentOf(surroundings: number): number[] {
+    return [...this.#all[surroundings]]
+  }
+
+  /** Value of a component: a remaining budget (0: none is left), or the number of the partition in force (0: none). */
+  at(surroundings: number, component: number): number {
+    return this.#all[surroundings][component]
+  }
+
+  /** Translates the id of surroundings from another table of the same protocol into this table. */
+  adopted(others: Surroundings, surroundings: number): number {
+    return this.#intern(others.#all[surroundings])
+  }
+
+  /** The surroundings after one use of a budget. */
+  spend(surroundings: number, component: number): number {
+    const budgets = this.#all[surroundings]
+    if (budgets[component] === unbounded) return surroundings
+    let after = this.#spent.get(surroundings, component)
+    if (after < 0) {
+      after = this.#intern(budgets.with(component, budgets[component] - 1))
+      this.#spent.add(surroundings, component, after)
+    }
+    return after
+  }
+
+  allowsCrash(surroundings: number): boolean {
+    const budgets = this.#all[surroundings]
+    return budgets[slot.crash] !== 0 && (this.downSlot === undefined || budgets[this.downSlot] > 0)
+  }
+
+  afterCrash(surroundings: number): number {
+    const spent = this.spend(surroundings, slot.crash)
+    return this.downSlot === undefined ? spent : this.spend(spent, this.downSlot)
+  }
+
+  /** The surroundings after a crashed node has restarted or left. */
+  afterRecovery(surroundings: number): number {
+    if (this.downSlot === undefined) return surroundings
+    const budgets = this.#all[surroundings]
+    const room = Math.min(budgets[this.downSlot] + 1, this.at(this.initial, this.downSlot))
+    this.#recovered[surroundings] ??= this.#intern(budgets.with(this.downSlot, room))
+    return this.#recovered[surroundings]
+  }
+
+  /** The surroundings with another partition in force. @param partition number of the partition; 0 for none */
+  part(surroundings: number, partition: number): number {
+    let after = this.#parted.get(surroundings, partition)
+    if (after < 0) {
+      after = this.#intern(this.#all[surroundings].with(slot.partition, partition))
+      this.#parted.add(surroundings, partition, after)
+    }
+    return after
+  }
+
+  /** The surroundings with some budgets in other places. @param moves a permutation of some components */
+  moved(surroundings: number, moves: readonly (readonly [from: number, to: number])[]): number {
+    const before = this.#all[surroundings]
+    const after = before.slice()
+    for (const [from, to] of moves) after[to] = before[from]
+    return this.#intern(after)
+  }
+
+  #intern(budgets: Int32Array): number {
+    const key = budgets.join()
+    return getOrMake(this.#numbers, key, () => this.#all.push(budgets) - 1)
+  }
+}

@@ -1,0 +1,71 @@
+/** Ids that look like real ones, and depend only on a node and a number. */
+import { shake256 } from '@noble/hashes/sha3.js'
+import type { IdFormat } from '../../../common/wire/idFormat.js'
+import { withCheckDigits } from '../../../common/wire/text/ids.js'
+
+/** Do these ids hold the time, so that those of one node ascend? */
+export const isTimeBased = (format: IdFormat): boolean => 'uuid' in format && format.uuid !== 4
+
+/** The variant in which time-based ids descend. */
+export const backInTime = -1
+
+const hexDigits = [...'0123456789abcdef']
+
+/** The substitute of an id keeps its order among others that differ within this many characters. */
+const orderedChars = 3
+
+/**
+ * @param variant 0 for the id itself. 1 for a substitute that differs in each random character, and sorts like it.
+ *   Higher ones are unrelated. Negative ones begin like the id, so that they sort like it, and are otherwise unrelated.
+ */
+export function generateId(format: IdFormat, node: number, number: number, variant: number): string {
+  const [symbols, size] = 'uuid' in format ? [hexDigits, 32] : [[...new Set(format.alphabet)].sort(), format.size]
+  const bytesOf = (seed: number) => hashOf(`${node} ${number} ${seed}`, 2 * size)
+  const bytes = bytesOf(variant === 1 ? 0 : variant)
+  if (variant < 0) bytesOf(0).copy(bytes, 0, 0, 2 * orderedChars)
+  const characters = Array.from({ length: size }, (_, at) => {
+    let share = bytes.readUInt16BE(2 * at) / 2 ** 16
+    // Successive ids fall and rise in turn, so code that takes them for sorted fails with two or three.
+    if (at === 0 && variant <= 1) share = (share + (number % 2)) / 2
+    // The last symbol has no successor for the substitute. Small alphabets cannot do without it.
+    const choices = at < orderedChars && symbols.length >= 10 ? symbols.length - 1 : symbols.length
+    return symbols[(Math.floor(share * choices) + Number(variant === 1)) % symbols.length]
+  }).join('')
+  if (!('uuid' in format)) return characters
+  const uuid = uuidOf(
+    format.uuid,
+    characters,
+    firstTimeMs + (variant === backInTime ? -2 : 2) * number + Number(variant !== 0),
+  )
+  if (variant !== 1) return withCheckDigits(uuid)
+  const lastGroup = generateId(format, node, number, 0).slice(-12)
+  return uuid.slice(0, -12) + lastGroup.replace(/./g, (digit) => hexDigits[(hexDigits.indexOf(digit) + 1) % 16])
+}
+
+/** Checkpoints depend on these bytes. They do not come from `node:crypto`, which has no SHAKE in desktop VS Code. */
+function hashOf(text: string, length: number): Buffer {
+  // Under Jest, a Buffer may not be an instance of the global `Uint8Array`, which the library asks for.
+  const message = new Uint8Array(Buffer.from(text))
+  return Buffer.from(shake256(message, { dkLen: length }))
+}
+
+const firstTimeMs = Date.UTC(2025, 0, 1)
+/** Versions 1 and 6 count units of 100 ns from this date. */
+const gregorianStartMs = Date.UTC(1582, 9, 15)
+
+/** @param random 32 hexadecimal digits */
+function uuidOf(version: 1 | 4 | 6 | 7, random: string, timeMs: number): string {
+  const time = (BigInt(timeMs - gregorianStartMs) * 10_000n).toString(16).padStart(15, '0')
+  const head = {
+    1: time.slice(7) + time.slice(3, 7) + time.slice(0, 3),
+    4: random,
+    6: time,
+    7: timeMs.toString(16).padStart(12, '0') + random,
+  }[version]
+  const layout = '89ab'[hexDigits.indexOf(random[16]) % 4]
+  const groups = [head.slice(0, 8), head.slice(8, 12), version + head.slice(12, 15), layout + random.slice(17, 20)]
+  return [...groups, random.slice(20)].join('-')
+}
+
+/** The prefix of numbered ids. @param node index of the node @param nodes total number of nodes */
+export const idPrefixOf = (node: number, nodes: number): string => (nodes === 1 ? 'id' : `n${node + 1}id`)

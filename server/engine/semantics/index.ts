@@ -1,0 +1,174 @@
+/** Meaning of protocols: which steps are possible, and where they lead. Checks, simulations, walks and logs use it. */
+
+export { visitReached, withCodeOf } from '../code/graph/graph.js'
+export { entriesIn, itemsIn } from '../code/items.js'
+export {
+  ActionKind,
+  actionOf,
+  actorOf,
+  blockedLinks,
+  type CodedAction,
+  isAboutMessage,
+  isAboutNode,
+  isDelivery,
+  isFault,
+  isRejection,
+  isSameAction,
+  kindsWith,
+  type LocalEvent,
+  localEventOf,
+} from './actions.js'
+export { CallFreeStates } from './actors/callFreeStates.js'
+export { carriersOf } from './actors/callNumbers.js'
+export { exceedsDeclaredMax } from './actors/children.js'
+export { missingActors } from './actors/kinds.js'
+export { type Logic, Logics, type Origin } from './actors/logics.js'
+export { outcomeValue } from './actors/relays.js'
+export { knows } from './actors/routing.js'
+export { actorsBeyondBound, actorsOf, treeOf } from './actors/tree.js'
+export { chosenAtStart, chosenIn, shownOption } from './choices/chosen.js'
+export { firstOutcome, hasTooManyOutcomes } from './choices/everyOutcome.js'
+export { indexIn, outcomeIn, withOutcome } from './choices/operands.js'
+export { outcomeOf, outcomesOf, picksOf } from './choices/outcomes.js'
+export { type Picker, pickerOf } from './choices/tape.js'
+export { UnknownAccess } from './consistency/accesses.js'
+export { Agreements, finalStates, isResultIn } from './consistency/agreements.js'
+export { Histories, tooManyOrders } from './consistency/histories.js'
+export { breaksCausality, judges } from './consistency/judges.js'
+export { mostWork, type Work } from './consistency/order.js'
+export { byKey, type Change, type Move, Moves, type Part, SpecifiedPart } from './consistency/transactions/moves.js'
+export { serialOrder, type Task } from './consistency/transactions/serialOrder.js'
+export {
+  isIsolationLevel,
+  type Step as TransactionStep,
+  sequentialOf,
+  singleOf,
+  stepsOf,
+} from './consistency/transactions/transactions.js'
+export {
+  Coverage,
+  type Gaps,
+  guardText,
+  isViolation,
+  transitionId,
+  transitionParts,
+  transitionText,
+} from './coverage.js'
+export { blocksOf } from './displacement/blocks.js'
+export { type Cause, DisplacedSteps } from './displacement/displacedSteps.js'
+export { displacedView } from './displacement/displacedView.js'
+export { type Displacement, MovableNumbers } from './displacement/movableNumbers.js'
+export { MovedParts, type VectorPair } from './displacement/movedParts.js'
+export type { Relative } from './displacement/relative.js'
+export type { Counters } from './displacement/wideGaps.js'
+export { changeByDelivery, currentStart, isCurrent } from './environment/connectionQueue.js'
+export {
+  canOverlap,
+  connectedPairs,
+  connectedPeers,
+  type LinkQueues,
+  refuseConnections,
+} from './environment/connections.js'
+export { isDownForGood } from './environment/downForGood.js'
+export { inputsOf } from './environment/inputs.js'
+export { messagesView } from './environment/messagesView.js'
+export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
+export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'
+export { faultBudgets, slot } from './environment/surroundings.js'
+export { mayHit, Topology } from './environment/topology.js'
+export {
+  anyStep,
+  copyInto,
+  copyOf,
+  findStep,
+  follow,
+  isLike,
+  isSameState,
+  mapSteps,
+  type StepTest,
+  type Successor,
+  stepsFrom,
+} from './follow.js'
+export {
+  type ColumnFault,
+  columnFaults,
+  columnUsesOf,
+  keyOfUse,
+  type PlacedUse,
+} from './handlers/columns.js'
+export { functionsReachedBy, membersReadBy } from './handlers/memberReads.js'
+export { furthest, judgeReach, type Reach, reachOf } from './handlers/reach.js'
+export { stacksOf } from './handlers/runtime.js'
+export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './ids/modes.js'
+export { Linearizations, unexplained } from './linearizability/linearizations.js'
+export { type Recorded, Sequential } from './linearizability/sequential.js'
+export type { AsyncStep } from './locals/localStates.js'
+export { nodeStateOf } from './locals/nodeState.js'
+export type { Node } from './locals/nodes.js'
+export { haveMadeIds } from './locals/nodes.js'
+export { type Alarm, type Arrival, type Disk, type Reaction, RunningNode } from './locals/runningNode.js'
+export { type Failure, Step } from './locals/steps.js'
+export { isLoosened, type Loosened, ViewDiffers } from './loosened.js'
+export { type CodePath, recordCodePath } from './machine/codePaths/codePath.js'
+export { CodePathCache } from './machine/codePaths/codePathCache.js'
+export { doesAsExpected, isPlain, leadsAsExpected, type Outcome } from './machine/codePaths/expectedStep.js'
+export { undeclaredDelays } from './machine/delays.js'
+export { areExclusive, exitsOf, hasEnd, isWithin, statesPassed } from './machine/exits.js'
+export { spentIdsIn } from './machine/idFloor.js'
+export { LocalStepper } from './machine/localStep.js'
+export { MachineError, placed, showsBug } from './machine/machineError.js'
+export { prepareMachine } from './machine/preparedMachine.js'
+export { skippedWarnings } from './machine/skippedWarnings.js'
+export { beyondContext, snapshotKey, statesText, withoutData } from './machine/snapshotKey.js'
+export { Model } from './model.js'
+export { isProgress, type SuccessorSink } from './nodeActions.js'
+export { otherNumberings } from './numberings.js'
+export { Causality, refuseUnknownOrder, type Seen } from './observers/causality.js'
+export { monitorTags, saidByMonitor } from './observers/monitor.js'
+export type { Observer } from './observers/observer.js'
+export type { Observed } from './observers/observers.js'
+export { type Placed, PureMachine } from './observers/pureMachine.js'
+export {
+  historyObservation,
+  namingProperty,
+  type OperationsProperty,
+} from './observers/recordedHistory.js'
+export { Refinement } from './observers/refinement.js'
+export { type Prefixed, type PrefixRun, prefixOf } from './prefix.js'
+export {
+  contextIdentity,
+  FactViews,
+  KnownFacts,
+  type NodeFact,
+  NodeReads,
+  type RoleFact,
+  RoleViews,
+  readTraps,
+  routeNode,
+  watchMessages,
+  watchNode,
+  watchObject,
+  wholeContext,
+  wholeNode,
+  withMessages,
+  withNodes,
+} from './reads.js'
+export { StateFunction } from './stateFunction.js'
+export {
+  loadedVectors,
+  type States,
+  type StateVectors,
+  type Vectors,
+  vectorsAfter,
+  vectorsOf,
+} from './stateSpace.js'
+export { Successors } from './successors.js'
+export { clockOf, firstRange, TickTooLong } from './timers/clock.js'
+export { coarsestTick, type Fitted, withTick } from './timers/defaultTick.js'
+export { clockTimes, driftOf } from './timers/drift.js'
+export { anyTime, computedRange } from './timers/randomDelays.js'
+export { withLooseTies } from './timers/ties.js'
+export { budgetedTimers } from './timers/timerBudgets.js'
+export { timerIdentity } from './timers/timerName.js'
+export { areRivals, changeTimers, isFailure, isOwed, noChange, type TimerChange } from './timers/timers.js'
+export { type InnerNodeView, Views } from './view.js'

@@ -1,0 +1,167 @@
+/** Nodes of a protocol, with machines that are prepared to run. */
+
+import {
+  choicesOf,
+  idsByRole,
+  type Machines,
+  type NodeId,
+  type NodeInput,
+  nodesOf,
+  type Protocol,
+} from '../../../../protocols/model/index.js'
+import { type AsyncTraits, asyncTraitsOf, mayCall } from '../../../../protocols/model/roles/asyncRoles.js'
+import { EffectRules, modeOf, rulesOf } from '../../confinement/effects/effectRules.js'
+import { refuseClientsOfProperties } from '../../confinement/outside/machines.js'
+import { Aliases } from '../../confinement/values/identity/aliases.js'
+import { type Constants, constantsOf } from '../../confinement/values/identity/constants.js'
+import { InPlace } from '../../confinement/values/inPlace/inPlace.js'
+import type { CanonicalValues } from '../../confinement/values/values.js'
+import { Logics } from '../actors/logics.js'
+import type { Coverage } from '../coverage.js'
+import { connectedPeers } from '../environment/connections.js'
+import { midStepOf } from '../environment/midStep.js'
+import { Storage } from '../environment/storage.js'
+import { mayHit } from '../environment/topology.js'
+import { callCarriersOf, idModeOf } from '../ids/modes.js'
+import { idsKey } from '../ids/nodeIds.js'
+import { checkAfter } from '../machine/delays.js'
+import { LocalStepper } from '../machine/localStep.js'
+import { prepareMachine } from '../machine/preparedMachine.js'
+import { namedDelays } from '../timers/clock.js'
+
+/** One node of the protocol. */
+export interface Node {
+  readonly id: NodeId
+  readonly role: string
+  readonly stepper: LocalStepper
+  /** Objects outside the machine that its code can refer to, and so compare by identity. */
+  readonly constants: Constants
+  /** Shared by all nodes of the role. */
+  readonly aliases: Aliases
+  /** Inputs with which the machine may start. Nearly always there is only one. */
+  readonly inputs: readonly unknown[]
+  readonly durable: readonly string[]
+  /** Computes what a crash may leave of the durable keys; `undefined` unless the storage is synced explicitly. */
+  readonly storage: Storage | undefined
+  /** True if the node may send any of the declared messages, and its machine does not run: see `faults.byzantine`. */
+  readonly byzantine: boolean
+  /** True if the node may crash in the middle of a step: see midStep.ts. */
+  readonly breaksOff: boolean
+  /** True if the waiting messages of a step may leave for their receivers in any order. */
+  readonly sendsInAnyOrder: boolean
+  readonly mayCrash: boolean
+  /** Set for a handler or a service. */
+  readonly traits: AsyncTraits | undefined
+  /** True if no call is answered after a crash of this node, so that the numbers of its calls can start over. */
+  readonly forgetsCalls: boolean
+  /** True if the protocol lets the node join and leave. */
+  readonly isMobile: boolean
+  /** True if the node is absent at first. */
+  readonly isLate: boolean
+  /** True if the node keeps its durable keys when it leaves and rejoins. */
+  readonly keepsStorage: boolean
+}
+
+/** Has a step of one of the nodes generated an id? */
+export const haveMadeIds = (nodes: readonly Node[]): boolean =>
+  nodes.some(({ stepper }) => stepper.names.prefixes.has(idsKey))
+
+/** Rebinds the nodes to another table of canonical values. */
+export const movedTo = (values: CanonicalValues, nodes: readonly Node[]): Node[] =>
+  // Only nodes with a storage refer to the table. Copying the others would change their hidden class in V8, and slow
+  // steps down.
+  nodes.map((node) =>
+    node.storage ? { ...node, storage: new Storage(values, node.durable, node.storage.torn) } : node,
+  )
+
+/** @throws ProtocolError if a machine cannot be explored */
+export function prepareNodes(protocol: Protocol, coverage: Coverage, values: CanonicalValues): Node[] {
+  const all = nodesOf(protocol)
+  const ids = all.map(({ id }) => id)
+  const { storage, byzantine, crash } = protocol.faults
+  const { membership } = protocol
+  const delays = namedDelays(protocol)
+  for (const [role, { machine }] of Object.entries((protocol as Protocol<Machines>).nodes)) {
+    checkAfter(role, machine)
+  }
+  refuseClientsOfProperties(protocol)
+  const byRole = idsByRole(protocol)
+  const machines = Object.fromEntries(
+    Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { machine }]) => [
+      role,
+      prepareMachine(
+        coverage.watch(role, machine),
+        delays,
+        new EffectRules(role, protocol.nodes[role], modeOf(protocol), protocol),
+      ),
+    ]),
+  )
+  coverage.machines(machines)
+  const aliases = Object.fromEntries(Object.keys(machines).map((role) => [role, new Aliases()]))
+  const inPlace = Object.fromEntries(
+    Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { machine }]) => [
+      role,
+      new InPlace(machine, constantsOf(machine)),
+    ]),
+  )
+  const logics = Object.fromEntries(
+    Object.entries((protocol as Protocol<Machines>).nodes).map(([role, { actors = {}, parent, system }]) => [
+      role,
+      new Logics(
+        actors,
+        parent,
+        (machine, name) => prepareMachine(machine, delays, rulesOf(machines[role]), name),
+        system,
+      ),
+    ]),
+  )
+  const midStep = midStepOf(protocol)
+  const connected = connectedPeers(protocol)
+  const traitsOf = ({ role }: { role: string }) => asyncTraitsOf(protocol.nodes[role].machine)
+  const endsCalls = (callee: { role: string }) => traitsOf(callee)?.service?.methods.includes('disconnected')
+  return all.map((node, index) => {
+    const { id, role } = node
+    const peers = byRole[role].filter((peer) => peer !== id)
+    const own: NodeInput = { id, peers, nodes: byRole }
+    const { input, durable = [], now, random, runs } = protocol.nodes[role]
+    const isSynced = storage?.sync === 'explicit' && mayHit(storage.nodes, node)
+    const sources = {
+      now,
+      random,
+      runs,
+      notesSavePoints: durable.length > 0 && mayHit(midStep.nodes, node),
+      keepsAnsweredNumbers: protocol.network.duplication === undefined && !callCarriersOf(protocol),
+      syncedKeys: isSynced ? durable : undefined,
+      connected: [...connected[index]].map((peer) => ids[peer]),
+      isTimed: protocol.timing.kind !== 'asynchronous',
+      isReplayed: asyncTraitsOf(protocol.nodes[role].machine) !== undefined,
+      idMode: idModeOf(protocol),
+    }
+    return {
+      id,
+      role,
+      stepper: new LocalStepper(machines[role], own, ids, logics[role], inPlace[role], {
+        ...sources,
+        aliases: aliases[role],
+      }),
+      constants: inPlace[role].constants,
+      aliases: aliases[role],
+      inputs: choicesOf(input ? input(id, peers, byRole) : own),
+      durable,
+      storage: isSynced ? new Storage(values, durable, storage.torn ?? false) : undefined,
+      byzantine: mayHit(byzantine?.nodes ?? [], node),
+      breaksOff: mayHit(midStep.nodes, node),
+      sendsInAnyOrder: midStep.inAnyOrder === true,
+      mayCrash: Boolean(crash?.max) && mayHit(crash?.nodes, node),
+      traits: traitsOf(node),
+      forgetsCalls:
+        traitsOf(node)?.handler !== undefined &&
+        all.every(
+          (callee, at) => !mayCall(protocol.nodes, node, callee) || (connected[index].has(at) && endsCalls(callee)),
+        ),
+      isMobile: membership !== undefined,
+      isLate: mayHit(membership?.absent ?? [], node),
+      keepsStorage: membership?.storage !== 'new',
+    }
+  })
+}

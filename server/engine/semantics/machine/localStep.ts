@@ -1,0 +1,580 @@
+/**
+ * The local step: everything that a node's machine does on one event until it has nothing more to do, with its effects
+ * in order. XState's public function `transition()` builds a whole actor for each call. Here, one scope serves all
+ * steps of a node. It does the same as XState's `Actor`: effects wait until the macrostep is over, and then the machine
+ * takes the events in its mailbox. Its children are real actors: see children.ts.
+ */
+
+import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
+import { about } from '../../../../protocols/model/errorSubject.js'
+import { isSync, type NodeId, type NodeInput } from '../../../../protocols/model/index.js'
+import { bug, countRefusals, heedingRefusals } from '../../../../protocols/model/refusal.js'
+import { clockStart } from '../../../common/wire/text/times.js'
+import { workDone } from '../../../common/wire/workDone.js'
+import { type EffectRules, rulesOf } from '../../confinement/effects/effectRules.js'
+import { noteIfLate } from '../../confinement/effects/lateEvents.js'
+import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
+import { itemsIn, withoutItems } from '../../confinement/effects/storedItems.js'
+import { Substitutions } from '../../confinement/substitutions.js'
+import { asUserCode } from '../../confinement/timeouts.js'
+import { lendBytes } from '../../confinement/values/inPlace/frozen.js'
+import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
+import { faithfulCopyOf } from '../../confinement/values/inPlace/places.js'
+import { checkWrites, takeWrite } from '../../confinement/values/inPlace/traps.js'
+import { mayHoldBytes } from '../../confinement/values/instances/classes.js'
+import { given } from '../../confinement/values/instances/opaque.js'
+import { showClock } from '../../confinement/values/nodeClock.js'
+import { ImpureError } from '../../confinement/values/purity.js'
+import { nextRun, running } from '../../confinement/values/running.js'
+import { durableCopy, noteChanged, withCopies, withOwnParts } from '../actors/changeable.js'
+import { type Child, type LiveActor, phases } from '../actors/child.js'
+import { Logics } from '../actors/logics.js'
+import { floorsIn, Names, withoutFloors } from '../actors/names.js'
+import { asNode, misaddressed, standIn } from '../actors/peers.js'
+import { routed } from '../actors/routing.js'
+import { stored } from '../actors/storing.js'
+import { NodeSystem, type Sending } from '../actors/system.js'
+import { treeOf } from '../actors/tree.js'
+import type { SavePoint } from '../environment/storage.js'
+import { type NodeOptions, NodeSources } from '../ids/nodeSources.js'
+import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
+import { checkDelay } from './delays.js'
+import { EndlessStep, endlessReason } from './endlessStep.js'
+import { dataIn, withIdFloor } from './idFloor.js'
+import { onlyNodes } from './invoked.js'
+import { isRefusal, origin, repeatedFailure } from './machineError.js'
+import { type Action, runAction } from './runAction.js'
+
+/** Effects of a local step, apart from the new snapshot. All lists are in order. */
+export interface Effects {
+  readonly sent: Sending[]
+  readonly observed: EventObject[]
+  readonly timersSet: Timer[]
+  /** Timers that are pending after the step. */
+  readonly timers: readonly Pending[]
+  readonly transitions: AnyTransition[]
+  /**
+   * True if a transition was enabled for the event itself. As in XState's `can`, a transition without target and
+   * actions does not count.
+   */
+  readonly handled: boolean
+}
+
+/** Result of a step. */
+export interface LocalStep extends Effects {
+  readonly snapshot: AnyMachineSnapshot
+  /** Context at the last `sync()` of the step; `undefined` if the step has none. */
+  readonly synced: object | undefined
+  /** Only if a crash may come between them. */
+  readonly savePoints?: readonly SavePoint[] | undefined
+  /** By how much the machine has adjusted its clock, in microseconds. */
+  readonly turned: number
+  /** The child whose unhandled error stopped the machine, if any. */
+  readonly failedChild?: {
+    readonly path: string
+    readonly id: string
+    readonly hasRun: boolean
+    readonly isRethrown: boolean
+  }
+  /** True if the message answers a cancelled promise. It is dropped, not deferred: no later state could handle it. */
+  readonly dropsAnswer?: boolean
+}
+
+/** Parts of a step that depend on the user's functions. Its code path determines the other parts. */
+export type Retraced = Pick<LocalStep, 'sent' | 'observed' | 'timersSet' | 'timers'> & { readonly context: object }
+
+/** The node as its own machine sees it. */
+interface Self {
+  readonly id: NodeId
+  system: unknown
+  /** Durable keys that survived a crash. The machine starts with them. */
+  durable: object | undefined
+  /** Gives the node its own copy of the initial context, if it needs one. */
+  owned(fresh: object): object
+  /** Receiver of `sendParent`. */
+  _parent: object | undefined
+  /** Read by XState's `stopChild`, which fails after the macrostep for a running actor, and at once for any other. */
+  _processingStatus: number
+  getSnapshot(): AnyMachineSnapshot
+  send(event: EventObject): void
+}
+
+const [runningPhase, stoppedPhase] = [phases.indexOf('running'), phases.indexOf('stopped')]
+
+/** Runs the steps of one node. It is not re-entrant, because no step runs inside another one. */
+export class LocalStepper {
+  readonly names: Names
+  readonly substitutions = new Substitutions()
+  readonly #scope: AnyActorScope
+  readonly #self: Self
+  readonly #system: NodeSystem
+  readonly #rules: EffectRules
+  readonly #sources: NodeSources | undefined
+  /** Last complete snapshot. The machine can read it through `self`. */
+  #snapshot: AnyMachineSnapshot | undefined
+  /** The node's data at the start of the step. */
+  #held: unknown
+  /** Effects that wait for the end of the macrostep. */
+  #deferred: (() => void)[] = []
+  /** Events that wait for the machine: from itself, or from its children. */
+  #mailbox: EventObject[] = []
+  /** True while only children are running. The machine then processes an event immediately. */
+  #isIdle = false
+  #synced: object | undefined
+  #savePoints: SavePoint[] | undefined
+  /** Has any step synced explicit storage more than once? */
+  hasSyncedTwice = false
+  /** The time on the node's clock before a step, or a message that explains why it has no clock. */
+  time: number | string = clockStart
+
+  /**
+   * @param machine machine from `prepareMachine`
+   * @param ids ids of all nodes of the protocol, which `system.get(id)` can find
+   * @param logics the actors of the node's role. Without them, the machine may have no children, and its errors are thrown.
+   * @param inPlace without it, the machine may not change its context in place
+   * @param role without it, the machine gets neither ids nor random numbers
+   */
+  constructor(
+    readonly machine: AnyStateMachine,
+    readonly node: NodeInput,
+    readonly ids: readonly NodeId[],
+    readonly logics?: Logics,
+    readonly inPlace?: InPlace,
+    role?: NodeOptions,
+  ) {
+    const self: Self = asNode({
+      ...standIn(node.id, 'a machine changes only by events, and ends in a final state'),
+      // XState reads the system from `self` when a machine spawns an actor.
+      system: undefined,
+      durable: undefined,
+      owned: (fresh) => inPlace?.ownedContext(fresh) ?? fresh,
+      _parent: undefined,
+      getSnapshot: () => {
+        if (!this.#snapshot) throw new Error("Snapshot can't be read while the actor initializes itself")
+        return this.#snapshot
+      },
+      send: (event) => {
+        if (!this.#isLate(event)) this.#receive(event)
+      },
+    })
+    const own = logics ?? new Logics({}, undefined, (child) => child)
+    this.#self = self
+    this.names = new Names(own.prefixes, () => this.#held)
+    this.#sources = role && new NodeSources(role, this.names, ids.indexOf(node.id), ids.length, this.substitutions)
+    const root = {
+      self,
+      machine,
+      names: this.names,
+      substitutions: this.substitutions,
+      // A placeholder: the child gets its real ids in `Children.adopt`.
+      bookId: logics ? () => '' : refuseActor,
+      execute: (action: Action, child: Child) => this.#executeIn(child, action),
+      isLate: (event: EventObject) => this.#isLate(event),
+      refusalFor: (error: unknown) => this.#refusalFor(error),
+    }
+    this.#system = new NodeSystem(root, ids, own)
+    self.system = this.#system.system
+    self._parent = this.#system.parent
+    this.#rules = rulesOf(machine)
+    this.#scope = {
+      self,
+      id: node.id,
+      sessionId: node.id,
+      logger() {},
+      defer: (effect: () => void) => this.#deferred.push(effect),
+      emit: (event: EventObject) => this.#system.observed.push(event),
+      system: self.system,
+      stopChild: (child: LiveActor) => {
+        if (child._parent === self) child._stop()
+        else throw new Error(`Cannot stop child actor ${child.id} of ${node.id} because it is not a child`)
+      },
+      actionExecutor: (action: Action) => {
+        const { type, params } = action
+        if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(this.machine, params as never)
+        // Actions of the initial state wait until the first snapshot is complete.
+        if (this.#snapshot) this.#execute(action)
+        else this.#deferred.push(() => this.#execute(action))
+      },
+    } as unknown as AnyActorScope
+  }
+
+  /** Context with which the machine starts, before any entry action. */
+  freshContext(input: unknown, survived: object | undefined): object {
+    const { context } = this.machine.config
+    this.#prepareStart(survived)
+    showClock(this.time, this.#sources)
+    // A fake `spawn` is enough, because this context is only displayed or compared with the durable keys.
+    const spawn = (src: unknown, { id = typeof src === 'string' ? src : 'child' } = {}) => ({ $actor: id, id })
+    try {
+      return typeof context === 'function' ? context({ input: given(input), self: this.#self, spawn } as never) : {}
+    } catch (error) {
+      if (!this.logics || this.#refusalFor(error)) throw error
+      // Starting the machine hits the same error, and reports it.
+      return {}
+    }
+  }
+
+  get generatedIds(): NodeSources['ids'] | undefined {
+    return this.#sources?.ids
+  }
+
+  #prepareStart(survived: object | undefined): void {
+    const durable = withoutItems(withoutFloors(survived))
+    this.#self.durable = durable && this.inPlace?.isOn ? durableCopy(this.inPlace, durable) : durable
+    const items = itemsIn(survived)
+    this.#held = [durable, items]
+    if (this.#sources) this.#sources.items = items
+    this.names.begin(floorsIn(survived))
+    this.#sources?.ids.begin()
+  }
+
+  /** Starts the machine. @param survived the context keys that survived a crash */
+  start(input: unknown, survived?: object): LocalStep {
+    const start = (durable: object | undefined) => {
+      try {
+        return asUserCode(() => heedingRefusals(() => this.#start(input, durable)))
+      } catch (error) {
+        const before = () => this.machine.resolveState({ value: {}, context: this.freshContext(input, durable) })
+        return this.#hung(error, before, [])
+      }
+    }
+    const step = start(survived)
+    if (!this.#sources?.ids.areInUse) return step
+    return withIdFloor(step, undefined, this.#sources, (substitute) => start(substitute(survived)))
+  }
+
+  #start(input: unknown, survived: object | undefined): LocalStep {
+    workDone.xstateRuns++
+    this.#reset([])
+    this.#prepareStart(survived)
+    const snapshot = this.machine.getInitialSnapshot(this.#scope, given(input) as never)
+    this.#snapshot = snapshot
+    // XState keeps an error of the initial transition in the snapshot instead of throwing it.
+    if (snapshot.status === 'error') this.#fail(snapshot.error)
+    else {
+      // The entry actions have not run yet, and may sync an earlier context.
+      if (this.#sources?.options.syncedKeys) this.#deferred.push(() => this.#noteSavePoint(snapshot.context, false))
+      else this.#noteSavePoint(snapshot.context, false)
+      if (snapshot.status === 'active') this.machine.start(snapshot)
+      this.#settle()
+      this.#flush()
+    }
+    return this.#end(false)
+  }
+
+  /**
+   * Runs the machine on one event until it has nothing more to do.
+   * @param timers timers that are pending before the step
+   */
+  step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+    const step = this.#heedingStep(snapshot, cause, timers)
+    if (!this.#sources?.ids.areInUse) return step
+    return withIdFloor(step, snapshot.context, this.#sources, (substitute) => {
+      const [data, event, pending] = substitute([dataIn(snapshot), cause, timers] as const)
+      return this.#heedingStep({ ...snapshot, ...data }, event, pending)
+    })
+  }
+
+  #heedingStep(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+    try {
+      return asUserCode(() => heedingRefusals(() => this.#step(snapshot, cause, timers)))
+    } catch (error) {
+      return this.#hung(error, () => snapshot, timers)
+    }
+  }
+
+  #step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+    workDone.xstateRuns++
+    let event = cause
+    this.#reset(timers)
+    const { children, logics } = this.#system
+    const tree = treeOf(snapshot)
+    this.#held = [snapshot.context, tree, event, timers]
+    this.names.begin(tree?.floors)
+    if (this.#sources) this.#sources.items = tree?.items
+    this.#sources?.ids.begin()
+    this.#snapshot = tree ? children.restore(snapshot, tree) : snapshot
+    if (snapshot.status !== 'active') this.#self._processingStatus = stoppedPhase
+    if (this.inPlace?.isOn) [this.#snapshot, event] = withCopies(this.inPlace, this.#snapshot, children, event, timers)
+    if (this.inPlace?.isOn) event = withOwnParts(event, this.substitutions)
+    this.#system.event = event
+    this.#isIdle = true
+    const isRouted = logics.areUsed && routed(children, event, this.ids, this.#sources?.options.connected)
+    this.#isIdle = false
+    // A call that a broken connection has failed may have ended the machine.
+    const hasEnded = snapshot.status === 'active' && this.#snapshot?.status !== 'active'
+    if (!isRouted && !hasEnded) {
+      this.#take(tree ? children.live(event) : event)
+      this.#flush()
+    }
+    return this.#end(tree !== undefined)
+  }
+
+  /**
+   * Runs `work` in the scope of the node, and collects its messages and observations.
+   * The lists of the result are valid until the next step.
+   *
+   * @param work receives the other three arguments
+   * @returns `undefined` if `work` does, or if it sets a timer, adjusts the clock or sends an event to the node itself
+   */
+  ask<Q>(
+    work: (scope: AnyActorScope, userCalls: Q, context: object, event: EventObject) => object | undefined,
+    userCalls: Q,
+    before: object,
+    event: EventObject,
+  ): (Pick<LocalStep, 'sent' | 'observed' | 'synced'> & { readonly context: object }) | undefined {
+    const system = this.#system
+    if (this.#hasMore()) {
+      if (this.#cannotReplay) return undefined
+      this.#reset([])
+    }
+    if (system.sent.length > 0) system.sent = []
+    if (system.observed.length > 0) system.observed = []
+    this.#snapshot = undefined
+    this.#synced = undefined
+    system.event = event
+    nextRun()
+    takeWrite()
+    showClock(this.time, this.#sources)
+    const refusals = countRefusals()
+    workDone.codePaths++
+    const context = asUserCode(() => work(this.#scope, userCalls, before, event))
+    if (!context) return undefined
+    this.#runDeferred()
+    checkWrites()
+    // The whole step throws a refusal that the machine has caught.
+    if (countRefusals() !== refusals) return undefined
+    system.checkOutsiders()
+    return this.#hasMore() ? undefined : { context, sent: system.sent, observed: system.observed, synced: this.#synced }
+  }
+
+  #hasMore(): boolean {
+    const { timersSet } = this.#system
+    return (
+      this.#deferred.length + this.#mailbox.length + timersSet.length > 0 ||
+      running.clockTurned !== 0 ||
+      this.#cannotReplay
+    )
+  }
+
+  get #cannotReplay(): boolean {
+    return this.#system.logics.areUsed || this.inPlace?.isOn === true
+  }
+
+  /**
+   * Runs a step whose code path is known.
+   *
+   * @param work runs the user's functions, and returns the context after the step; `undefined` if the step takes
+   *   another code path
+   * @returns `undefined` if the step takes another code path, or if the machine sends an event to itself or adjusts its
+   *   clock
+   * @throws Error if `work` reads the node's snapshot
+   */
+  retrace(
+    event: EventObject,
+    timers: readonly Pending[],
+    work: (scope: AnyActorScope) => object | undefined,
+  ): Retraced | undefined {
+    const system = this.#system
+    if (this.#cannotReplay) return undefined
+    this.#reset(timers)
+    system.event = event
+    const refusals = countRefusals()
+    workDone.codePaths++
+    const context = asUserCode(() => work(this.#scope))
+    if (!context) return undefined
+    this.#runDeferred()
+    checkWrites()
+    if (countRefusals() !== refusals) return undefined
+    system.checkOutsiders()
+    if (this.#mailbox.length > 0 || running.clockTurned !== 0 || system.logics.areUsed) return undefined
+    return { context, sent: system.sent, observed: system.observed, timersSet: system.timersSet, timers: system.timers }
+  }
+
+  #reset(timers: readonly Pending[]) {
+    nextRun()
+    takeWrite()
+    showClock(this.time, this.#sources)
+    this.#system.reset(timers)
+    this.#snapshot = undefined
+    this.#isIdle = false
+    this.#self._processingStatus = runningPhase
+    if (this.#deferred.length > 0) this.#deferred = []
+    if (this.#mailbox.length > 0) this.#mailbox = []
+    this.#synced = undefined
+    if (this.#sources?.options.notesSavePoints) this.#savePoints = []
+  }
+
+  #isLate(event: EventObject): boolean {
+    return noteIfLate(event, this.#rules.protocol, this.#rules.role)
+  }
+
+  #receive(event: EventObject): void {
+    this.#mailbox.push(event)
+    if (!this.#isIdle) return
+    this.#isIdle = false
+    this.#flush()
+    this.#isIdle = true
+  }
+
+  /** Runs a macrostep for each event in the mailbox, including events that arrive in the meantime. */
+  #flush(): void {
+    const { children } = this.#system
+    for (let taken = 0; taken < this.#mailbox.length && this.#snapshot?.status === 'active'; taken++) {
+      // Events between a machine and its children have a limit of their own.
+      children.throwRefusal()
+      if (taken >= this.#most + children.relays)
+        children.refuse(bug(new ImpureError(`it does not stop: ${this.#endlessReason()}`)))
+      this.#take(this.#mailbox[taken])
+    }
+    if (this.#mailbox.length > 0) this.#mailbox = []
+  }
+
+  /** Runs a macrostep and its effects. */
+  #take(event: EventObject): void {
+    this.#system.event = event
+    try {
+      this.#snapshot = this.machine.transition(this.#snapshot as never, event, this.#scope as never) as never
+    } catch (error) {
+      this.#fail(error)
+      return
+    }
+    this.#noteSavePoint((this.#snapshot as AnyMachineSnapshot).context, false)
+    this.#settle()
+  }
+
+  #noteSavePoint(context: object, isSync: boolean): void {
+    const { sent, observed } = this.#system
+    this.#savePoints?.push({ context: this.#lasting(context), isSync, sent: sent.length, observed: observed.length })
+  }
+
+  #lasting(context: object): object {
+    return this.inPlace?.isOn ? faithfulCopyOf(context) : context
+  }
+
+  #sync(context: object): void {
+    this.hasSyncedTwice ||= this.#synced !== undefined && this.#sources?.options.syncedKeys !== undefined
+    this.#synced = this.#lasting(context)
+    this.#noteSavePoint(context, true)
+  }
+
+  #settle(): void {
+    try {
+      this.#runDeferred()
+    } catch (error) {
+      this.#fail(error)
+    }
+    if (this.#snapshot?.status !== 'active') this.#stop()
+  }
+
+  #stop(): void {
+    this.#system.timers = afterTheEnd(this.#system.timers)
+    this.#self._processingStatus = stoppedPhase
+  }
+
+  /** The machine has thrown an error. As in XState, it keeps its last complete snapshot, and its children go on. */
+  #fail(thrown: unknown): void {
+    const system = this.#system
+    const error = origin(thrown)
+    const refused = this.#refusalFor(error)
+    if (refused || !this.logics) system.children.refuse(refused ?? error)
+    this.#snapshot = { ...this.#snapshot, status: 'error', error } as AnyMachineSnapshot
+    this.#deferred = []
+    this.#stop()
+    system.handled = true
+  }
+
+  #end(hadTree: boolean): LocalStep {
+    if (mayHoldBytes()) lendBytes(this.#held)
+    checkWrites()
+    this.#system.checkOutsiders()
+    const { children, logics, sent, observed, timersSet, timers, transitions, handled = false } = this.#system
+    children.throwRefusal()
+    const snapshot = this.#snapshot as AnyMachineSnapshot
+    if (this.inPlace?.isOn) noteChanged(this.inPlace, snapshot, children, timers, this.substitutions)
+    const [synced, savePoints, turned] = [this.#synced, this.#savePoints, running.clockTurned]
+    const step: LocalStep = {
+      snapshot,
+      sent,
+      observed,
+      timersSet,
+      timers,
+      transitions,
+      handled,
+      synced,
+      savePoints,
+      turned,
+    }
+    if (!logics.areUsed) return step
+    const { dropsAnswer } = children
+    return {
+      ...step,
+      ...stored(children, step, hadTree, this.#sources?.items),
+      failedChild: children.sourceOf(snapshot),
+      dropsAnswer,
+    }
+  }
+
+  #runDeferred(): void {
+    // Effects can add further effects.
+    for (let i = 0; i < this.#deferred.length; i++) this.#deferred[i]()
+    if (this.#deferred.length > 0) this.#deferred = []
+  }
+
+  #execute(action: Action): void {
+    if (isSync(action.exec)) this.#sync(action.info.context)
+    runAction(action, this.#rules, this.#system.observed, this.substitutions)
+  }
+
+  #executeIn({ logic }: Child, action: Action): void {
+    const { type, params, exec } = action
+    if (type === 'xstate.raise' || type === 'xstate.sendTo') checkDelay(logic.runs as AnyStateMachine, params as never)
+    if (isSync(exec))
+      throw about(new ImpureError("sync() writes the context of the node's own machine: call it there."), {
+        call: 'sync',
+      })
+    runAction(action, this.#rules, this.#system.observed, this.substitutions)
+  }
+
+  get #most(): number {
+    return this.machine.options.maxIterations as number
+  }
+
+  /** The error that aborts the check; `undefined` if the real program would throw too, so the model handles it. */
+  #refusalFor(error: unknown): unknown {
+    if (isRefusal(error)) return error
+    if (!(error instanceof Error)) return undefined
+    if (error.message.startsWith('Infinite loop detected')) return bug(new EndlessStep(this.#endlessReason()))
+    return misaddressed(error, this.ids) ?? repeatedFailure(error)
+  }
+
+  #endlessReason(): string {
+    return endlessReason(this.#most, this.#system.transitions)
+  }
+
+  /**
+   * Stops the node, if `error` is an endless step. That step never ends, so it has no effects.
+   * @throws any other error
+   */
+  #hung(error: unknown, before: () => AnyMachineSnapshot, timers: readonly Pending[]): LocalStep {
+    if (!(error instanceof EndlessStep) || !this.logics) throw error
+    const transitions = [...new Set(this.#system.transitions)]
+    this.#reset(timers)
+    return {
+      snapshot: { ...before(), status: 'error', error: error.failure } as AnyMachineSnapshot,
+      sent: [],
+      observed: [],
+      timersSet: [],
+      timers: afterTheEnd(this.#system.timers),
+      transitions,
+      handled: true,
+      synced: undefined,
+      savePoints: this.#savePoints,
+      turned: 0,
+    }
+  }
+}
+
+function refuseActor(): never {
+  throw new ImpureError(`it spawns an actor. ${onlyNodes}`)
+}

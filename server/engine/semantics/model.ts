@@ -1,0 +1,204 @@
+/**
+ * A protocol that is prepared to run. Its nodes, inputs and partitions have numbers, and equal local states, messages
+ * and surroundings share one id. A global state is two vectors of these numbers, and {@link Successors} finds its
+ * successors.
+ */
+
+import type { EventObject } from 'xstate'
+import { nodesOf, type Property, type Protocol } from '../../../protocols/model/index.js'
+import type { Assumption } from '../../common/wire/assumptions.js'
+import { traitsOf } from '../../common/wire/propertyKinds.js'
+import { workDone } from '../../common/wire/workDone.js'
+import type { ForgottenOrders } from '../confinement/values/forgottenOrders.js'
+import { needsTraps } from '../confinement/values/inPlace/needsTraps.js'
+import { given } from '../confinement/values/instances/opaque.js'
+import { watchKeptSources } from '../confinement/values/keptSources.js'
+import { pure } from '../confinement/values/purity.js'
+import { CanonicalValues } from '../confinement/values/values.js'
+import { CallNumbers } from './actors/callNumbers.js'
+import { Coverage } from './coverage.js'
+import { type Relative, RelativeNumbers } from './displacement/relative.js'
+import { type ByzantineMessage, byzantineMessagesOf } from './environment/byzantine.js'
+import { Connections, connectedPeers, overlapsOf } from './environment/connections.js'
+import { budgetsOf, type InputEntry, inputsOf } from './environment/inputs.js'
+import { type Discipline, Envelopes, Mailboxes } from './environment/network.js'
+import { type Partition, partitionsOf } from './environment/partitions.js'
+import { Queues } from './environment/queues.js'
+import { Starts } from './environment/starts.js'
+import { Surroundings } from './environment/surroundings.js'
+import { mayHit, Topology } from './environment/topology.js'
+import { callCarriersOf } from './ids/modes.js'
+import { LocalStates } from './locals/localStates.js'
+import type { Node } from './locals/nodes.js'
+import { Observations } from './observers/observations.js'
+import type { Observer } from './observers/observer.js'
+import { Observers, observersOf } from './observers/observers.js'
+import type { Prefixed, PrefixRun } from './prefix.js'
+import { type Clock, clockOf } from './timers/clock.js'
+import { RelativeTimes } from './timers/relativeTimes.js'
+import { budgetedTimers, TimerBudgets } from './timers/timerBudgets.js'
+
+export class Model {
+  readonly values: CanonicalValues
+  readonly coverage: Coverage
+  readonly envelopes: Envelopes
+  readonly mailboxes: Mailboxes
+  readonly localStates: LocalStates
+  readonly starts: Starts
+  readonly surroundings: Surroundings
+  readonly timerBudgets: TimerBudgets
+  readonly topology: Topology
+  readonly observers: Observers
+  readonly observations: Observations
+  readonly partitions: readonly Partition[]
+  /** `undefined` if no node has a bounded queue. */
+  readonly queues: Queues | undefined
+  /** `undefined` if the network has none. */
+  readonly connections: Connections | undefined
+  readonly inputs: readonly InputEntry[]
+  /** Messages that Byzantine nodes may send. */
+  readonly lies: readonly ByzantineMessage[]
+  /** `undefined` in an asynchronous model. */
+  readonly clock: Clock | undefined
+  /** `undefined` if machines do not read clocks. */
+  readonly times: RelativeTimes | undefined
+  /** Normal forms in which a search compares states; `undefined` if it compares the states themselves. */
+  readonly relative: Relative | undefined
+  /** `undefined` if the numbers of calls never come again. */
+  readonly callNumbers: CallNumbers | undefined
+  /** What is assumed about clocks and sources of chance that the code may have kept. */
+  readonly unwatchedSources: readonly Assumption[]
+  /** Is absolute time part of the state? Then a tick leads to a new state even if nothing else changes. */
+  datesMatter: boolean
+  #prefixRuns: readonly PrefixRun[] | undefined
+  #isFollowingPrefix = false
+
+  /**
+   * @param earlier model of the same protocol. The new model reuses its machines and its coverage, and starts with
+   *   empty tables.
+   * @param forgotten orders of collections that do not make states different. `undefined` if every order is part of the
+   *   state. Default: those of `earlier`
+   * @param seeksDeadlocks may deadlocks be asked for, even if no property does?
+   * @throws ProtocolError if the declaration and the machines do not fit together
+   */
+  constructor(
+    readonly protocol: Protocol,
+    earlier?: Model,
+    forgotten: ForgottenOrders | undefined = earlier?.values.forgotten,
+    seeksDeadlocks = false,
+    coverage = earlier?.coverage ?? new Coverage(),
+  ) {
+    workDone.models++
+    this.unwatchedSources = watchKeptSources(protocol)
+    forgotten?.serve(protocol)
+    this.values = new CanonicalValues(forgotten, earlier?.values.trapsWrites ?? needsTraps(protocol))
+    this.coverage = coverage
+    this.inputs = inputsOf(protocol).map(({ event, ...entry }) => ({
+      ...entry,
+      event: this.values.of(given(event), `input "${event.type}"`).value as EventObject,
+    }))
+    const ids = nodesOf(protocol).map(({ id }) => id)
+    const deaf = nodesOf(protocol).flatMap((node, number) =>
+      mayHit(protocol.faults.byzantine?.nodes ?? [], node) ? [number] : [],
+    )
+    this.clock = clockOf(protocol)
+    this.topology = new Topology(protocol)
+    const arrives = (from: number, to: number) => !deaf.includes(to) && this.topology.has(from, to)
+    const overlaps = overlapsOf(protocol)
+    this.envelopes = new Envelopes(this.values, ids, arrives, this.clock?.delta, connectedPeers(protocol), overlaps)
+    this.connections = protocol.network.connections && new Connections(protocol, this.envelopes)
+    const observers = observersOf(protocol, this.values, this.coverage, this.envelopes)
+    const followsMessages = observers.some(({ received, sent }) => received || sent)
+    const observations = new Observations(this.values, followsMessages)
+    this.observations = observations
+    this.observers = new Observers(observers, ids.length + 1, observations)
+    const discipline = disciplineOf(protocol)
+    const marksArrivals =
+      discipline === 'set' && (this.clock !== undefined || seeksDeadlocks || asksWhatMustHappen(protocol, observers))
+    this.mailboxes = new Mailboxes(discipline, this.envelopes, marksArrivals)
+    this.localStates = new LocalStates(
+      protocol,
+      this.values,
+      this.envelopes,
+      this.coverage,
+      this.inputs,
+      observers.length ? observations : undefined,
+      this.clock,
+      earlier?.localStates,
+    )
+    this.starts = new Starts(this.localStates, this.clock)
+    this.times =
+      this.clock?.timing.skew === undefined
+        ? undefined
+        : new RelativeTimes(this, this.clock.unit, this.clock.timing.horizon)
+    this.relative = this.times ?? (protocol.growing && new RelativeNumbers(this, protocol.growing))
+    const carriers = callCarriersOf(protocol)
+    this.callNumbers = carriers && new CallNumbers(this, carriers)
+    this.datesMatter = earlier?.datesMatter ?? false
+    // This starts the machines of the Byzantine nodes, and a caller may not have its guard against effects on yet.
+    const findLies = () => byzantineMessagesOf(protocol, this.localStates, this.envelopes, this.topology)
+    this.lies = protocol.faults.byzantine ? pure(findLies) : []
+    this.surroundings = new Surroundings(protocol, [
+      ...budgetsOf(this.inputs),
+      ...budgetedTimers(protocol).map(({ max }) => max),
+    ])
+    this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.surroundings)
+    this.partitions = partitionsOf(protocol, this.topology)
+    const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
+    this.queues = queues.areLimited ? queues : undefined
+  }
+
+  /** The ways to take the prefix, whose ends replace the initial states; `undefined` if there is no prefix. */
+  get prefixRuns(): readonly PrefixRun[] | undefined {
+    const { prefix }: Prefixed<Model> = this.protocol
+    // The prefix itself begins in an initial state.
+    if (!prefix || this.#isFollowingPrefix) return undefined
+    this.#isFollowingPrefix = true
+    try {
+      return (this.#prefixRuns ??= prefix.follow(this))
+    } finally {
+      this.#isFollowingPrefix = false
+    }
+  }
+
+  /** Does any input have a `when` condition? Then what a node may do also depends on the other nodes. */
+  get hasConditions(): boolean {
+    return this.inputs.some(({ when }) => when !== undefined)
+  }
+
+  /**
+   * May a message be lost because its receiver has crashed? Such a loss spends no budget. An order to start or to leave
+   * reaches a crashed node, so the crash does not lose it.
+   *
+   * @param local id of the receiver's local state
+   */
+  mayLoseToCrash(envelope: number, local: number): boolean {
+    if (!this.protocol.faults.crash?.losesMessages) return false
+    return !this.localStates.all[local].isReachable && !this.envelopes.all[envelope].order
+  }
+
+  get nodes(): readonly Node[] {
+    return this.localStates.nodes
+  }
+
+  /** Number of components of a configuration: one for each node, one for the surroundings, one for each observer. */
+  get width(): number {
+    return this.nodes.length + 1 + this.observers.all.length
+  }
+
+  /** Bytes held by the tables of the semantics. */
+  get bytes(): number {
+    return this.mailboxes.bytes + this.localStates.bytes + this.observers.bytes
+  }
+}
+
+/** Is any property about deadlocks or fair paths? */
+const asksWhatMustHappen = ({ properties }: Protocol, observers: readonly Observer[]): boolean =>
+  observers.some(({ mayPend }) => mayPend) ||
+  Object.values<Property<never>>(properties).some(({ kind }) => {
+    const { decidedBy } = traitsOf(kind)
+    return decidedBy === 'deadlock' || decidedBy === 'path'
+  })
+
+const disciplineOf = ({ network }: Protocol): Discipline =>
+  network.order === 'fifo' ? 'fifo' : network.duplication === 'unbounded' ? 'set' : 'multiset'

@@ -1,0 +1,292 @@
+/** Global states as properties see them. */
+
+import type { AnyMachineSnapshot, AnyStateMachine, EventObject, StateValue } from 'xstate'
+import type { EnvelopeView, NodeView } from '../../../protocols/model/index.js'
+import { refusal } from '../../../protocols/model/refusal.js'
+import { clockReads, lackingClocks, showClock } from '../confinement/values/nodeClock.js'
+import { childViews } from './actors/childViews.js'
+import { actorsBeyondBound, type Tree, treeOf } from './actors/tree.js'
+import { everyOutcome } from './choices/everyOutcome.js'
+import { messagesView } from './environment/messagesView.js'
+import { heldIn } from './environment/midStep.js'
+import { slot } from './environment/surroundings.js'
+import type { LocalState } from './locals/localStateTable.js'
+import { hiddenStabilised, hidesStabilised, refuseMessages } from './loosened.js'
+import { isRefusal, origin } from './machine/machineError.js'
+import type { Model } from './model.js'
+
+/** A node as properties see it, with the facts that only the engines read. */
+export type InnerNodeView = NodeView<AnyStateMachine> & {
+  /** Its `children` as plain data, so that they can be compared. */
+  readonly tree?: Tree
+  /** Does the node have more live children than its limit allows? */
+  readonly hasExcess?: boolean
+}
+
+/** Reads the clock of a node view. In a simulation the clock goes on while the local state stays the same. */
+const clocks = new WeakMap<object, () => number>()
+
+/** Is this a node view whose facts are plain data? Subclasses of {@link Views} may wrap it to record what is read. */
+export const isPlainView = (node: object): boolean => clocks.has(node)
+
+/** Property `clock` of node views. All of them share one getter, so that V8 gives them one hidden class. */
+const clock = {
+  get(this: object) {
+    return clocks.get(this)?.()
+  },
+}
+
+/** Makes views of global states, and notices whether a property looks at the network. */
+export class Views {
+  /**
+   * `networkRead` is true once a property has read a message or the number of messages; `contentsRead`, once it has
+   * read a message. {@link forget} resets both.
+   */
+  networkRead = false
+  contentsRead = false
+  readonly #nodeViews: (NodeView<AnyStateMachine> | undefined)[] = []
+  readonly #envelopeViews: (EnvelopeView | undefined)[] = []
+
+  readonly #mayHold: boolean
+  readonly #hidesStabilised: boolean
+
+  constructor(readonly model: Model) {
+    this.#mayHold = model.nodes.some(({ breaksOff }) => breaksOff)
+    this.#hidesStabilised = hidesStabilised(model.protocol)
+  }
+
+  /** Resets `networkRead` and `contentsRead`. Every evaluation of a property begins with this call. */
+  forget(): void {
+    this.networkRead = false
+    this.contentsRead = false
+  }
+
+  /**
+   * View of a global state. It must be read while `network` is unchanged, because messages are looked up only when a
+   * property reads them.
+   *
+   * @param configuration ids of the local states by node, then the id of the surroundings
+   * @param network ids of the mailboxes by node
+   */
+  of(configuration: Int32Array, network: Int32Array): object {
+    const { nodes } = this.model
+    const stabilised = this.stabilised(configuration[nodes.length])
+    const view = new GlobalView(this, network, this.#sendingIn(configuration), stabilised) as unknown as Record<
+      string,
+      NodeView<AnyStateMachine>[]
+    >
+    if (this.#hidesStabilised) Object.defineProperty(view, 'stabilised', hiddenStabilised)
+    for (let node = 0; node < nodes.length; node++) {
+      const { role } = nodes[node]
+      const nodeView = this.node(configuration[node])
+      const peers = view[role]
+      if (peers === undefined) view[role] = [nodeView]
+      else peers.push(nodeView)
+    }
+    return view
+  }
+
+  /**
+   * Value of a predicate in a state. Subclasses can watch its evaluation.
+   *
+   * @param _predicate object that identifies the predicate
+   * @param _locals local states of the state, by node
+   * @param run evaluates the predicate
+   */
+  valueOf(_predicate: object, _locals: Int32Array, run: () => boolean): boolean {
+    return run()
+  }
+
+  /** Messages in flight, for {@link GlobalView}. */
+  messages(network: Int32Array): EnvelopeView[] {
+    return messagesView(
+      () => this.countInFlight(network),
+      () => this.inFlight(network).map((envelope) => this.envelope(envelope)),
+      (what) => {
+        this.networkRead = true
+        refuseMessages(this.model.protocol, what)
+        if (what === 'contents') this.contentsRead = true
+      },
+    )
+  }
+
+  /**
+   * Like {@link messages}, but includes messages held back in the middle of a step: see midStep.ts. Nothing is interned
+   * in the model's tables, because checkpoints rely on their ids.
+   *
+   * @param sending local states of the nodes that hold messages back
+   */
+  messagesWithHeld(network: Int32Array, sending: readonly number[]): EnvelopeView[] {
+    const { localStates, envelopes, mailboxes, nodes, values } = this.model
+    const { ids } = envelopes
+    const isSet = mailboxes.discipline === 'set'
+    const inFlight = this.inFlight(network)
+    const all = inFlight.map((envelope) => this.envelope(envelope))
+    const isEqual = (one: EnvelopeView, other: EnvelopeView) =>
+      one.from === other.from && one.to === other.to && values.of(one.message).name === values.of(other.message).name
+    /** Messages in flight with which an equal message would merge, if the network is a set. */
+    const absorbing = isSet ? all.filter((_, at) => envelopes.absorbs(inFlight[at])) : []
+    for (const local of sending) {
+      const { node, timers } = localStates.all[local]
+      for (const { to, event } of heldIn(timers)) {
+        const held = Object.freeze({ from: nodes[node].id, to, message: event }) as EnvelopeView
+        if (!envelopes.arrives(node, ids.indexOf(held.to)) || absorbing.some((other) => isEqual(other, held))) continue
+        all.push(held)
+        if (isSet) absorbing.push(held)
+      }
+    }
+    const linkOf = ({ from, to }: EnvelopeView) =>
+      ids.indexOf(to) * ids.length + (mailboxes.discipline === 'fifo' ? ids.indexOf(from) : 0)
+    return messagesView(
+      () => all.length,
+      () => all.sort((a, b) => linkOf(a) - linkOf(b)),
+      (what) => {
+        this.networkRead = true
+        refuseMessages(this.model.protocol, what)
+        // In a set network, equal messages merge, so even the count depends on their contents.
+        if (what === 'contents' || isSet) this.contentsRead = true
+      },
+    )
+  }
+
+  /** Local states of the nodes that are in the middle of a step; `undefined` if there are none. */
+  #sendingIn(configuration: Int32Array): readonly number[] | undefined {
+    if (!this.#mayHold) return undefined
+    const { nodes, localStates } = this.model
+    const sending = [...configuration.subarray(0, nodes.length)].filter((local) => localStates.all[local].isSending)
+    return sending.length > 0 ? sending : undefined
+  }
+
+  /** Is the network stable? Always false in an asynchronous model. @param surroundings id of the surroundings */
+  protected stabilised(surroundings: number): boolean {
+    return this.model.clock !== undefined && this.model.surroundings.at(surroundings, slot.stabilise) === 0
+  }
+
+  /** A node as properties see it. @param local id of its local state */
+  node(local: number): InnerNodeView {
+    this.#nodeViews[local] ??= this.#makeNode(local)
+    return this.#nodeViews[local]
+  }
+
+  #makeNode(local: number): InnerNodeView {
+    const { node, up, isAbsent, chart, context } = this.model.localStates.all[local]
+    let matched: Map<StateValue, boolean> | undefined
+    const tree = treeOf(chart)
+    const facts = {
+      id: this.model.nodes[node].id,
+      up,
+      present: !isAbsent,
+      byzantine: this.model.nodes[node].byzantine,
+      value: chart?.value ?? {},
+      context,
+      status: chart?.status ?? 'stopped',
+      error: chart?.error,
+      children: childViews(tree),
+      tree,
+      hasExcess: tree !== undefined && actorsBeyondBound(chart) !== undefined,
+      can: (event: EventObject) => this.#can(local, event),
+      matches: (value: StateValue) => {
+        let answer = matched?.get(value)
+        if (answer === undefined) {
+          answer = chart?.matches(value as never) ?? false
+          matched ??= new Map()
+          if (typeof value === 'string') matched.set(value, answer)
+        }
+        return answer
+      },
+      hasTag: (tag: string) => chart?.hasTag(tag as never) ?? false,
+    }
+    Object.defineProperty(facts, 'clock', clock)
+    clocks.set(facts, () => this.clockOf(local))
+    return Object.freeze(facts) as Omit<InnerNodeView, 'clock'> as InnerNodeView
+  }
+
+  #can(local: number, event: EventObject): boolean {
+    const { localStates } = this.model
+    const reads = clockReads()
+    showClock(localStates.timeOf(local))
+    const can = canTake(localStates.all[local], event)
+    showClock(undefined)
+    // Call `clockOf` so that a subclass can notice that the answer depends on the time.
+    if (clockReads() !== reads) this.clockOf(local)
+    return can
+  }
+
+  /** Time on the clock of a node. @throws Error if the model has no clocks */
+  protected clockOf(local: number): number {
+    const time = this.model.localStates.timeOf(local)
+    if (typeof time === 'string') throw refusal(lackingClocks(new Error(time)))
+    return time
+  }
+
+  protected countInFlight(network: Int32Array): number {
+    let count = 0
+    for (const mailbox of network) count += this.model.mailboxes.count(mailbox)
+    return count
+  }
+
+  /** Envelopes of the messages in flight. */
+  protected inFlight(network: Int32Array): number[] {
+    const { mailboxes } = this.model
+    const all: number[] = []
+    for (const mailbox of network) {
+      for (let position = 0; position < mailboxes.count(mailbox); position++) all.push(mailboxes.at(mailbox, position))
+    }
+    return all
+  }
+
+  /** A message as properties see it. */
+  protected envelope(envelope: number): EnvelopeView {
+    const { envelopes, nodes } = this.model
+    const { from, to, sent } = envelopes.all[envelope]
+    this.#envelopeViews[envelope] ??= Object.freeze({ from: nodes[from].id, to: nodes[to].id, message: sent })
+    return this.#envelopeViews[envelope]
+  }
+}
+
+/**
+ * A global state as properties see it. {@link Views.of} adds one property for each role. Messages are looked up only
+ * when a property reads them.
+ */
+class GlobalView {
+  readonly #views: Views
+  readonly #network: Int32Array
+  readonly #sending: readonly number[] | undefined
+
+  constructor(
+    views: Views,
+    network: Int32Array,
+    sending: readonly number[] | undefined,
+    readonly stabilised: boolean,
+  ) {
+    this.#views = views
+    this.#network = network
+    this.#sending = sending
+  }
+
+  get messages(): EnvelopeView[] {
+    const views = this.#views
+    return this.#sending ? views.messagesWithHeld(this.#network, this.#sending) : views.messages(this.#network)
+  }
+}
+
+/**
+ * XState's `can`, for a node in a local state. A node that is down or has stopped takes no event. If guards call
+ * `choose()`, one outcome that takes the event is enough.
+ */
+function canTake({ snapshot }: LocalState, event: EventObject): boolean {
+  if (snapshot?.status !== 'active') return false
+  for (const { result } of everyOutcome(() => hasEffect(snapshot, event))) if (result) return true
+  return false
+}
+
+function hasEffect(snapshot: AnyMachineSnapshot, event: EventObject): boolean {
+  try {
+    return snapshot.can(event)
+  } catch (thrown) {
+    const error = origin(thrown)
+    if (isRefusal(error)) throw error
+    // A guard that throws stops the node, so the event does have an effect.
+    return true
+  }
+}

@@ -1,0 +1,159 @@
+/** Where a handler waits. Lines are in no state, because they depend on paths, so a trace replays the run to find them. */
+
+import { type AsyncTraits, asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import type { Recording } from '../../../protocols/model/roles/asyncRuntime.js'
+import { toJson } from '../../common/wire/text/json.js'
+import { eventText, valueText } from '../../common/wire/text/values.js'
+import { awaitLine } from '../../common/wire/trace/awaits.js'
+import { nodeChanges } from '../../common/wire/trace/changes.js'
+import type {
+  Change,
+  NodeState,
+  TraceAction,
+  TraceAwait,
+  TraceMessage,
+  TraceStep,
+} from '../../common/wire/trace/trace.js'
+import { positionIn, stackAt } from '../code/scripts.js'
+import { type LocalEvent, type Model, nodeStateOf, stacksOf } from '../semantics/index.js'
+import { Requests } from './failedCalls.js'
+import { placeOf } from './sourcePlaces.js'
+
+type Run = Recording & {
+  readonly id: number
+  readonly open: readonly { readonly at: number; readonly $call?: number }[]
+}
+
+export const traitsAt = ({ nodes, protocol }: Model, node: number): AsyncTraits | undefined =>
+  asyncTraitsOf(protocol.nodes[nodes[node].role].machine)
+
+/** Follows each call of a handler through a trace, from its `await` to its request, its reply and its timer. */
+export class Awaits {
+  /** By the id of a message, by the number of a call, and by the index in a run's history. */
+  readonly #known: Map<string, TraceAwait>
+  readonly requests: Requests
+
+  constructor(
+    readonly model: Model,
+    earlier?: Awaits,
+  ) {
+    this.#known = new Map(earlier ? earlier.#known : [])
+    this.requests = new Requests(model, earlier?.requests)
+  }
+
+  /** The call or sleep that an action is about. @param event what the acting node gets */
+  of(action: TraceAction, event: unknown): Pick<TraceStep, 'awaited'> {
+    const { $run, at } = Object(event)
+    const timer = action.type === 'timer' ? `${action.node} run ${$run} at ${at}` : ''
+    const awaited = this.#known.get('message' in action ? action.message : timer)
+    return awaited ? { awaited } : {}
+  }
+
+  /** The calls that a timer or a broken connection ends. Call it before {@link follow}. */
+  failed(taken: LocalEvent | undefined, was: Int32Array, became: Int32Array): Pick<TraceStep, 'failedCalls'> {
+    if (!taken || '$answers' in taken.event || !traitsAt(this.model, taken.node)?.handler) return {}
+    const { id: node } = this.model.nodes[taken.node]
+    const after = this.#runsIn(became[taken.node])
+    const failedCalls = this.#runsIn(was[taken.node]).flatMap(({ id, open, history }) =>
+      open.flatMap(({ at }) => {
+        const [entry, call] = [history[at], this.#known.get(`${node} run ${id} at ${at}`)]
+        const isOpen = after.some((run) => run.id === id && run.open.some((each) => each.at === at))
+        if (isOpen || !call || !('method' in entry)) return []
+        return this.requests.failure(call, entry.method, entry.args, taken.event.type === 'callTimeout')
+      }),
+    )
+    return failedCalls.length > 0 ? { failedCalls } : {}
+  }
+
+  /**
+   * Records the calls and sleeps that begin between two configurations, and links the messages to their calls.
+   * @param was `undefined` at the start
+   */
+  follow(
+    was: Int32Array | undefined,
+    became: Int32Array,
+    messages: readonly TraceMessage[],
+  ): Pick<TraceStep, 'sent' | 'awaits'> {
+    const awaits = this.model.nodes.flatMap((_, node) => this.#begin(node, was?.[node], became[node]))
+    const sent = messages.map((message) => {
+      const { id, from, to, type, event } = message
+      const { $call, $answers, args } = Object(event)
+      const key = $answers === undefined ? `${from} call ${$call ?? unnumbered(type, args)}` : `${to} call ${$answers}`
+      const awaited = this.#known.get(key)
+      if (awaited) this.#known.set(id, awaited)
+      if (awaited && $answers === undefined) this.requests.add(message, awaited)
+      return awaited ? { ...message, awaited } : message
+    })
+    return { sent, ...(awaits.length > 0 && { awaits }) }
+  }
+
+  #begin(index: number, was: number | undefined, became: number): TraceAwait[] {
+    const handler = was !== became && traitsAt(this.model, index)?.handler
+    if (!handler) return []
+    const node = this.model.nodes[index].id
+    const before = was === undefined ? [] : this.#runsIn(was)
+    return this.#runsIn(became).flatMap((run) => {
+      const known = before.find(({ id }) => id === run.id)?.history.length ?? 0
+      const begun = run.open.filter(({ at }) => at >= known)
+      const stacks = begun.length > 0 ? stacksOf(handler, run, node) : undefined
+      return begun.map(({ at, $call }) => {
+        const entry = run.history[at]
+        // A client may call when none of the author's functions is on the stack, as for the commit of a transaction.
+        const place = placeOf(stacks?.get(at)) ?? placeOf(stackAt(positionIn(handler.run)))
+        const call = 'method' in entry ? `${entry.service}.${entry.method}` : 'sleep'
+        const found: TraceAwait = {
+          node,
+          run: run.id,
+          call,
+          ...(place && { place }),
+        }
+        this.#known.set(`${node} run ${run.id} at ${at}`, found)
+        if ('method' in entry)
+          this.#known.set(`${node} call ${$call ?? unnumbered(entry.method, toJson(entry.args))}`, found)
+        return found
+      })
+    })
+  }
+
+  #runsIn(local: number): readonly Run[] {
+    return Object(this.model.localStates.all[local].context).runs ?? []
+  }
+}
+
+/** A call that is going to fail has no number, so it is known by what it asks. */
+const unnumbered = (method: string, args: unknown = []): string => `${method} ${valueText(args)}`
+
+/** A local state without the bookkeeping of handlers and services, which repeats the messages of the trace. */
+export function shownState(model: Model, local: number): NodeState {
+  const state = nodeStateOf(model.localStates.all[local])
+  const traits = traitsAt(model, model.localStates.all[local].node)
+  if (!traits) return state
+  const { waitingCalls: _, ...context } = Object(state.context)
+  for (const key of traits.internalKeys ?? []) delete context[key]
+  const shown = traits.store?.show?.(model.localStates.all[local].context as never) ?? {}
+  return { ...state, context: { ...context, ...Object(toJson(shown)) } }
+}
+
+/** The changes between two local states. Calls that begin or cease to wait at a service are written as calls. */
+export function shownChanges(model: Model, was: number, became: number): Change[] {
+  const [before, after] = [was, became].map((local): NodeState => {
+    const { node, context } = model.localStates.all[local]
+    const state = shownState(model, local)
+    if (!traitsAt(model, node)?.service) return state
+    const calls: readonly { readonly from?: string }[] = Object(context).waitingCalls ?? []
+    const waiting = calls.map(({ from = 'outside', ...call }) => `${from}'s ${eventText(call)}`)
+    return { ...state, context: { ...Object(state.context), 'waiting calls': waiting.join(', ') || 'none' } }
+  })
+  return nodeChanges(before, after)
+}
+
+/** Such as `; run #1 awaits db.save (billing.ts:6)`. */
+export function awaitsText({ awaits, awaited }: Pick<TraceStep, 'awaits' | 'awaited'>): string {
+  const lineOf = (each: TraceAwait) => (each.place ? ` (${awaitLine(each)})` : '')
+  if (!awaits) return awaited ? `, for run #${awaited.run}${lineOf(awaited)}` : ''
+  const texts = awaits.map((each, index) => {
+    const lead = each.run === awaits[index - 1]?.run ? ',' : `; run #${each.run} awaits`
+    return `${lead} ${each.call}${lineOf(each)}`
+  })
+  return texts.join('')
+}

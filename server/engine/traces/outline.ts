@@ -1,0 +1,80 @@
+/** Outline of a machine, for its chart: the states and transitions. */
+
+import type { AnyStateMachine } from 'xstate'
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { stateOrderOf } from '../../common/wire/chart/stateColours.js'
+import type { StateOutline } from '../../common/wire/outline.js'
+import { valueText } from '../../common/wire/text/values.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import { memoize } from '../code/syntax.js'
+import { type AnyStateNode, transitionsOf } from '../confinement/index.js'
+import { type Fitted, transitionParts } from '../semantics/index.js'
+import { actionTexts } from './actionTexts.js'
+
+/** Outlines of all machines, by role. */
+export const machinesOf = ({ nodes }: Pick<Protocol, 'nodes'>): { [role: string]: StateOutline } =>
+  Object.fromEntries(Object.entries(nodes).map(([role, { machine }]) => [role, outlineOf(machine as AnyStateMachine)]))
+
+export const outlineOf = ({ root }: AnyStateMachine): StateOutline => outline(root)
+
+/**
+ * Configuration that the author wrote. XState's own `entry` and `exit` also hold the actions
+ * that start and cancel timers.
+ */
+interface Config {
+  readonly initial?: unknown
+  readonly target?: unknown
+  readonly entry?: unknown
+  readonly exit?: unknown
+}
+
+/** The parameters that tell the uses of a named guard apart, unless a function computes them. */
+function paramsText(guard: unknown): string {
+  const { params } = Object(guard)
+  return params === undefined || typeof params === 'function' ? '' : `(${valueText(params)})`
+}
+
+function outline(node: AnyStateNode): StateOutline {
+  const { initial, target, entry, exit } = node.config as Config
+  // The actions of handlers and services are the library's, and say nothing about the author's code.
+  const showsActions = !asyncTraitsOf(node.machine)
+  const first = node.type === 'history' ? target : ((initial as { target?: unknown } | undefined)?.target ?? initial)
+  const invokes = node.invoke.map(({ src }) =>
+    typeof src === 'string' && !src.startsWith('xstate.invoke.') ? src : 'an actor',
+  )
+  return {
+    key: node.key,
+    type: node.type,
+    ...(typeof first === 'string' && { initial: first }),
+    ...(node.history === 'deep' && { deep: true }),
+    ...(showsActions && entry !== undefined && { entry: actionTexts(entry) }),
+    ...(exit !== undefined && { exit: actionTexts(exit) }),
+    ...(invokes.length > 0 && { invokes }),
+    transitions: transitionsOf(node).map((transition) => {
+      const { on, guard, target } = transitionParts(transition)
+      const { actions, reenter } = transition
+      return {
+        on,
+        ...(guard && { guard: guard + paramsText(transition.guard) }),
+        target,
+        ...(showsActions && actions.length > 0 && { actions: actionTexts(actions) }),
+        ...(reenter && target.length > 0 && { reenter: true }),
+      }
+    }),
+    states: Object.values(node.states as Record<string, AnyStateNode>).map(outline),
+  }
+}
+
+// The protocol data that a trace diagram needs: the nodes, and the order of their machines' states.
+
+type Lanes = Required<Pick<Trace, 'nodes' | 'stateOrder'>> & Pick<Trace, 'tick'>
+
+/** Diagram data for each protocol. Cached, because a search can produce thousands of traces of one protocol. */
+export const lanesOf = memoize(
+  (protocol: Pick<Fitted, 'nodes' | 'fittedTick'>): Lanes => ({
+    nodes: nodesOf(protocol),
+    stateOrder: stateOrderOf(machinesOf(protocol)),
+    ...(protocol.fittedTick && { tick: protocol.fittedTick }),
+  }),
+)

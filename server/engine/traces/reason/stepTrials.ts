@@ -1,0 +1,102 @@
+/** Takes one step of a node again, with another value for a context key or for a field of the event. */
+import type { EventObject } from 'xstate'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import { fieldAt, fieldsIn } from '../../../common/wire/trace/fields.js'
+import { runOnProxies } from '../../confinement/index.js'
+import { firstOutcome, Model, transitionId, watchObject } from '../../semantics/index.js'
+import { keyOf } from './facts.js'
+
+/** The values after the step that decide something later. */
+interface RelevantValues {
+  readonly keys: readonly string[]
+  fieldsOfType(type: string): readonly string[]
+}
+
+/** The outcome of a step that stops its node with an error. */
+const fails = 'fails'
+
+/** Scratch models for hypothetical steps. Using the check's own model would distort its coverage. */
+const scratchModels = new WeakMap<Model, Model>()
+
+export class StepTrials {
+  count = 0
+  #actual: string | undefined
+
+  /** @param local the local state before the step */
+  constructor(
+    readonly model: Model,
+    readonly local: number,
+    readonly event: EventObject,
+    readonly relevant: RelevantValues,
+  ) {}
+
+  /** Takes the step as it is. Call this first. @returns false if that is refused, so that trials would tell nothing */
+  isPossible(): boolean {
+    this.#actual = this.#outcome({}, this.event)
+    return this.#actual !== undefined
+  }
+
+  /** A key from another moment may not fit the rest of the context, so an error tells nothing. */
+  turnsWithKey(key: string, value: unknown): boolean {
+    return ![undefined, fails, this.#actual].includes(this.#outcome({ [key]: value }, this.event))
+  }
+
+  turnsWithField(path: string, value: unknown): boolean {
+    return this.#outcome({}, withValue(this.event, path.split('.'), value) as EventObject) !== this.#actual
+  }
+
+  /** Paths of the event's fields that the step reads. */
+  fieldsRead(): string[] {
+    const all = fieldsIn(this.event)
+    if (all.length === 0) return all
+    const read = new Set<unknown>()
+    const watched = watchObject(this.event, (key) => read.add(key))
+    const isFaithful = runOnProxies(() => this.#outcome({}, watched)) === this.#actual
+    return all.filter((path) => !isFaithful || read.has(path.split('.')[0]))
+  }
+
+  /** The keys that the guards of the step's `always` transitions read. They see values that the step itself has set. */
+  keysReadByAlways(): Set<unknown> {
+    const { snapshot, transitions } = this.#take({}, this.event)
+    const read = new Set<unknown>()
+    const watched = { ...snapshot, context: watchObject(snapshot.context, (key) => read.add(key)) }
+    for (const { source } of transitions.filter(({ eventType }) => eventType === '')) {
+      // XState's public API evaluates only the guards of events, so these pose as such.
+      const posing = Object.create(source, { transitions: { value: new Map([[this.event.type, source.always]]) } })
+      unlessThrown(() => runOnProxies(() => posing.next(watched, this.event)))
+    }
+    return read
+  }
+
+  /** @returns a text of all that matters after the step; `undefined` if it is refused */
+  #outcome(change: object, event: EventObject): string | undefined {
+    const step = unlessThrown(() => this.#take(change, event))
+    if (!step) return undefined
+    const { snapshot, sent, observed, transitions } = step
+    if (snapshot.status === 'error') return fails
+    const { keys, fieldsOfType } = this.relevant
+    const messages = sent.map(({ to, event: each }) => [
+      to,
+      each.type,
+      fieldsOfType(each.type).map((path) => fieldAt(each, path)),
+    ])
+    const after = keys.map((key) => snapshot.context[key])
+    return keyOf([snapshot.value, transitions.map(transitionId), messages, observed, after])
+  }
+
+  #take(change: object, event: EventObject) {
+    const { model, local } = this
+    const { node, chart, context } = model.localStates.all[local]
+    const { stepper } = getOrMake(scratchModels, model, () => new Model(model.protocol)).nodes[node]
+    stepper.time = model.localStates.timeOf(local)
+    this.count++
+    return firstOutcome(() => {
+      const before = stepper.machine.resolveState({ value: chart!.value, context: { ...context, ...change } })
+      return stepper.step(before, event, [])
+    })
+  }
+}
+
+const withValue = (whole: unknown, [key, ...inner]: readonly string[], value: unknown): unknown =>
+  key === undefined ? value : { ...Object(whole), [key]: withValue(Object(whole)[key], inner, value) }

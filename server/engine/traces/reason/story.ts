@@ -1,0 +1,91 @@
+/** Shared inputs and helpers for wording the reason of a trace. */
+import { capital } from '../../../common/wire/text/amounts.js'
+import { valueIn } from '../../../common/wire/trace/explanation.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { TraceObservation } from '../../properties/index.js'
+import { Views } from '../../semantics/index.js'
+import type { Replayed } from '../explain/replayed.js'
+import { clausesOf } from './clauses.js'
+import { type Decision, decisionOf, type Predicate } from './deciding.js'
+import { type Fact, isSameIn, type StateView } from './facts.js'
+
+/** A reason, or a part of one, with the facts that it states. */
+export interface Told {
+  readonly text: string
+  readonly facts: readonly Fact[]
+  /** Index of the trace state that the text describes. Default: the last state. */
+  readonly state?: number
+}
+
+/** Largest number of constants that are tried as the right value of a fact. */
+const mostConstants = 20
+
+/** A trace with the states of its run, as properties see them. */
+export class Story {
+  readonly states: readonly StateView[]
+  readonly last: number
+  /** The part of the run that the trace shows. */
+  readonly replayed: Replayed & { readonly observed: readonly TraceObservation[] }
+
+  /** @param run the whole run, of which the trace may show only the end */
+  constructor(
+    readonly trace: Trace,
+    run: Story['replayed'],
+  ) {
+    const hidden = run.coded.length - trace.steps.length
+    this.replayed = {
+      model: run.model,
+      property: run.property,
+      instance: run.instance,
+      states: run.states.slice(hidden),
+      actions: run.actions.slice(hidden),
+      coded: run.coded.slice(hidden),
+      observed: run.observed.flatMap((each) => (each.step > hidden ? { ...each, step: each.step - hidden } : [])),
+    }
+    const views = new Views(run.model)
+    this.states = this.replayed.states.map(({ locals, network }) => views.of(locals, network) as StateView)
+    this.last = this.states.length - 1
+  }
+
+  /** @param at indices in `states` of the predicate's arguments @param lasting see {@link decisionOf} */
+  decision(predicate: Predicate, at: readonly number[], lasting?: readonly StateView[]): Decision | undefined {
+    const given = at.map((state) => this.states[state])
+    const decision = decisionOf(predicate, given, this.states, lasting)
+    // The clocks of a simulation are not part of its states, so their past times are not known here.
+    const readsClock = decision?.facts.some(({ kind, name }) => kind === 'field' && name === 'clock')
+    return readsClock && this.replayed.model.localStates.isSampled ? undefined : decision
+  }
+
+  /** Why a predicate has its value in a state, as the body of a sentence; `undefined` if that is not known. */
+  why(predicate: Predicate, state: number): Told | undefined {
+    const decision = this.decision(predicate, [state])
+    if (!decision) return undefined
+    const { facts } = decision
+    const wanted = this.trace.purpose === 'violation' ? this.#wanted(decision, state) : new Map()
+    const text = clausesOf(facts, { tense: 'now', states: [this.states[state]], wanted })
+    return text ? { text, facts, state } : undefined
+  }
+
+  /** Capitalises the text, unless it begins with a node id, and adds a full stop. */
+  sentence(text: string): string {
+    const beginsWithNode = this.trace.nodes.some(({ id }) => text.startsWith(id) && !/\w/.test(text[id.length]))
+    return `${beginsWithNode ? text : capital(text)}.`
+  }
+
+  /** Finds the value that a numeric fact should have had, for an equality such as `sum === sumOf(1, upTo)`. */
+  #wanted({ facts, flippingValues }: Decision, state: number): Map<Fact, number> {
+    const view = this.states[state]
+    const texts = (this.trace.explanation?.expressions ?? []).flatMap((each) => [each.text, valueIn(each, state)?.text])
+    const stated = facts.map((fact) => fact.valueIn(view))
+    const constants = [...new Set(texts.flatMap((text) => text?.match(/(?<![\w.])\d+(?![\w.])/g) ?? []).map(Number))]
+      .filter((constant) => !stated.includes(constant))
+      .slice(0, mostConstants)
+    const hasChanged = (fact: Fact) => !isSameIn(fact, this.states[0], view)
+    const numbers = facts.filter((fact, index) => fact.kind === 'context' && typeof stated[index] === 'number')
+    const [fact, ...others] = numbers.length > 1 ? numbers.filter(hasChanged) : numbers
+    if (!fact || others.length > 0) return new Map()
+    const [right, ...more] = flippingValues(fact, constants)
+    const isOnly = right !== undefined && more.length === 0 && flippingValues(fact, [right - 1, right + 1]).length === 0
+    return new Map(isOnly ? [[fact, right]] : [])
+  }
+}

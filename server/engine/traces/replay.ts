@@ -1,0 +1,534 @@
+/**
+ * Replays a counterexample: follows the chain of predecessors and takes each step again, forward, in the
+ * machines. Each step must arrive at the state that the search found. If it does not, a machine depends on more
+ * than its state and the event.
+ */
+
+import { type Action, ProtocolError } from '../../../protocols/model/index.js'
+import { toJson } from '../../common/wire/text/json.js'
+import { chosenText, copyStays, stepText } from '../../common/wire/text/steps.js'
+import { eventText, valueText } from '../../common/wire/text/values.js'
+import { nodeAction } from '../../common/wire/trace/actions.js'
+import { shownChoices } from '../../common/wire/trace/awaits.js'
+import { changesBetween } from '../../common/wire/trace/changes.js'
+import type { Trace, TraceStep, WatcherState } from '../../common/wire/trace/trace.js'
+import { pure } from '../confinement/index.js'
+import { areEqual } from '../interning/index.js'
+import {
+  judgedHistory,
+  prefixRunsByEnd,
+  propertyOf,
+  type ReplayableStates,
+  type TraceObservation,
+} from '../properties/index.js'
+import { ContentOrder, type FairViolation, type Finding, pathTo, type Search, type ShownRun } from '../search/index.js'
+import {
+  ActionKind,
+  actionOf,
+  actorOf,
+  type CodedAction,
+  chosenAtStart,
+  chosenIn,
+  copyInto,
+  type Failure,
+  findStep,
+  indexIn,
+  isAboutMessage,
+  isAboutNode,
+  isDownForGood,
+  loadedVectors,
+  localEventOf,
+  type Model,
+  prefixOf,
+  type StateVectors,
+  type Step,
+  Successors,
+  transitionId,
+  transitionText,
+  Views,
+  vectorsOf,
+} from '../semantics/index.js'
+import { Awaits, awaitsText, shownChanges, shownState } from './awaits.js'
+import { datedStep } from './datedStep.js'
+import { coneOf } from './explain/cone.js'
+import { explanationOf } from './explain/explanation.js'
+import { isMinimal } from './explain/minimise.js'
+import type { Replayed } from './explain/replayed.js'
+import { failureIn, located } from './failure.js'
+import { MessagesInFlight } from './messagesInFlight.js'
+import { lanesOf } from './outline.js'
+import { Pictures } from './pictures.js'
+import { withReason } from './reason/reason.js'
+import { lostText, type ShownAction, shownAction, shownInput, shownTimer } from './shownActions.js'
+import { withLassoStall } from './stall/stall.js'
+import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
+import { withStuckMessages } from './stuckMessages.js'
+
+/**
+ * Trace of a finding.
+ *
+ * @param text one sentence that says what the last state shows
+ * @param shown run to take; `undefined` for the run by which the search reached the state
+ */
+export function traceOf(
+  searched: Search,
+  found: Finding,
+  purpose: Trace['purpose'],
+  text: string,
+  shown: ShownRun | undefined,
+): Trace {
+  // If the limit on messages in flight cut off some runs, one of them may be shorter than this trace.
+  const mayBeShortest = searched.result.counts.cutByInFlight === 0
+  return traceOfRun(shown ?? pure(() => searched.runTo(found)), purpose, text, mayBeShortest)
+}
+
+export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: string, mayBeShortest = true): Trace {
+  const { run: search, finding } = shown
+  const minimal = isMinimal(shown) ? shown : undefined
+  const replay = new Replay(search, finding.property)
+  return pure(() => {
+    const initial = replay.initial(minimal?.steps[0].from ?? pathTo(search.states, finding.state)[0])
+    const found = minimal ? minimal.steps.map(({ from, action }) => replay.step(from, action)) : replay.upTo(finding)
+    const steps = [...replay.given, ...found]
+    const judged = judgedHistory(search.model, finding.property, replay.observed)
+    const trace = explained(replay, {
+      purpose,
+      property: finding.property,
+      text: `${judged?.text ?? text}${clocksText(search.model, replay.states)}`,
+      shortest: search.shortest && mayBeShortest,
+      ...(minimal && { least: { faults: minimal.faults, nodes: minimal.nodes } }),
+      ...lanesOf(search.model.protocol),
+      initial,
+      steps,
+      ...(judged && { operations: judged.operations }),
+      ...(judged?.cycle && { cycle: judged.cycle }),
+    })
+    const { explanation } = trace
+    const { decidedBy, judges } = propertyOf(search.model.protocol, finding.property)!
+    // Find the part of the text that merely says whether the property is true: all of it for a state or step, the last
+    // clause for a deadlock.
+    const clause = decidedBy === 'deadlock' && judges && `“${finding.property}” is false.`
+    const details = decidedBy === 'state' || decidedBy === 'step' ? text : clause
+    return explanation && details ? { ...trace, explanation: { ...explanation, details } } : trace
+  })
+}
+
+/**
+ * Trace of a path that violates a liveness property.
+ *
+ * @param text one sentence that says how the path violates the property
+ * @param shortest whether no other path has fewer steps before its loop
+ * @throws ProtocolError if the loop does not return to its first state
+ */
+export function lassoTraceOf(
+  search: Search,
+  { property, instance, stem, loop, least, run }: FairViolation,
+  text: string,
+  shortest: boolean,
+): Trace {
+  const replay = new Replay(run ?? search, property)
+  replay.instance = instance
+  return pure(() => {
+    const trace = replayStem(replay, { stem, least }, text, shortest)
+    const { steps } = trace
+    const start = replay.messages.now()
+    for (const { from, action, to } of loop) steps.push(replay.step(from, action, to))
+    const states = replay.states.slice(-loop.length - 1)
+    const staysDown = (node: number) => states.every(({ locals }) => isDownForGood(search.model, locals[node]))
+    const renewed = replay.messages.renewed(start, staysDown)
+    // With dead letters, the loop ends in another state, whose messages have just been compared.
+    const returns = loop.at(-1)?.to === stem.at(-1) || areEqual(states[0].locals, states[loop.length].locals)
+    if (!renewed || !returns) {
+      throw new ProtocolError(`"${search.model.protocol.name}": the loop of the counterexample does not close.`)
+    }
+    const judged = judgedHistory(search.model, property, replay.observed, trace.steps.length - loop.length)
+    const history = judged && { text: judged.text ?? text, operations: judged.operations }
+    const changes = steps.slice(steps.length - loop.length).flatMap((step) => Object.values(step.changes).flat())
+    const isRaised = (key: string) => changes.some(({ path }) => path.split(/\W/).includes(key))
+    const raised = search.model.protocol.growing?.keys.filter(isRaised) ?? []
+    const repeated = {
+      ...(raised.length > 0 && { raised }),
+      loop: replay.given.length + stem.length - 1,
+      ...(Object.keys(renewed).length > 0 && { renewed }),
+    }
+    return withLassoStall(explained(replay, { ...trace, ...history, ...repeated }), repeated.loop)
+  })
+}
+
+/** Trace of a run that violates `alwaysPossible`. For the parameters, see {@link lassoTraceOf}. */
+export function trapTraceOf(search: Search, property: string, run: Stem, text: string, shortest: boolean): Trace {
+  const replay = new Replay(run.run ?? search, property)
+  replay.instance = run.instance
+  return pure(() => explained(replay, { ...replayStem(replay, run, text, shortest), trap: true }))
+}
+
+type Stem = Pick<FairViolation, 'stem' | 'least' | 'run'> & Pick<Replayed, 'instance'>
+
+function replayStem(replay: Replay, { stem, least }: Stem, text: string, shortest: boolean) {
+  const initial = replay.initial(least?.states[0] ?? stem[0])
+  const found = least ? least.steps.map(({ from, action }) => replay.step(from, action)) : replay.along(stem)
+  const steps = [...replay.given, ...found]
+  const known = shortest && least && { least: { faults: least.faults, nodes: least.nodes } }
+  return {
+    purpose: 'violation' as const,
+    property: replay.property,
+    text,
+    shortest,
+    ...known,
+    ...lanesOf(replay.model.protocol),
+    initial,
+    steps,
+  }
+}
+
+/** The trace, with its causal cone, its explanation and its reason. */
+export function explained(replay: Replay, trace: Trace): Trace {
+  const { inside, ...cone } = coneOf(trace, replay)
+  const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
+  const explanation = explanationOf(trace, replay)
+  const told = replay.told({ ...trace, steps, cone, ...(explanation && { explanation }) })
+  const start = replay.startText(relatedChoices(told))
+  return withGivenSteps(replay, start ? { ...told, text: `${told.text} ${start}` } : told)
+}
+
+/** A search has only chosen the steps after the prefix, so a run without the prefix may be smaller. */
+function withGivenSteps({ model, given }: Replay, trace: Trace): Trace {
+  const prefix = prefixOf(model.protocol)
+  if (!prefix) return trace
+  const { least: _, ...rest } = trace
+  return { ...rest, shortest: false, given: given.length, ...(prefix.hasOwnTick && { tick: model.clock!.tick }) }
+}
+
+export class Replay implements Replayed {
+  /** Events that the nodes emitted, in order. */
+  readonly observed: TraceObservation[]
+  readonly states: StateVectors[]
+  readonly actions: Action[]
+  readonly coded: CodedAction[]
+  readonly model: Model
+  readonly messages: MessagesInFlight
+  readonly views: Views
+  readonly pictures: Pictures
+  instance: number | undefined
+  /** The steps of the prefix, which {@link initial} has taken. */
+  given: readonly TraceStep[] = []
+  /** The index of each node's input; `undefined` if the trace need not say in which initial state it begins. */
+  #inputs: readonly number[] | undefined
+  #steps: number
+  readonly #awaits: Awaits
+  /** The most recent failure of each node, by node index. Lazy, because finding its place may be slow. */
+  readonly #failures: ((() => Failure) | undefined)[]
+
+  /** @param earlier replay of the same search from whose last state this one continues; it is not changed */
+  constructor(
+    readonly search: ReplayableStates,
+    readonly property: string,
+    earlier?: Replay,
+  ) {
+    this.model = search.model
+    this.observed = [...(earlier?.observed ?? [])]
+    this.states = [...(earlier?.states ?? [])]
+    this.actions = [...(earlier?.actions ?? [])]
+    this.coded = [...(earlier?.coded ?? [])]
+    this.messages = new MessagesInFlight(search.model, earlier?.messages)
+    this.#awaits = new Awaits(search.model, earlier ? earlier.#awaits : undefined)
+    this.views = earlier?.views ?? new Views(search.model)
+    this.pictures = new Pictures(search.model.protocol, earlier?.pictures)
+    this.#steps = earlier ? earlier.#steps : 0
+    this.#failures = earlier ? [...earlier.#failures] : []
+  }
+
+  /**
+   * Adds the reason to a trace. If a node has failed in the last state, adds its error too, because an error often
+   * explains the violation of other properties.
+   */
+  told(replayed: Trace): Trace {
+    const steps = replayed.steps.map((step) => this.#awaits.requests.updated(step))
+    const trace = withStuckMessages({ ...replayed, steps }, this)
+    const { locals, network } = this.states[this.states.length - 1]
+    const mayHaveFailed = trace.purpose === 'violation' && this.#failures.length > 0
+    const failure =
+      mayHaveFailed &&
+      failureIn(this.model, this.property, this.views.of(locals, network), (node) => this.#failures[node]?.())
+    if (!failure) return withReason(trace, this, undefined)
+    const isAboutErrors = propertyOf(this.model.protocol, this.property)?.kind === 'noUnhandledError'
+    const text = isAboutErrors ? failure.text : `${trace.text} ${failure.text}`
+    return withReason({ ...trace, ...failure, text }, this, failure.text)
+  }
+
+  /** Sentence about the initial state; empty if the protocol has only one. */
+  startText(chosen: Trace['initial']['chosen']): string {
+    return this.#inputs ? startText(this.model, this.#inputs, chosen) : ''
+  }
+
+  /** @param state number of the initial state in which the trace begins, or in which its prefix ends */
+  initial(state = 0): Trace['initial'] {
+    const { localStates, prefixRuns } = this.model
+    const successors = new Successors(this.model)
+    const stored = vectorsOf(this.search, state)
+    const prefix = prefixRunsByEnd(this.search, this.property, this.instance).get(state)
+    const { start, steps } = prefix
+      ? { start: prefix.start, steps: successors.initialise(prefixRuns!.indexOf(prefix)) }
+      : successors.initialiseAt(
+          () => areEqual(successors.configuration, stored.locals) && areEqual(successors.network, stored.network),
+        )
+    const load = (index: number) => prefix && copyInto(this.search.successors, prefix.states[index])
+    load(0)
+    const first = loadedVectors(this.search)
+    const chosen = chosenAtStart(this.model, steps)
+    // A simulation describes its own initial state.
+    this.#inputs = localStates.isSampled ? undefined : this.model.starts.inputs(start)
+    for (const [node, step] of steps.entries()) this.#record(step, node)
+    const sent = steps.flatMap((step) => this.messages.send(step))
+    const initial = this.#begin(first, { sent, ...(chosen && { chosen }) })
+    this.given = prefix?.actions.map((action, index) => this.#take(() => load(index), action)) ?? []
+    return this.model.starts.areSeveral ? { ...initial, isOneOfSeveral: true } : initial
+  }
+
+  /** As {@link initial}, for a trace that begins in the middle of a run, with messages in flight. */
+  resume(state: number): Trace['initial'] {
+    const first = vectorsOf(this.search, state)
+    return this.#begin(first, { sent: this.messages.resume(first.network) })
+  }
+
+  #begin(first: StateVectors, start: Pick<Trace['initial'], 'sent' | 'chosen'>): Trace['initial'] {
+    const { nodes } = this.model
+    this.states.push(first)
+    const watcher = this.#watcher(first)
+    return {
+      nodes: Object.fromEntries(nodes.map(({ id }, node) => [id, shownState(this.model, first.locals[node])])),
+      ...start,
+      ...this.#awaits.follow(undefined, first.locals, start.sent),
+      ...clocksIn(this.model, first),
+      ...(watcher && { watcher }),
+      ...this.pictures.next(this.views, first),
+    }
+  }
+
+  /** The steps by which the search reached a finding. */
+  upTo({ state, last }: Finding): TraceStep[] {
+    const steps = this.along(pathTo(this.search.states, state))
+    return last ? [...steps, this.step(state, last)] : steps
+  }
+
+  /** The steps along a path from an initial state. */
+  along(path: readonly number[]): TraceStep[] {
+    return path.slice(1).map((state, index) => this.stepTo(path[index], state))
+  }
+
+  /** The step between two stored states, by the first action in {@link ContentOrder} that leads from one to the other. */
+  stepTo(before: number, after: number): TraceStep {
+    const { search, model } = this
+    const { successors } = search
+    const found: { action: CodedAction }[] = []
+    const collect = (kind: number, a: number, b: number) => {
+      const isCut = model.relative?.gaps?.cuts(successors)
+      const same = !isCut && search.numberOf(successors) === after
+      if (same) found.push({ action: { kind, a, b } })
+      return same
+    }
+    search.load(before)
+    successors.expand({ successor: (kind, a, b) => !collect(kind, a, b) })
+    if (found.length === 0) throw this.#repeatError()
+    const { kind, a } = found[0].action
+    // Several deliveries may lead to the same state. Choose by content, because message numbers vary with thread
+    // timing.
+    if (isAboutMessage(kind)) {
+      const node = actorOf(model, kind, a)
+      const mailbox = successors.network[node]
+      const sink = {
+        successor: (kind: number, a: number, b: number) => {
+          collect(kind, a, b)
+          return true
+        },
+      }
+      for (let position = 0; position < model.mailboxes.count(mailbox); position++) {
+        if (model.mailboxes.losable(mailbox, position)) successors.expandMessage(node, position, sink)
+      }
+    }
+    return this.step(before, new ContentOrder(model).sorted(found)[0].action)
+  }
+
+  /** @param after number of the state that the action must lead to; `undefined` if the state is not stored */
+  step(before: number, stored: CodedAction, after?: number): TraceStep {
+    return this.#take(() => this.search.load(before), stored, after)
+  }
+
+  /** @param loadBefore loads the state before the step */
+  #take(loadBefore: () => void, stored: CodedAction, after?: number): TraceStep {
+    const { search, model } = this
+    loadBefore()
+    const coded = datedStep(search, this.states[this.states.length - 1], stored)
+    const vectorsBefore = loadedVectors(search)
+    const taken = findStep(search.successors, coded, (step) => ({ step, vectorsAfter: loadedVectors(search) }))
+    const { step, vectorsAfter = vectorsBefore } = taken ?? {}
+    const was = vectorsBefore.locals
+    const became = vectorsAfter.locals
+    if (after !== undefined && search.numberOf({ configuration: became, network: vectorsAfter.network }) !== after)
+      throw this.#repeatError()
+    if (step) repeat(model, was, coded, step)
+    if (coded.kind === ActionKind.tick) this.#passTick(loadBefore, coded.a)
+    const { action, text } = this.#show(coded, step, was, became)
+    const { sent, lost } = this.messages.finish(coded, step, became)
+    this.#steps++
+    this.states.push(vectorsAfter)
+    this.coded.push(coded)
+    this.actions.push(actionOf(model, coded, was[coded.a]))
+    if (step) this.#record(step, actorOf(model, coded.kind, coded.a), () => repeat(model, was, coded, step))
+    const changed = model.nodes.flatMap((_, node) =>
+      was[node] === became[node] || model.callNumbers?.areAlike(was[node], became[node]) ? [] : [node],
+    )
+    const turnsClock = changed.some((node) => clockChange(model, was[node], became[node]).length > 0)
+    const given = localEventOf(model, coded, was)
+    this.#awaits.requests.follow(action, given?.event, lost, { was, became, step })
+    const ended = { ...this.#awaits.of(action, given?.event), ...this.#awaits.failed(given, was, became) }
+    const { sent: linked, ...calls } = { ...ended, ...this.#awaits.follow(was, became, sent) }
+    const chosen = step?.choices && chosenIn(step)
+    const byId = <T>(of: (node: number) => T) =>
+      Object.fromEntries(changed.map((node) => [model.nodes[node].id, of(node)]))
+    const changesOf = (node: number) => [
+      ...shownChanges(model, was[node], became[node]),
+      ...(coded.kind === ActionKind.tick ? [] : clockChange(model, was[node], became[node])),
+    ]
+    return {
+      action,
+      text: `${text}${chosenText(shownChoices(chosen, calls))}${lostText(lost)}${awaitsText(calls)}`,
+      ...calls,
+      ...(chosen && { chosen }),
+      nodes: byId((node) => shownState(model, became[node])),
+      changes: byId(changesOf),
+      sent: linked,
+      ...(lost.length > 0 && { lost: lost.map(({ id }) => id) }),
+      observed: step?.observed.map(toJson) ?? [],
+      transitions: step?.transitions.map(transitionText) ?? [],
+      ...(step?.transitions.length && { taken: step.transitions.map(transitionId) }),
+      ...this.#watching(vectorsBefore, vectorsAfter),
+      ...((coded.kind === ActionKind.tick || turnsClock) && clocksIn(model, vectorsAfter)),
+      ...this.pictures.next(this.views, vectorsAfter),
+    }
+  }
+
+  #repeatError(): ProtocolError {
+    return new ProtocolError(`"${this.model.protocol.name}": a step of the counterexample cannot be repeated.`)
+  }
+
+  #record(step: Step, node: number, repeatStep?: () => void): void {
+    const { failure } = step
+    if (failure) this.#failures[node] = () => (repeatStep ? located(failure, repeatStep) : failure)
+    for (const event of step.observed) this.observed.push({ step: this.#steps, node, event })
+  }
+
+  #passTick(loadBefore: () => void, way: number): void {
+    loadBefore()
+    this.messages.tick(way, (envelope) => this.search.successors.standsStill(envelope))
+  }
+
+  /** Changes of the machine that judges the trace's property. */
+  #watching(before: StateVectors, after: StateVectors): Pick<TraceStep, 'watcher' | 'watcherChanges'> {
+    const was = this.#watcher(before)
+    const watcher = this.#watcher(after)
+    if (!was || !watcher) return {}
+    const changes = changesBetween(placeJson(was), placeJson(watcher))
+    return changes.length ? { watcher, watcherChanges: changes } : {}
+  }
+
+  /** State of the machine that judges the trace's property; `undefined` if there is none. */
+  #watcher(state: StateVectors): WatcherState | undefined {
+    const refinement = this.search.judge.refinement(this.property)
+    const found = this.model.observers.of(this.property, state.locals)
+    const shown = refinement?.shown(state) ?? found?.observer.shown?.(found.state)
+    if (!shown) return undefined
+    const role = refinement ? 'abstract machine' : 'monitor'
+    return { role, value: toJson(shown.value), context: toJson(shown.context) }
+  }
+
+  /** Describes an action, and takes its message out of those in flight. */
+  #show(coded: CodedAction, step: Step | undefined, was: Int32Array, became: Int32Array): ShownAction {
+    const { model } = this
+    const { a, b } = coded
+    const action = actionOf(model, coded, was[a])
+    switch (action.type) {
+      case 'deliver':
+      case 'duplicate': {
+        // In a network that is a set, a delivered message stays in the network, as it does with a duplicate.
+        const type = model.mailboxes.discipline === 'set' ? 'duplicate' : action.type
+        const connection = this.messages.connectionOf(a, indexIn(b))
+        const remark = type === 'duplicate' ? copyStays() : connection ? connectionTexts[connection] : ''
+        const message = this.messages.take(a, indexIn(b), type === 'duplicate')
+        const handled = step !== undefined && !step.isIgnored
+        const text = this.#arrivalText(a, handled, was, became) + remark
+        return { action: { type, message, node: action.node, handled, ...(connection && { connection }) }, text }
+      }
+      case 'lose': {
+        const { type, from, to, turnedAway } = action
+        const message = this.messages.take(a, indexIn(b), false)
+        if (!turnedAway) {
+          const text = stepText({ lose: action.message, from, to })
+          return model.mayLoseToCrash(a, was[model.envelopes.all[a].to])
+            ? { action: { type, message, byCrash: true }, text: `${text}, because ${to} is down` }
+            : { action: { type, message }, text }
+        }
+        const text = `${to} turns ${eventText(action.message)} from ${from} away, because its queue is full`
+        return { action: { type, message, node: to }, text }
+      }
+      case 'timer':
+        return shownTimer(model, was[a], indexIn(b))
+      case 'input':
+        return shownInput(action.node, action.event)
+      case 'byzantine': {
+        const { type, node, to, message } = action
+        return { action: { type, node, to }, text: stepText({ byzantine: message, at: node, to }) }
+      }
+      case 'tick':
+        return shownAction(action, action)
+      case 'stabilise':
+        return {
+          action,
+          text: `${shownAction(action).text}: from now on messages and timers respect their time bounds`,
+        }
+      default: {
+        const shown = shownAction('node' in action ? nodeAction(action.type, action.node) : action)
+        return action.type === 'crash' ? { ...shown, text: shown.text + this.#lost(was[a], became[a]) } : shown
+      }
+    }
+  }
+
+  #arrivalText(envelope: number, handled: boolean, was: Int32Array, became: Int32Array): string {
+    const { envelopes, nodes, localStates } = this.model
+    const { from: sender, to: receiver, sent } = envelopes.all[envelope]
+    const [from, to] = [nodes[sender].id, nodes[receiver].id]
+    const [before, after] = [was, became].map((locals) => localStates.all[locals[receiver]])
+    if (before.isAbsent && !after.up) return `${eventText(sent)} from ${from} arrives, but ${to} is absent`
+    if (!before.up && after.up) return `${to} ${before.isAbsent ? 'joins' : 'starts again'}: ${from} boots it`
+    if (!before.isAbsent && after.isAbsent) return `${to} leaves: ${from} retires it`
+    return stepText({ deliver: sent, from, to }, { isIgnored: !handled })
+  }
+
+  /** Text about durable keys that a crash rolled back, because they were not synced. */
+  #lost(was: number, became: number): string {
+    const { all, nodes } = this.model.localStates
+    const [before, after] = [all[was], all[became]].map(({ context }) => context as Record<string, unknown>)
+    const lost = nodes[all[was].node].durable.filter((key) => valueText(before[key]) !== valueText(after[key]))
+    const fallback = lost.map((key) => `${key} ${valueText(before[key])} → ${valueText(after[key])}`)
+    return lost.length ? `; unsynced writes are lost: ${fallback.join(', ')}` : ''
+  }
+}
+
+const connectionTexts = { new: ' on a new connection, before it learns of the break', old: ' on the old connection' }
+
+const placeJson = ({ value, context }: WatcherState) => ({ value, context })
+
+/** Takes the step of an action again in the machine, and checks that the result is the same. */
+function repeat(model: Model, was: Int32Array, { kind, a, b }: CodedAction, step: Step): void {
+  const { localStates, envelopes } = model
+  if (kind === ActionKind.byzantine) return
+  if (kind === ActionKind.lose) {
+    const refusal = model.queues?.refusedBy(a)
+    if (refusal !== undefined) localStates.repeat(was[envelopes.all[a].to], { envelope: refusal }, step)
+    return
+  }
+  if (kind === ActionKind.timer) localStates.repeat(was[a], { timer: indexIn(b) }, step)
+  else if (kind === ActionKind.input) localStates.repeat(was[a], { input: indexIn(b) }, step)
+  else if (isAboutNode(kind)) localStates.repeat(was[a], 'restart', step)
+  else localStates.repeat(was[envelopes.all[a].to], { envelope: a }, step)
+}

@@ -1,0 +1,45 @@
+/** Actions with their sentences, the same in the traces of checks, simulations and driven programs. */
+import type { EventObject } from 'xstate'
+import { toJson } from '../../common/wire/text/json.js'
+import { type StepDetails, stepText } from '../../common/wire/text/steps.js'
+import { eventText, stateText } from '../../common/wire/text/values.js'
+import { writtenStep } from '../../common/wire/trace/actions.js'
+import type { NodeId, TraceAction, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import type { Model } from '../semantics/index.js'
+
+export type ShownAction = Pick<TraceStep, 'action' | 'text'>
+
+/** An action that is not about a message. */
+export const shownAction = (action: TraceAction, details?: StepDetails): ShownAction => ({
+  action,
+  text: stepText(writtenStep({ action, sent: [] }), details),
+})
+
+/** End of the sentence about a step in which broken connections lose messages; empty for other steps. */
+export function lostText(lost: readonly TraceMessage[]): string {
+  const texts = lost.map(({ event, to }) => `${eventText(event)} to ${to}`)
+  return texts.length > 0 ? `; lost with the connection: ${texts.join(', ')}` : ''
+}
+
+export const shownInput = (node: NodeId, event: EventObject): ShownAction => ({
+  action: { type: 'input', node, event: toJson(event) },
+  text: stepText({ input: event, at: node }),
+})
+
+/** @param index index among the timers of the local state */
+export function shownTimer({ localStates, nodes }: Model, local: number, index: number): ShownAction {
+  const { node, timers, chart } = localStates.all[local]
+  const { name, outcome, held, event, to } = timers[index]
+  const action: TraceAction = { type: 'timer', node: nodes[node].id, timer: name, ...(outcome && { isOutcome: true }) }
+  if (held !== undefined) {
+    const deed = to === undefined ? 'completes a write' : `sends ${eventText(event)} to ${to}`
+    return { action, text: `${action.node} ${deed}` }
+  }
+  return shownAction(action, { state: stateText(chart?.value), isOutcome: action.isOutcome })
+}
+
+/** @param links all links that are cut from now on; none if the network heals */
+export function shownPartition({ nodes }: Model, links: readonly (readonly [number, number])[]): ShownAction {
+  const blocked = links.map(([from, to]) => [nodes[from].id, nodes[to].id] as const)
+  return shownAction(blocked.length === 0 ? { type: 'heal' } : { type: 'partition', blocked })
+}

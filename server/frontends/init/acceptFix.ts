@@ -1,0 +1,26 @@
+/** Adds an entry to the list `except` of a property. */
+import ts from 'typescript'
+import { entryText } from '../../common/wire/text/exceptions.js'
+import type { Edit } from '../../runtime/language/lint/rule.js'
+import type { Code } from '../../runtime/language/machines/reading/place.js'
+import { propertyNamed, valueNode } from '../../runtime/language/syntax.js'
+import { appended } from './appending.js'
+
+/** @returns `undefined` if the list has the entry, or if the call does not show its options */
+export function acceptingEdit({ source, node: call }: Code, entry: string): Edit | undefined {
+  const change = ts.isCallExpression(call) ? changeOf(call, entry) : undefined
+  return change && { source, start: change.span.start, end: change.span.start, text: change.newText }
+}
+
+function changeOf(call: ts.CallExpression, entry: string): ts.TextChange | undefined {
+  const option = `except: [${entryText(entry)}]`
+  const [options] = call.arguments
+  if (!options) return { span: { start: call.arguments.pos, length: 0 }, newText: `{ ${option} }` }
+  if (!ts.isObjectLiteralExpression(options)) return undefined
+  const except = propertyNamed(options, 'except')
+  if (!except) return appended(options, [option])
+  const list = valueNode(except)
+  if (!ts.isArrayLiteralExpression(list)) return undefined
+  const isListed = list.elements.some((each) => ts.isStringLiteralLike(each) && each.text === entry)
+  return isListed ? undefined : appended(list, [entryText(entry)])
+}

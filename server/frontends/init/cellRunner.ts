@@ -1,0 +1,50 @@
+/** A kernel that evaluates one cell after the other, as if each were the only one of a notebook. */
+import { basename, dirname } from 'node:path'
+import { NotebookSession, type SessionOptions, silence } from '../../runtime/execution/session.js'
+import type { Outcome } from './trial/trials.js'
+
+export type KernelOptions = Pick<SessionOptions, 'kernelPath' | 'memoryLimitBytes' | 'trusted'>
+
+/** The checks of a trial are bounded by their work. This ends a cell whose code never returns. */
+const maxCellMilliseconds = 120_000
+
+export class CellRunner {
+  readonly #session: NotebookSession
+  #outcome: Outcome = {}
+  #isOver = false
+
+  /** @param notebook path of the notebook, which need not exist */
+  constructor(notebook: string, kernel: KernelOptions) {
+    this.#session = new NotebookSession(
+      { ...kernel, notebook: basename(notebook), folder: dirname(notebook) },
+      {
+        ...silence,
+        output: (_, output) => {
+          if (output.type === 'check') this.#outcome = { report: output.report }
+          if (output.type === 'error' && !this.#outcome.report)
+            this.#outcome = { refusal: output.error.message, cure: output.error.cure }
+        },
+        status: (status) => {
+          this.#isOver ||= status === 'dead'
+        },
+      },
+    )
+  }
+
+  /** The outcome is empty once the kernel has ended. */
+  async evaluate(text: string): Promise<Outcome> {
+    this.#outcome = {}
+    const timer = setTimeout(this.stop, maxCellMilliseconds)
+    try {
+      if (!this.#isOver) await this.#session.run([{ id: 'trial', text }], ['trial'])
+    } finally {
+      clearTimeout(timer)
+    }
+    return this.#outcome
+  }
+
+  readonly stop = async (): Promise<void> => {
+    this.#isOver = true
+    await this.#session.dispose()
+  }
+}

@@ -1,0 +1,38 @@
+/** Supplies what a check has missed in the model. No cure lets an effect run. */
+import type { Cure } from '../../../common/wire/cures.js'
+import type { Draft, Source } from '../draft.js'
+
+export function ignoreEffect(draft: Draft, cure: Extract<Cure, { kind: 'ignoreEffect' }>): Draft | undefined {
+  const { ignored = [] } = draft
+  if (ignored.some(({ name }) => name === cure.action)) return undefined
+  const rest = cure.sends
+    ? 'What it may send to the machine is among the inputs.'
+    : `It may also ${cure.might}: the verdict does not cover that.`
+  const note = `It has side effects, so it cannot run. ${rest}`
+  return { ...(cure.sends ? withSentEvents(draft) : draft), ignored: [...ignored, { name: cure.action, note }] }
+}
+
+/** Declares the actors of the application, if the machine fails without them. Only the error's message shows that. */
+export function declareSystem(draft: Draft, message: string): Draft | undefined {
+  const isMissing = /undefined \(reading '(getSnapshot|send)'/.test(message)
+  return isMissing && draft.outsideActors.length > 0 && !draft.hasSystem ? { ...draft, hasSystem: true } : undefined
+}
+
+/** Makes inputs of the events that actions send to the machine. */
+export const withSentEvents = (draft: Draft): Draft =>
+  withInputs(
+    draft,
+    draft.internal.filter(({ name }) => draft.sentByActions.includes(name)),
+    sentByAction,
+  )
+
+const sentByAction =
+  'An action with side effects sends this event. The action does not run, so it may come at any time.'
+
+export function withInputs(draft: Draft, events: readonly Source[], note: string): Draft {
+  return {
+    ...draft,
+    sources: [...draft.sources, ...events.map((event) => ({ ...event, notes: [note] }))],
+    internal: draft.internal.filter((event) => !events.includes(event)),
+  }
+}

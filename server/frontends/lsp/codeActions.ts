@@ -1,0 +1,87 @@
+/** Quick fixes, refactorings, and actions for imports. */
+import { type CodeAction, type CodeActionParams, CodeActionTriggerKind } from 'vscode-languageserver/node'
+import type { TextDocument } from 'vscode-languageserver-textdocument'
+import { renameAt } from '../../common/wire/editor/messages.js'
+import type { Action, LaterAction } from '../../runtime/language/questions.js'
+import { spanIn } from './ask.js'
+import type { Contributor } from './contributor.js'
+import { editOrReason, unlessRefused, type WorkspaceEdits } from './edits.js'
+import type { Server } from './server.js'
+
+export const codeActionCapabilities = {
+  codeActionProvider: {
+    codeActionKinds: ['quickfix', 'refactor', 'source', 'source.organizeImports', 'source.fixAll'],
+    resolveProvider: true,
+  },
+}
+
+/** Data of an action whose edit is computed when the user chooses it. */
+interface ActionOrigin {
+  readonly cell: string
+  readonly version: number
+  readonly later: LaterAction
+}
+
+export function registerCodeActions(
+  { connection, asker, edits, settings }: Server,
+  contributors: readonly Contributor[],
+): void {
+  connection.onCodeAction(async (params, token) => {
+    const { textDocument, range, context } = params
+    const contributed = contributors.flatMap((each) => each.codeActions?.(params) ?? [])
+    const style = await settings.style()
+    const found = await asker.askOfText(
+      'actions',
+      textDocument,
+      (document) => ({
+        span: spanIn(document, range),
+        problems: problemsIn(document, params),
+        invoked: context.triggerKind !== CodeActionTriggerKind.Automatic,
+        style,
+        ...(context.only && { only: context.only }),
+      }),
+      token,
+    )
+    const version = asker.notebooks.findCell(textDocument.uri)?.document.version ?? 0
+    return [...contributed, ...(found ?? []).map((action) => codeAction(action, edits, params, version))]
+  })
+
+  connection.onCodeActionResolve(async (action, token) => {
+    const { cell, version, later } = (action.data ?? {}) as Partial<ActionOrigin>
+    if (cell === undefined || !later) return action
+    // If the cell has changed since the action was offered, the action's spans are stale.
+    if (asker.notebooks.findCell(cell)?.document.version !== version) return action
+    const style = await settings.style()
+    const done = await asker.askOfText('action', { uri: cell }, () => ({ action: later, style }), token)
+    if (!done) return action
+    const { changes, rename } = done
+    const command = rename && {
+      command: renameAt,
+      title: 'Rename',
+      arguments: [rename.uri, rename.line, rename.character],
+    }
+    return { ...action, edit: unlessRefused(edits.of(changes)).edit, ...(command && { command }) }
+  })
+}
+
+/** TypeScript's diagnostics among those of the request. */
+function problemsIn(document: TextDocument, { context }: CodeActionParams) {
+  return context.diagnostics.flatMap(({ source, code, range }) =>
+    source === 'ts' && typeof code === 'number' ? [{ code, span: spanIn(document, range) }] : [],
+  )
+}
+
+function codeAction(
+  { changes, later, resolves, ...action }: Action,
+  edits: WorkspaceEdits,
+  { textDocument, context }: CodeActionParams,
+  version: number,
+): CodeAction {
+  const fixed = context.diagnostics.filter(({ source, code }) => source === 'ts' && code === resolves)
+  return {
+    ...action,
+    ...(resolves !== undefined && { diagnostics: fixed }),
+    ...(changes && editOrReason(edits.of(changes))),
+    ...(later && { data: { cell: textDocument.uri, version, later } satisfies ActionOrigin }),
+  }
+}

@@ -1,0 +1,327 @@
+/** Code lenses: actions above a protocol, verdicts above a property, and the statechart of a machine in a file. */
+
+import { basename } from 'node:path'
+import type { CodeLens, Command } from 'vscode-languageserver/node'
+import { groupBy } from '../../common/wire/collections.js'
+import {
+  type CheckProtocol,
+  type ChosenProtocol,
+  checkProtocol,
+  doubtProtocol,
+  exploreProtocol,
+  showStatechart,
+} from '../../common/wire/editor/messages.js'
+import { traitsOf } from '../../common/wire/propertyKinds.js'
+import type { CheckReport, LimitReport, PropertyReport } from '../../common/wire/report.js'
+import { scopeNotes } from '../../common/wire/scope.js'
+import { l10n, type Translations } from '../../common/wire/text/l10n.js'
+import type { CellStanding } from '../../runtime/execution/lookAhead.js'
+import type { MachineIndex } from '../../runtime/language/machines/machineIndex.js'
+import { placeKey } from '../../runtime/language/machines/names/occurrences.js'
+import {
+  type DeclaredProperty,
+  type DeclaredProtocol,
+  inherits,
+} from '../../runtime/language/machines/reading/declaredProtocol.js'
+import type { Place } from '../../runtime/language/machines/reading/place.js'
+import { isAt } from '../../runtime/language/machines/reading/place.js'
+import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
+import type { LastReport } from './lastReports.js'
+import type { Machines } from './machines.js'
+import { rangeOf } from './notebooks.js'
+import type { Server } from './server.js'
+
+export const codeLensCapabilities = { codeLensProvider: {} }
+
+export function register(server: Server, translations: Translations = {}): void {
+  const { connection, capabilities, notebooks, machines, reports, typedReports: typed, unsaved, publisher } = server
+  const canRefresh = capabilities.workspace?.codeLens?.refreshSupport === true
+  const refresh = () => canRefresh && void connection.sendRequest('workspace/codeLens/refresh').catch(() => {})
+  reports.onChange(refresh)
+  typed.onChange(refresh)
+  unsaved.onChange(refresh)
+  publisher.onTypeErrors(refresh)
+  machines.importers.onChange(refresh)
+  const indexing = new Map<string, 'waiting' | 'done'>()
+  notebooks.onClose((notebook) => indexing.delete(notebook))
+  const indexLater = async (notebook: string) => {
+    indexing.set(notebook, 'waiting')
+    await notebooks.drawn(notebook)
+    if (!notebooks.has(notebook)) return
+    indexing.set(notebook, 'done')
+    machines.of(notebook)
+    refresh()
+  }
+  connection.onCodeLens(async ({ textDocument }) => {
+    const asked = notebooks.findCell(textDocument.uri)?.notebook
+    if (asked === undefined) return l10n.within(translations, () => lensesInFile(machines, textDocument.uri))
+    // After an edit, VS Code delays its request by as long as earlier responses took, and shows the old verdict
+    // meanwhile. So the first response does not wait for the notebook to be rendered.
+    if (canRefresh && indexing.get(asked) !== 'done') {
+      if (!indexing.has(asked)) indexLater(asked).catch(() => {})
+      return []
+    }
+    await notebooks.drawn(asked)
+    const found = notebooks.findCell(textDocument.uri)
+    if (!found) return null
+    const { document, notebook } = found
+    const { index } = machines.of(notebook)
+    const isHere = ({ source }: Place) => source === document.uri
+    const lens = (place: Place, command: Command): CodeLens => ({ range: rangeOf(document, place), command })
+    const typeErrors = publisher.typeErrorsOf(document.uri).map(({ range }) => document.offsetAt(range.start))
+    const hasTypeError = (place: Place) => isHere(place) && typeErrors.some((at) => at >= place.start && at < place.end)
+    const properties = new Map(
+      index.protocols.flatMap((each) => each.properties).map((each) => [placeKey(each.name), each]),
+    )
+    const holding = [
+      ...reports.of(notebook).filter(({ stale }) => !stale),
+      ...typed.of(notebook).flatMap(({ cell, reports }) => reports.map((report) => ({ cell, report }))),
+    ]
+      .filter(({ report }) => report.verdict === 'holds' && Object.keys(report.properties).length > 0)
+      .map(({ cell, report }) => reportedProtocol(index, cell, report.protocol))
+    const [unsavedFile] = properties.size > 0 ? unsaved.of(notebook) : []
+    // Translate only within this call, because the files that the server writes must be the same in all languages.
+    return l10n.within(translations, () => [
+      ...onePerPlace(index.protocols.filter(isHere)).flatMap((protocol) =>
+        actionsOf(protocol, index, holding.includes(protocol)).map((command) => lens(protocol, command)),
+      ),
+      ...[...properties.values()]
+        .filter(({ name }) => isHere(name))
+        .flatMap((property) => {
+          const command = unsavedFile
+            ? unsavedLens(unsavedFile)
+            : verdictLens(
+                property,
+                index,
+                reports.of(notebook),
+                typed.of(notebook),
+                [property.value, ...property.parts].some(hasTypeError),
+              )
+          return command ? [lens(property.name, command)] : []
+        }),
+    ])
+  })
+}
+
+/** A file has no toolbar and no outputs that show its machines, so each has a lens for its statechart. */
+function lensesInFile(machines: Machines, uri: string): CodeLens[] | null {
+  const found = machines.find(uri)
+  if (!found) return null
+  const { document, notebook } = found
+  const own = machines.of(notebook).index.origins.filter(({ source }) => source === document.uri)
+  return onePerPlace(own).map((machine) => {
+    const { variable, root } = machine
+    const position = document.positionAt(root.body.source === document.uri ? root.body.start : machine.start)
+    const title = `$(type-hierarchy) ${l10n.t('Statechart')}`
+    const place = variable?.source === document.uri && variable.start < machine.start ? variable : machine
+    return {
+      range: rangeOf(document, place),
+      command: { title, command: showStatechart, arguments: [{ uri: document.uri, position }] },
+    }
+  })
+}
+
+/** Actions for a protocol. They run the cells that check or simulate it, or add such a cell. */
+function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holds: boolean): Command[] {
+  const { variable, title } = protocol
+  // True if a new cell can refer to the protocol by a variable. It cannot if there is no variable, or if a function
+  // makes the protocol.
+  const isPlain =
+    variable &&
+    protocol.node.parent &&
+    variable.end < protocol.start &&
+    index.protocols.filter((each) => placeKey(each) === placeKey(protocol)).length === 1
+  const run = (
+    icon: string,
+    name: 'check' | 'simulate',
+    calls: readonly { source: string; protocol?: DeclaredProtocol }[],
+  ) => {
+    const cells = calls.flatMap((call) =>
+      call.protocol && placeKey(call.protocol) === placeKey(protocol) ? [call.source] : [],
+    )
+    const add = cells.length === 0 && isPlain ? { name, variable: variable.name } : undefined
+    if (cells.length === 0 && !add) return []
+    const given: CheckProtocol = { cells: [...new Set(cells)], beside: protocol.source, ...(add && { add }) }
+    const tooltip = add
+      ? `await ${name}(${add.variable})`
+      : l10n.t(
+          name === 'check' ? 'Run the cells that check this protocol' : 'Run the cells that simulate this protocol',
+        )
+    return [
+      {
+        title: `$(${icon}) ${l10n.t(name === 'check' ? 'Check' : 'Simulate')}`,
+        tooltip,
+        command: checkProtocol,
+        arguments: [given],
+      },
+    ]
+  }
+  const chosen: ChosenProtocol | undefined = isPlain
+    ? { cell: protocol.source, variable: variable.name, ...(title && { protocol: title.name }) }
+    : undefined
+  const call = (command: string, title: string, tooltip: string) =>
+    chosen ? [{ title, tooltip, command, arguments: [chosen] }] : []
+  return [
+    ...run('play', 'check', index.checks),
+    ...run('pulse', 'simulate', index.simulations),
+    ...call(exploreProtocol, `$(type-hierarchy) ${l10n.t('Explore')}`, l10n.t('Choose what happens, step by step')),
+    ...(holds
+      ? call(
+          doubtProtocol,
+          `$(beaker) ${l10n.t('Doubt')}`,
+          l10n.t('Find the mistakes and faults that the check misses'),
+        )
+      : []),
+  ]
+}
+
+const onePerPlace = <P extends Place>(places: readonly P[]): P[] => [
+  ...new Map(places.map((place) => [placeKey(place), place])).values(),
+]
+
+/** What one check says about the property. */
+interface Said {
+  readonly protocol: string
+  /** Icon and verdict. */
+  readonly word: string
+  /** How far the verdict goes, such as its bound. */
+  readonly note?: string
+  /** True if the protocol has the property from its base. */
+  readonly isVariant?: boolean
+  /** Icon and verdict, followed by the length of the trace or the reason why the verdict is unknown. */
+  readonly text: string
+  readonly tooltip?: string
+}
+
+/**
+ * The lens above a property: its verdicts for the present text, from runs of cells or from checks while typing.
+ */
+function verdictLens(
+  property: DeclaredProperty,
+  index: MachineIndex,
+  ran: readonly LastReport[],
+  typed: readonly CellStanding[],
+  hasTypeError: boolean,
+): Command | undefined {
+  const { name } = property.name
+  const has = ({ properties }: DeclaredProtocol) => properties.some((each) => isAt(each.name, property.name))
+  const checkedIn = (cell: string) => index.checks.flatMap((check) => (check.source === cell && check.protocol) || [])
+  // While the user types, protocols that no cell checks are checked where they are declared.
+  const triedIn = (cell: string) => [
+    ...checkedIn(cell),
+    ...index.protocols.filter(
+      (each) => each.source === cell && !index.checks.some(({ protocol }) => protocol === each),
+    ),
+  ]
+  const saidBy = (report: CheckReport, candidates: readonly DeclaredProtocol[]): Said[] => {
+    const named = candidates.filter(({ title }) => title?.name === report.protocol)
+    // The report does not say which of two protocols with one name it is about.
+    const isOurs =
+      named.length > 0 && named.every((each) => has(each) || !each.properties.some((other) => other.name.name === name))
+    if (!isOurs || !named.some(has) || !report.properties[name]) return []
+    const found = hasTypeError ? withTypeError(report.properties[name]) : report.properties[name]
+    return [{ ...said(report, found), isVariant: named.every((each) => inherits(each, property)) }]
+  }
+  const current = ran.filter(({ stale }) => !stale)
+  const tried = typed.filter(({ cell }) => !current.some((each) => each.cell === cell) && triedIn(cell).some(has))
+  if (tried.some(({ state }) => state === 'checking')) return { title: `$(sync) ${l10n.t('checking…')}`, command: '' }
+  const lens = lensOf([
+    ...current.flatMap(({ cell, report }) => saidBy(report, checkedIn(cell))),
+    ...tried.flatMap(({ cell, state, reports }) => {
+      const found = reports.flatMap((report) => saidBy(report, triedIn(cell)))
+      if (found.length > 0 || state !== 'givenUp') return found
+      const protocol = triedIn(cell).find(has)!
+      return [{ ...unknown(protocol.title?.name ?? '', reasonOf('seconds')), isVariant: inherits(protocol, property) }]
+    }),
+  ])
+  if (lens || tried.length === 0) return lens
+  // The lens stays while the code is half typed, so that the lines below it do not jump.
+  const tooltip =
+    tried.find(({ failure }) => failure)?.failure?.error.message ??
+    l10n.t('The code has an error, has side effects, or does not check this property.')
+  return { title: `$(circle-slash) ${l10n.t('not checked')}`, tooltip, command: '' }
+}
+
+/** Such a property probably reads something that does not exist. */
+const withTypeError = (found: PropertyReport): PropertyReport =>
+  found.verdict === 'holds' && !found.mayBeVacuous
+    ? { ...found, mayBeVacuous: true, notes: [[l10n.t('the property has a type error')]] }
+    : found
+
+/** Replaces the verdicts, which are about the file's saved text. */
+const unsavedLens = (path: string): Command => ({
+  title: `$(circle-slash) ${l10n.t('not checked: {0} is not saved', basename(path))}`,
+  command: '',
+})
+
+/**
+ * Two verdicts name their protocols. More would not fit on the line, so they are counted after that of the protocol
+ * which declares the property, and the tooltip names them.
+ */
+function lensOf(all: readonly Said[]): Command | undefined {
+  const results = all
+    .toSorted((a, b) => Number(a.isVariant) - Number(b.isVariant))
+    .filter(
+      (each, at, sorted) =>
+        at === sorted.findIndex(({ protocol, text }) => protocol === each.protocol && text === each.text),
+    )
+  if (results.length === 0) return undefined
+  if (results.length === 1) {
+    const [{ text, tooltip }] = results
+    return { title: text, ...(tooltip && { tooltip }), command: '' }
+  }
+  const named = results.map(({ protocol, text }) => `${protocol}: ${text}`)
+  const [first, ...others] = results
+  if (others.length === 1 && first.protocol !== others[0].protocol) return { title: named.join(' · '), command: '' }
+  const hasBase = !first.isVariant && others.every(({ isVariant }) => isVariant)
+  const parts = hasBase ? [first.text, ...counted(others, 'variant')] : counted(results, 'check')
+  return { title: parts.join(' · '), tooltip: named.join('\n').replaceAll(/\$\([a-z]+\) /g, ''), command: '' }
+}
+
+function counted(results: readonly Said[], noun: 'check' | 'variant'): string[] {
+  const groups = groupBy(results, ({ word, note }) => `${word} ${note}`)
+  return [...groups.values()].map((group) => {
+    const [{ word, note = '' }] = group
+    const count = noun === 'check' ? l10n.count(group.length, 'check') : l10n.count(group.length, 'variant')
+    return l10n.t('{0} in {1}', word, count) + note
+  })
+}
+
+function said(
+  { protocol, limits }: CheckReport,
+  { kind, verdict, trace, expected, text, bounds, notes, mayBeVacuous }: PropertyReport,
+): Said {
+  const suffix = expected === verdict && verdict !== 'holds' ? l10n.t(', as expected') : ''
+  if (verdict === 'unknown') {
+    const found = unknown(
+      protocol,
+      limits.length > 0 ? reasonOf(limits[0].limit) : l10n.t('not decided by this search'),
+    )
+    return { ...found, text: found.text + suffix, tooltip: text }
+  }
+  const isReached = verdict === 'holds' && traitsOf(kind).isGoal === true
+  const word = verdict === 'violated' ? l10n.t('violated') : isReached ? l10n.t('reached') : l10n.t('holds')
+  const hasLength = trace && (verdict === 'violated' || isReached)
+  const result = hasLength ? l10n.t('{0} in {1}', word, l10n.count(trace.steps.length, 'step')) : word
+  const icon = verdict !== 'holds' ? '$(error)' : mayBeVacuous ? '$(warning)' : '$(pass)'
+  const [bounded, ...more] = scopeNotes({ bounds, notes })
+  const note = bounded ? `${notes ? ':' : ''} ${bounded}` : ''
+  const shown = {
+    protocol,
+    word: `${icon} ${word}`,
+    note,
+    text: [`${icon} ${result}${note}${suffix}`, ...more].join(' · '),
+  }
+  return bounded ? { ...shown, tooltip: text } : shown
+}
+
+function unknown(protocol: string, reason: string): Said {
+  const word = `$(question) ${l10n.t('unknown')}`
+  return { protocol, word, text: `${word}: ${reason}` }
+}
+
+function reasonOf(limit: LimitReport['limit']): string {
+  if (limit === 'seconds') return l10n.t('out of time')
+  if (limit === 'memory') return l10n.t('out of memory')
+  return limit === 'cancelled' ? l10n.t('stopped early') : l10n.t('cut by the limit “{0}”', limit)
+}

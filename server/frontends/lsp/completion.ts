@@ -1,0 +1,29 @@
+/** Completion of names in cells. */
+import type { ItemOrigin } from '../../runtime/language/questions.js'
+import { at } from './ask.js'
+import { type Contributor, firstAnswer } from './contributor.js'
+import type { Server } from './server.js'
+
+export const completionCapabilities = {
+  completionProvider: { triggerCharacters: ['.', '"', "'", '`', '/', '@', '<', '#'], resolveProvider: true },
+}
+
+export function registerCompletion(
+  { connection, asker, settings }: Server,
+  contributors: readonly Contributor[],
+): void {
+  connection.onCompletion(async (params, token) => {
+    const { textDocument, position, context } = params
+    const contributed = firstAnswer(contributors, (each) => each.completion?.(params))
+    if (contributed) return { isIncomplete: false, items: contributed }
+    const style = await settings.style()
+    return asker.ask('completion', textDocument, at(position, { style, trigger: context?.triggerCharacter }), token)
+  })
+
+  connection.onCompletionResolve(async (item, token) => {
+    const { cell: uri } = (item.data ?? {}) as Partial<ItemOrigin>
+    if (uri === undefined) return item
+    const style = await settings.style()
+    return (await asker.ask('completionDetails', { uri }, () => ({ item, style }), token)) ?? item
+  })
+}

@@ -1,0 +1,20 @@
+/**
+ * Exports a trace from the output of a cell: in a format of another program, or as a cell that replays or explores it.
+ */
+import type { Connection } from 'vscode-languageserver/node'
+import { fileNameOf } from '../../common/exchange/formats.js'
+import { exploringCell as exploringText, regressionCell as textOf } from '../../common/exchange/regression.js'
+import { exploringCell, exportTrace, regressionCell } from '../../common/wire/editor/messages.js'
+import { type Drawing, traceFile } from '../../runtime/execution/traceFiles.js'
+import { answer } from './requests.js'
+
+export function register(connection: Connection, drawing: Drawing): void {
+  answer(connection, exportTrace, async ({ report, property, format, theme }) => {
+    const { trace } = report.properties[property] ?? {}
+    if (!trace) return null
+    const found = { report, property, trace }
+    return { name: fileNameOf(found, format), text: await traceFile(found, format, drawing, theme) }
+  })
+  answer(connection, exploringCell, ({ trace, steps, protocol }) => exploringText(trace, steps, protocol))
+  answer(connection, regressionCell, ({ trace, name, protocol, imports }) => textOf(trace, name, protocol, imports))
+}

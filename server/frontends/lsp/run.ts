@@ -1,0 +1,91 @@
+/**
+ * Runs cells. Passes requests of the editor to the session of the notebook, and events of the session to the editor.
+ */
+import { type Connection, ErrorCodes, ResponseError } from 'vscode-languageserver/node'
+import { getOrMake } from '../../common/wire/collections.js'
+import {
+  cellEnded,
+  cellOutput,
+  cellProgress,
+  cellStarted,
+  inspect,
+  interruptKernel,
+  kernelStatus,
+  type NotificationOf,
+  restartKernel,
+  runCells,
+  staleCells,
+  walk,
+} from '../../common/wire/editor/messages.js'
+import { kernelGone, NotebookSession, type SessionListener } from '../../runtime/execution/session.js'
+import { answer } from './requests.js'
+import type { Server } from './server.js'
+
+/**
+ * @param ran called after each run
+ * @returns a function that ends all sessions, to be called when the server ends
+ */
+export function register({ connection, notebooks, texts, reports, kernel }: Server, ran: () => void): () => void {
+  const sessions = new Map<string, NotebookSession>()
+
+  const sessionOf = (notebook: string): NotebookSession => {
+    return getOrMake(sessions, notebook, () => {
+      if (!notebooks.has(notebook)) {
+        const message = `The notebook ${notebook} is not open; open it in the editor to run its cells.`
+        throw new ResponseError(ErrorCodes.InvalidParams, message)
+      }
+      const folder = notebooks.folderOf(notebook)
+      return new NotebookSession(
+        { ...kernel, notebook, folder, background: true, lingers: true },
+        reports.listening(notebook, listenerFor(connection, notebook)),
+      )
+    })
+  }
+
+  answer(connection, runCells, async ({ notebook, cells, lines }) => {
+    const all = notebooks.cellsOf(notebook).map((cell) => ({ ...cell, line: lines?.[cell.id] }))
+    await sessionOf(notebook).run(all, cells)
+    ran()
+    return null
+  })
+  answer(connection, interruptKernel, async ({ notebook }) => {
+    await sessions.get(notebook)?.interrupt()
+    return null
+  })
+  answer(connection, restartKernel, async ({ notebook }) => {
+    await sessions.get(notebook)?.restart()
+    return null
+  })
+  answer(connection, inspect, async ({ notebook, cell, inquiry }) => sessionOf(notebook).inspect(cell, inquiry))
+
+  answer(connection, walk, async ({ notebook, asked }) => (await sessions.get(notebook)?.walk(asked)) ?? kernelGone)
+
+  const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.cellsOf(notebook))
+  notebooks.onChange(update)
+  // The kernel reads the files that cells import from the disk.
+  texts.onChange((where) => {
+    if (where === 'disk') for (const notebook of sessions.keys()) update(notebook)
+  })
+  notebooks.onClose((notebook) => {
+    sessions.get(notebook)?.dispose()
+    sessions.delete(notebook)
+    reports.forget(notebook)
+  })
+  return () => {
+    for (const session of sessions.values()) session.dispose()
+    sessions.clear()
+  }
+}
+
+function listenerFor(connection: Connection, notebook: string): SessionListener {
+  const notify = <Params>({ method }: NotificationOf<Params>, params: Params) =>
+    void connection.sendNotification(method, params)
+  return {
+    started: (cell, order, key) => notify(cellStarted, { notebook, cell, order, key }),
+    output: (cell, output) => notify(cellOutput, { notebook, cell, output }),
+    progress: (cell, progress) => notify(cellProgress, { notebook, cell, progress }),
+    ended: (cell, success, files) => notify(cellEnded, { notebook, cell, success, files }),
+    status: (status, text) => notify(kernelStatus, { notebook, status, ...(text !== undefined && { text }) }),
+    stale: (cells) => notify(staleCells, { notebook, cells: [...cells] }),
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * Shows violations as diagnostics at the property, or at the variant that inherits it. Each step of the trace links to
+ * its place in the source. Another diagnostic shows where an error was thrown, or where a value grows without end.
+ */
+
+import { type Diagnostic, type DiagnosticRelatedInformation, DiagnosticSeverity } from 'vscode-languageserver/node'
+import { appendTo } from '../../common/wire/collections.js'
+import { endlessText } from '../../common/wire/estimate.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import { verdictText } from '../../common/wire/trace/reason.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import { inAuthorsWords } from '../../runtime/execution/errors/authorsWords.js'
+import { nodeAtPosition } from '../../runtime/execution/errors/cellErrors.js'
+import type { CellReports } from '../../runtime/execution/lookAhead.js'
+import type { LinkedCell } from '../../runtime/language/cells.js'
+import { type DeclaredProtocol, inherits } from '../../runtime/language/machines/reading/declaredProtocol.js'
+import type { Place } from '../../runtime/language/machines/reading/place.js'
+import { isAt } from '../../runtime/language/machines/reading/place.js'
+import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
+import type { Machines } from './machines.js'
+import type { Found } from './publisher.js'
+import { causesOf, failureDiagnostic, rangeAt, slipsBefore } from './runErrors.js'
+import { locateStep } from './tracePlaces.js'
+
+/** Diagnostics of each cell or imported file that has any, by its URI. */
+export function violationsIn(
+  machines: Machines,
+  notebook: string,
+  cells: readonly LinkedCell[],
+  cellReports: readonly CellReports[],
+): Map<string, Found[]> {
+  const { index } = machines.of(notebook)
+  const found = new Map<string, Found[]>()
+  // Several checks may meet the same error.
+  const addOnce = ({ uri, diagnostic }: { uri: string; diagnostic: Found }) => {
+    const isSame = ({ code, range }: Found) =>
+      code === diagnostic.code && range.start.line === diagnostic.range.start.line
+    if (!found.get(uri)?.some(isSame)) appendTo(found, uri, diagnostic)
+  }
+  for (const { cell, reports, failure } of cellReports) {
+    if (failure) addOnce(failureDiagnostic(cells, failure))
+    for (const report of reports) {
+      const endless = endlessIn(machines, report)
+      if (endless) appendTo(found, endless.cell, endless.diagnostic)
+      for (const [name, property] of Object.entries<PropertyReport>(report.properties)) {
+        if (property.asExpected || property.verdict !== 'violated') continue
+        const protocol = reportedProtocol(index, cell, report.protocol, name)
+        const thrown = thrownIn(machines, cells, protocol, property)
+        if (thrown) addOnce(thrown)
+        for (const trace of property.otherTraces ?? []) {
+          const other = thrownIn(machines, cells, protocol, { trace, text: trace.text })
+          if (other) addOnce(other)
+        }
+        if (thrown && machines.notebooks.findCell(thrown.uri)) continue
+        const place = protocol && violationPlace(machines, protocol, name)
+        const range = place && machines.rangeOf(place)
+        if (!protocol || !place || !range) continue
+        const variant = protocol.base ? ` in "${report.protocol}"` : ''
+        const message = `"${name}" is violated${variant}: ${verdictText(property)}`
+        // Several checks may find the same violation.
+        const isSame = (other: Found) => other.message === message && other.range.start.line === range.start.line
+        if (found.get(place.source)?.some(isSame)) continue
+        const at = { uri: place.source, line: range.start.line, column: range.start.character }
+        appendTo(found, place.source, {
+          range,
+          message,
+          severity: DiagnosticSeverity.Warning,
+          source: 'protocol',
+          code: 'violated',
+          followsFrom: (property.kind === 'noUnhandledError' ? causesOf : slipsBefore)(cells, [at]),
+          relatedInformation: property.trace ? stepsOf(machines, protocol, property.trace) : [],
+        })
+      }
+    }
+  }
+  return found
+}
+
+/**
+ * Where a cell shows that a protocol violates a property: at the property, unless a file or the protocol's base declares
+ * it. The base may well be right, so nothing in it is marked for a variant.
+ */
+export function violationPlace(
+  { notebooks }: Machines,
+  protocol: DeclaredProtocol,
+  property: string,
+): Place | undefined {
+  const { properties, title, base, variable } = protocol
+  const own = properties.find((each) => each.name.name === property && !inherits(protocol, each))
+  const hasOwnTitle = title && !isAt(title, base?.title)
+  return [own?.name, hasOwnTitle ? title : undefined, variable, protocol].find(
+    (each) => each && notebooks.findCell(each.source),
+  )
+}
+
+/** Diagnostic at the place that threw an unhandled error. */
+function thrownIn(
+  machines: Machines,
+  cells: readonly LinkedCell[],
+  protocol: DeclaredProtocol | undefined,
+  { trace, text }: Pick<PropertyReport, 'trace' | 'text'>,
+): { readonly uri: string; readonly diagnostic: Found } | undefined {
+  if (!trace?.thrownAt) return undefined
+  const at = trace.thrownAt
+  const node = nodeAtPosition(cells, at)
+  return {
+    uri: at.uri,
+    diagnostic: {
+      range: rangeAt(cells, at),
+      message: node ? inAuthorsWords(text.replace(` (${trace.thrownAtText})`, ''), node) : text,
+      followsFrom: causesOf(cells, [at]),
+      severity: DiagnosticSeverity.Warning,
+      source: 'protocol',
+      code: 'thrown',
+      relatedInformation: protocol ? stepsOf(machines, protocol, trace) : [],
+    },
+  }
+}
+
+/** Diagnostic at the line where a value grows without end, if this left a verdict open. */
+function endlessIn(
+  { notebooks }: Machines,
+  { asExpected, protocol, growing }: CheckReport,
+): { readonly cell: string; readonly diagnostic: Diagnostic } | undefined {
+  const document = growing?.at && notebooks.findCell(growing.at.uri)?.document
+  if (!growing?.endless || !document || asExpected) return undefined
+  const { line, column } = growing.at!
+  const text = document.getText({ start: { line, character: 0 }, end: { line: line + 1, character: 0 } })
+  const [key = ''] = (growing.site?.path || growing.of).split(/\W/)
+  // `column` is in the function that writes the key, so search backwards for the key's name.
+  const start = text.lastIndexOf(key, column)
+  const from = start < 0 ? column : start
+  return {
+    cell: growing.at!.uri,
+    diagnostic: {
+      range: { start: { line, character: from }, end: { line, character: start < 0 ? column : start + key.length } },
+      message: `"${protocol}" has an infinite state space: ${endlessText(growing)}`,
+      severity: DiagnosticSeverity.Information,
+      source: 'protocol',
+      code: 'endless',
+    },
+  }
+}
+
+function stepsOf(machines: Machines, protocol: DeclaredProtocol, trace: Trace): DiagnosticRelatedInformation[] {
+  return trace.steps.flatMap((step, index) => {
+    const [place] = locateStep(machines, protocol, trace, index)
+    const location = place && { uri: place.uri, range: place.range }
+    return location ? [{ message: `${index + 1}. ${step.text}`, location }] : []
+  })
+}

@@ -1,0 +1,57 @@
+/** The CLI `protocol-notebook`. */
+import { printable } from '../../common/wire/text/printable.js'
+import { help } from './arguments/help.js'
+import { parseCommandLine } from './arguments/parse.js'
+import type { CommandLineOptions } from './commands.js'
+import type { ExitCode } from './result.js'
+
+/**
+ * Each command loads only its own modules, so that the others do not slow its start.
+ * @returns the exit code of the CLI
+ */
+export async function commandLine(options: CommandLineOptions): Promise<ExitCode> {
+  const { args, version, out, errors, signal } = options
+  const command = parseCommandLine(args)
+  switch (command.type) {
+    case 'help':
+      out.write(help(command.command))
+      return 0
+    case 'version':
+      out.write(`${version}\n`)
+      return 0
+    case 'wrong':
+      errors.write(`protocol-notebook: ${printable(command.message)}\n`)
+      return 2
+    case 'run':
+    case 'doubt':
+    case 'simulate':
+    case 'validate':
+      if (command.type === 'run' && command.watch)
+        return (await import('./run/watchCommand.js')).runAndWatch(command, options)
+      return (await import('./run/runCommand.js')).run(command, options)
+    case 'mcp':
+      await options.serveAssistants(command, options)
+      return 0
+    case 'merge':
+      return (await import('./mergeCommand.js')).merge(command, options)
+    case 'lint':
+    case 'types':
+      return (await import('./problemsCommand.js')).findProblems(command, options)
+    case 'node':
+      return (await import('../nodes/nodeCommand.js')).runNode(command, { signal })
+    case 'cluster':
+      return (await import('../nodes/clusterCommand.js')).runCluster(command, { signal })
+    case 'worker':
+      return (await import('../../runtime/execution/cluster/workerCommand.js')).runWorker(command, options)
+    case 'history':
+      return (await import('./historyCommand.js')).history(command, options)
+    case 'grade':
+      return (await import('./grading/gradeCommand.js')).grade(command, options)
+    case 'handout':
+      return (await import('./grading/handoutCommand.js')).handOut(command, options)
+    case 'init':
+      return (await import('./initCommand.js')).init(command, options)
+    case 'tla':
+      return (await import('./tlaCommand.js')).writeTla(command, options)
+  }
+}

@@ -1,0 +1,74 @@
+/**
+ * Reads the teacher's copy of a lab or a lesson. Its numbered cells are the tasks. A notebook is a lab if an arrow
+ * marks an import, as in `import { server } from './raft.js' // ←`: students hand in that file. Otherwise it is a
+ * lesson, and they hand in their copy of the notebook.
+ */
+import { readFileSync } from 'node:fs'
+import { basename, resolve } from 'node:path'
+import { exerciseAt, parseNotebook, readText } from '../../../../notebooks/format/index.js'
+import { importsIn } from '../../../runtime/language/importers.js'
+import { findImport } from '../../../runtime/language/project/findImport.js'
+import { type FileCell, readNotebook } from '../notebookFile.js'
+
+/** A stage of a lab, or an exercise of a lesson. */
+export interface Task {
+  /** `stage 2` or `exercise 2`. */
+  readonly name: string
+  readonly number: number
+  readonly cell: FileCell
+}
+
+export interface Assignment {
+  readonly file: string
+  readonly cells: readonly FileCell[]
+  readonly tasks: readonly Task[]
+  /** Path of the teacher's copy of the file that students edit and hand in. */
+  readonly edited: string
+  /** The import of the students' file, without quotes; `undefined` in a lesson. */
+  readonly specifier: string | undefined
+}
+
+/** @throws Error if the notebook cannot be graded */
+export function readAssignment(file: string): Assignment {
+  const notebook = readNotebook(file)
+  if (typeof notebook === 'string') throw new Error(`${file}: ${notebook}`)
+  const { cells, warnings } = notebook
+  if (warnings.length > 0) throw new Error(`${file}:${warnings[0].line + 1}: ${warnings[0].message}`)
+  const [specifier, other] = new Set(cells.flatMap(markedImports))
+  if (other) throw new Error(`${file} marks the imports of ${specifier} and ${other} with ←. A lab has one such file.`)
+  const tasks = numbersOf(readText(readFileSync(file), file)).flatMap((number, index) =>
+    number === undefined ? [] : { name: `${specifier ? 'stage' : 'exercise'} ${number}`, number, cell: cells[index] },
+  )
+  if (tasks.length === 0)
+    throw new Error(`${file} has nothing to grade: no cell follows a text such as "**1. Title.** Your task".`)
+  const repeated = tasks.find(({ number }, index) => tasks.findIndex((each) => each.number === number) < index)
+  if (repeated) throw new Error(`${file}:${repeated.cell.line + 1}: This is a second ${repeated.name}. Renumber it.`)
+  return { file, cells, tasks, specifier, edited: specifier ? starterOf(specifier, file) : resolve(file) }
+}
+
+/** For each code cell, the number of its task; `undefined` if it is none. */
+function numbersOf(text: string): (number | undefined)[] {
+  const { cells } = parseNotebook(text)
+  return cells.flatMap(({ kind }, index) => (kind === 'code' ? [exerciseAt(cells, index)] : []))
+}
+
+const markedImports = (cell: FileCell): string[] =>
+  importsIn(cell).flatMap(({ literal, isMarked }) => (isMarked ? literal.text : []))
+
+function starterOf(specifier: string, file: string): string {
+  const found = findImport(specifier, resolve(file))
+  if (found.kind === 'file') return found.path
+  throw new Error(`${file} marks the import of ${specifier} with ←, but no such file is beside ${basename(file)}.`)
+}
+
+/** The cells of a lab, with a student's file in the place of the starter. */
+export const cellsImporting = ({ cells, specifier }: Assignment, path: string): FileCell[] =>
+  cells.map((cell) => ({
+    ...cell,
+    text: importsIn(cell)
+      .filter(({ literal }) => literal.text === specifier)
+      .reduceRight(
+        (text, { literal }) => text.slice(0, literal.getStart()) + JSON.stringify(path) + text.slice(literal.end),
+        cell.text,
+      ),
+  }))

@@ -1,0 +1,57 @@
+/** `protocol-notebook history FILE`: judges a Jepsen history. */
+import { shortened } from '../../common/wire/text/amounts.js'
+import { printableLines } from '../../common/wire/text/printable.js'
+import { type HistoryVerdict, judgeHistory } from '../../runtime/execution/logs/judgeHistory.js'
+import { fault } from '../nodes/commandEnd.js'
+import type { CommandLineOptions, HistoryCommand } from './commands.js'
+import { pollSignals } from './ending/ending.js'
+import { killable } from './ending/processEnding.js'
+import type { ExitCode } from './result.js'
+
+const exitCodes = { holds: 0, violated: 1, unknown: 3 } as const
+
+/** @returns the exit code */
+export async function history(
+  command: HistoryCommand,
+  { out, errors, signal }: Pick<CommandLineOptions, 'out' | 'errors' | 'signal'>,
+): Promise<ExitCode> {
+  await pollSignals(signal)
+  if (signal.aborted) return 130
+  try {
+    const report = await killable(() => judgeHistory(command.file, command))
+    const { verdict, text, anomaly, conflict, cycle } = report
+    const json = JSON.stringify({ verdict, text, anomaly, conflict, cycle })
+    out.write(`${command.json ? json : printableLines(historyText(command.file, report))}\n`)
+    return exitCodes[report.verdict]
+  } catch (error) {
+    errors.write(`protocol-notebook: ${printableLines(fault(error))}\n`)
+    return 2
+  }
+}
+
+/** A read of a set may return many thousands of elements. */
+const maxResultLength = 1000
+
+/**
+ * What `protocol-notebook history` prints.
+ * The verdict, then the cycle or the operations that conflict. Editors can follow each `file:line`.
+ */
+export function historyText(
+  file: string,
+  { properties, verdict, text, anomaly, conflict, cycle }: HistoryVerdict,
+): string {
+  const headline = `${file}: ${Object.keys(properties)[0]} ${verdict === 'holds' ? verdict : `is ${verdict}`}`
+  const placeOf = ({ line, process, operation, answer }: HistoryVerdict['conflict'][number]) =>
+    `${file}:${line}: ${process} calls ${operation}${answer ? ` → ${shortened(answer.result ?? 'ok', maxResultLength)} (line ${answer.line})` : ''}`
+  if (!cycle) return [`${headline}. ${text}`, ...conflict.map(placeOf)].join('\n')
+  // The sentences number the transactions in the order in which the cycle meets them.
+  const met = [...new Set(cycle.map(({ from }) => from))]
+  return [
+    `${headline}: ${anomaly}.`,
+    '',
+    ...cycle.flatMap(({ from, kind, text }, at) => [
+      `${at === 0 ? '┌▶' : '│ '} T${met.indexOf(from) + 1}  ${placeOf(conflict[from])}`,
+      `${at === cycle.length - 1 ? '└──┘' : '│  ▼'}   ${kind}: ${text}`,
+    ]),
+  ].join('\n')
+}

@@ -1,0 +1,71 @@
+/** `protocol-notebook init FILE`: writes a notebook that checks a machine of the file. */
+import { statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import type { FileMachine, TrialStage } from '../../common/wire/editor/firstNotebook.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { printable, printableLines } from '../../common/wire/text/printable.js'
+import { writeNew } from '../../runtime/execution/files.js'
+import { tooDeep } from '../../runtime/language/cells.js'
+import { TypeService } from '../../runtime/language/types/typeServiceThread.js'
+import { proposeNotebook } from '../init/firstNotebook.js'
+import { fault } from '../nodes/commandEnd.js'
+import type { CommandLineOptions, InitCommand } from './commands.js'
+import { isTooDeep } from './machineIndexOf.js'
+
+const memoryLimitBytes = 2 * 1024 ** 3
+
+const stageTexts: Record<TrialStage, string> = {
+  trying: 'Trying the proposed values…',
+  hunting: 'Looking for errors far from the start…',
+  reaching: 'Looking for ways into more states…',
+  bounding: 'Looking for a bound within which the check ends…',
+  unloadable: 'The file fails to load, or has side effects while it loads, so the values are untried.',
+}
+
+/** @returns the exit code */
+export async function init(
+  { file, machine, 'no-trial': skipsTrial }: InitCommand,
+  { out, errors, types, signal, kernelPath }: CommandLineOptions,
+): Promise<0 | 2 | 130> {
+  try {
+    if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new Error(`There is no file ${file}.`)
+    if (!/\.([mc]?[jt]s|[jt]sx)$/.test(file))
+      throw new Error(`init takes a TypeScript or JavaScript file, not ${file}.`)
+    const service = new TypeService(types)
+    signal.addEventListener('abort', () => void service.dispose())
+    const choice = { path: resolve(file), ...(machine !== undefined && { machine }) }
+    const answer = await proposeNotebook(service, choice, {
+      kernel: { kernelPath, memoryLimitBytes, trusted: () => !skipsTrial },
+      signal,
+      progress: (stage) => errors.write(`${stageTexts[stage]}\n`),
+    }).finally(() => service.dispose())
+    if (signal.aborted) return 130
+    if (!answer) throw new Error(`TypeScript ended while it read ${file}.`)
+    if ('machines' in answer) throw new Error(refusal(file, machine, answer.machines))
+    const notebook = join(dirname(file), basename(answer.path))
+    const run = `protocol-notebook run ${/^[\w./\\:@-]+$/.test(notebook) ? notebook : `"${notebook}"`}`
+    try {
+      writeNew(notebook, answer.text)
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+      throw new Error(`${notebook} already exists. Delete it to start again, or check the machine with: ${run}`)
+    }
+    out.write(`Wrote ${printable(notebook)}. Check the machine with: ${printable(run)}\n`)
+    return 0
+  } catch (error) {
+    errors.write(`protocol-notebook: ${printableLines(isTooDeep(error) ? `${file}: ${tooDeep}` : fault(error))}\n`)
+    return 2
+  }
+}
+
+function refusal(file: string, wanted: string | undefined, machines: readonly FileMachine[]): string {
+  const [first] = machines
+  const names = listed(machines.map(({ name }) => name))
+  if (!first) return `${file} has no XState machine. Name the file that calls createMachine.`
+  if (wanted !== undefined && first.name !== wanted) return `${file} has no machine "${wanted}"; it has ${names}.`
+  if (!first.obstacle) return `${file} has several machines: ${names}. Choose one, as in --machine ${first.name}.`
+  const hidden = machines.find(({ obstacle }) => obstacle === 'notExported')
+  return hidden
+    ? `${hidden.name} in ${file} is not exported, so a notebook cannot import it. Write "export" before its declaration.`
+    : `The machine in ${file} is created inside other code, so a notebook cannot import it. Move it to an exported constant, or to an exported function that returns it.`
+}

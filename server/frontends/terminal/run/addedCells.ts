@@ -1,0 +1,95 @@
+/** Makes the cells that the commands `simulate`, `validate` and `doubt` add to a notebook. */
+
+import { resolve } from 'node:path'
+import type { CellVariable } from '../../../common/wire/editor/cellFacts.js'
+import { factsOf } from '../../../runtime/language/cellFacts.js'
+import type { DoubtCommand, SimulateCommand, ValidateCommand } from '../commands.js'
+import type { FileCell } from '../notebookFile.js'
+
+/** The variables of all cells, with their lines in the file. */
+const variablesOf = (cells: readonly FileCell[]) =>
+  cells.flatMap((cell) =>
+    factsOf(cell).variables.map((each) => ({ ...each, id: cell.id, line: cell.line + each.line })),
+  )
+
+const isMeant = ({ name, title }: CellVariable, wanted: string | undefined): boolean =>
+  wanted === undefined || wanted === name || wanted === title
+
+const listOf = (variables: readonly CellVariable[]): string =>
+  variables.map(({ name, title }) => (title ? `${name} ("${title}")` : name)).join(', ')
+
+/** The scenarios to simulate, and the options of the simulation. */
+export type Simulated = Pick<SimulateCommand, 'scenario' | 'seed' | 'runs' | 'threads' | 'only' | 'failFast'>
+
+/**
+ * Cells that simulate scenarios, or an error message if there are none. A scenario is found by its constant or its
+ * name, as in `const cutOff = scenario(raft, { name: 'cut off', ... })`.
+ */
+export function simulatingCells(
+  cells: readonly FileCell[],
+  { scenario: wanted, seed, runs, threads, only, failFast }: Simulated,
+): FileCell[] | string {
+  const declared = variablesOf(cells).filter(({ kind }) => kind === 'scenario')
+  const chosen = declared.filter((each) => isMeant(each, wanted))
+  if (declared.length === 0)
+    return 'This notebook declares no scenario. Add one, as in const calm = scenario(protocol, { name: "calm", ... }).'
+  if (chosen.length === 0) return `This notebook declares no scenario "${wanted}"; it has ${listOf(declared)}.`
+  const how = JSON.stringify({ seed, runs, threads, only, failFast })
+  return chosen.map(({ name, id, line }, index) => ({
+    id: `${id}-simulated${index + 1}`,
+    line,
+    text: [
+      "import { simulate as simulateScenario } from 'protocol-notebook'",
+      `await simulateScenario(${name}.protocol, { scenario: ${name}, ...${how} })`,
+    ].join('\n'),
+  }))
+}
+
+/**
+ * Finds a protocol by its constant or its name, as in `const raft = protocol({ name: 'Raft', ... })`, and makes a cell
+ * for it that runs after the cells that it depends on. Returns an error message if there is not exactly one.
+ *
+ * @param purpose ends the question "which protocol ..."
+ */
+function cellFor(
+  cells: readonly FileCell[],
+  wanted: string | undefined,
+  purpose: string,
+  textOf: (constant: string) => string,
+): FileCell | string {
+  // A function may make the protocol, so any variable can be asked for.
+  const declared = variablesOf(cells).filter(({ kind, base, name }) => kind === 'protocol' || base || name === wanted)
+  const chosen = declared.filter((each) => isMeant(each, wanted))
+  const known = listOf(declared)
+  if (declared.length === 0) return 'This notebook declares no protocol. Add one, as in const raft = protocol({ ... }).'
+  if (chosen.length === 0) return `This notebook declares no protocol "${wanted}"; it has ${known}.`
+  if (chosen.length > 1) return `Say with --protocol which protocol ${purpose}: ${known}.`
+  const [{ name, id, line }] = chosen
+  return { id: `${id}-added`, line, text: textOf(name) }
+}
+
+/** Cell that compares a log with a protocol, or an error message. */
+export function validatingCell(
+  cells: readonly FileCell[],
+  { protocol, log, reading, follow }: Pick<ValidateCommand, 'protocol' | 'log' | 'reading' | 'follow'>,
+): FileCell | string {
+  const growing = follow ? ', { follow: true }' : ''
+  const how = reading === undefined ? '' : `, ${reading}`
+  return cellFor(cells, protocol, 'the log belongs to', (constant) =>
+    [
+      "import { conforms as holdsAgainst, openLog as readFrom } from 'protocol-notebook'",
+      `await holdsAgainst(${constant}, await readFrom(${JSON.stringify(resolve(log))}${growing})${how})`,
+    ].join('\n'),
+  )
+}
+
+/** Cell that doubts a protocol, or an error message. */
+export const doubtingCell = (cells: readonly FileCell[], command: DoubtCommand): FileCell | string =>
+  cellFor(cells, command.protocol, 'to doubt', (constant) => doubtingText(constant, command))
+
+/** The text has one line, so that an error is reported at the protocol. */
+export const doubtingText = (
+  constant: string,
+  { seconds, states, threads }: Partial<Pick<DoubtCommand, 'seconds' | 'states' | 'threads'>>,
+): string =>
+  `import { doubt as doubtProtocol } from 'protocol-notebook'; await doubtProtocol(${constant}, ${JSON.stringify({ seconds, states, threads })})`

@@ -1,0 +1,79 @@
+/** Runs notebooks for the commands `run`, `doubt`, `simulate` and `validate`, and reports their results. */
+import { ChartThread } from '../../../common/charts/chartThread.js'
+import type { ChartRequest } from '../../../common/wire/chart/chart.js'
+import { writeTraces } from '../../../runtime/execution/traceFiles.js'
+import { chosenNotebooks, inShard } from '../chosenNotebooks.js'
+import type { CommandLineOptions } from '../commands.js'
+import { Failure, failedStop, stopOf, unexpected, until } from '../ending/ending.js'
+import { Reporting } from '../ending/reporting.js'
+import { resultsOf } from '../reporters/reportRun.js'
+import { type ExitCode, type NotebookResult, worstOf } from '../result.js'
+import { shardsOf } from '../shards.js'
+import { notRun } from './runNotebook.js'
+import { type RunningCommand, runNotebooks } from './runNotebooks.js'
+
+/** @returns the exit code of the CLI */
+export async function run(command: RunningCommand, options: CommandLineOptions): Promise<ExitCode> {
+  const { errors, signal, ending } = options
+  const reporting = new Reporting(command.reporters, options, command.verbose)
+  const chosen = command.type === 'run' ? chosenNotebooks({ ...command, shard: undefined }) : [command.file]
+  const [all, refusal] = typeof chosen === 'string' ? [[], chosen] : [chosen]
+  const [files, shards] = command.type === 'run' ? [inShard(all, command.shard), shardsOf(command, all)] : [all]
+  const noneRun = () => files.map((file) => notRun(file, failedStop))
+  if (!reporting.open(command.type === 'validate' ? [...files, command.log] : files, refusal))
+    return reporting.end(resultsOf(noneRun(), 2, options, { shards }))
+  // Only the setup can throw here: a notebook's errors are recorded in its own result.
+  const notebooks = await runNotebooks(files, command, options, reporting).catch((error) => {
+    reporting.fail(unexpected(error))
+    return noneRun()
+  })
+  if (command.type === 'run' && notebooks.length === 0 && !signal.aborted) {
+    const { grep, shard, changedSince } = command
+    // No match for `--grep` is fine if another shard, or an unchanged notebook, may have the protocol.
+    if (shard || changedSince !== undefined) errors.write('There is nothing to run.\n')
+    else reporting.fail(new Failure('InputError', `No notebook runs a protocol whose name contains "${grep}".`))
+  }
+  if (command.traces && !ending?.hurry.aborted) {
+    try {
+      const written = await until(
+        ending?.hurry,
+        tracesIn(
+          notebooks.map(({ result }) => result),
+          command.traces,
+          options,
+        ),
+      )
+      for (const file of written ?? []) for (const text of reporting.texts) text.written(file)
+    } catch (error) {
+      reporting.fail(new Failure('WriteError', `The traces cannot be written: ${(error as Error).message}`))
+    }
+  }
+  const repeated = command.type === 'run' ? undefined : 'add --traces traces to this command'
+  const advice = command.traces ? `open its page in ${command.traces.folder}` : repeated
+  const codes = notebooks.map(({ code }) => code)
+  if (signal.aborted && !(command.type === 'validate' && command.follow)) codes.push(stopOf(signal).code)
+  return reporting.end(resultsOf(notebooks, worstOf(codes), options, { advice, shards }))
+}
+
+/** Writes the traces of all reports. @returns paths of the files */
+async function tracesIn(
+  notebooks: readonly NotebookResult[],
+  traces: NonNullable<RunningCommand['traces']>,
+  { viewerPath, chartWorkerPath }: CommandLineOptions,
+): Promise<readonly string[]> {
+  const charts = new ChartThread(chartWorkerPath)
+  try {
+    const reports = notebooks.flatMap(({ checks, frontiers, doubts = [], simulations }) => [
+      ...checks,
+      ...frontiers,
+      ...doubts,
+      ...simulations,
+    ])
+    return await writeTraces(reports, {
+      ...traces,
+      ...{ viewerPath, layout: (asked: ChartRequest) => charts.layout(asked) },
+    })
+  } finally {
+    charts.dispose()
+  }
+}

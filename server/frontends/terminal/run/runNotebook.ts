@@ -1,0 +1,178 @@
+/** Runs a notebook from a file, without an editor. */
+import { dirname, resolve } from 'node:path'
+import { withChangingCells } from '../../../runtime/language/sideEffects/neededCells.js'
+import type { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
+import type { ResultCache } from '../cache/resultCache.js'
+import type { DoubtCommand, ValidateCommand } from '../commands.js'
+import { interruption, type Stop, stopOf, unexpected } from '../ending/ending.js'
+import { type FileCell, readNotebook } from '../notebookFile.js'
+import type { ErrorResult, ExitCode, FinishedNotebook } from '../result.js'
+import { doubtingCell, type Simulated, simulatingCells, validatingCell } from './addedCells.js'
+import { type CellsOptions, CellsRun, type RunListener } from './cellsRun.js'
+import { CollectedResult } from './collectedResult.js'
+import { typeErrors } from './typeErrors.js'
+import { type LeftCell, leftCells, leftText } from './unfinished.js'
+
+export interface RunOptions extends CellsOptions {
+  /** Scenarios to simulate. They replace the run of all cells. */
+  readonly simulated?: Simulated
+  /** Log to compare with a protocol of the notebook. The comparison replaces the run of all cells. */
+  readonly validated?: Pick<ValidateCommand, 'protocol' | 'log' | 'reading' | 'follow'>
+  /** Protocol to doubt. The doubt replaces the run of all cells. */
+  readonly doubted?: DoubtCommand
+  /** Chooses the cells to run. The cells that they depend on run, too. Default: all cells. */
+  readonly choose?: (file: string, cells: readonly FileCell[]) => readonly FileCell[]
+  /** Returns the service that type-checks the notebook while its cells run. Default: no type checking. */
+  readonly types?: () => TypeService
+  /** True if a type error fails the run. Default: it is only reported. */
+  readonly typesFail?: boolean
+  /** True to rewrite the notebook's expectations to match the actual results. */
+  readonly update?: boolean
+  /** Results of earlier runs. Default: every notebook runs. */
+  readonly cache?: ResultCache
+}
+
+export interface RanNotebook extends FinishedNotebook {
+  readonly code: ExitCode
+}
+
+export interface NotebookListener extends RunListener {
+  /**
+   * Called if a side task such as caching has failed, which changes no result.
+   * @param subject what has failed, as a clause
+   */
+  warning(subject: string, thrown: unknown): void
+}
+
+/**
+ * Runs all cells of a notebook in order, or those that the options ask for. Never rejects.
+ * @returns `undefined` if the options ask for no cell
+ */
+export async function runNotebook(
+  file: string,
+  options: RunOptions,
+  listener: NotebookListener,
+): Promise<RanNotebook | undefined> {
+  const result = new CollectedResult(file, listener)
+  try {
+    return await runInto(result, options, listener)
+  } catch (error) {
+    const { name, message } = unexpected(error)
+    result.addFailure(name, message)
+    return { ...result.end(), cells: [] }
+  }
+}
+
+/** Result of a notebook that a run did not get to. */
+export function notRun(file: string, { text, code }: Stop): RanNotebook {
+  const result = new CollectedResult(file, { error() {}, typeError() {} })
+  result.addFailure('NotRun', `${text}, so this notebook did not run.`, code)
+  return { ...result.end({ notRun: true }), cells: [] }
+}
+
+async function runInto(
+  result: CollectedResult,
+  options: RunOptions,
+  listener: NotebookListener,
+): Promise<RanNotebook | undefined> {
+  const { file } = result
+  const notebook = readNotebook(file)
+  const added = typeof notebook === 'string' ? notebook : addedCells(notebook.cells, options)
+  if (typeof notebook === 'string' || typeof added === 'string') {
+    result.addFailure('InputError', String(added))
+    return { ...result.end(), cells: [] }
+  }
+  const { cells } = notebook
+  const chosen = options.choose?.(file, cells)
+  if (chosen?.length === 0 && notebook.warnings.length === 0) return undefined
+  for (const { line, message } of notebook.warnings) {
+    result.addError({ file, line: line + 1, column: 1, name: 'InputError', message }, 2)
+  }
+  const run = new CellsRun([...cells, ...added], options, listener, result)
+  const { types, typesFail, cache, update } = options
+  let lacksTypes = types !== undefined
+  let knownTypeErrors: readonly ErrorResult[] | undefined
+  const reportTypes = async (service: () => TypeService, mayPrint: Promise<void>) => {
+    if (run.stopped.aborted) return
+    const errors = knownTypeErrors ?? (await typeErrors(service(), file, cells, run.stopped))
+    lacksTypes = run.stopped.aborted
+    if (!lacksTypes && !knownTypeErrors) withCache(() => known?.storeTypeErrors(errors))
+    await mayPrint
+    for (const error of errors) {
+      if (typesFail) result.addError(error, 2)
+      else result.addTypeError(error)
+    }
+  }
+  const withCache = <T>(use: () => T): T | undefined => {
+    try {
+      return use()
+    } catch (error) {
+      // No warning for a stack overflow from deeply nested code: the run itself reports that.
+      if (!(error instanceof RangeError)) listener.warning('the cache of results cannot be used', error)
+      return undefined
+    }
+  }
+  const folder = dirname(resolve(file))
+  // An added or chosen cell runs only together with the cells that it depends on. No other cell has to run.
+  const asked = added.length > 0 ? withChangingCells(run.cells, added, { folder }) : (chosen ?? cells)
+  const known = added.length === 0 && result.isFaultless ? withCache(() => cache?.runOf(file, cells, asked)) : undefined
+  const prepare = () => {
+    run.prepare()
+    knownTypeErrors = types && known?.typeErrors()
+    if (!knownTypeErrors) types?.()
+  }
+  const outputs = withCache(() => known?.outputs(types !== undefined, prepare))
+  if (outputs) {
+    run.repeat(outputs)
+    if (update) run.update()
+    return { ...result.end({ cached: true }), cells }
+  }
+  await run.run(asked, types && ((mayPrint) => reportTypes(types, mayPrint))).catch((error) => {
+    const { name, message } = unexpected(error)
+    result.addFailure(name, message)
+  })
+  // With `--follow`, an interrupt or timeout is the normal way to end, provided that the log's report was produced.
+  const isFollowed =
+    options.validated?.follow && run.outputs.some(({ cell, output }) => cell >= cells.length && 'report' in output)
+  const left = isFollowed ? [] : leftCells(cells, asked, run)
+  if (!isFollowed) explainEnd(run, left, lacksTypes)
+  if (!run.stopped.aborted && result.isFaultless)
+    withCache(() => known?.store(run.outputs, types !== undefined, run.hasReadFunctions))
+  if (!run.stopped.aborted && update) run.update()
+  const unfinishedCells = left.map(({ line, began }) => ({ line, began }))
+  return { ...result.end(left.length > 0 ? { unfinishedCells } : {}), cells }
+}
+
+/** If the run skipped or cut short any cells or the type check, adds an error that says why. */
+function explainEnd(
+  { result, options, timedOut, hasOutput }: CellsRun,
+  left: readonly LeftCell[],
+  lacksTypes: boolean,
+): void {
+  const { signal, timeoutSeconds } = options
+  if (timedOut) {
+    const advice = `The notebook was stopped after ${timeoutSeconds} s. Raise --timeout to let it run longer.`
+    result.addFailure('Timeout', `${leftText(left, hasOutput, timeoutSeconds)}${advice}`, 3)
+  } else if (signal.aborted && (left.length > 0 || lacksTypes)) {
+    const { text, code } = stopOf(signal)
+    const undone = leftText(left, false) || 'The types were not checked. '
+    result.addFailure(interruption.name, `${text}. ${undone}`.trim(), code)
+  } else {
+    // Report only the cells that never started. If the kernel died, the cell that was running already has an error.
+    const skipped = left.filter(({ began }) => !began)
+    if (skipped.length > 0) result.addFailure('NotRun', leftText(skipped, false).trim())
+  }
+}
+
+/**
+ * The generated cells that `doubt`, `simulate` and `validate` run instead of the whole notebook, after the cells that they
+ * depend on. Returns an error message if they cannot be generated.
+ */
+function addedCells(
+  cells: readonly FileCell[],
+  { simulated, validated, doubted }: RunOptions,
+): readonly FileCell[] | string {
+  if (simulated) return simulatingCells(cells, simulated)
+  const added = validated ? validatingCell(cells, validated) : doubted ? doubtingCell(cells, doubted) : []
+  return typeof added === 'string' ? added : [added].flat()
+}

@@ -1,0 +1,287 @@
+/** Prints a run to a terminal, or to a file that the output is sent to. */
+
+import {
+  betweenColours,
+  coloured,
+  cut,
+  displayText,
+  type Layout,
+  plain,
+  simulationText,
+  textOfReport,
+  widest,
+} from '../../common/text/index.js'
+import { estimateText, growthText } from '../../common/wire/estimate.js'
+import { mainPartText } from '../../common/wire/largeParts.js'
+import { type CellOutput, isNotice, type OutputKind, type Reports } from '../../common/wire/output.js'
+import {
+  checkingText,
+  followingText,
+  isFollowing,
+  isSimulating,
+  type Progress,
+  simulatingText,
+} from '../../common/wire/progress.js'
+import type { CheckProgress } from '../../common/wire/report.js'
+import type { SimulationReport } from '../../common/wire/simulation/simulation.js'
+import { bytes, number, plural } from '../../common/wire/text/amounts.js'
+import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
+import type { Finding } from './reporters/finding.js'
+import { codeOfReport, documented, type ErrorResult, type NotebookResult, type ReportLists } from './result.js'
+import type { Update } from './updateNotebook.js'
+
+/** Stream that the CLI prints to. */
+export interface Output {
+  readonly isTTY?: boolean
+  /** Width of the terminal, in characters. */
+  readonly columns?: number
+  write(text: string): unknown
+}
+
+function searchText({
+  distinct,
+  depth,
+  queue,
+  statesPerSecond,
+  memoryBytes,
+  estimate,
+  growing,
+  large,
+}: CheckProgress): string {
+  const left = growing ? `, ${growthText(growing)}` : estimate ? `, ${estimateText(estimate)}` : ''
+  const main = large && !growing?.endless ? `, ${mainPartText(large)}` : ''
+  return `${number(distinct)} states, depth ${depth}, ${number(queue)} to do, ${number(statesPerSecond)} states/s, ${bytes(memoryBytes)}${left}${main}`
+}
+
+function progressText(progress: Progress): string {
+  if (isSimulating(progress)) return simulatingText(progress)
+  if (isFollowing(progress)) return followingText(progress)
+  return checkingText(progress, `${number(progress.distinct)} states`, () => searchText(progress))
+}
+
+const errorText = ({ file, line, column, name, message }: ErrorResult, { bad }: Layout['style']): string =>
+  `${printable(line === undefined ? file : `${file}:${line}:${column}`)}: ${isNotice(name) ? '' : `${bad(name)}: `}${printableLines(message)}`
+
+/** Says which checks and simulations are not as expected, because the reports of a long notebook fill many screens. */
+function surprisesIn({ file, checks, frontiers, doubts = [], simulations, sweeps }: NotebookResult): string[] {
+  const codes = [
+    ...checks.map((report) => ({ report, code: codeOfReport('check', report) })),
+    ...frontiers.map((report) => ({ report, code: codeOfReport('frontier', report) })),
+    ...doubts.map((report) => ({ report, code: codeOfReport('doubt', report) })),
+    ...simulations.map((report) => ({ report, code: codeOfReport('simulation', report) })),
+    ...sweeps.map((report) => ({ report, code: codeOfReport('sweep', report) ?? 0 })),
+  ]
+  const texts = codes
+    .filter(({ code }) => code !== 0)
+    .sort((one, other) => one.report.line - other.report.line)
+    .map(({ report: { line, protocol } }) => `${file}:${line}: “${protocol}” is not as expected`)
+  const more = texts.length - maxSurprises
+  return more > 0 ? [...texts.slice(0, maxSurprises), `${file}: ${plural(more, 'more report')} not as expected`] : texts
+}
+
+const eachLine = (text: string, colour: (line: string) => string): string => text.split(/\r?\n/).map(colour).join('\n')
+
+/** Maximum number of unexpected reports that the last lines name. */
+const maxSurprises = 10
+
+/** Erases the line of progress before the next output. */
+const eraseLine = '\r\x1b[K'
+
+const minColumns = 60
+
+export class Terminal {
+  readonly #out: Output
+  readonly #errors: Output
+  readonly #style: Layout['style']
+  readonly #errorStyle: Layout['style']
+  readonly #verbose: boolean
+  /**
+   * Report of a simulation that is not printed yet. If plots follow in the same cell, the report leaves out the numbers
+   * that they show.
+   */
+  #held: { readonly place: string; readonly report: SimulationReport } | undefined
+  /** What cells print on each of their streams. */
+  readonly #printed = { stdout: printablePieces(), stderr: printablePieces() }
+  #progressShown = false
+  /** Latest progress; `undefined` if there was none since the last output or the last call of {@link running}. */
+  #latest: string | undefined
+
+  /**
+   * @param colours false if the user wants no colours
+   * @param verbose true for whole reports, false for what the editor shows at first
+   */
+  constructor(out: Output, errors: Output, colours: boolean, verbose = false) {
+    this.#verbose = verbose
+    this.#out = out
+    this.#errors = errors
+    this.#style = colours && out.isTTY ? coloured : plain
+    this.#errorStyle = colours && errors.isTTY ? coloured : plain
+  }
+
+  /** @param place `file:line` of the cell */
+  output(place: string, output: Exclude<CellOutput, { type: 'error' }>): void {
+    this.#release(output.type === 'plots' && this.#held?.place === place)
+    this.#latest = undefined
+    switch (output.type) {
+      case 'stream':
+        this.#write(output.stream === 'stdout' ? this.#out : this.#errors, this.#printed[output.stream](output.text))
+        break
+      case 'value': {
+        // As after a report, an empty line sets a machine or a table off from what follows.
+        const isBlock = output.display?.form === 'machine' || output.display?.form === 'table'
+        this.#print(this.#out, `${displayText(output, this.#layout())}\n${isBlock ? '\n' : ''}`)
+        break
+      }
+      case 'simulation':
+        this.#held = { place, report: output.report }
+        break
+      case 'protocol':
+        // A protocol's card is not printed, because the report of a check repeats its assumptions.
+        break
+      default: {
+        const text = textOfReport(output.type, output.report, this.#layout())
+        this.#print(this.#out, `${this.#style.dim(place)}\n${text}\n\n`)
+      }
+    }
+  }
+
+  error(error: ErrorResult, details: readonly string[] = []): void {
+    const below = details.map((line) => `${this.#errorStyle.dim(`    ${line}`)}\n`).join('')
+    this.#print(this.#errors, `${errorText(error, this.#errorStyle)}\n${below}`)
+  }
+
+  /** Prints an error or a warning that concerns no notebook. */
+  notice(message: string): void {
+    this.#print(this.#errors, `protocol-notebook: ${printableLines(message)}\n`)
+  }
+
+  /** Prints a type error that does not fail the run. It goes to the stream of the results. */
+  typeError(error: ErrorResult): void {
+    this.#print(this.#out, `${errorText(error, this.#style)}\n`)
+  }
+
+  /** Prints how the expectations of a notebook were changed. */
+  updated(file: string, { lines, refusals }: Update): void {
+    const { good, bad } = this.#style
+    for (const { line, before, after } of lines)
+      this.#print(
+        this.#out,
+        `${printable(file)}:${line}: the notebook now expects this\n${eachLine(`- ${before}`, bad)}\n${eachLine(`+ ${after}`, good)}\n`,
+      )
+    for (const refusal of refusals) this.#print(this.#errors, `${printable(refusal)}\n`)
+  }
+
+  /** Prints a problem that a command has looked for. It goes to the stream of the results. */
+  problem({ file, line = 1, column = 1, severity, rule, text }: Finding): void {
+    const colour = severity === 'error' ? this.#style.bad : severity === 'warning' ? this.#style.open : this.#style.dim
+    this.#print(
+      this.#out,
+      `${printable(file)}:${line}:${column}: ${colour(`${severity} ${rule}`)}: ${printableLines(text)}\n`,
+    )
+  }
+
+  /** Prints the last line of a command, which is about all notebooks. */
+  total(text: string): void {
+    this.#print(this.#out, `${printable(text)}\n`)
+  }
+
+  progress(progress: Progress): void {
+    this.#release()
+    const text = printable(`${progress.protocol}: ${progressText(progress)}`)
+    this.#latest = text
+    if (!this.#errors.isTTY) return
+    // Only the last line of a text that wraps would be erased.
+    const line = cut(text, (this.#errors.columns || Number.POSITIVE_INFINITY) - 1)
+    this.#errors.write(`${eraseLine}${this.#errorStyle.dim(line)}`)
+    this.#progressShown = true
+  }
+
+  /**
+   * Reports that a cell still runs. In a terminal, the line of progress already shows this if there is one. A file or
+   * the log of a CI gets a separate line each time.
+   *
+   * @param more what else there is to say
+   */
+  running(place: string, seconds: number, more?: string): void {
+    const text = [`${place}: running${seconds > 0 ? ` for ${seconds} s` : ''}`, this.#latest, more]
+      .filter(Boolean)
+      .join('; ')
+    if (!this.#errors.isTTY) this.#errors.write(`${printable(text)}\n`)
+    else if (!this.#latest) {
+      this.#errors.write(`${eraseLine}${this.#errorStyle.dim(printable(text))}`)
+      this.#progressShown = true
+    }
+    this.#latest = undefined
+  }
+
+  /** Prints the path of a written file. */
+  written(file: string): void {
+    this.#print(this.#out, `${printable(file)}\n`)
+  }
+
+  /** Prints the last lines about a notebook. */
+  summary(result: NotebookResult): void {
+    const { errors, typeErrors } = result
+    const file = printable(result.file)
+    if (typeErrors.length > 0) {
+      const found = this.#style.bad(plural(typeErrors.length, 'type error'))
+      const fail = typeErrors.length === 1 ? 'it fails' : 'they fail'
+      this.#print(this.#out, `${file}: ${found}; ${fail} the run only with --types fail\n`)
+    }
+    const found = (Object.keys(documented) as OutputKind[]).flatMap((kind) => {
+      const list: readonly Reports[OutputKind][] = result[documented[kind]?.list as keyof ReportLists] ?? []
+      const codes = list.flatMap((report) => codeOfReport(kind, report) ?? [])
+      return list.length > 0 ? [{ text: plural(list.length, kind), codes }] : []
+    })
+    const codes = found.flatMap((each) => each.codes)
+    const good = codes.filter((code) => code === 0).length
+    const judged = found.filter((each) => each.codes.length > 0).map(({ text }) => text)
+    const all = judged.join(' and ')
+    const verdict =
+      good === codes.length
+        ? `${all}, as expected`
+        : judged.length > 1
+          ? `${good} of ${codes.length} as expected (${judged.join(', ')})`
+          : `${good} of ${all} as expected`
+    const parts = [
+      ...(codes.length > 0 ? [verdict] : []),
+      ...found.filter((each) => each.codes.length === 0).map(({ text }) => text),
+    ]
+    if (result.unfinishedCells) parts.push(`${plural(result.unfinishedCells.length, 'cell')} unfinished`)
+    if (parts.length === 0) parts.push('no checks')
+    if (errors.length > 0) parts.push(plural(errors.length, 'error'))
+    const colour = good === codes.length && errors.length === 0 ? this.#style.good : this.#style.bad
+    for (const text of surprisesIn(result)) this.#print(this.#out, `${printable(text)}\n`)
+    this.#print(this.#out, `${file}: ${colour(parts.join(', '))}${result.cached ? ' (from the cache)' : ''}\n`)
+  }
+
+  /**
+   * Layout for the terminal's current width, but at least `minColumns`: below that, the terminal's own wrapping is
+   * better.
+   */
+  #layout(): Layout {
+    const width = Math.min(widest, Math.max(minColumns, this.#out.columns ?? widest))
+    return { style: this.#style, width, verbose: this.#verbose }
+  }
+
+  /** Prints the simulation report that was held back in case plots follow, if there is one. */
+  #release(isPlotted = false): void {
+    const held = this.#held
+    if (!held) return
+    this.#held = undefined
+    const text = simulationText(held.report, this.#layout(), isPlotted && !this.#verbose)
+    this.#print(this.#out, `${this.#style.dim(held.place)}\n${text}\n\n`)
+  }
+
+  /** Prints the CLI's own text. Escapes control characters, because the text may contain names from the notebook. */
+  #print(to: Output, text: string): void {
+    this.#write(to, betweenColours(text, to === this.#out ? this.#style : this.#errorStyle, printableLines))
+  }
+
+  #write(to: Output, text: string): void {
+    this.#release()
+    if (this.#progressShown) this.#errors.write(eraseLine)
+    this.#progressShown = false
+    to.write(text)
+  }
+}

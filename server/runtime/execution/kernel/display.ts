@@ -1,0 +1,44 @@
+/** Makes the output that shows a value below its cell. */
+import { types } from 'node:util'
+import { isProtocol } from '../../../../protocols/model/index.js'
+import { logReportOf } from '../../../common/exchange/logs/logTrace.js'
+import { isPlot } from '../../../common/plots/index.js'
+import { textOfReport } from '../../../common/text/index.js'
+import { type OutputKind, outputKinds, type ReportOutput, type Reports } from '../../../common/wire/output.js'
+import type { ValueOutput } from '../../../common/wire/value/display.js'
+import { protocolCard } from '../../../engine/checker/index.js'
+import { isLog } from '../logs/openLog.js'
+import { fieldOf, typeOf } from '../values/summary.js'
+import { type Variables, valueOutputOf } from '../values/valueOutput.js'
+
+/** Result of `check`, `frontier`, `simulate`, `sweep` or `explore`. */
+export type Report = {
+  [Kind in OutputKind]: (typeof outputKinds)[Kind]['isResult'] extends true ? Reports[Kind] : never
+}[OutputKind]
+
+/** Outputs that show a value. */
+export type ShownOutput = ReportOutput | ValueOutput
+
+/**
+ * Output for a value. A protocol is shown as its card, a report as a table with its traces, plots and logs as drawings,
+ * and any other value by its display.
+ *
+ * @param variables give a machine its name
+ */
+export function outputOf(value: unknown, variables: Variables = () => []): ShownOutput {
+  if (!types.isProxy(value) && isProtocol(value)) return shown('protocol', protocolCard(value))
+  if (isReport(value)) return shown(value.type, value)
+  if (typeOf(value) && isLog(value)) return shown('logReport', logReportOf(value))
+  const plots = Array.isArray(value) && typeOf(fieldOf(value, 0)) ? value : [value]
+  if (typeOf(plots[0]) && plots.every(isPlot)) return shown('plots', { type: 'plots', version: 1, plots })
+  return valueOutputOf(value, variables)
+}
+
+const shown = <Kind extends OutputKind>(type: Kind, report: Reports[Kind]): ReportOutput =>
+  ({ type, report, text: textOfReport(type, report) }) as ReportOutput
+
+/** True for the results of `check`, `frontier`, `simulate`, `sweep` and `explore`. */
+export function isReport(value: unknown): value is Report {
+  const type = typeOf(value)
+  return typeof type === 'string' && Object.hasOwn(outputKinds, type) && outputKinds[type as OutputKind].isResult
+}

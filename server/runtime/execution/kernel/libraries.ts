@@ -1,0 +1,38 @@
+/** Modules that cells import from the kernel itself: `protocol-notebook` and XState. */
+
+import * as xstate from 'xstate'
+import * as actions from 'xstate/actions'
+import * as actors from 'xstate/actors'
+import * as graph from 'xstate/graph'
+import * as guards from 'xstate/guards'
+import * as library from '../../../../protocols/library/index.js'
+import * as model from '../../../../protocols/model/index.js'
+import { plot } from '../../../common/plots/index.js'
+import { withoutEffects } from '../../../engine/checker/index.js'
+import { checkHistory } from '../../../engine/history/index.js'
+import { assertExpected } from '../assertExpected.js'
+import type { CellFunctions } from '../cellFunctions.js'
+import type { Exports } from '../modules/packages.js'
+import { replaceModule } from '../modules/replaceModule.js'
+
+/** @returns the modules by their specifiers */
+export function librariesWith(functions: CellFunctions): ReadonlyMap<string, Exports> {
+  const libraries: { readonly [specifier: string]: Exports } = {
+    'protocol-notebook': {
+      ...library,
+      ...model,
+      assertExpected,
+      checkHistory,
+      plot,
+      replaceModule,
+      withoutEffects,
+      ...functions,
+    },
+    xstate,
+    'xstate/actions': actions,
+    'xstate/actors': actors,
+    'xstate/graph': graph,
+    'xstate/guards': guards,
+  }
+  return new Map(Object.entries(libraries).map(([name, exports]) => [name, { ...exports, __esModule: true }]))
+}

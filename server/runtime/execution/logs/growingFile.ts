@@ -1,0 +1,128 @@
+/** Reads the lines of a file while somebody writes it, as `tail -F` does. */
+import { type FileHandle, open, stat } from 'node:fs/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import { type FileLine, LineDecoder } from './fileLines.js'
+
+/** Lines that are new; none if nothing was written for a moment. */
+export interface NewLines {
+  readonly lines: readonly FileLine[]
+  /** Does the first line begin a new file, because the old one was emptied, renamed or deleted? */
+  readonly isNewFile: boolean
+}
+
+const pollIntervalMs = 100
+/** Largest number of bytes that are read at once. */
+const chunkBytes = 1 << 18
+/** Each read repeats this much of the previous one, to detect that the file was rewritten. */
+const overlapBytes = 64
+/** Largest length of a line, in characters. */
+const maxLineLength = 50_000_000
+
+/**
+ * Goes on until the signal aborts. Waits for a file that does not exist yet, and for the next one if it is replaced.
+ *
+ * @param name name of the file in error messages
+ */
+export async function* growingLines(path: string, name: string, signal: AbortSignal): AsyncGenerator<NewLines, void> {
+  let file: OpenFile | undefined
+  let isNewFile = false
+  try {
+    while (!signal.aborted) {
+      file ??= await opened(path, name)
+      const lines = (await file?.read()) ?? []
+      if (lines.length > 0) {
+        yield { lines, isNewFile }
+        isNewFile = false
+        continue
+      }
+      if (file && (await file.isReplaced(path))) {
+        // The system may have written its last lines just before the file was replaced.
+        const last = [...(await file.read()), ...file.unended()]
+        if (last.length > 0) yield { lines: last, isNewFile }
+        await file.close()
+        file = undefined
+        isNewFile = true
+        continue
+      }
+      yield { lines: file?.unended() ?? [], isNewFile: false }
+      await sleep(pollIntervalMs, undefined, { signal }).catch(() => {})
+    }
+  } finally {
+    await file?.close()
+  }
+}
+
+/** @returns `undefined` if the file does not exist */
+async function opened(path: string, name: string): Promise<OpenFile | undefined> {
+  try {
+    const handle = await open(path, 'r')
+    const { ino, dev } = await handle.stat()
+    return new OpenFile(handle, `${dev} ${ino}`, name)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
+    throw error
+  }
+}
+
+class OpenFile {
+  readonly #buffer = Buffer.alloc(overlapBytes + chunkBytes)
+  #position = 0
+  /** The last bytes read before `#position`. They are read again to detect a rewritten file. */
+  #known = Buffer.alloc(0)
+  readonly #lines: LineDecoder
+  #isOther = false
+
+  constructor(
+    readonly handle: FileHandle,
+    readonly identity: string,
+    name: string,
+  ) {
+    this.#lines = new LineDecoder(name, maxLineLength)
+  }
+
+  /** Lines that are new and complete. Empty at the end of the file. */
+  async read(): Promise<FileLine[]> {
+    const lines: FileLine[] = []
+    while (lines.length === 0 && !this.#isOther) {
+      const from = this.#position - this.#known.length
+      const { bytesRead } = await this.handle.read(this.#buffer, 0, this.#known.length + chunkBytes, from)
+      const bytes = this.#buffer.subarray(0, bytesRead)
+      // If the overlapping bytes differ, the file was truncated and rewritten.
+      this.#isOther = !bytes.subarray(0, this.#known.length).equals(this.#known)
+      const news = bytes.subarray(this.#known.length)
+      if (this.#isOther || news.length === 0) break
+      // Wait for four bytes: detecting the encoding takes two UTF-16 characters.
+      if (this.#position === 0 && news.length < 4) break
+      this.#position += news.length
+      this.#known = Buffer.from(bytes.subarray(-overlapBytes))
+      lines.push(...this.#lines.of(news))
+    }
+    return lines
+  }
+
+  /** The last line if it is a whole JSON object: it is then complete, although it has no line break yet. */
+  unended(): FileLine[] {
+    const text = this.#lines.rest
+    if (!text.trimEnd().endsWith('}') || !unlessThrown(() => JSON.parse(text))) return []
+    this.#lines.rest = ''
+    return [{ text, number: this.#lines.number }]
+  }
+
+  /** Is there another file at the path, or other content in the same file? */
+  async isReplaced(path: string): Promise<boolean> {
+    if (this.#isOther) return true
+    try {
+      const { ino, dev, size } = await stat(path)
+      return `${dev} ${ino}` !== this.identity || size < this.#position
+    } catch (error) {
+      // If the path is missing, keep reading the renamed file: the system may write to it until it creates a new one.
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false
+      throw error
+    }
+  }
+
+  close(): Promise<void> {
+    return this.handle.close()
+  }
+}

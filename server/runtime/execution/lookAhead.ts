@@ -1,0 +1,289 @@
+/**
+ * Checks a notebook while its author types. It uses a kernel of its own, little time, and only cells that can do no
+ * harm.
+ */
+
+import { join } from 'node:path'
+import { type CellError, isNotice } from '../../common/wire/output.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import type { CellSource } from '../language/cell.js'
+import { factsOf } from '../language/cellFacts.js'
+import { analyseCells, type LinkedCell } from '../language/cells.js'
+import { isNotebook } from '../language/notebookFile.js'
+import { stampOf } from '../language/project/fileStamp.js'
+import { outerImportsOf } from '../language/project/importGraph.js'
+import { harmlessCells } from '../language/sideEffects/harmless.js'
+import { withUsedCells } from '../language/sideEffects/neededCells.js'
+import { isName } from '../language/syntax.js'
+import { codeKeys } from './freshness.js'
+import { NotebookSession, type SessionOptions } from './session.js'
+
+/** Reports of the checks of a cell. */
+export interface CellReports {
+  readonly cell: string
+  readonly reports: readonly CheckReport[]
+  /** The error that ended this cell, or a cell that it depends on. */
+  readonly failure?: Failure | undefined
+}
+
+export interface Failure {
+  readonly cell: string
+  readonly error: CellError
+}
+
+/** Status of the background check of a cell's current text. */
+export interface CellStanding extends CellReports {
+  /** `skipped`: the cell was checked before, but now has an error or may have side effects. */
+  readonly state: 'checking' | 'checked' | 'givenUp' | 'skipped'
+}
+
+interface Known {
+  /** Key of the cell's text and of everything that the cell uses. */
+  readonly key: string
+  /** Time limit of the checks, in milliseconds. */
+  readonly milliseconds: number
+  readonly reports: readonly CheckReport[]
+  readonly failure: Failure | undefined
+  /** True if the cell timed out, because it loops forever or the computer is busy. */
+  readonly givenUp: boolean
+}
+
+/** Time that a cell may run before its kernel is ended, as a multiple of the time limit for each check. */
+const cellTimeoutFactor = 12
+
+export class LookAhead {
+  readonly #options: Omit<SessionOptions, 'trial'>
+  readonly #known = new Map<string, Known>()
+  /** The files that the known reports may depend on, with their stamps from before they were first read. */
+  readonly #files = new Map<string, string>()
+  #session: NotebookSession | undefined
+  #cells: readonly LinkedCell[] = []
+  /** Ids of the cells that have been part of any background check. */
+  readonly #watched = new Set<string>()
+  /** Keys of the cells that the latest check left out. */
+  #skipped: ReadonlyMap<string, string> = new Map()
+  #reports = new Map<string, CheckReport[]>()
+  #errors = new Map<string, CellError>()
+  #ended = new Set<string>()
+  #givenUp = new Set<string>()
+  /** Timer that interrupts the running cell. */
+  #clock: NodeJS.Timeout | undefined
+  #milliseconds = 0
+  #asked: ReadonlySet<string> = new Set()
+
+  constructor(options: Omit<SessionOptions, 'trial'>) {
+    this.#options = options
+  }
+
+  /**
+   * Checks the cells that have changed since their last check.
+   * @param milliseconds time limit for each check
+   * @param repeatsOpen true to repeat also checks that a smaller time limit left open
+   * @returns all known reports of these cells; `undefined` if the signal has aborted the check
+   */
+  async check(
+    cells: readonly CellSource[],
+    milliseconds: number,
+    repeatsOpen: boolean,
+    signal: AbortSignal,
+  ): Promise<CellReports[] | undefined> {
+    this.#cells = analyseCells(cells, this.#cells)
+    this.#noteFiles()
+    const keys = keysOf(this.#cells)
+    const harmless = harmlessCells(this.#cells, this.#options.folder)
+    const wanted = this.#cells.filter((cell) => harmless.has(cell.id) && mayHaveProtocol(cell))
+    for (const { id } of wanted) this.#watched.add(id)
+    this.#skipped = new Map([...keys].filter(([id]) => !wanted.some((cell) => cell.id === id)))
+    const open = wanted.filter(({ id }) => {
+      const known = this.#known.get(id)
+      if (!known || known.key !== keys.get(id)) return true
+      return repeatsOpen && known.milliseconds < milliseconds && isOpen(known)
+    })
+    // A cell that times out gets its kernel killed, so run the remaining cells in a new kernel.
+    for (let left = open; left.length > 0; ) {
+      if (!(await this.#run(left, milliseconds, signal))) return undefined
+      const ended = left.filter(({ id }) => this.#ended.has(id))
+      for (const { id } of ended.length > 0 ? ended : left) {
+        // A cell that failed has no reports.
+        const reports = this.#reports.get(id) ?? []
+        const givenUp = this.#givenUp.has(id) || ended.length === 0
+        this.#known.set(id, { key: keys.get(id) ?? '', milliseconds, reports, failure: this.#failureOf(id), givenUp })
+      }
+      left = ended.length > 0 ? left.filter(({ id }) => !this.#ended.has(id)) : []
+    }
+    return wanted.flatMap(({ id }) => {
+      const known = this.#known.get(id)
+      return known?.key === keys.get(id) && known ? [{ cell: id, reports: known.reports, failure: known.failure }] : []
+    })
+  }
+
+  /** What is known about the present text of the cells that are checked. Reports about other text are left out. */
+  standings(cells: readonly CellSource[]): CellStanding[] {
+    this.#cells = analyseCells(cells, this.#cells)
+    const keys = keysOf(this.#cells)
+    return this.#cells
+      .filter(({ id }) => this.#watched.has(id))
+      .map(({ id: cell }) => {
+        if (this.#skipped.get(cell) === keys.get(cell)) return { cell, state: 'skipped', reports: [] }
+        const known = this.#known.get(cell)
+        if (!known || known.key !== keys.get(cell)) return { cell, state: 'checking', reports: [] }
+        return { cell, state: known.givenUp ? 'givenUp' : 'checked', reports: known.reports, failure: known.failure }
+      })
+  }
+
+  /** The cells as they were last given. */
+  get cells(): readonly LinkedCell[] {
+    return this.#cells
+  }
+
+  /** True if a larger time limit may decide some checks. */
+  get isOpen(): boolean {
+    return [...this.#known.values()].some(isOpen)
+  }
+
+  /** Ends the kernel. The next check starts another one. The known reports stay. */
+  rest(): void {
+    this.#session?.dispose()
+    this.#session = undefined
+    clearTimeout(this.#clock)
+  }
+
+  /**
+   * If files that cells import have changed, forgets all reports, and ends the kernel because it has loaded the old
+   * files.
+   * @returns true if so
+   */
+  forgetIfOutdated(): boolean {
+    if ([...this.#files].every(([path, stamp]) => stampOf(path) === stamp)) return false
+    this.#files.clear()
+    this.#known.clear()
+    this.rest()
+    return true
+  }
+
+  #noteFiles(): void {
+    const consulted = new Set<string>()
+    const code = this.#cells.flatMap(({ imports }) =>
+      imports.map(({ specifier }) => `import ${JSON.stringify(specifier)}`),
+    )
+    outerImportsOf(join(this.#options.folder, 'notebook'), consulted, code.join('\n'))
+    for (const path of consulted) if (!this.#files.has(path)) this.#files.set(path, stampOf(path))
+  }
+
+  /** The error of the latest run, unless the limits of a background check may have caused it. */
+  #failureOf(id: string): Failure | undefined {
+    const cell = this.#errors.get(id)?.failedCell ?? id
+    const error = this.#errors.get(cell)
+    if (!error || isNotice(error.name)) return undefined
+    // Code that reads a report may rely on a verdict or a trace for which there was no time.
+    const isCut = withUsedCells(this.#cells, [{ id: cell, text: '' }])
+      .flatMap(
+        (each) => this.#reports.get(each.id) ?? (each.id === cell ? [] : (this.#known.get(each.id)?.reports ?? [])),
+      )
+      .some(({ limits }) => limits.length > 0)
+    return isCut ? undefined : { cell, error }
+  }
+
+  /** @returns false if the signal has aborted the run */
+  async #run(cells: readonly LinkedCell[], milliseconds: number, signal: AbortSignal): Promise<boolean> {
+    if (signal.aborted) return false
+    this.#milliseconds = milliseconds
+    this.#asked = checkedNames(this.#cells)
+    this.#reports = new Map()
+    this.#errors = new Map()
+    this.#ended = new Set()
+    this.#givenUp = new Set()
+    const session = (this.#session ??= this.#start())
+    const stop = () => void session.interrupt()
+    signal.addEventListener('abort', stop, { once: true })
+    await session.run(
+      this.#cells,
+      cells.map(({ id }) => id),
+    )
+    signal.removeEventListener('abort', stop)
+    return !signal.aborted
+  }
+
+  #start(): NotebookSession {
+    const ignore = () => {}
+    let running = ''
+    // The timer does not run while the kernel starts, because the start of a background process may take long.
+    const wind = (starting: boolean) => {
+      clearTimeout(this.#clock)
+      if (starting || !running) return
+      this.#clock = setTimeout(() => {
+        this.#givenUp.add(running)
+        void session.interrupt()
+      }, cellTimeoutFactor * this.#milliseconds)
+    }
+    const session = new NotebookSession(
+      {
+        ...this.#options,
+        trial: (cell) => ({
+          milliseconds: this.#milliseconds,
+          protocols: cell.declarations.filter(({ name }) => !this.#asked.has(name)).map(({ name }) => name),
+          mustBeCheckable: !this.#cells.some(runsWithoutSearch),
+        }),
+      },
+      {
+        started: (cell) => {
+          running = cell
+          wind(false)
+        },
+        progress: ignore,
+        status: (status) => wind(status === 'starting'),
+        stale: ignore,
+        output: (cell, output) => {
+          if (output.type === 'error') this.#errors.set(cell, output.error)
+          if (output.type === 'check') this.#reports.set(cell, [...(this.#reports.get(cell) ?? []), output.report])
+        },
+        ended: (cell) => {
+          running = ''
+          clearTimeout(this.#clock)
+          this.#ended.add(cell)
+        },
+      },
+    )
+    return session
+  }
+}
+
+/** True if a check did not end in time, or if a limit ended it without a violation. */
+const isOpen = ({ givenUp, reports }: Known): boolean =>
+  givenUp || reports.some(({ verdict, limits }) => verdict === 'unknown' && limits.length > 0)
+
+/**
+ * Names of the protocols that some cell passes to `check` or extends with `.with`. They need no automatic check where
+ * they are declared. Nor does what a notebook with checks marks with `export`: only its importers know what to expect.
+ */
+function checkedNames(cells: readonly LinkedCell[]): ReadonlySet<string> {
+  const facts = cells.map(factsOf)
+  const checks = facts.flatMap(({ runs }) => runs).filter(({ name, subject }) => name === 'check' && isName(subject))
+  const forOthers =
+    checks.length > 0 ? cells.flatMap(({ declarations }) => declarations.filter(({ exported }) => exported)) : []
+  return new Set([
+    ...checks.map(({ subject }) => subject),
+    ...facts.flatMap(({ varied }) => varied),
+    ...forOthers.map(({ name }) => name),
+  ])
+}
+
+const runsWithoutSearch = (cell: LinkedCell): boolean =>
+  ['simulate', 'sweep', 'drive', 'conforms', 'scenario'].some((name) => factsOf(cell).names.includes(name))
+
+function mayHaveProtocol(cell: LinkedCell): boolean {
+  const { names, imported } = factsOf(cell)
+  const importsNotebook = cell.imports.some(({ specifier }) => isNotebook(specifier))
+  return (
+    importsNotebook ||
+    imported.length > 0 ||
+    ['protocol', 'with', 'check', 'scenario', 'simulate'].some((name) => names.includes(name))
+  )
+}
+
+/** For each cell, a key of everything that its result depends on. */
+function keysOf(cells: readonly LinkedCell[]): ReadonlyMap<string, string> {
+  const checked = [...checkedNames(cells)].sort().join()
+  const isSimulated = cells.some(runsWithoutSearch)
+  return new Map([...codeKeys(cells)].map(([id, key]) => [id, `${key} ${checked} ${isSimulated}`]))
+}

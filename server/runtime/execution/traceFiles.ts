@@ -1,0 +1,117 @@
+/**
+ * Writes traces to files. Gives each format what it needs from the file system, the renderer and the text for
+ * terminals.
+ */
+import { readFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { fileNameOf, type Surroundings, written } from '../../common/exchange/formats.js'
+import type { DrawnMachines } from '../../common/exchange/html.js'
+import { plainLayout } from '../../common/text/style.js'
+import { traceText } from '../../common/text/trace.js'
+import type { Chart, ChartRequest } from '../../common/wire/chart/chart.js'
+import { coverageOf } from '../../common/wire/chart/chartCoverage.js'
+import { fileAddress } from '../../common/wire/editor/fileAddress.js'
+import type { StateOutline } from '../../common/wire/outline.js'
+import { type Reported, type ReportedTrace, tracesOfReport } from '../../common/wire/outputTraces.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import type { PaletteName } from '../../common/wire/text/palettes.js'
+import type { TextFormat } from '../../common/wire/trace/traceFormats.js'
+import { importerIn } from './bundles.js'
+import { makeFolder, writeWhole } from './files.js'
+
+/** Code that draws traces and charts. */
+export interface Drawing {
+  /** File of the notebook renderer's bundle. The bundle that draws pictures is in the same folder. */
+  readonly viewerPath: string
+  readonly layout: LayoutChart
+}
+
+/**
+ * Text of a file with a trace.
+ * @param theme colours of the drawing
+ */
+export const traceFile = async (
+  found: ReportedTrace,
+  format: TextFormat,
+  drawing: Drawing,
+  theme?: PaletteName,
+): Promise<string> => written(found, format, await around(found, format, drawing), theme)
+
+/**
+ * Writes all traces of some reports to a folder. Creates the folder if it does not exist.
+ * @returns paths of the files. If several traces have the same name, the later ones are numbered.
+ */
+export async function writeTraces(
+  reports: readonly Reported[],
+  {
+    folder,
+    formats,
+    theme,
+    ...drawing
+  }: Drawing & {
+    readonly folder: string
+    readonly formats: readonly TextFormat[]
+    readonly theme: PaletteName
+  },
+): Promise<string[]> {
+  const files: string[] = []
+  for (const found of reports.flatMap(tracesOfReport)) {
+    for (const format of formats) {
+      const name = fileNameOf(found, format)
+      const [stem, ...endings] = name.split('.')
+      let file = join(folder, name)
+      for (let number = 2; files.includes(file); number++)
+        file = join(folder, [`${stem}-${number}`, ...endings].join('.'))
+      makeFolder(folder)
+      writeWhole(file, await traceFile(found, format, drawing, theme))
+      files.push(file)
+    }
+  }
+  return files
+}
+
+async function around(
+  { report }: ReportedTrace,
+  format: TextFormat,
+  { viewerPath, layout }: Drawing,
+): Promise<Surroundings> {
+  const bundle = fileAddress(resolve(dirname(viewerPath), 'svg.js'))
+  const { svgOf }: { svgOf?: Surroundings['picture'] } =
+    format === 'svg' ? await importerIn(dirname(viewerPath))(bundle) : {}
+  return {
+    viewer: () => readFileSync(viewerPath, 'utf8'),
+    charts: format === 'html' ? await chartsOf(report, layout) : {},
+    picture: (trace, options) => svgOf?.(trace, options) ?? '',
+    text: (trace) => traceText(trace, plainLayout, true),
+  }
+}
+
+// Lays out the machines of a report, for pages that cannot do it themselves.
+
+/** Computes the layout of a statechart. */
+export type LayoutChart = (request: ChartRequest) => Promise<Chart>
+
+/** Widths of the page that charts are laid out for, in pixels: a narrow window, and as wide as a chart needs. */
+const rooms = [380, 1400]
+
+/**
+ * Charts of a report's machines, with the coverage of the check. A machine that cannot be laid out has no chart, and is
+ * shown as text.
+ */
+export const chartsOf = (report: CheckReport, layout: LayoutChart): Promise<DrawnMachines> =>
+  drawnMachines(report.machines ?? {}, layout, (name) => coverageOf(report, name)?.notes)
+
+/** Charts of machines, by their names. */
+export async function drawnMachines(
+  machines: { readonly [name: string]: StateOutline },
+  layout: LayoutChart,
+  notesOf?: (name: string) => ChartRequest['notes'],
+): Promise<DrawnMachines> {
+  const charts = Object.entries(machines).map(async ([name, machine]) => {
+    const notes = notesOf?.(name)
+    const asked = rooms.map((room) => layout({ name, machine, room, ...(notes && { notes }) }))
+    const laidOut = await Promise.allSettled(asked)
+    return [name, laidOut.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []))] as const
+  })
+  return Object.fromEntries(await Promise.all(charts))
+}

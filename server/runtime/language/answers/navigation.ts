@@ -1,0 +1,184 @@
+/** Declarations, implementations, uses and callers of a name. */
+
+import ts from 'typescript'
+import {
+  type CallHierarchyIncomingCall,
+  type CallHierarchyItem,
+  type CallHierarchyOutgoingCall,
+  type DocumentHighlight,
+  DocumentHighlightKind,
+  type Location,
+  type LocationLink,
+  type Range,
+  type WorkspaceSymbol,
+} from 'vscode-languageserver-types'
+import { filePath } from '../../../common/wire/editor/fileAddress.js'
+import type { Asked } from '../questions.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import { symbolKindOf, tagsOf } from './kinds.js'
+import { extentOf, offsetAt, placeOf, rangeIn, textOf, within } from './places.js'
+
+export function definitionAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'definition'>,
+): LocationLink[] | null {
+  const found = program.service.getDefinitionAndBoundSpan(module.path, within(module, offset))
+  const origin = found && rangeIn(module, found.textSpan)
+  return origin ? linksTo(program, found.definitions).map((link) => ({ ...link, originSelectionRange: origin })) : null
+}
+
+export function typeDefinitionAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'typeDefinition'>,
+): Location[] {
+  return namesOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
+}
+
+export function implementationAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'implementation'>,
+): Location[] {
+  return namesOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
+}
+
+/** All references to the name at an offset of a cell. With `declaration`, its declarations, too. */
+export function referencesAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset, declaration }: Asked<'references'>,
+): Location[] {
+  const at = within(module, offset)
+  const entries = (program.service.findReferences(module.path, at) ?? []).flatMap(({ references }) => references)
+  // TypeScript marks the import of a name as its declaration, so the real declarations are looked up.
+  const declared = declaration ? [] : (program.service.getDefinitionAtPosition(module.path, at) ?? [])
+  return distinct(
+    entries
+      .filter((entry) => !declared.some((each) => isSame(each, entry)))
+      .flatMap(({ fileName, textSpan }) => placeOf(program, fileName, textSpan) ?? []),
+  )
+}
+
+export function highlightsAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'highlights'>,
+): DocumentHighlight[] {
+  const found = program.service.getDocumentHighlights(module.path, within(module, offset), [module.path])
+  const spans = (found ?? []).flatMap(({ highlightSpans }) => highlightSpans)
+  return spans.flatMap(({ textSpan, kind }) => {
+    const range = rangeIn(module, textSpan)
+    return range
+      ? { range, kind: kind === 'writtenReference' ? DocumentHighlightKind.Write : DocumentHighlightKind.Read }
+      : []
+  })
+}
+
+const isSame = (a: ts.DocumentSpan, b: ts.DocumentSpan): boolean =>
+  a.fileName === b.fileName && a.textSpan.start === b.textSpan.start
+
+/** Targets of a "Go to" request, without duplicates. Declarations in generated text are left out. */
+function linksTo(program: NotebookProgram, found: readonly ts.DocumentSpan[] | undefined): LocationLink[] {
+  return distinct(
+    (found ?? []).flatMap(({ fileName, textSpan, contextSpan }): LocationLink[] => {
+      const name = placeOf(program, fileName, textSpan)
+      if (!name) return []
+      const whole = contextSpan && extentOf(program, fileName, contextSpan)
+      return [{ targetUri: name.uri, targetRange: whole?.range ?? name.range, targetSelectionRange: name.range }]
+    }),
+  )
+}
+
+const namesOf = (program: NotebookProgram, found: readonly ts.DocumentSpan[] | undefined): Location[] =>
+  linksTo(program, found).map(({ targetUri: uri, targetSelectionRange: range }) => ({ uri, range }))
+
+function distinct<T>(places: readonly T[]): T[] {
+  return [...new Map(places.map((place) => [JSON.stringify(place), place])).values()]
+}
+
+/** Maximum number of results of a symbol search. */
+const maxSymbols = 256
+
+/** @param query letters that the name contains in this order */
+export function symbolsNamed(program: NotebookProgram, query: string): WorkspaceSymbol[] {
+  return program.service.getNavigateToItems(query, maxSymbols, undefined, true).flatMap((item): WorkspaceSymbol[] => {
+    const location = item.kind === 'alias' ? undefined : placeOf(program, item.fileName, item.textSpan)
+    const { name, kind, containerName, kindModifiers } = item
+    return location ? [{ name, kind: symbolKindOf(kind), containerName, location, ...tagsOf(kindModifiers) }] : []
+  })
+}
+
+// Call hierarchy: callers and callees of a function.
+
+export function callablesAt(
+  program: NotebookProgram,
+  module: CellModule,
+  { offset }: Asked<'callables'>,
+): CallHierarchyItem[] {
+  const found = program.service.prepareCallHierarchy(module.path, within(module, offset))
+  return [found ?? []].flat().flatMap((item) => callableOf(program, item) ?? [])
+}
+
+/** The callers of a function. */
+export function incomingCalls(program: NotebookProgram, callable: CallHierarchyItem): CallHierarchyIncomingCall[] {
+  const at = locate(program, callable)
+  const calls = at ? program.service.provideCallHierarchyIncomingCalls(at.path, at.offset) : []
+  return calls.flatMap(({ from, fromSpans }) => {
+    const other = callableOf(program, from)
+    const ranges = rangesOf(program, from.file, fromSpans)
+    // The generated imports and exports of a cell are not calls.
+    return other && ranges.length > 0 ? [{ from: { ...other, data: callable.data }, fromRanges: ranges }] : []
+  })
+}
+
+/** The functions that a function calls. */
+export function outgoingCalls(program: NotebookProgram, callable: CallHierarchyItem): CallHierarchyOutgoingCall[] {
+  const at = locate(program, callable)
+  const calls = at ? program.service.provideCallHierarchyOutgoingCalls(at.path, at.offset) : []
+  return calls.flatMap(({ to, fromSpans }) => {
+    const other = callableOf(program, to)
+    const ranges = rangesOf(program, at?.path ?? '', fromSpans)
+    return other && ranges.length > 0 ? [{ to: { ...other, data: callable.data }, fromRanges: ranges }] : []
+  })
+}
+
+function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): CallHierarchyItem | undefined {
+  const module = program.moduleAt(item.file)
+  const kind = symbolKindOf(item.kind)
+  if (
+    module &&
+    (item.kind === ts.ScriptElementKind.moduleElement || item.kind === ts.ScriptElementKind.scriptElement)
+  ) {
+    // Code outside all functions belongs to the cell.
+    const whole = placeOf(program, item.file, { start: 0, length: module.cell.text.length })
+    const name = placeOf(program, item.file, { start: 0, length: 0 })
+    return whole && name && { ...whole, selectionRange: name.range, name: '(cell)', kind }
+  }
+  const [link] = linksTo(program, [{ fileName: item.file, textSpan: item.selectionSpan, contextSpan: item.span }])
+  if (!link) return undefined
+  const { targetUri: uri, targetRange: range, targetSelectionRange: selectionRange } = link
+  return {
+    name: item.name,
+    kind,
+    uri,
+    range,
+    selectionRange,
+    ...(item.containerName && { detail: item.containerName }),
+  }
+}
+
+const rangesOf = (program: NotebookProgram, path: string, spans: readonly ts.TextSpan[]): Range[] =>
+  spans.flatMap((span) => placeOf(program, path, span)?.range ?? [])
+
+/** File path and offset of a function's name; `undefined` if the file cannot be read. */
+function locate(
+  program: NotebookProgram,
+  { uri, selectionRange }: CallHierarchyItem,
+): { path: string; offset: number } | undefined {
+  const module = program.module(uri)
+  const path = module?.path ?? filePath(uri)
+  const text = module ? module.cell.text : path && textOf(program, path)
+  return path !== undefined && text !== undefined ? { path, offset: offsetAt(text, selectionRange.start) } : undefined
+}

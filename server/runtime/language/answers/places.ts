@@ -1,0 +1,114 @@
+/** Converts TypeScript's spans to the positions of editors. Generated text has no position. */
+
+import type ts from 'typescript'
+import type { Location, Position, Range, TextEdit } from 'vscode-languageserver-types'
+import { bisect } from '../../../common/wire/collections.js'
+import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
+import type { TextSpan } from '../cell.js'
+import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+
+/** A span as TypeScript gives it. */
+export type Span = ts.TextSpan
+
+/** Cell or file, and range, of a span; `undefined` if the span touches generated text. */
+export function placeOf(program: NotebookProgram, path: string, span: Span): Location | undefined {
+  const module = program.moduleAt(path)
+  if (module) {
+    const range = rangeIn(module, span)
+    return range && { uri: module.cell.id, range }
+  }
+  const imported = program.importedAt(path)
+  if (imported && !isOwn(imported.code, span)) return undefined
+  const document = documentAt(program, path)
+  return document && { uri: document.uri, range: rangeOfText(document.text, span) }
+}
+
+/** URI and text of the cell or file that an editor shows for a path; `undefined` if the file cannot be read. */
+export function documentAt(program: NotebookProgram, path: string): { uri: string; text: string } | undefined {
+  const cell = program.moduleAt(path)?.cell
+  if (cell) return { uri: cell.id, text: cell.text }
+  const imported = program.importedAt(path)
+  if (imported) return { uri: fileAddress(imported.notebook), text: imported.code }
+  const text = program.isFile(path) ? textOf(program, path) : undefined
+  return text === undefined ? undefined : { uri: fileAddress(path), text }
+}
+
+/** Range of a span in its cell; `undefined` if any part of the span is outside the cell's own text. */
+export function rangeIn({ cell }: CellModule, span: Span): Range | undefined {
+  return isOwn(cell.text, span) ? rangeOfText(cell.text, span) : undefined
+}
+
+/**
+ * Location of a whole declaration, clipped to the cell's text, because TypeScript may treat generated text as part of
+ * the last statement.
+ */
+export function extentOf(program: NotebookProgram, path: string, span: Span): Location | undefined {
+  const text = program.moduleAt(path)?.cell.text ?? program.importedAt(path)?.code
+  const length = text === undefined ? span.length : Math.min(span.length, text.length - span.start)
+  return length < 0 ? undefined : placeOf(program, path, { start: span.start, length })
+}
+
+export function isOwn(text: string, { start, length }: Span): boolean {
+  return start + length <= text.length
+}
+
+/** The offset, clamped to the cell's text. */
+export function within({ cell }: CellModule, offset: number): number {
+  return Math.max(0, Math.min(offset, cell.text.length))
+}
+
+/** Range of a span, clamped to the cell's text. */
+export function rangeWithin(module: CellModule, { start, end }: TextSpan): Range {
+  return rangeOfText(module.cell.text, tsSpan({ start: within(module, start), end: within(module, end) }))
+}
+
+export function spanOf({ start, length }: Span): TextSpan {
+  return { start, end: start + length }
+}
+
+export function tsSpan({ start, end }: TextSpan): Span {
+  return { start, length: end - start }
+}
+
+export function rangeOfText(text: string, { start, length }: Span): Range {
+  return { start: positionAt(text, start), end: positionAt(text, start + length) }
+}
+
+export const changesIn = (text: string, changes: readonly ts.TextChange[]): TextEdit[] =>
+  changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
+
+/** Text of a file, from the program, an editor or the disk; `undefined` if it cannot be read. */
+export function textOf(program: NotebookProgram, path: string): string | undefined {
+  return program.program.getSourceFile(path)?.text ?? program.read(path)
+}
+
+/** Offset of a position. The inverse of {@link positionAt}. */
+export function offsetAt(text: string, { line, character }: Position): number {
+  const starts = lineStarts(text)
+  const start = starts[line]
+  if (start === undefined) return line < 0 ? 0 : text.length
+  return Math.min(start + character, starts[line + 1] ?? text.length)
+}
+
+/**
+ * Line and character of an offset, with line breaks as LSP defines them. TypeScript's own function is not used, because
+ * it recognises two more kinds of line break.
+ */
+export function positionAt(text: string, offset: number): Position {
+  const starts = lineStarts(text)
+  const line = bisect(1, starts.length, (at) => starts[at] > offset) - 1
+  return { line, character: offset - starts[line] }
+}
+
+/** Line starts of the latest text, because several requests in a row concern the same text. */
+let latest: { readonly text: string; readonly starts: readonly number[] } = { text: '', starts: [0] }
+
+function lineStarts(text: string): readonly number[] {
+  if (latest.text !== text) {
+    latest = {
+      text,
+      starts: [0, ...Array.from(text.matchAll(/\r\n|\r|\n/g), ({ index, 0: end }) => index + end.length)],
+    }
+  }
+  return latest.starts
+}

@@ -1,0 +1,139 @@
+/** Errors about a key that an object must not have. */
+import ts from 'typescript'
+import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/synonyms.js'
+import { literalsOf } from '../../../summary.js'
+import { calledName, plainName } from '../../../syntax.js'
+import { advice, either } from './advice.js'
+import { examplesOf, fits, listed, madeBy } from './examples.js'
+import { type Found, isCallOfLibrary, isInMachine, keyAround, keyOf, quoted, valueAt, type Worded } from './found.js'
+import { choicesOf, expectedAt, fieldsOf, isRecord, isRequired, libraryType, namesOf, pathTo } from './types.js'
+import { wordValue } from './values.js'
+
+export function unknownKey(found: Found): Worded {
+  const { checker, node, cause } = found
+  const object = node.parent?.parent
+  if (!cause.startsWith('Object literal may only') || !object || !ts.isObjectLiteralExpression(object)) return undefined
+  const name = plainName(node as ts.PropertyName) ?? node.getText()
+  const type = checker.getContextualType(object)
+  const fields = fieldsOf(checker, type)
+  const isAction = /^(?:actions|entry|exit)$/.test(keyAround(object) ?? '')
+  if (type && (fields.length === 0 || isAction || madeBy(checker, type))) {
+    const worded = wordValue(found, object)
+    if (worded) return worded
+  }
+  const owner = ts.isCallExpression(object.parent) ? calledName(object.parent) : keyAround(object)
+  if (name === 'from' && owner === 'event')
+    return { message: '`from` is reserved for the sender of a message, and an input has none. Rename or remove it.' }
+  const isContext = owner === 'assign' || owner === 'context'
+  const where = isContext ? 'in the context' : owner ? `in \`${owner}\`` : 'here'
+  const fix =
+    isContext && !meantBy(name, namesOf(fields))
+      ? ` Add it to \`types.context\` and to \`context\`.${advice(name, namesOf(fields)).replace(' Use', ' Or use')}`
+      : adviseKey(found, object, name, fields)
+  return { message: `Property '${name}' does not exist ${where}.${fix}` }
+}
+
+const maxOptionalKeys = 5
+
+function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: string, fields: ts.Symbol[]): string {
+  const { checker, node } = found
+  const value = valueAt(node)
+  const typeOf = (field: ts.Symbol) => checker.getTypeOfSymbol(field)
+  const free = fields.filter((field) => !object.properties.some((each) => each.name?.getText() === field.name))
+  const instead = (meant: string | undefined): string | undefined => {
+    const field = fields.find((each) => each.name === meant)
+    if (!field) return undefined
+    const isReady = ts.isFunctionLike(value) || isInMachine(node) || fits(checker, value, typeOf(field))
+    return ` Did you mean '${meant}'?${isReady ? '' : ` Write \`${meant}: ${examplesOf(checker, typeOf(field), value)[0]}\`.`}`
+  }
+  const asValue = fields.find((field) => literalsOf(typeOf(field)).includes(name))
+  const missing = free.filter(isRequired)
+  const expected = checker.getContextualType(object)
+  const others = namesOf(free.filter((field) => !isRequired(field)))
+    .slice(0, maxOptionalKeys)
+    .map((each) => `'${each}'`)
+  const optional = others.length > 0 ? ` You may add ${either.format(others)}.` : ''
+  const inMissing = (): string | undefined => {
+    const holder = missing.find((field) => fits(checker, object, typeOf(field)))
+    const wrapper =
+      ts.isCallExpression(object.parent) &&
+      ts.isObjectLiteralExpression(value) &&
+      missing.find((field) => field.name === 'nodes')
+    if (wrapper) return ' Move the roles into `nodes: { ... }`.'
+    if (holder) return ` Write \`${examplesOf(checker, expected!, object)[0]}\`.`
+    const only =
+      missing.length === 1 &&
+      !ts.isCallExpression(object.parent) &&
+      !ts.isLiteralExpression(value) &&
+      fits(checker, value, typeOf(missing[0]))
+    return only ? ` Write \`${missing[0].name}: ${quoted(value)}\`.` : undefined
+  }
+  return (
+    instead(synonymOf(name, namesOf(free))) ??
+    (asValue && ` Write \`${asValue.name}: '${name}'\`.`) ??
+    inMissing() ??
+    (missing.length > 0 && !ts.isCallExpression(object.parent) ? undefined : elsewhere(found, name)) ??
+    instead(meantBy(name, namesOf(free))) ??
+    (missing.length > 0 ? undefined : elsewhere(found, (names) => meantBy(name, names))) ??
+    (missing.length > 0 && choicesOf(expected).filter((each) => isRecord(checker, each)).length === 1
+      ? ` Write ${listed(examplesOf(checker, expected!, object))}.${optional}`
+      : undefined) ??
+    (advice(name, namesOf(fields)) || ' Remove it.')
+  )
+}
+
+/** Functions whose options are mistaken for each other's, with the types of these options. */
+const relatives = [
+  ['protocol', 'Definition'],
+  ['check', 'CheckOptions'],
+  ['simulate', 'SimulationOptions'],
+]
+
+/** Says where a misplaced key belongs: in another part of the same argument, or in that of another function. */
+function elsewhere(found: Found, pick: Parameters<typeof pathTo>[2]): string | undefined {
+  const { checker, node } = found
+  const argument = ts.findAncestor(node, ({ parent }) => !!parent && ts.isCallExpression(parent))
+  if (!argument || !isCallOfLibrary(argument.parent)) return undefined
+  const called = calledName(argument.parent)
+  const object = node.parent.parent
+  const isOfMachine =
+    /^(?:states|initial|on|id)$/.test(node.getText()) ||
+    (node.getText() === 'context' && !ts.isAsExpression(valueAt(node)))
+  if (called === 'setup' && object === argument && isOfMachine) return ' Move it into `.createMachine({ ... })`.'
+  if (
+    called === 'setup' &&
+    object === argument &&
+    !ts.isAsExpression(valueAt(node)) &&
+    !/^(?:events|input)$/.test(node.getText())
+  )
+    return ' Move it into `guards`, `actions`, `actors` or `delays`.'
+  if (
+    node.getText() === 'count' &&
+    keyAround(object.parent.parent) === 'nodes' &&
+    /^(?:simulate|scenario|sweep)$/.test(called)
+  )
+    return ` It belongs in the protocol: \`.with({ nodes: { ${keyAround(object)}: { ${quoted(node.parent)} } } })\`.`
+  const nested = (path: readonly string[]) => path.reduceRight((inner, key) => `{ ${key}: ${inner} }`, '...')
+  const below = keyOf(object) && pathTo(checker, expectedAt(checker, object), pick, 2)
+  if (below) return ` Move it into \`${below[0]}\`: \`${nested(below)}\`.`
+  const others = isInMachine(node) || typeof pick !== 'string' ? [] : relatives
+  const places = [
+    [called, expectedAt(checker, argument)] as const,
+    ...others.map(([name, type]) => [name, libraryType(found, type)] as const),
+  ]
+  for (const [name, type] of places) {
+    const path = pathTo(checker, type, pick, name === called ? 3 : 2)
+    if (path)
+      return ` It belongs in \`${name}(${/^(?:protocol|with|setup)$/.test(name) ? '' : '..., '}${nested(path)})\`.`
+  }
+  return undefined
+}
+
+export function repeatedKey({ node, cause }: Found): Worded {
+  if (!cause.startsWith('An object literal cannot have multiple properties')) return undefined
+  const isTransition = /^(?:on|after)$/.test(keyOf(node.parent.parent)?.getText() ?? '')
+  const fix = isTransition
+    ? 'List the alternatives: `[{ guard, target }, { target }]`.'
+    : 'Merge the two, or rename one.'
+  return { message: `\`${node.getText()}\` is here twice, and only the last counts. ${fix}` }
+}

@@ -1,0 +1,219 @@
+/** Errors about reading a member that a value does not have. */
+import ts from 'typescript'
+import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/synonyms.js'
+import { literalsOf } from '../../../summary.js'
+import { calledName, propertyOf } from '../../../syntax.js'
+import { advice } from './advice.js'
+import {
+  type Found,
+  functionsAround,
+  isCallOfLibrary,
+  isInMachine,
+  keyOf,
+  quoted,
+  valueAt,
+  type Worded,
+} from './found.js'
+import { fromArgument } from './names.js'
+import {
+  argumentAt,
+  choicesOf,
+  expectedAt,
+  exportsOf,
+  fieldsOf,
+  isMachine,
+  keysOf,
+  namesOf,
+  pathTo,
+  signatureOf,
+} from './types.js'
+
+/** A promise in the place of its result. */
+export function missingAwait({ checker, node, lines }: Found): Worded {
+  if (
+    !lines.some((line) =>
+      /^(?:Argument of type|Type) 'Promise<.*' (?:is|has|must) |(?:on|index) type 'Promise<|^(?:Operator|This comparison|This condition) .*'Promise<|side of an arithmetic/.test(
+        line,
+      ),
+    )
+  )
+    return undefined
+  const isPromise = (value: ts.Node) => checker.getTypeAtLocation(value).getProperty('then')
+  const operands = ts.isBinaryExpression(node) ? [node.left, node.right] : []
+  const used = operands.find(isPromise) ?? ownerOf(node) ?? valueAt(node)
+  const symbol = checker.getShorthandAssignmentValueSymbol(used.parent) ?? checker.getSymbolAtLocation(used)
+  const variable = ts.isObjectBindingPattern(used) ? used.parent : symbol?.valueDeclaration
+  const source = (variable && ts.isVariableDeclaration(variable) && variable.initializer) || used
+  if (!isPromise(source)) return undefined
+  if (!ts.isCallExpression(source))
+    return { at: used, message: `\`${quoted(used)}\` is a promise. Add \`await\` before the call that returns it.` }
+  const call = `${quoted(source.expression)}(...)`
+  const code = ts.isVariableDeclaration(source.parent) ? `await ${call}` : `(await ${call})`
+  const at = source.getSourceFile() === node.getSourceFile() ? source.expression : undefined
+  return { at, message: `\`${call}\` returns a promise. Add \`await\`: \`${code}\`.` }
+}
+
+/** The value of which `node` reads a member. */
+function ownerOf(node: ts.Node): ts.Node | undefined {
+  const { parent } = node
+  if (ts.isElementAccessExpression(node)) return node.expression
+  if (ts.isElementAccessExpression(parent) || ts.isPropertyAccessExpression(parent)) return parent.expression
+  return ts.isBindingElement(parent) ? parent.parent : undefined
+}
+
+/** `(context, event) => ...` as in XState 4, or `(always) => ...`, where a function gets a single object. */
+export function positionalParameters({ checker, node }: Found): Worded {
+  const used = ownerOf(node) ?? node
+  const declaration = checker.getSymbolAtLocation(used)?.valueDeclaration ?? used.parent
+  const around = functionsAround(node).find(({ parameters }) => parameters.some((each) => each === declaration))
+  if (!around) return undefined
+  const type = argumentAt(checker, around)
+  const keys = namesOf(fieldsOf(checker, type))
+  const names = around.parameters.map(({ name }) => name.getText())
+  const isSecond = around.parameters[1] === declaration
+  const isOfXState4 =
+    keys.includes('context') &&
+    keys.includes('event') &&
+    (isSecond
+      ? /^(?:e|ev|evt|event|msg)$/.test(names[1])
+      : /^\w+$/.test(names[0]) && (names.length > 1 || pathTo(checker, type, node.getText(), 2)?.[0] === 'context'))
+  const isMember = names.every((name) => keys.includes(name)) && !names.includes('message')
+  if (!isOfXState4 && !isMember) return undefined
+  const wanted = isMember ? names : ['context', 'event'].slice(0, names.length)
+  return {
+    at: around.parameters[0],
+    message: `This function gets a single object. Write \`({ ${wanted.join(', ')} }) => ...\`.`,
+  }
+}
+
+/** `({ id, peers }) => ...` or `(input) => input.peers`, where a function gets separate arguments. */
+export function destructuredParameters({ checker, node }: Found): Worded {
+  const owner = ownerOf(node)
+  const parameter =
+    owner && (ts.isObjectBindingPattern(owner) ? owner.parent : checker.getSymbolAtLocation(owner)?.valueDeclaration)
+  if (!parameter || !ts.isParameter(parameter) || parameter.parent.parameters.length > 1) return undefined
+  const names = namesOf(signatureOf(expectedAt(checker, parameter.parent))?.parameters ?? [])
+  if (names.length < 2 || !names.includes(node.getText()) || isInMachine(node)) return undefined
+  if (ts.isCallExpression(parameter.parent.parent) && calledName(parameter.parent.parent) in Array.prototype)
+    return undefined
+  return { at: parameter, message: `This function gets separate arguments. Write \`(${names.join(', ')}) => ...\`.` }
+}
+
+/** A role that a predicate has not taken from its argument, so that the name means the machine. */
+export function outerName(found: Found): Worded {
+  const owner = ownerOf(found.node)
+  if (!owner || !ts.isIdentifier(owner)) return undefined
+  if (!isMachine(found.checker.getTypeAtLocation(owner))) return undefined
+  const fix = fromArgument({ ...found, node: owner }, owner.text)
+  return fix ? { at: owner, message: `\`${owner.text}\` is the machine here, not its nodes. ${fix}` } : undefined
+}
+
+const isListOfNodes = (type: ts.Type): boolean => !!type.getNumberIndexType()?.getProperty('matches')
+
+/** `server['server1']` or `server[id]`. */
+export function nodeAsIndex({ checker, node, cause }: Found): Worded {
+  const owner = cause.includes("index expression is not of type 'number'") && ownerOf(node)
+  if (!owner || !isListOfNodes(checker.getTypeAtLocation(owner))) return undefined
+  const list = quoted(owner)
+  return {
+    message: `\`${list}\` is a list. Write \`${list}[0]\` for the first node, or \`${list}.find((each) => each.id === ${quoted(node)})!\`.`,
+  }
+}
+
+/** A member of `this`, or of a value that may not be there. */
+export function absentOwner({ node, cause }: Found): Worded {
+  const absent = / is possibly '(undefined|null)'/.exec(cause)?.[1]
+  if (!absent || !ts.isPropertyAccessExpression(node.parent)) return undefined
+  if (node.kind === ts.SyntaxKind.ThisKeyword)
+    return isInMachine(node)
+      ? { message: 'A machine has no `this`. Take what you need from the argument: `({ context, event }) => ...`.' }
+      : undefined
+  const member = node.parent.name.text
+  return {
+    message: `This may be \`${absent}\`. Test for that first, or write \`?.${member}\` and give a default with \`??\`.`,
+  }
+}
+
+export function unknownMember(found: Found): Worded {
+  const { checker, node, cause } = found
+  const [, name, type] = /^Property '(.+?)' does not exist on type '(.*)'\.(?: Did you mean .+\?)?$/.exec(cause) ?? []
+  const owner = ownerOf(node)
+  if (!name || !owner) return undefined
+  const ownerType = checker.getNonNullableType(checker.getTypeAtLocation(owner))
+  const text = ts.isObjectBindingPattern(owner) || quoted(owner) === '...' ? undefined : owner.getText()
+  const inNode =
+    /^(?:readonly )?NodeView<.*\[\]$/.test(type) && pathTo(checker, ownerType.getNumberIndexType(), name, 2)
+  if (inNode && text)
+    return {
+      message: `\`${text}\` is a list of nodes, which has no '${name}'. Choose one, as in \`${text}[0].${inNode.join('.')}\`, or use \`every\` or \`some\`.`,
+    }
+  const group = /^View</.test(type) ? 'roles' : /^PropertyKinds</.test(type) ? 'kinds of properties' : undefined
+  const missing = group === 'roles' && !meantBy(name, keysOf(checker, ownerType)) && missingRole(found, name)
+  if (missing) return missing
+  const where = group ? `among the ${group}` : text ? `in \`${text}\`` : 'here'
+  return { message: `Property '${name}' does not exist ${where}.${adviseMember(found, ownerType, text, name)}` }
+}
+
+/** A predicate asks for a role by the name of a machine, which `nodes` lacks or has under another name. */
+function missingRole({ checker, node }: Found, name: string): Worded {
+  const call = ts.findAncestor(node, isCallOfLibrary)
+  if (!call || calledName(call) !== 'protocol') return undefined
+  const variable = checker.resolveName(name, call, ts.SymbolFlags.Value, false)
+  const nodes = propertyOf(call.arguments[0], 'nodes')
+  if (!nodes || !ts.isObjectLiteralExpression(nodes)) return undefined
+  if (!variable || !isMachine(checker.getTypeOfSymbol(variable))) return undefined
+  const role = nodes.properties
+    .filter(ts.isPropertyAssignment)
+    .find(({ initializer }) => propertyOf(initializer, 'machine')?.getText().split('.')[0] === name)
+  if (role) return { message: `\`${name}\` is the machine. Use the name of its role, \`${role.name.getText()}\`.` }
+  return {
+    at: keyOf(nodes),
+    message: `The protocol reads the role '${name}', which is not in \`nodes\`. Add \`${name}: { machine: ${name} }\`.`,
+  }
+}
+
+function adviseMember(found: Found, type: ts.Type, owner: string | undefined, name: string): string {
+  const { checker, node } = found
+  const known = keysOf(checker, type)
+  const access = (...path: string[]) => `\`${[...(owner ? [owner] : []), ...path].join('.')}\``
+  if (owner?.endsWith('.context.error') && known.length === 0)
+    return ` Anything can be thrown, so its type is unknown. Write \`Object(${owner}).${name}\`.`
+  if (known.includes('receive') && /^(?:ack|delete|changeVisibility)/.test(name))
+    return ' Call the message that you have received: `await message.ack()` or `await message.changeVisibility(ms)`.'
+  const tag = choicesOf(type)
+    .find((each) => each.getProperty(name))
+    ?.getProperty('type')
+  const [kind] = tag ? literalsOf(checker.getTypeOfSymbol(tag)) : []
+  if (kind) return ` Only some types have it. Test \`${owner ?? 'event'}.type === '${kind}'\` first.`
+  if (checker.isArrayLikeType(type) && name in Array.prototype)
+    return ` The list is read-only. Make a new one, as in \`[...${owner ?? 'list'}, item]\`${isInMachine(node) ? ', and store it with `assign`' : ''}.`
+  const path = pathTo(checker, type, name, 2)
+  if (path && path.length > 1) return ` Write ${access(...path)}.`
+  const [, role, number] = /^(.+?)(\d+)$/.exec(name) ?? []
+  if (known.includes(role))
+    return ` Take the list \`${role}\`, and write \`${role}[${Math.max(0, Number(number) - 1)}]\`.`
+  const firstRole = fieldsOf(checker, type).find((field) => isListOfNodes(checker.getTypeOfSymbol(field)))?.name
+  if (firstRole && !owner && /^(?:nodes?|context|state)$/.test(name))
+    return ` Each role is a list of nodes. Take the one that you need, as in \`({ ${firstRole} }) => ${firstRole}[0].context\`.`
+  const outer = node.parent.parent
+  const next = ts.isCallExpression(outer) ? outer.parent : outer
+  if (ts.isPropertyAccessExpression(next) && known.includes(next.name.text) && next.name.text !== 'length')
+    return ` Write ${access(next.name.text)}.`
+  if (known.includes('matches') && meantBy(name, known) === 'value')
+    return ` Write ${access("matches('...')")}, or read ${access('value')}.`
+  if (owner === 'enqueue' && exportsOf(found).some((each) => each.name === name))
+    return ` Write \`enqueue(${name}(...))\`.`
+  if (synonymOf(name, known)) return advice(name, known)
+  if (type.symbol?.name === 'Protocol' && exportsOf(found).some((each) => each.name === name))
+    return ` It is a function of the library. Write \`await ${name}(${owner ?? '...'})\`.`
+  if (known.includes('properties') && /^(?:verdict|trace|counterexample|holds|violations?)$/.test(name))
+    return ` Each property has its own result. Write ${access("properties['...']", meantBy(name, ['trace']) ?? 'verdict')}.`
+  if (type.symbol?.name === 'EventObject')
+    return ` Only \`type\` is known of it. Test \`'${name}' in ${owner ?? 'message'}\` first.`
+  const declaredIn = /\bcontext$/.test(owner ?? '') ? 'context' : owner === 'event' && isInMachine(node) && 'events'
+  if (!declaredIn || meantBy(name, known)) return advice(name, known)
+  if (declaredIn === 'events' && known.length <= 1 && name !== 'from') return ' Declare it in `types.events`.'
+  if (declaredIn === 'events' && name === 'from')
+    return ' Only a message has a sender. Declare the event as `Message<...>` in `types.events`.'
+  return ` Declare it in \`types.${declaredIn}\`.${advice(name, known).replace(' Use', ' Or use')}`
+}

@@ -1,0 +1,178 @@
+/** Rules about code whose steps a check cannot repeat, or whose states it cannot compare. */
+
+import ts from 'typescript'
+import { traitsOf } from '../../../../common/wire/globals.js'
+import type { MachineIndex } from '../../machines/machineIndex.js'
+import type { Code } from '../../machines/reading/place.js'
+import { nodesIn, unwrapped } from '../../syntax.js'
+import { codeOfAll, isWithin, placeIn, plainActionsOf } from '../codeOf.js'
+import { type Functions, isFunction } from '../functions.js'
+import type { Finding, Rule } from '../rule.js'
+
+const clock = 'Use `after`, or give the timing a `skew`, or the node a fixed time: `now: 1e12`.'
+const chance = 'Use `choose` or `toss`, or declare its results on the role: `random: [0, 0.99]`.'
+
+const instead: { readonly [name: string]: string } = {
+  'Math.random': chance,
+  'Date.now': clock,
+  'crypto.getRandomValues': chance,
+  setTimeout: 'Use `after`, or `raise` with a delay.',
+  setInterval: 'Use `after` with a transition that enters the same state again.',
+  setImmediate: 'Use `raise`.',
+  queueMicrotask: 'Use `raise`.',
+  fetch: 'Invoke a promise, or move it into a plain action of its own.',
+  require: 'Import it at the top of a cell.',
+}
+
+/** For each impure function, a pattern that finds the protocol option which makes calling it acceptable. */
+const meanings: { readonly [name: string]: RegExp } = {
+  'Math.random': /\brandom\s*:/,
+  'crypto.getRandomValues': /\brandom\s*:/,
+  'Date.now': /\b(now|skew)\s*:/,
+}
+
+/** The code that a check may run. A file may also have machines that only the application uses. */
+const checkedCodeIn = (index: MachineIndex): Code[] =>
+  codeOfAll(
+    index.machines.filter(
+      ({ source, origin }) => !index.ownFiles.has(source) || index.protocolsWith(origin).length > 0,
+    ),
+  )
+
+/** Random numbers, clocks, input and output, in code whose result may depend only on context and event. */
+export const impureCode: Rule = {
+  code: 'PN110',
+  name: 'impure-code',
+  severity: 'error',
+  *find({ index, functions }) {
+    yield* fetchesInHandlers(index)
+    const hasMeaning = (called: string) =>
+      index.protocols.some(({ node }) => meanings[called]?.test(node.getSourceFile().text))
+    const plain = new Set(index.machines.flatMap(plainActionsOf).map(({ node }) => node))
+    for (const code of checkedCodeIn(index)) {
+      const nodes = functions.within(code.node)
+      // A check runs neither a plain action that has effects, nor the body of a promise or a stream.
+      const notRun = new Set(nodes.flatMap((node) => (plain.has(node) || isLogic(node) ? functions.within(node) : [])))
+      for (const node of nodes) {
+        if (!isWithin(code, node) || notRun.has(node)) continue
+        const message = impurity(node, hasMeaning)
+        if (message) yield { ...placeIn(code, node), message } satisfies Finding
+      }
+    }
+  },
+}
+
+/** The check while typing finds the other refusals of handlers and services, but does not run code that uses the network. */
+function* fetchesInHandlers({ reader }: MachineIndex): Iterable<Finding> {
+  const { follower, sources } = reader
+  const callsIn = (code: ts.Node) => nodesIn(code).filter(ts.isCallExpression)
+  const made = sources.files
+    .filter(({ text }) => /\b(fromAsync|service)\b/.test(text))
+    .flatMap(callsIn)
+    .filter((node) => /^(fromAsync|service)$/.test(follower.packageFunction({ node })?.name ?? ''))
+  const calls = new Set(
+    made.flatMap(({ arguments: [, node] }) => (node ? callsIn(follower.follow({ node }).node) : [])),
+  )
+  for (const { expression } of calls) {
+    const called = follower.follow({ node: expression }).node
+    if (isFunction(called)) for (const inner of callsIn(called)) calls.add(inner)
+    if (!ts.isIdentifier(expression) || expression.text !== 'fetch') continue
+    if (follower.meaningOf(expression).kind !== 'unknown') continue
+    const message = 'A check cannot use `fetch`. Model that system with `service`, and pass its client to the handler.'
+    yield { ...placeIn(reader.code(expression), expression), message }
+  }
+}
+
+const isLogic = (node: ts.Node): boolean =>
+  ts.isCallExpression(node) && /^from(Promise|Callback|(Event)?Observable)$/.test(node.expression.getText())
+
+function impurity(node: ts.Node, hasMeaning: (called: string) => boolean): string | undefined {
+  if (ts.isAwaitExpression(node))
+    return 'A step of a machine cannot wait. Invoke a promise, or send a message and continue when the answer arrives.'
+  const isNow = ts.isNewExpression(node) && node.expression.getText() === 'Date' && !node.arguments?.length
+  const called = isNow ? 'Date.now' : ts.isCallExpression(node) ? node.expression.getText() : ''
+  const source = called.includes('.') && traitsOf(called).conduct === 'reads the clock' ? 'Date.now' : called
+  if (!Object.hasOwn(instead, source) || hasMeaning(source)) return undefined
+  return `\`${isNow ? 'new Date()' : called}\` can return a different result each time, so a run cannot be reproduced. ${instead[source]}`
+}
+
+/** An assignment of something that is new each time, and cannot be compared by its contents. */
+export const notPlain: Rule = {
+  code: 'PN111',
+  name: 'context-not-plain',
+  severity: 'error',
+  *find({ index, functions }) {
+    for (const code of checkedCodeIn(index)) {
+      for (const call of functions.within(code.node)) {
+        if (!ts.isCallExpression(call) || call.expression.getText() !== 'assign' || !call.arguments[0]) continue
+        for (const node of assigned(call.arguments[0], functions).flatMap((value) => [...valuesIn(value)])) {
+          const what = notPlainKind(node)
+          if (what && isWithin(code, node))
+            yield {
+              ...placeIn(code, node),
+              message: `This step makes ${what}, which cannot be compared with another one. Store plain data instead, or create it once, in the initial context.`,
+            }
+        }
+      }
+    }
+  },
+}
+
+/** What the functions in the argument of `assign` return. */
+const assigned = (argument: ts.Node, functions: Functions): ts.Node[] =>
+  ts.isObjectLiteralExpression(argument)
+    ? argument.properties.filter(ts.isPropertyAssignment).flatMap(({ initializer }) => assigned(initializer, functions))
+    : ts.isFunctionLike(argument)
+      ? returnedBy(argument, functions)
+      : []
+
+/** The expressions that a function returns. Unlike `Functions.results`, does not descend into a returned function. */
+function returnedBy(maker: ts.Node, functions: Functions): ts.Node[] {
+  return ts.isArrowFunction(maker) && ts.isFunctionLike(maker.body) ? [maker.body] : functions.results(maker)
+}
+
+/** The values in an object or a list, at any depth. */
+function* valuesIn(node: ts.Node): Iterable<ts.Node> {
+  if (ts.isObjectLiteralExpression(node)) {
+    for (const property of node.properties) {
+      if (ts.isPropertyAssignment(property)) yield* valuesIn(property.initializer)
+      else if (!ts.isShorthandPropertyAssignment(property) && !ts.isSpreadAssignment(property)) yield property
+    }
+  } else if (ts.isArrayLiteralExpression(node)) {
+    for (const element of node.elements) yield* valuesIn(element)
+  } else yield node
+}
+
+const stateful = new Set(['WeakMap', 'WeakSet', 'WeakRef', 'Promise'])
+
+function notPlainKind(node: ts.Node): string | undefined {
+  if (ts.isFunctionLike(node)) return 'a new function'
+  if (ts.isCallExpression(node) && node.expression.getText() === 'Symbol') return 'a new symbol'
+  const name = ts.isNewExpression(node) ? node.expression.getText() : ''
+  return stateful.has(name) ? `a new ${name}` : undefined
+}
+
+/** A child actor whose logic is created during a step. */
+export const unexplorable: Rule = {
+  code: 'PN118',
+  name: 'actor-not-explorable',
+  severity: 'error',
+  *find({ index }) {
+    for (const code of checkedCodeIn(index)) {
+      for (const node of nodesIn(code.node).filter(ts.isCallExpression)) {
+        if (!/(^|\.)spawn(Child)?$/.test(node.expression.getText())) continue
+        const logic = node.arguments[0] && unwrapped(node.arguments[0])
+        const makes =
+          logic &&
+          ts.isCallExpression(logic) &&
+          /(createMachine|\.provide|fromTransition)$/.test(logic.expression.getText())
+        if (!makes || (ts.findAncestor(node, isFunction)?.pos ?? -1) < code.node.pos) continue
+        yield {
+          ...placeIn(code, logic.expression),
+          message:
+            'Each step creates this logic again, so the checker cannot compare states. Create it once, name it in `setup({ actors })`, and pass its data as `input`.',
+        }
+      }
+    }
+  },
+}

@@ -1,0 +1,88 @@
+/** Findings about unknown names, with suggestions of the names that were probably meant. */
+
+import { isMisspelt, nearest } from '../../../../protocols/model/validation/nearest.js'
+import { listed } from '../../../common/wire/text/amounts.js'
+import type { ImplementationKind, Machine } from '../machines/machine.js'
+import type { MachineIndex } from '../machines/machineIndex.js'
+import { implementationOf, usesOf } from '../machines/messages.js'
+import { written } from '../machines/names/renaming.js'
+import type { Name } from '../machines/reading/place.js'
+import type { Finding } from './rule.js'
+
+/**
+ * A finding at an unknown name. Its fix replaces the name by the suggestion.
+ * @param message description of the problem, in a sentence
+ * @param suggestion suggested name. Default: the candidate with the most similar spelling.
+ */
+export function unknownName(
+  { files }: MachineIndex,
+  name: Name,
+  message: string,
+  candidates: readonly string[],
+  suggestion = nearest(name.name, candidates),
+): Finding {
+  const { source, start, end } = name
+  const text = files.get(source)?.text
+  if (suggestion === undefined || text === undefined || name.form === 'other')
+    return { source, start, end, message: `${message} Add it${alternatives(candidates)}.` }
+  const edits = [{ source, start, end, text: written(name, suggestion, text) }]
+  const fix = { title: `Change to "${suggestion}"`, edits }
+  return { source, start, end, message: `${message} Did you mean "${suggestion}"?`, fix }
+}
+
+const maxListedNames = 6
+
+function alternatives(candidates: readonly string[]): string {
+  const names = [...new Set(candidates)].map((each) => `"${each}"`)
+  if (names.length === 0 || names.length > maxListedNames) return ''
+  return `, or use ${listed(names, 'or')}`
+}
+
+/** Advice for a name that is meant as an expression. */
+function rewritingOf(kind: ImplementationKind, name: string): string | undefined {
+  if (kind === 'delay' && /^\d/.test(name)) return 'Write a number of milliseconds, such as `5000`.'
+  if (kind !== 'guard') return undefined
+  if (/^!\w+$/.test(name)) return `Write \`not('${name.slice(1)}')\`, with \`not\` from 'xstate'.`
+  return /[<>=&|]/.test(name)
+    ? 'Write a function, `({ context, event }) => ...`, or join names with `and([...])` or `or([...])`.'
+    : undefined
+}
+
+/**
+ * The known message type that `type` probably misspells. Short types must match more closely, because they are often
+ * similar on purpose: `ping`, `pong`.
+ */
+export const meantType = (type: string, known: readonly string[]): string | undefined =>
+  nearest(type, known, Math.max(1, Math.floor(type.length / 4)))
+
+/**
+ * Findings for guards, actions, delays or actors that a machine names and nothing implements. `setup` has to contain
+ * all implementations. Without `setup` they may be added until a node runs the machine, so only machines of nodes are
+ * examined. Nothing is reported if some implementations cannot be read.
+ */
+export function* unknownImplementations(index: MachineIndex, kind: ImplementationKind): Iterable<Finding> {
+  const running = new Set(index.protocols.flatMap(({ roles }) => roles.flatMap(({ machine }) => machine ?? [])))
+  for (const machine of [...index.machines, ...index.parts]) {
+    const { setup, implementations, allImplementations } = machine
+    if (!(setup ? setup.complete : allImplementations && running.has(machine))) continue
+    const where = setup ? ' in `setup`' : ' in the second argument of `createMachine` or in `.provide(...)`'
+    for (const { kind: used, name } of usesOf(machine)) {
+      if (used !== kind || name.name === '') continue
+      const isImplemented = setup
+        ? mayBeProvided(index, machine, kind, name.name)
+        : implementationOf(machine, kind, name.name)
+      if (isImplemented) continue
+      const known = implementations.filter((each) => each.kind === kind).map((each) => each.name.name)
+      // Without `setup`, the app may provide actions and actors later. A check only records an unimplemented action,
+      // and treats an unimplemented actor as a promise or a callback.
+      if (!setup && (kind === 'action' || kind === 'actor') && !isMisspelt(name.name, known)) continue
+      const problem = `There is no ${kind} "${name.name}"${where}.`
+      const rewriting = rewritingOf(kind, name.name)
+      yield rewriting ? { ...name, message: `${problem} ${rewriting}` } : unknownName(index, name, problem, known)
+    }
+  }
+}
+
+/** True if any machine with the same origin implements the name, because `.provide(...)` may add the implementation. */
+const mayBeProvided = (index: MachineIndex, { origin }: Machine, kind: ImplementationKind, name: string): boolean =>
+  index.variantsOf(origin).some((each) => implementationOf(each, kind, name))

@@ -1,0 +1,187 @@
+/**
+ * Models where the APIs of the library and of XState accept and return names of nodes and roles, which TypeScript sees
+ * as ordinary strings.
+ */
+import ts from 'typescript'
+import { propertyKinds } from '../../../../../protocols/model/properties.js'
+import { calledName, plainName, valueNode } from '../../syntax.js'
+import type { Follower } from '../reading/follow.js'
+import { Flow } from './flow.js'
+import { Shape } from './shape.js'
+
+/** Functions whose arguments are options. */
+const takesOptions = /^(?:protocol|check|frontier|simulate|sweep|scenario|drive|explore|replay|conforms|cover)$/
+/** Options whose keys are roles or nodes. */
+const byRole = /^(?:nodes|inputs|capacity|program)$/
+/** Options whose values are roles or nodes. */
+const ofTargets = /^(?:from|to|node|nodes|parent|calls|absent|at|crash|restart|join|leave|partition|seen|symmetry)$/
+/** Options whose keys are names that the user chooses, not roles or nodes. */
+const ofOwnNames = /^(?:machine|context|state|expect|env|delays|properties)$/
+/** Generic types whose first type argument lists the roles. */
+const typesOfRoles = /^(?:Protocol|Definition|SimulationOptions|Script|Targets|Faults|Network|Membership|Chaos)$/
+const commands = /^(?:crash|restart|join|leave|partition|cut|slow|clockJump|input|any)$/
+
+export class KitFlow {
+  readonly flow: Flow
+  /** The data-flow class of all values that name a node. */
+  readonly node = new Shape()
+  /** The data-flow class of all values that name either a role or a node. */
+  readonly target = new Shape()
+  readonly #follower: Follower
+  /**
+   * All machines share one data-flow class each for contexts, messages and inputs, so that a key means the same in
+   * machines and properties.
+   */
+  readonly #context = new Shape()
+  readonly #message = new Shape({ from: this.node })
+  readonly #input: Shape
+  /** The data-flow class of the argument that XState passes to guards and actions. */
+  readonly #arguments: Shape
+  /** The data-flow class of the global state that properties receive. */
+  readonly #view: Shape
+  readonly #walked = new Set<ts.Node>()
+
+  constructor(nodes: readonly ts.Node[], follower: Follower, roles: readonly string[]) {
+    const { node, target } = this
+    const byRoles = (value: Shape) => new Shape(Object.fromEntries(roles.map((role) => [role, value])), target)
+    this.#follower = follower
+    this.flow = new Flow(follower)
+    this.#input = new Shape({ id: node, peers: node, nodes: byRoles(node) })
+    this.#arguments = new Shape({ context: this.#context, event: this.#message, input: this.#input })
+    this.#view = byRoles(new Shape({ id: node, role: target, context: this.#context }))
+    this.#view.member('messages').join(new Shape({ from: node, to: node, message: this.#message }))
+    for (const each of nodes) {
+      this.flow.read(each)
+      if (ts.isCallExpression(each)) this.#readCall(each)
+      else if (ts.isTypeReferenceNode(each)) this.#readType(each)
+    }
+    this.flow.finish()
+  }
+
+  /** True for contexts, messages and inputs, whose keys are the user's own. */
+  isData(shape: Shape): boolean {
+    return [this.#context, this.#message, this.#input].some((each) => each.is(shape))
+  }
+
+  #readType(type: ts.TypeReferenceNode): void {
+    const { typeName, typeArguments } = type
+    if (!ts.isIdentifier(typeName) || this.#follower.meaningOf(typeName).kind === 'declared') return
+    const [own, given] = [this.flow.of(type), typeArguments?.[0]]
+    if (typeName.text === 'NodeId') own.join(this.node)
+    else if (typeName.text === 'NodeInput') own.join(this.#input)
+    else if (typeName.text === 'Message') own.join(this.#message, this.flow.of(given))
+    else if (typeName.text === 'View') own.join(this.#view)
+    if (!given || (typeName.text !== 'View' && !typesOfRoles.test(typeName.text))) return
+    const areNames = ts.isLiteralTypeNode(given) || ts.isUnionTypeNode(given)
+    this.target.join(areNames ? this.flow.of(given) : this.flow.of(given).keys)
+  }
+
+  #readCall(call: ts.CallExpression): void {
+    const value = { node: call }
+    if (this.#follower.calledFunction(value)) return
+    const { flow } = this
+    const { expression, arguments: given } = call
+    const imported = this.#follower.packageFunction(value)
+    const isOurs = imported && /^(?:xstate|protocol-notebook)\b/.test(imported.module ?? 'xstate')
+    const [name, text] = [imported?.name ?? calledName(call), expression.getText()]
+    if (imported && !isOurs) return
+    if (name === 'createMachine' || (isOurs && name === 'setup')) this.#readMachine(given[0], true)
+    else if (isOurs ? takesOptions.test(name) : name === 'with' && given.length === 1) {
+      for (const each of given) this.#readOptions(each, true)
+      for (const key of ['nodes', 'inputs', 'capacity']) this.target.join(flow.of(call).member(key).keys)
+    } else if (isOurs || /^(?!Object\.)\w+\.(?:assign|raise)$/.test(text)) this.#readAction(name, given)
+    else if (/^workload\.\w+$/.test(text)) for (const each of given) this.#readOptions(each, false)
+    else if (/^(?:kinds\.)?forEach$/.test(text) && given.length === 2) this.target.join(flow.of(given[0]))
+    else if (text === 'plot.states') this.target.join(flow.of(given[1]))
+    else if (/\bsystem\.get$/.test(text)) this.node.join(flow.of(given[0]))
+    else if (commands.test(name) && /\b(?:at|every|when|any)\(/.test(`${text}(`)) {
+      for (const each of name === 'input' ? given.slice(0, 1) : given) {
+        if (ts.isObjectLiteralExpression(each)) this.#readOptions(each, false)
+        else this.#readTarget(each)
+      }
+    }
+    if (Object.hasOwn(propertyKinds, name) || (name === 'within' && isOurs) || (name === 'when' && !imported)) {
+      const states = name === 'step' ? [this.#view, this.#view] : [this.#view]
+      for (const each of given) {
+        flow.give(each, ...states)
+        for (const [, option] of this.#entriesOf(each)) flow.give(option, ...states)
+      }
+    }
+  }
+
+  #readAction(name: string, given: readonly ts.Expression[]): void {
+    const { flow } = this
+    const [first, second] = given
+    if (name === 'anyNode') this.target.join(flow.of(first))
+    if (/^(?:send|boot|retire)$/.test(name)) this.node.join(flow.of(first))
+    if (/^(?:send|reply|broadcast|raise)$/.test(name)) this.#message.join(flow.of(name === 'send' ? second : first))
+    else if (name === 'assign') this.#context.join(flow.of(first))
+    else if (!/^(?:boot|retire|enqueueActions|and|or|not)$/.test(name)) return
+    if (name === 'broadcast') this.target.join(flow.of(second).member('to'))
+    for (const each of given) this.#readMachine(each, false)
+  }
+
+  /** All functions in the configuration of a machine get XState's arguments. */
+  #readMachine(written: ts.Node | undefined, isRoot: boolean): void {
+    const { flow } = this
+    flow.give(written, this.#arguments)
+    for (const [key, value] of this.#newEntriesOf(written)) {
+      if (isRoot && key === 'context') this.#context.join(flow.of(value))
+      if (isRoot && key === 'types')
+        flow.of(value).join(new Shape({ context: this.#context, events: this.#message, input: this.#input }))
+      else this.#readMachine(value, false)
+    }
+  }
+
+  #readOptions(written: ts.Node, isRoot: boolean): void {
+    const { flow } = this
+    for (const [key, value] of this.#newEntriesOf(written)) {
+      const entries = this.#entriesOf(value)
+      const followed = this.#follower.follow({ node: value })
+      // In a sweep, the function `at` returns the options of each run.
+      if (key === 'at' && ts.isFunctionLike(followed.node))
+        for (const { node } of this.#follower.results(followed)) this.#readOptions(node, false)
+      else if (isRoot && byRole.test(key)) {
+        this.target.join(flow.of(value).keys)
+        for (const [, each] of entries) this.#readOptions(each, false)
+      } else if (key === 'options') this.#readOptions(value, true)
+      else if (key === 'places' || (key === 'nodes' && entries.length > 0))
+        for (const [, each] of entries) this.#readTarget(each)
+      else if (key === 'event') this.#message.join(flow.of(value))
+      else if (key === 'input') {
+        flow.give(value, this.node, this.node, this.#input.member('nodes'))
+        this.#input.join(flow.of(value))
+      } else if (ofOwnNames.test(key)) continue
+      else if (entries.length > 0) this.#readOptions(value, false)
+      else if (key === 'calls') this.node.join(flow.of(value))
+      else if (ofTargets.test(key)) this.#readTarget(value)
+      else if (key !== 'except' && key !== 'scenario') flow.give(value, this.#view)
+    }
+  }
+
+  /** Reads an option that selects nodes, either by name or with a function of the global state. */
+  #readTarget(value: ts.Node): void {
+    const { node } = this.#follower.follow({ node: value })
+    if (ts.isFunctionLike(node)) this.flow.give(node, this.#view)
+    else this.target.join(this.flow.of(value))
+  }
+
+  /** Like `#entriesOf`, but skips entries that were already visited, because definitions may be circular. */
+  #newEntriesOf(written: ts.Node | undefined): (readonly [string, ts.Node])[] {
+    return this.#entriesOf(written).filter(([, value]) => !this.#walked.has(value) && this.#walked.add(value))
+  }
+
+  /** Entries of every object that an expression may evaluate to, including objects in arrays. */
+  #entriesOf(written: ts.Node | undefined, around: readonly ts.Node[] = []): (readonly [string, ts.Node])[] {
+    const values = written ? this.#follower.alternatives({ node: written }) : []
+    return values.flatMap(({ node }) => {
+      const inner = (part: ts.Node) => (around.includes(node) ? [] : this.#entriesOf(part, [...around, node]))
+      if (ts.isSpreadElement(node)) return inner(node.expression)
+      if (ts.isArrayLiteralExpression(node)) return node.elements.flatMap(inner)
+      if (!ts.isObjectLiteralExpression(node)) return []
+      return node.properties.flatMap((each) =>
+        ts.isSpreadAssignment(each) ? inner(each.expression) : [[plainName(each.name) ?? '', valueNode(each)] as const],
+      )
+    })
+  }
+}

@@ -1,0 +1,176 @@
+/** All places that name a role or one of its nodes. */
+import ts from 'typescript'
+import { getOrMake } from '../../../../common/wire/collections.js'
+import { calledName, liesIn, nodeAt, nodesIn } from '../../syntax.js'
+import type { MachineIndex } from '../machineIndex.js'
+import type { Occurrences } from '../names/occurrences.js'
+import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
+import { type Code, isAt } from '../reading/place.js'
+import type { NameDeclaration } from '../reading/scopes.js'
+import { KitFlow } from './kit.js'
+
+/** A word that names a role or a node. The range is that of the role's name: `server` in `'server2'`. */
+export interface Mention extends Code {
+  readonly declares: boolean
+  /** False for a word that only looks like the name: nothing shows where its value comes from, or where it goes. */
+  readonly isKnown: boolean
+}
+
+export interface MentionedRole {
+  readonly name: string
+  /** The mention at the requested offset. */
+  readonly here: Mention
+  readonly mentions: readonly Mention[]
+  /** Protocols that have this role: variants of each other, and those that share a mention, such as a machine's. */
+  readonly protocols: readonly DeclaredProtocol[]
+}
+
+/** The role that the word at an offset names, by itself or by one of its nodes. */
+export function roleAt(
+  index: MachineIndex,
+  occurrences: Occurrences,
+  source: string,
+  offset: number,
+): MentionedRole | undefined {
+  const file = index.files.get(source)
+  const node = file && nodeAt(file, offset)
+  const names = [...new Set(index.protocols.flatMap(({ roles }) => roles.map(({ name }) => name.name)))]
+  const name = node && roleOf(node, names)
+  if (name === undefined) return undefined
+  const all = mentionsOf(index, occurrences, name, names)
+  const here = all.find((each) => each.node === node && each.isKnown)
+  if (!here) return undefined
+  const having = index.protocols.filter(({ roles }) => roles.some((role) => role.name.name === name))
+  const allOwnersOf = ownersIn(index)
+  const owned = all.map((mention) => {
+    const declaring = having.filter(({ roles }) => roles.some((role) => isAt(role.name, mention)))
+    const owners = [...declaring, ...allOwnersOf(mention.node)]
+    return { mention, isLoose: owners.length === 0, owners: owners.filter((each) => having.includes(each)) }
+  })
+  const known = owned.filter(({ mention }) => mention.isKnown)
+  const links = [...known.map(({ owners }) => owners), ...having.map((each) => [each, each.base ?? each])]
+  const own = owned.find(({ mention }) => mention === here)!
+  const protocols = new Set(own.isLoose ? having.slice(0, 1) : own.owners)
+  for (const protocol of protocols)
+    for (const linked of links) if (linked.includes(protocol)) for (const each of linked) protocols.add(each)
+  // Mentions in code that no protocol uses yet are included only if no unrelated protocol has a role of this name.
+  const isOnly = having.every((each) => protocols.has(each))
+  const mentions = owned
+    .filter(({ isLoose, owners }) => (isLoose ? isOnly : owners.some((each) => protocols.has(each))))
+    .map(({ mention }) => mention)
+  return mentions.includes(here) ? { name, here, mentions, protocols: [...protocols] } : undefined
+}
+
+/** Mentions of all roles with a name. @param names names of all roles */
+function mentionsOf(index: MachineIndex, occurrences: Occurrences, name: string, names: readonly string[]): Mention[] {
+  const { reader, protocols, machines } = index
+  const nodes = [...index.files.values()].flatMap(nodesIn)
+  const kit = new KitFlow(nodes, reader.follower, names)
+  const { flow, node: ofNode, target } = kit
+  const declared = protocols.flatMap(({ roles, base }) => (base ? [] : roles.map((role) => role.name)))
+  const others = [
+    ...occurrences.all.map((each) => each.name),
+    ...protocols.flatMap(({ properties }) => properties.map((each) => each.name)),
+    ...machines.flatMap(({ states }) => states.flatMap(({ invokes }) => invokes.flatMap(({ id }) => id ?? []))),
+  ]
+  const words = nodes.filter((node) => roleOf(node, names) === name)
+  const named = words.flatMap((node) => {
+    const place = reader.place(node)
+    const start = place.start + (ts.isIdentifier(node) ? 0 : 1)
+    const mention = { ...place, node, start, end: start + name.length }
+    const owner = flow.ownerOf(node)
+    const isAsWritten = node.getSourceFile().text.startsWith(name, start)
+    if (!isAsWritten || (ts.isIdentifier(node) && !owner) || others.some((each) => isAt(each, mention))) return []
+    const whole = wholeNameAt(node)
+    const shape = owner?.keys ?? flow.of(whole ?? node)
+    const isRole = textOf(node) === name && !whole
+    const declares = declared.some((each) => isAt(each, mention))
+    const isKnown = declares || shape.is(target) || (!isRole && shape.is(ofNode))
+    const isOther = isLabel(node) || (isRole && owner !== undefined && kit.isData(owner))
+    return isKnown || !isOther ? [{ ...mention, declares, isKnown }] : []
+  })
+  const inPatterns = nodes.filter(ts.isRegularExpressionLiteral).flatMap((node) => {
+    const place = reader.place(node)
+    return [...node.text.matchAll(/\\.|([\p{L}_]+)\d*/gu)].flatMap(({ 0: word, 1: letters, index: at }) => {
+      const start = place.start + at
+      const mention = { ...place, node, start, end: start + name.length, declares: false, isKnown: false }
+      return letters === name || word === name ? [mention] : []
+    })
+  })
+  return [...named, ...inPatterns]
+}
+
+/**
+ * If a string is used as the prefix of a node's name, returns the expression that stands for the whole name. Handles
+ * `'server' + n`, `id.startsWith('server')` and `id.slice('server'.length)`.
+ */
+function wholeNameAt(text: ts.Node): ts.Node | undefined {
+  const { parent } = text
+  if (ts.isTemplateHead(text)) return parent
+  if (!ts.isStringLiteralLike(text)) return undefined
+  if (ts.isBinaryExpression(parent) && parent.operatorToken.getText() === '+') return text
+  const call = ts.isPropertyAccessExpression(parent) && parent.name.text === 'length' ? parent.parent : parent
+  if (!ts.isCallExpression(call) || !ts.isPropertyAccessExpression(call.expression)) return undefined
+  return /^(?:slice|startsWith|replace)$/.test(calledName(call)) ? call.expression.expression : undefined
+}
+
+/** True for the value of a key `type` or `name`, which names a message or a protocol, not a role. */
+const isLabel = ({ parent }: ts.Node): boolean =>
+  ts.isPropertyAssignment(parent) && /^(?:type|name)$/.test(parent.name.getText())
+
+const textOf = (node: ts.Node): string | undefined =>
+  ts.isIdentifier(node) || ts.isStringLiteralLike(node) || ts.isTemplateHead(node) ? node.text : undefined
+
+/** The longest role name that a word matches, with or without a node number: `server` for `server2`. */
+function roleOf(node: ts.Node, names: readonly string[]): string | undefined {
+  const text = textOf(node)
+  const fitting = names.filter((name) => text?.startsWith(name) && /^(?:[1-9]\d*)?$/.test(text.slice(name.length)))
+  return fitting.sort((a, b) => b.length - a.length)[0]
+}
+
+/**
+ * Tells which protocols a piece of code belongs to, because two protocols may have roles of the same name.
+ * Returns a function that finds the protocols to which a syntax node belongs. It takes the first non-empty group of:
+ * the protocols that enclose the node, those that use its statement, those that its statement uses, and those that are
+ * used together with its statement.
+ */
+function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => readonly DeclaredProtocol[] {
+  const direct = new Map<ts.Node, ts.Node[]>()
+  const usedBy = (code: ts.Node): ts.Node[] =>
+    getOrMake(direct, code, () =>
+      nodesIn(code).flatMap((node) => {
+        const meaning = ts.isIdentifier(node) && isUse(node) ? reader.follower.meaningOf(node) : undefined
+        if (meaning?.kind !== 'declared') return []
+        const declared = nodeOf(meaning.declaration)
+        return declared.parent && !liesIn(declared, code) ? [statementOf(declared)] : []
+      }),
+    )
+  const reached = (code: ts.Node): Set<ts.Node> => {
+    const found = new Set([code])
+    for (const each of found) for (const used of usedBy(each)) found.add(used)
+    return found
+  }
+  const among = (statements: ReadonlySet<ts.Node>) => protocols.filter(({ node }) => statements.has(statementOf(node)))
+  const parts = new Map(protocols.map((protocol) => [protocol, reached(protocol.node)]))
+  const all = reader.sources.files.flatMap(({ statements }) => statements.map(reached))
+  return (node) => {
+    const statement = statementOf(node)
+    const choices = [
+      protocols.filter((protocol) => liesIn(node, protocol.node)),
+      protocols.filter((protocol) => parts.get(protocol)?.has(statement)),
+      among(reached(statement)),
+      all.filter((each) => each.has(statement)).flatMap(among),
+    ]
+    return choices.find(({ length }) => length > 0) ?? []
+  }
+}
+
+/** True if an identifier refers to a variable; false if it is a key or a member name. */
+const isUse = (name: ts.Identifier): boolean =>
+  ts.isShorthandPropertyAssignment(name.parent) || !('name' in name.parent) || name.parent.name !== name
+
+const nodeOf = (declaration: NameDeclaration): ts.Node =>
+  declaration.kind === 'variable' ? declaration.from : 'node' in declaration ? declaration.node : declaration.name
+
+const statementOf = (node: ts.Node): ts.Node =>
+  ts.findAncestor(node, ({ parent }) => parent !== undefined && ts.isSourceFile(parent)) ?? node

@@ -1,0 +1,150 @@
+/** Runs TypeScript in a thread of its own. The calling thread only passes messages. */
+import { Thread } from '../../../common/threads/thread.js'
+import { errorMessage } from '../../../common/wire/errors.js'
+import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
+import { canWait } from './requestQueue.js'
+import type { CellPlace, NotebookSource, ToWorker, TypeRequest, TypeServiceStart } from './typeService.js'
+
+export interface TypeServiceOptions {
+  /** File of the thread's entry point: `typeServiceWorker.js`, or its bundle. */
+  readonly worker: string | URL
+  /** Root folder of the bundled type declarations; see `typesLayout`. */
+  readonly typesRoot: string
+  /** Called with a message for the user when the thread has failed. The thread is restarted at most three times. */
+  readonly failed?: (message: string) => void
+  /** Added to the message of the last failure. */
+  readonly advice?: string
+}
+
+const maxStarts = 4
+
+/**
+ * Several times the heap that large notebooks need. With the larger default, V8 would let much more garbage pile up.
+ */
+const resourceLimits = { maxOldGenerationSizeMb: 1024 }
+
+/**
+ * Answers requests about the cells of notebooks. An answer is about the texts of the latest {@link update} before the
+ * request, or of a later one. The answer is `undefined` if a newer request has replaced this one, if the signal has
+ * aborted it, or, for diagnostics, if the text has changed.
+ */
+export class TypeService {
+  readonly #options: TypeServiceOptions
+  readonly #urgent = new SharedArrayBuffer(4)
+  readonly #urgentCount = new Int32Array(this.#urgent)
+  readonly #notebooks = new Map<string, NotebookSource>()
+  /** Texts of the files that are open in an editor, by their paths. */
+  readonly #files = new Map<string, string>()
+  #thread: Thread<TypeRequest, unknown>
+  #starts = 0
+  #disposed = false
+
+  constructor(options: TypeServiceOptions) {
+    this.#options = options
+    this.#thread = this.#start()
+  }
+
+  /** Opens a notebook or updates its cells. */
+  update(notebook: NotebookSource): void {
+    const before = new Map(this.#notebooks.get(notebook.uri)?.cells.map(({ id, text }) => [id, text]))
+    this.#notebooks.set(notebook.uri, notebook)
+    this.#notify({
+      type: 'update',
+      notebook: notebook.uri,
+      path: notebook.path,
+      order: notebook.cells.map(({ id }) => id),
+      changed: notebook.cells.filter(({ id, text }) => before.get(id) !== text),
+    })
+  }
+
+  close(uri: string): void {
+    this.#notebooks.delete(uri)
+    this.#notify({ type: 'close', notebook: uri })
+  }
+
+  /** To be called when files that cells may import have changed on disk. */
+  filesChanged(): void {
+    this.#notify({ type: 'filesChanged' })
+  }
+
+  /** Lets the thread give its garbage back to the system. That takes a moment, so call it when nobody is waiting. */
+  releaseMemory(): void {
+    this.#thread.worker.postMessage({ type: 'releaseMemory' } satisfies ToWorker)
+  }
+
+  /** Sets the text of a file in an editor, saved or not. Without a text: the editor has closed the file. */
+  fileEdited(path: string, text?: string): void {
+    if (text === undefined) this.#files.delete(path)
+    else this.#files.set(path, text)
+    this.#notify({ type: 'file', path, ...(text !== undefined && { text }) })
+  }
+
+  /**
+   * Diagnostics of a cell. They are computed in the background: requests that a person waits for interrupt the check,
+   * and it starts again afterwards.
+   */
+  diagnostics(notebook: string, cell: string): Promise<readonly CellProblem[] | undefined> {
+    return this.ask('diagnostics', { notebook, cell }, {})
+  }
+
+  ask<K extends QuestionKind>(
+    kind: K,
+    { notebook, cell }: CellPlace,
+    asked: Asked<K>,
+    signal?: AbortSignal,
+  ): Promise<Answer<K> | undefined> {
+    if (signal?.aborted) return Promise.resolve(undefined)
+    const thread = this.#thread
+    const answer = thread.ask({ kind, notebook, cell, asked }, signal && { signal }) as Promise<Answer<K> | undefined>
+    if (!canWait.has(kind)) this.#interrupt()
+    return answer.catch((error) => (thread.isClosed ? undefined : Promise.reject(error)))
+  }
+
+  async dispose(): Promise<void> {
+    this.#disposed = true
+    await this.#thread.worker.terminate()
+  }
+
+  #start(): Thread<TypeRequest, unknown> {
+    this.#starts++
+    const workerData: TypeServiceStart = { typesRoot: this.#options.typesRoot, urgent: this.#urgent }
+    const thread = new Thread<TypeRequest, unknown>(this.#options.worker, { workerData, resourceLimits })
+    let reason = ''
+    thread.worker.on('error', (error) => {
+      reason = errorMessage(error)
+    })
+    thread.worker.on('exit', () => {
+      if (!this.#disposed) this.#restart(reason)
+    })
+    return thread
+  }
+
+  /**
+   * Starts a new thread after the old one has died, for example from lack of memory. The new thread gets all texts
+   * again.
+   */
+  #restart(reason: string): void {
+    if (this.#starts >= maxStarts) {
+      this.#options.failed?.(`TypeScript ended again (${reason}). ${this.#options.advice ?? ''}`.trim())
+      return
+    }
+    this.#options.failed?.(`TypeScript ended unexpectedly (${reason}) and was started again.`)
+    this.#thread = this.#start()
+    for (const [path, text] of this.#files) this.#notify({ type: 'file', path, text })
+    for (const notebook of [...this.#notebooks.values()]) {
+      this.#notebooks.delete(notebook.uri)
+      this.update(notebook)
+    }
+  }
+
+  /** Sends a change, which has no answer. */
+  #notify(message: ToWorker): void {
+    this.#thread.worker.postMessage(message)
+    this.#interrupt()
+  }
+
+  /** Keeps the message that was just sent from waiting for running diagnostics. */
+  #interrupt(): void {
+    Atomics.add(this.#urgentCount, 0, 1)
+  }
+}

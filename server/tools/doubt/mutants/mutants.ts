@@ -1,0 +1,106 @@
+/** Lists the mutants of a protocol, in the same order in every thread. */
+
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { countIn } from '../../../common/wire/collections.js'
+import { isMachine } from '../../../engine/code/objects.js'
+import { placeOf } from '../../../engine/traces/index.js'
+import { quoted } from '../code/copy.js'
+import type { Code, CodeGraph } from '../code/graph.js'
+import { Literals } from '../code/literals.js'
+import { placeAt } from '../code/places.js'
+import { comparisonsIn } from './comparisons.js'
+import { awaitedCallsIn, isolationMutantsOf } from './handlers.js'
+import type { Mutant } from './mutant.js'
+import { referenceOf, sitesOf } from './sites.js'
+
+/** A survivor of an earlier kind is more likely to point to a gap in the check. */
+const kinds: readonly Mutant['kind'][] = ['guard', 'sync', 'durable', 'isolation', 'call', 'comparison', 'action']
+
+/** Another machine may have another guard or action under the same keys. */
+function mayStandFor(text: string, written: unknown, graph: CodeGraph): boolean {
+  const name = referenceOf(written)
+  if (name !== undefined) return text.includes(name)
+  if (!text.includes('=>')) return !/^['"]/.test(text)
+  return graph.codeIn(written).some(({ text: own, node }) => text.includes(own.slice(node.start, node.end)))
+}
+
+/** @param graph of the machines by role */
+export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
+  const all: Mutant[] = isolationMutantsOf(protocol, graph)
+  const literals = new Literals()
+  const positionsIn = (value: unknown) => graph.codeIn(value).map(({ position }) => position!)
+  const declared = () => placeOf(protocol.declaredAt)
+  const siteOf = new Map<Code, string>()
+  for (const [machine, part] of graph.parts) {
+    if (!isMachine(machine) || asyncTraitsOf(machine)) continue
+    const [role, ...below] = part.path
+    const actor = below.findLast((key) => !/^(src|invoke|\d+)$/.test(key))?.replace('$', '')
+    const { effects = {} } = protocol.nodes[role]
+    const hasMeaning = (name: string) => Boolean(effects[`${actor}.${name}`] ?? effects[name])
+    const near = positionsIn(machine)
+    for (const { where, what, written, implementation, transition, ...site } of sitesOf(machine, hasMeaning)) {
+      for (const code of graph.codeIn(written)) if (!siteOf.has(code)) siteOf.set(code, where)
+      const path = site.path.filter((key) => key !== 'guards')
+      const literal = () => literals.find(near, path, (text) => mayStandFor(text, written, graph))
+      const place = () => {
+        const [own] = positionsIn(implementation)
+        return literal()?.place ?? (own ? placeAt(own) : declared())
+      }
+      const quote = () => {
+        const own = graph.parts.get(implementation as object)?.code
+        if (own?.position) return quoted(own.text.slice(own.node.start, own.node.end))
+        const reference = referenceOf(written)
+        const found =
+          reference === undefined
+            ? literal()
+            : literals.find(near, [site.kind === 'guard' ? 'guards' : 'actions', reference], (text) =>
+                mayStandFor(text, implementation, graph),
+              )
+        return found && quoted(found.text)
+      }
+      const name = `${role}${actor ? `.${actor}` : ''}: ${where} without ${what}`
+      all.push({
+        ...site,
+        name,
+        role,
+        machine,
+        place,
+        quote,
+        ...(transition && { transition: { ...transition, ...(actor && { actor }) } }),
+      })
+    }
+  }
+  for (const [value, { code, path }] of graph.parts) {
+    if (!code?.position) continue
+    const { name } = value as { name: string }
+    if (asyncTraitsOf(protocol.nodes[path[0]].machine)) {
+      const owner = name || 'handler'
+      all.push(...awaitedCallsIn(code, path[0], owner), ...comparisonsIn(code, path, owner))
+      continue
+    }
+    const isHelper = path.at(-1)!.startsWith('$')
+    const named = path.findLast((key, i) => /^(guards|actions|delays)$/.test(path[i - 1]) && !/^\d+$/.test(key))
+    all.push(...comparisonsIn(code, path, (isHelper && name) || siteOf.get(code) || named || path.at(-1)!))
+  }
+  for (const [role, { machine, durable = [] }] of Object.entries(protocol.nodes)) {
+    // The author has not chosen what a service or a handler keeps by default.
+    if (String(durable) === String(asyncTraitsOf(machine)?.durable)) continue
+    for (const key of durable) {
+      const place = () =>
+        literals.find(positionsIn(machine), [role, 'durable'], (text) => text.includes(key))?.place ?? declared()
+      all.push({ kind: 'durable', name: `${role}: ${key} is not durable`, role, key, place })
+    }
+  }
+  const counts = new Map<string, number>()
+  return kinds
+    .flatMap((kind) => all.filter((each) => each.kind === kind))
+    .map((mutant) => {
+      const count = countIn(counts, mutant.name)
+      return count === 1 ? mutant : { ...mutant, name: `${mutant.name} #${count}` }
+    })
+}
+
+/** In 0.2.0 the bundler gave the guard `stateIn` a number, which a name in `expect` may still have. */
+export const currentName = (expected: string, mutants: readonly Mutant[]): string =>
+  mutants.some(({ name }) => name === expected) ? expected : expected.replace(/\bstateIn\d+\b/g, 'stateIn')

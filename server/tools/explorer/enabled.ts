@@ -1,0 +1,67 @@
+/** Finds the actions that are possible in a state, each with the state after it. */
+
+import type { Action, RunStep } from '../../../protocols/model/index.js'
+import { nodeOf } from '../../common/wire/text/steps.js'
+import { fitsAction, fitsChoices, fitsState } from '../../engine/following/index.js'
+import type { StateSpace } from '../../engine/properties/index.js'
+import {
+  actionOf,
+  actorOf,
+  type CodedAction,
+  loadedVectors,
+  type Model,
+  mapSteps,
+  type StateVectors,
+  type Step,
+} from '../../engine/semantics/index.js'
+
+export interface Enabled {
+  readonly coded: CodedAction
+  /** The action, in the form that properties receive. */
+  readonly action: Action
+  /** Index of the node that acts; -1 for actions of the network and of time. */
+  readonly actor: number
+  /** Step of the node that acts; `undefined` if no machine takes part. */
+  readonly step: Step | undefined
+  /** Id of the state after the action. */
+  readonly to: number
+  readonly after: StateVectors
+  /** Does the state after the action satisfy the protocol's `within`? */
+  readonly inside: boolean
+}
+
+/** Possible actions, in the fixed order of the successors. @throws ProtocolError if a machine is at fault */
+export function enabledIn(states: StateSpace, state: number): Enabled[] {
+  const { model, successors, judge } = states
+  states.load(state)
+  const before = successors.configuration.slice()
+  return mapSteps(successors, (coded, step) => {
+    const after = loadedVectors(states)
+    return {
+      coded,
+      action: actionOf(model, coded, before[coded.a]),
+      actor: actorOf(model, coded.kind, coded.a),
+      step,
+      to: states.add(state),
+      after,
+      inside: judge.inside(after.configuration, after.locals, after.network),
+    }
+  })
+}
+
+/** Is a state a deadlock? */
+export function isStuck(states: StateSpace, state: number): boolean {
+  states.load(state)
+  return states.successors.isStuck()
+}
+
+/** Does a written step describe this action? */
+export function describes(step: RunStep, enabled: Enabled, model: Model): boolean {
+  const { action, actor, after } = enabled
+  if (!fitsAction(step, action, false) || !fitsChoices(step, enabled.step)) return false
+  const id = nodeOf(step)
+  const node = id === undefined ? actor : model.nodes.findIndex((each) => each.id === id)
+  const local = after.locals[node]
+  if (step.state === undefined && step.context === undefined) return true
+  return local !== undefined && fitsState(step, model, local)
+}

@@ -1,0 +1,191 @@
+/** Finds the shortest path to a state that satisfies a goal. */
+
+import { plural } from '../../common/wire/text/amounts.js'
+import { evaluate, Slices } from '../../engine/confinement/index.js'
+import { StateTable, TupleTree } from '../../engine/interning/index.js'
+import { propertyOf, StatePredicate } from '../../engine/properties/index.js'
+import {
+  actionOf,
+  anyStep,
+  type CodedAction,
+  copyInto,
+  isFault,
+  type Model,
+  type StateVectors,
+  Successors,
+  Views,
+} from '../../engine/semantics/index.js'
+import { type Moved, PropertyValues } from './propertyValues.js'
+
+/** Number of states expanded between checks of the time slice. */
+const stride = 64
+
+/**
+ * A breadth-first search that can start at any state. If the first state satisfies `within`, the search stays inside
+ * it, as a check does.
+ */
+export class Reach {
+  /** Actions that lead to the goal; `undefined` until a path is found. */
+  path: readonly CodedAction[] | undefined
+  /** Index in `starts` of the state in which `path` begins. */
+  start = 0
+  /** Were all reachable states searched? */
+  complete = false
+  readonly #successors: Successors
+  readonly #configurations: TupleTree
+  readonly #networks: TupleTree
+  readonly #states = new StateTable()
+  /** `undefined` if the protocol has no `within`, or if the first state does not satisfy it. */
+  readonly #within: StatePredicate | undefined
+  /** Number of successors that `within` or a budget of timers cut off. */
+  #outside = 0
+
+  /**
+   * @param starts states from which the search begins
+   * @param faults may faults happen on the path?
+   * @param most largest number of distinct states to search
+   */
+  constructor(
+    model: Model,
+    readonly starts: readonly StateVectors[],
+    readonly goal: Goal,
+    readonly faults: boolean,
+    readonly most: number,
+  ) {
+    this.#successors = new Successors(model)
+    this.#configurations = new TupleTree(model.width)
+    this.#networks = new TupleTree(model.nodes.length)
+    const { within } = model.protocol
+    const bounds = within && new StatePredicate('within', new Views(model), within as (state: never) => boolean)
+    for (const [index, start] of starts.entries()) {
+      const configuration = this.#configurations.intern(start.locals)
+      this.#states.add(configuration, this.#networks.intern(start.network), -1)
+      if (bounds?.at(configuration, start.locals, start.network)) this.#within = bounds
+      if (this.path || !goal.isAt({ ...start, configuration }, undefined)) continue
+      this.path = []
+      this.start = index
+    }
+  }
+
+  /** Number of distinct states that were found. */
+  get states(): number {
+    return this.#states.size
+  }
+
+  /** Searches until the goal is reached, no states are left, a limit is met, or the search is aborted. */
+  async search(signal?: AbortSignal): Promise<void> {
+    await new Slices().run(this.#run(signal))
+  }
+
+  /** Result of the search, in one sentence. */
+  get text(): string {
+    const { path, complete, states } = this
+    if (path?.length === 0) return 'It is already true in this state.'
+    const bound = this.#outside > 0 ? ' within the declared bound' : ''
+    if (path) return `It takes ${plural(path.length, 'step')} from here, and no path is shorter${bound}.`
+    const without = `${this.faults ? '' : ' without faults'}${bound}`
+    return complete
+      ? `It is false in every state that can be reached from here${without} (${plural(states, 'state')}).`
+      : `It is false in the nearest states${without} (${plural(states, 'state')}). Other states were not searched.`
+  }
+
+  *#run(signal: AbortSignal | undefined): Generator<void, void> {
+    for (let state = 0; this.path === undefined && this.states < this.most && !signal?.aborted; state++) {
+      if (state === this.#states.size) {
+        this.complete = true
+        return
+      }
+      this.#expand(state)
+      if (state % stride === 0) yield
+    }
+  }
+
+  #expand(state: number): void {
+    const { model, configuration: locals, network } = this.#successors
+    const { goal } = this
+    this.#load(state)
+    this.#outside += model.timerBudgets.overdrawn(locals).length
+    const before = {
+      configuration: this.#states.configuration(state),
+      locals: locals.slice(),
+      network: network.slice(),
+    }
+    this.#successors.expand({
+      successor: (kind, a, b) => {
+        if (!this.faults && isFault(kind)) return true
+        const configuration = this.#configurations.intern(locals)
+        if (this.#within && !this.#within.at(configuration, locals, network)) {
+          this.#outside++
+          return true
+        }
+        const isNew = this.#states.add(configuration, this.#networks.intern(network), state)
+        if (!isNew && !goal.ofSteps) return true
+        const moved = goal.ofSteps ? { before, action: actionOf(model, { kind, a, b }, before.locals[a]) } : undefined
+        if (!goal.isAt({ configuration, locals, network }, moved)) return true
+        this.path = [...this.#pathTo(state), { kind, a, b }]
+        return false
+      },
+    })
+  }
+
+  #load(state: number): void {
+    this.#configurations.read(this.#states.configuration(state), this.#successors.configuration)
+    this.#networks.read(this.#states.network(state), this.#successors.network)
+  }
+
+  /** The path to a state. Only states are stored, so the action between two states is computed again. */
+  #pathTo(state: number): CodedAction[] {
+    const path: CodedAction[] = []
+    const successors = new Successors(this.#successors.model)
+    // Follow predecessors back to a start state. The start states have the lowest ids.
+    this.start = state
+    while (this.start >= this.starts.length) {
+      const after = this.start
+      const before = this.#states.predecessor(after)
+      this.start = before
+      this.#configurations.read(this.#states.configuration(before), successors.configuration)
+      this.#networks.read(this.#states.network(before), successors.network)
+      const { configuration, network } = successors
+      const arrives = () =>
+        this.#states.find(this.#configurations.intern(configuration), this.#networks.intern(network)) === after
+      path.unshift(anyStep(successors, successors, ({ kind }) => (this.faults || !isFault(kind)) && arrives())!.action)
+    }
+    return path
+  }
+}
+
+/** Condition on a global state, in the form that properties receive. */
+export type Condition = (state: never) => boolean
+
+/** Goal as the user gives it: a condition, or the nearest violation of a property. */
+export type GoalDescription = Condition | { readonly violated: string }
+
+export interface Goal {
+  /** Does the goal also depend on the step that leads to a state? */
+  readonly ofSteps: boolean
+  /** @param moved the step before the state, if the goal is `ofSteps`; `undefined` for the first state of the search */
+  isAt(state: StateVectors, moved: Moved | undefined): boolean
+}
+
+/** Goal of a search for a state. */
+export function goalOf(description: GoalDescription, model: Model): Goal {
+  if (typeof description === 'function') {
+    const views = new Views(model)
+    return {
+      ofSteps: false,
+      isAt: ({ locals, network }) =>
+        Boolean(evaluate('the condition', () => description(views.of(locals, network) as never))),
+    }
+  }
+  // Predicates cache results by configuration id, and this search has its own ids, so the goal needs its own predicate.
+  const properties = new PropertyValues(model)
+  const successors = new Successors(model)
+  const isStuck = ({ locals, network }: StateVectors) => {
+    copyInto(successors, { configuration: locals, network })
+    return successors.isStuck()
+  }
+  return {
+    ofSteps: propertyOf(model.protocol, description.violated)!.decidedBy === 'step',
+    isAt: (state, moved) => properties.isViolated(description.violated, state, () => isStuck(state), moved),
+  }
+}

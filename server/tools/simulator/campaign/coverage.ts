@@ -1,0 +1,313 @@
+/** Coverage of all runs together. Runs are added in their order. */
+
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { sumOf } from '../../../common/wire/collections.js'
+import type { CoverageReport, Covered } from '../../../common/wire/simulation/campaign.js'
+import { branchText } from '../../../common/wire/text/transitions.js'
+import { stateText } from '../../../common/wire/text/values.js'
+import { type AnyStateNode, stateNodes, transitionsOf } from '../../../engine/confinement/index.js'
+import { imul, mix, NumberSet, textHashes } from '../../../engine/interning/index.js'
+import {
+  ActionKind,
+  isAboutNode,
+  type Node,
+  type Step,
+  transitionId,
+  transitionText,
+} from '../../../engine/semantics/index.js'
+import type { StepCache } from '../run/memory.js'
+
+const kinds = ['states', 'transitions', 'steps', 'localStates'] as const
+
+/** Numbers of newly covered states, transitions, kinds of steps and local states. */
+export type Counts = Record<Kind, number>
+
+type Kind = (typeof kinds)[number]
+
+const byKind = <T>(make: (kind: Kind) => T) =>
+  Object.fromEntries(kinds.map((kind) => [kind, make(kind)])) as Record<Kind, T>
+
+export class Coverage {
+  readonly #known = noneKnown()
+  readonly #news: Counts[] = []
+  #lastNew = 0
+
+  /** @param asked maximum number of runs */
+  constructor(
+    readonly declared: Declared,
+    readonly asked: number,
+  ) {}
+
+  /** Adds the next run. @returns the number of new items of each kind */
+  add(fresh: Fresh): Counts {
+    const counts = byKind((kind) => {
+      const known = this.#known[kind]
+      const before = known.size
+      for (const number of fresh[kind]) {
+        // Several threads together may know more local states than one thread would.
+        if (kind === 'localStates' && known.size >= maxLocalStates) break
+        known.add(number)
+      }
+      return known.size - before
+    })
+    this.#news.push(counts)
+    if (counts.states + counts.transitions + counts.steps > 0) this.#lastNew = this.#news.length
+    return counts
+  }
+
+  /** Number of runs since the last one that covered a new state, transition or kind of step. */
+  get nothingNew(): number {
+    return this.#news.length - this.#lastNew
+  }
+
+  report(): CoverageReport {
+    const runs = this.asked >= 1000 ? 100 : Math.max(1, Math.ceil(this.asked / 20))
+    const stretches = Array.from({ length: Math.ceil(this.#news.length / runs) }, (_, number) =>
+      this.#news.slice(number * runs, (number + 1) * runs),
+    )
+    const curve = (kind: keyof Counts) => stretches.map((stretch) => sumOf(stretch, (counts) => counts[kind]))
+    const roles = [...new Set([...this.declared.states, ...this.declared.transitions].map((name) => split(name)[0]))]
+    return {
+      roles: roles.map((role) => ({
+        role,
+        states: this.#covered(role, 'states'),
+        transitions: this.#covered(role, 'transitions'),
+      })),
+      localStates: this.#known.localStates.size,
+      steps: this.#known.steps.size,
+      nothingNew: this.nothingNew,
+      curve: { runs, ...byKind(curve) },
+    }
+  }
+
+  #covered(role: string, kind: 'states' | 'transitions'): Covered {
+    const known = this.#known[kind]
+    const own = this.declared[kind].flatMap((name, number) => {
+      const [of, text] = split(name)
+      return of === role ? [{ text, isReached: known.has(number) }] : []
+    })
+    const missing = own.filter(({ isReached }) => !isReached).map(({ text }) => text)
+    return { reached: own.length - missing.length, all: own.length, missing }
+  }
+}
+
+/** Splits `role: text` into its parts. */
+function split(name: string): [role: string, text: string] {
+  const at = name.indexOf(': ')
+  return [name.slice(0, at), name.slice(at + 2)]
+}
+
+// Coverage of runs: the states and transitions that machines declare, kinds of steps, and local states. Each item has
+// an id that depends only on its content, so that the items of several threads form one set.
+
+/** States and transitions that the machines declare. An item's id is its index in its list. */
+export interface Declared {
+  /** `role: state` */
+  readonly states: readonly string[]
+  /** `role: transition` */
+  readonly transitions: readonly string[]
+}
+
+/** Coverage items that a run was the first to reach. */
+export interface Fresh {
+  /** Indices in {@link Declared}. */
+  readonly states: number[]
+  readonly transitions: number[]
+  /** Kinds of steps, and local states, are identified by hashes of their contents. */
+  readonly steps: number[]
+  readonly localStates: number[]
+}
+
+/** Maximum number of local states. After that, no local state counts as new. */
+const maxLocalStates = 1_000_000
+
+const noneKnown = () => byKind(() => new NumberSet())
+
+const none = (): Fresh => ({ states: [], transitions: [], steps: [], localStates: [] })
+
+type Transition = Step['transitions'][number]
+type LocalState = StepCache['model']['localStates']['all'][number]
+
+/**
+ * Cache entry for a step that is already classified. A later step with the same data has the same kind, even if its
+ * local states are new.
+ */
+interface KnownStep {
+  readonly before: LocalState['shape']
+  readonly next: LocalState['shape']
+  /** Name of the event or, for a timer, its index among the timers pending before the step. */
+  readonly cause: string | number
+}
+
+export class RunCoverage {
+  readonly declared: Declared
+  #fresh = none()
+  #known = noneKnown()
+  /** The step cache to which the ids below belong. Ids change when the cache is renewed. */
+  #memory: StepCache | undefined
+  #steps = new Set<Step>()
+  #knownSteps = new Map<Step['effects'], KnownStep>()
+  #locals = new Set<number>()
+  /** For each `LocalShape`: hash of a local state without its context. */
+  #places = new Map<LocalState['shape'], TextHash>()
+  readonly #stateNumbers = new Map<AnyStateNode, number>()
+  readonly #transitionNumbers = new Map<Transition, number>()
+
+  /** @param nodes of the protocol */
+  constructor(nodes: readonly Node[]) {
+    const states: string[] = []
+    const transitions: string[] = []
+    const seen = new Set<string>()
+    for (const { role, stepper, byzantine } of nodes) {
+      if (seen.has(role) || byzantine) continue
+      seen.add(role)
+      for (const node of stateNodes(stepper.machine.root)) {
+        if (node !== stepper.machine.root && node.type !== 'history') {
+          this.#stateNumbers.set(node, numberIn(states, `${role}: ${node.path.join('.')}`))
+        }
+        if (asyncTraitsOf(stepper.machine)?.internalKeys) continue
+        for (const transition of transitionsOf(node)) {
+          const text = branchText({ ...transitionId(transition), words: transitionText(transition) })
+          this.#transitionNumbers.set(transition, numberIn(transitions, `${role}: ${text}`))
+        }
+      }
+    }
+    this.declared = { states, transitions }
+  }
+
+  /** Items that are new since the last call. */
+  taken(): Fresh {
+    const fresh = this.#fresh
+    this.#fresh = none()
+    return fresh
+  }
+
+  /** Forgets all runs, so that the next ones report everything that they cover. */
+  forget(): void {
+    this.#known = noneKnown()
+    this.#memory = undefined
+  }
+
+  /** Adds the first step of a node. */
+  started(memory: StepCache, node: number, step: Step): void {
+    this.#stepped(memory, node, step, '', 'start')
+  }
+
+  /** Adds a step. @param before local state before the step. For `kind`, `a` and `b`, see {@link Run.apply}. */
+  stepped(memory: StepCache, node: number, before: number, step: Step, kind: number, a: number, b: number): void {
+    const { all } = memory.model.localStates
+    if (memory === this.#memory && this.#steps.has(step)) return
+    this.#useMemory(memory)
+    const cause = kind === ActionKind.timer ? b : eventOf(memory, before, kind, a, b)
+    const known = this.#knownSteps.get(step.effects)
+    const from = all[before].shape
+    const to = all[step.next].shape
+    if (known?.before === from && known.next === to && known.cause === cause && all[before].up) {
+      this.#local(step.next)
+      return
+    }
+    this.#knownSteps.set(step.effects, { before: from, next: to, cause })
+    this.#stepped(memory, node, step, placeOf(memory, before), eventOf(memory, before, kind, a, b))
+  }
+
+  crashed(memory: StepCache, node: number, before: number, after: number): void {
+    this.#useMemory(memory)
+    const { role } = memory.model.nodes[node]
+    this.#add('steps', hashOf(`${role}|${placeOf(memory, before)}|crash`))
+    this.#local(after)
+  }
+
+  #stepped(memory: StepCache, node: number, step: Step, before: string, on: string): void {
+    this.#useMemory(memory)
+    this.#steps.add(step)
+    const { role } = memory.model.nodes[node]
+    const { next, transitions, sent, observed } = step
+    const numbers: number[] = []
+    for (const transition of transitions) {
+      const number = this.#transitionNumbers.get(transition)
+      if (number === undefined) continue
+      numbers.push(number)
+      this.#add('transitions', number)
+      // A state that an eventless transition leaves at once is in no snapshot, but it is the transition's source.
+      for (const state of [transition.source, ...(transition.target ?? [])]) this.#entered(state)
+    }
+    for (const state of memory.model.localStates.all[next].chart?._nodes ?? []) this.#entered(state)
+    const { envelopes } = memory.model
+    const types = [...new Set(Array.from(sent, (each) => envelopes.all[each].sent.type))].sort()
+    const observedTypes = [...new Set(observed.map(({ type }) => type))].sort()
+    this.#add(
+      'steps',
+      hashOf([role, before, on, numbers.join(), placeOf(memory, next), types.join(), observedTypes.join()].join('|')),
+    )
+    this.#local(next)
+  }
+
+  /** Drops the ids of the previous step cache if it was renewed. */
+  #useMemory(memory: StepCache): void {
+    if (memory === this.#memory) return
+    this.#memory = memory
+    this.#steps = new Set()
+    this.#knownSteps = new Map()
+    this.#locals = new Set()
+    this.#places = new Map()
+  }
+
+  #entered(node: AnyStateNode): void {
+    for (let at: AnyStateNode | undefined = node; at; at = at.parent) {
+      const number = this.#stateNumbers.get(at)
+      if (number !== undefined) this.#add('states', number)
+    }
+  }
+
+  #local(local: number): void {
+    if (this.#locals.has(local) || this.#known.localStates.size >= maxLocalStates) return
+    this.#locals.add(local)
+    const memory = this.#memory!
+    const { context, shape } = memory.model.localStates.all[local]
+    const place = this.#places.get(shape) ?? this.#placeHash(memory, local)
+    const { a, b } = memory.model.values.of(context)
+    this.#add('localStates', wholeNumber(imul(place.a ^ a, 0x01000193), imul(place.b ^ b, 0x85ebca6b)))
+  }
+
+  /** Hash of a local state without its context. */
+  #placeHash(memory: StepCache, local: number): TextHash {
+    const { node, shape, timers, up } = memory.model.localStates.all[local]
+    const { role } = memory.model.nodes[node]
+    const place = textHashes(`${role}|${placeOf(memory, local)}|${timers.map(({ id }) => id).join()}|`)
+    // Do not cache the hash for a node that is down: all roles share its `shape`.
+    if (up) this.#places.set(shape, place)
+    return place
+  }
+
+  #add(what: keyof Fresh, number: number): void {
+    if (this.#known[what].add(number)) this.#fresh[what].push(number)
+  }
+}
+
+function numberIn(names: string[], name: string): number {
+  const known = names.indexOf(name)
+  return known >= 0 ? known : names.push(name) - 1
+}
+
+/** Name of the machine's state in a local state; `down` if the node is down. */
+function placeOf(memory: StepCache, local: number): string {
+  const { up, chart } = memory.model.localStates.all[local]
+  return up ? stateText(chart?.value) || 'running' : 'down'
+}
+
+function eventOf(memory: StepCache, before: number, kind: number, a: number, b: number): string {
+  const { model } = memory
+  if (kind === ActionKind.timer) return `timer ${model.localStates.all[before].timers[b].name}`
+  if (kind === ActionKind.input) return memory.inputs[b].type
+  return isAboutNode(kind) ? 'restart' : model.envelopes.all[a].sent.type
+}
+
+type TextHash = ReturnType<typeof textHashes>
+
+/** Combines two hashes into an integer below 2^53. */
+const wholeNumber = (a: number, b: number): number => (mix(a) >>> 0) + ((mix(b) >>> 0) & 0x1fffff) * 2 ** 32
+
+function hashOf(text: string): number {
+  const { a, b } = textHashes(text)
+  return wholeNumber(a, b)
+}

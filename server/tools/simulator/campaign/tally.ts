@@ -1,0 +1,173 @@
+/** Accumulates the results of a simulation's runs, in order. It keeps little of each run, so that there may be many. */
+
+import type { Assumption } from '../../../common/wire/assumptions.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { unitOfNumber } from '../../../common/wire/simulation/metrics.js'
+import type { Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import { furthest, keyOfUse, type PlacedUse, type Reach } from '../../../engine/semantics/index.js'
+import { Merged } from '../record/record.js'
+import type { Result, Shrinking } from './work.js'
+
+/** Maximum number of runs that are listed. */
+const maxListed = 1000
+/** Maximum number of seeds that are listed for a property. */
+const maxSeeds = 100
+/** Maximum number of violations of a property that are shrunk and grouped by root cause. */
+const maxCompared = 32
+
+/** Runs in which a property was violated or reached. */
+export interface Hits {
+  count: number
+  readonly seeds: number[]
+  readonly first: RunSummary
+}
+
+/**
+ * Number of runs that left a property undecided: those that ended early, and complete ones in which it had no deadline.
+ */
+export interface Unjudged {
+  early: number
+  whole: number
+}
+
+/** Did a run end before its duration was up? @param duration in milliseconds */
+export const endedEarly = ({ ended, time }: RunSummary, duration: number): boolean =>
+  ended === 'cancelled' || (ended === 'violation' && time < duration)
+
+export class Tally {
+  count = 0
+  /** Number of runs that ended early. */
+  early = 0
+  events = 0
+  /** Number of runs with a violation. */
+  violating = 0
+  readonly listed: RunSummary[] = []
+  readonly means = new Means()
+  readonly merged: Merged
+  readonly violated = new Map<string, Hits>()
+  readonly reached = new Map<string, Hits>()
+  readonly unjudged = new Map<string, Unjudged>()
+  readonly warnings = new Set<string>()
+  /** By their JSON. */
+  readonly standIns = new Map<string, Assumption>()
+  reach: Reach = {}
+  readonly columns = new Map<string, PlacedUse>()
+  /** The first violations of each property, in the order of the runs. */
+  readonly violations: Shrinking[] = []
+
+  /**
+   * @param goals names of the `reachable` properties whose times are measured @param duration of a run, in
+   * milliseconds
+   */
+  constructor(
+    goals: readonly string[],
+    readonly duration: number,
+  ) {
+    this.merged = new Merged(goals)
+  }
+
+  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach = {}, columns = [] }: Result): void {
+    for (const use of columns) getOrMake(this.columns, keyOfUse(use), () => use)
+    this.reach = furthest(this.reach, reach)
+    for (const each of standIns) this.standIns.set(JSON.stringify(each), each)
+    for (const warning of warnings) this.warnings.add(warning)
+    this.count++
+    this.events += summary.events
+    if (summary.violations.length > 0) this.violating++
+    if (this.listed.length < maxListed) this.listed.push(summary)
+    this.means.add(summary.metrics, measured)
+    this.merged.add(histograms)
+    this.merged.addRun(summary)
+    const isEarly = endedEarly(summary, this.duration)
+    if (isEarly) this.early++
+    for (const property of summary.open ?? [])
+      getOrMake(this.unjudged, property, () => ({ early: 0, whole: 0 }))[isEarly ? 'early' : 'whole']++
+    for (const property of Object.keys(summary.reached)) hit(this.reached, property, summary)
+    for (const { property } of summary.violations) {
+      const { count } = hit(this.violated, property, summary)
+      if (count <= maxCompared) this.violations.push({ plan, run: summary, property })
+    }
+  }
+}
+
+function hit(hits: Map<string, Hits>, property: string, run: RunSummary): Hits {
+  const known = getOrMake(hits, property, () => ({ count: 0, seeds: [], first: run }))
+  known.count++
+  if (known.seeds.length < maxSeeds) known.seeds.push(run.seed)
+  return known
+}
+
+/**
+ * 97.5th percentiles of Student's t by degrees of freedom, from 1. Beyond the table, {@link quantile} approximates
+ * them.
+ */
+const student = [
+  12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.16, 2.145, 2.131, 2.12, 2.11,
+  2.101, 2.093, 2.086, 2.08, 2.074, 2.069, 2.064, 2.06, 2.056, 2.052, 2.048, 2.045, 2.042,
+]
+
+/** Half of the width of a 95% interval, in standard errors. @param freedom degrees of freedom, 1 or more */
+const quantile = (freedom: number): number => student[freedom - 1] ?? 1.96 + 2.37 / freedom + 2.82 / freedom ** 2
+
+/** Sums over the runs that have a value. */
+interface Summed {
+  count: number
+  mean: number
+  spread: number
+  least: number
+  greatest: number
+}
+
+/**
+ * Confidence intervals of means.
+ * Means of quantities over runs, which are added one by one (Welford 1962). A run that lacks a count counts as 0. A run
+ * that lacks a time or a mean is left out of the mean (see `Numbers`).
+ */
+export class Means {
+  #runs = 0
+  readonly #measured = new Set<string>()
+  readonly #all = new Map<string, Summed>()
+
+  /** @param measured quantities, such as a latency, that a run may lack. Any other that it lacks counts as 0. */
+  add(run: { readonly [name: string]: number }, measured: readonly string[]): void {
+    for (const name of measured) this.#measured.add(name)
+    for (const name of Object.keys(run)) {
+      if (this.#all.has(name)) continue
+      const count = this.#measured.has(name) ? 0 : this.#runs
+      const [least, greatest] = count > 0 ? [0, 0] : [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
+      this.#all.set(name, { count, mean: 0, spread: 0, least, greatest })
+    }
+    this.#runs++
+    for (const [name, of] of this.#all) {
+      if (!(name in run) && this.#measured.has(name)) continue
+      of.count++
+      const value = run[name] ?? 0
+      const distance = value - of.mean
+      of.mean += distance / of.count
+      of.spread += distance * (value - of.mean)
+      of.least = Math.min(of.least, value)
+      of.greatest = Math.max(of.greatest, value)
+    }
+  }
+
+  /** Names of the quantities that are counts or shares. */
+  get counted(): readonly string[] {
+    return [...this.#all.keys()].filter((name) => !this.#measured.has(name))
+  }
+
+  /**
+   * Means with their 95% confidence intervals. After one run, both ends equal the mean. Intervals are clamped at 0, and
+   * for fractions at 1, unless a run exceeds that: user metrics can be negative, and a node that serves messages
+   * concurrently can have a utilisation above 1.
+   */
+  intervals(): Record<string, Interval> {
+    return Object.fromEntries(
+      [...this.#all].map(([name, { count, mean, spread, least, greatest }]) => {
+        const half = count < 2 ? 0 : quantile(count - 1) * Math.sqrt(spread / (count - 1) / count)
+        const low = least >= 0 ? Math.max(0, mean - half) : mean - half
+        const high = unitOfNumber(name) === 'share' && greatest <= 1 ? Math.min(1, mean + half) : mean + half
+        return [name, { mean, low, high, count }]
+      }),
+    )
+  }
+}

@@ -1,0 +1,178 @@
+/** The work of one thread in a campaign: executes runs and shrinks violations. Both are generators that yield often. */
+import type { EventObject } from 'xstate'
+import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
+import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
+import type { RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import { substitutionsOf } from '../../../engine/confinement/index.js'
+import { columnUsesOf, type PlacedUse, type Reach, reachOf, skippedWarnings } from '../../../engine/semantics/index.js'
+import type { HdrHistogram } from '../metrics/histogram.js'
+import { closeUpOf, traceOfRun } from '../record/closeUp.js'
+import { numbersOf, recordOf, summaryOf } from '../record/record.js'
+import { Run } from '../run/run.js'
+import { type Options, Setting } from '../setting.js'
+import { Effort } from '../shrinking/effort.js'
+import type { Recorded } from '../shrinking/shrinking.js'
+import { type SmallTrace, shrunk } from '../shrinking/shrinking.js'
+import { type Fresh, RunCoverage } from './coverage.js'
+
+/** Plan of one run. */
+export interface Plan {
+  /** Number of the run, from 0. */
+  readonly number: number
+  readonly seed: number
+  /** Random faults. Default: those of the scenario. */
+  readonly chaos?: Chaos
+}
+
+/** Result of one run. */
+export interface Result {
+  readonly plan: Plan
+  readonly summary: RunSummary
+  /** Names of the metrics that are times or means. A run lacks such a metric if nothing was measured. */
+  readonly measured: readonly string[]
+  readonly histograms: readonly HdrHistogram[]
+  /** Coverage (states, transitions, ...) that no earlier run of the same thread has reached. */
+  readonly fresh: Fresh
+  /** Warnings about the actions that this run, or an earlier run of the same thread, has skipped. */
+  readonly warnings?: readonly string[]
+  /** Likewise for what has stood in for the application around the machines. */
+  readonly standIns?: readonly Assumption[]
+  /** Likewise for how far the runs of handlers have got. */
+  readonly reach?: Reach
+  /** Likewise for how the columns of stores are used. */
+  readonly columns?: readonly PlacedUse[]
+}
+
+/** A violation that is to be shrunk. */
+export interface Shrinking {
+  readonly plan: Plan
+  readonly run: RunSummary
+  readonly property: string
+}
+
+/** Result of shrinking a violation. */
+export interface Shrunken {
+  /** `undefined` if the violation cannot be shown. */
+  readonly small: SmallTrace | undefined
+  /** Number of steps that were tried. */
+  readonly spent: number
+}
+
+/** Number of events between yields to the event loop. */
+const eventsPerYield = 1024
+/** Maximum number of actions recorded for the first run, to bound memory. */
+const maxRecorded = 20_000
+
+export class Work {
+  readonly setting: Setting
+  readonly coverage: RunCoverage
+  /** The current run. */
+  current: Run | undefined
+  /** Step budget and progress of the violation that is being shrunk. */
+  effort: Effort | undefined
+  /** Full record of run 0. */
+  first: RunRecord | undefined
+  /** Actions of run 0 up to each violation, by property. Missing if the run is very long. */
+  readonly #known = new Map<string, Recorded>()
+  /** Requests of the workloads in run 0. */
+  readonly #requests: EventObject[] = []
+
+  /**
+   * Must be called within `pure()`, which keeps machines from the outside world. @param options result of
+   * `mergedOptions`
+   */
+  constructor(
+    readonly protocol: Protocol,
+    readonly options: Options,
+  ) {
+    this.setting = new Setting(protocol, options)
+    this.coverage = new RunCoverage(this.setting.memory.model.nodes)
+  }
+
+  *run(plan: Plan): Generator<undefined, Result> {
+    const isFirst = plan.number === 0
+    const setting = this.#settingOf(plan)
+    const run = new Run(setting, plan.seed, this.options.stop, {
+      coverage: this.coverage,
+      detail: isFirst ? 'in full' : 'in short',
+      ...(isFirst && { recorded: [], requests: this.#requests }),
+    })
+    yield* this.#follow(run)
+    if (isFirst) {
+      this.first = recordOf(run)
+      const { start, timeline, prefixLength } = run
+      for (const { property, at, text, actions } of run.violations)
+        if (actions) this.#known.set(property, { setting, start, timeline, actions, prefixLength, at, text })
+    }
+    return resultOf(run, plan, this.coverage)
+  }
+
+  /** Repeats a run, and records it in full. */
+  *record(plan: Plan): Generator<undefined, RunRecord> {
+    const run = new Run(this.#settingOf(plan), plan.seed, this.options.stop, { detail: 'in full' })
+    yield* this.#follow(run)
+    return { ...recordOf(run), ...(plan.chaos && { chaos: { ...plan.chaos } }) }
+  }
+
+  /** Adds finer samples and the steps to the record of a run, if it needs them. */
+  *closeUp(plan: Plan, record: RunRecord): Generator<undefined, RunRecord> {
+    const setting = this.#settingOf(plan)
+    const wanted = closeUpOf(setting, record)
+    if (!wanted || record.events > maxRecorded) return record
+    const requests = plan.number === 0 ? this.#requests : []
+    const run = new Run(setting, plan.seed, this.options.stop, { detail: 'in full', requests, ...wanted })
+    yield* this.#follow(run)
+    // The repetition may have been cancelled, or a function of the timeline may be impure.
+    if (run.log.hash !== record.hash) return record
+    const closer = { ...record, ...recordOf(run) }
+    const trace = yield* traceOfRun(run)
+    return trace ? { ...closer, trace } : closer
+  }
+
+  /** @param steps maximum number of steps that may be tried */
+  *shrink({ plan, run, property }: Shrinking, steps: number): Generator<undefined, Shrunken> {
+    const effort = new Effort(property, steps)
+    this.effort = effort
+    const known = plan.number === 0 ? this.#known.get(property) : undefined
+    const small = yield* shrunk(this.#settingOf(plan), run, property, effort, known)
+    this.effort = undefined
+    return { small, spent: effort.spent }
+  }
+
+  /** Ends the current work soon, with the results so far. */
+  stop(): void {
+    this.current?.cancel()
+    this.effort?.stop()
+  }
+
+  *#follow(run: Run): Generator<undefined, void> {
+    this.current = run
+    while (!run.advance(eventsPerYield)) {
+      if ((run.log.recorded?.length ?? 0) > maxRecorded) run.log.recorded = undefined
+      yield
+    }
+    this.current = undefined
+  }
+
+  #settingOf({ chaos }: Plan): Setting {
+    return chaos ? new Setting(this.protocol, { ...this.options, chaos }, this.setting) : this.setting
+  }
+}
+
+/** Sums up a run that has ended, and takes what it has added to the coverage. */
+export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
+  const numbers = numbersOf(run)
+  const summary = { ...summaryOf(run, numbers), ...(plan.chaos && { chaos: { ...plan.chaos } }) }
+  const { model } = run.memory
+  return {
+    plan,
+    summary,
+    measured: numbers.measured,
+    warnings: skippedWarnings(model.nodes),
+    standIns: substitutionsOf(model).filter(isStandIn),
+    reach: reachOf(model.nodes),
+    columns: columnUsesOf(model.nodes),
+    histograms: run.meter?.histograms ?? [],
+    fresh: coverage.taken(),
+  }
+}

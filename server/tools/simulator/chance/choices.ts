@@ -1,0 +1,41 @@
+/** Decides the calls of `choose()` and `toss()` in a run. Each node draws from its own stream of random numbers. */
+import { drawnIndex } from '../../../../protocols/model/actions/choice.js'
+import type { JsonValue, Trace } from '../../../common/wire/trace/trace.js'
+import type { Random } from '../../../engine/search/index.js'
+import { type Picker, type Step, shownOption } from '../../../engine/semantics/index.js'
+import type { World } from '../run/world.js'
+import { same } from '../shrinking/same.js'
+
+export class Choices {
+  /**
+   * The choices that the next step must make if the run follows a trace. If one is not on offer, a random one is taken.
+   */
+  wanted: readonly JsonValue[] | undefined
+  /** Each node's random stream, created lazily because most machines never choose. */
+  readonly #streams: Random[] = []
+
+  /** @param atStart as {@link wanted}, for the first step of each node */
+  constructor(
+    readonly run: World,
+    readonly atStart: Trace['initial']['chosen'],
+  ) {}
+
+  /** Draws one outcome if the step makes choices; otherwise returns the step itself. */
+  drawn(node: number, step: Step): Step {
+    return step.outcomes === undefined ? step : step.outcomes.picked(this.#picker(node, this.wanted))
+  }
+
+  /** Draws the choices of a node's first step. */
+  ofStart(node: number): Picker {
+    return this.#picker(node, this.atStart?.[this.run.memory.model.nodes[node].id])
+  }
+
+  #picker(node: number, wanted: readonly JsonValue[] | undefined): Picker {
+    const { run } = this
+    const stream = (this.#streams[node] ??= run.random(`choices ${run.memory.model.nodes[node].id}`))
+    return (options, probability, place) => {
+      const found = wanted ? options.findIndex((_, index) => same(shownOption({ options, index }), wanted[place])) : -1
+      return found >= 0 ? found : drawnIndex(stream.unit(), options.length, probability)
+    }
+  }
+}

@@ -1,0 +1,176 @@
+/** Schedules the faults of a scenario: scripted, recorded and random ones. */
+import type { Command, Entry, Fault, Link } from '../../../../protocols/model/index.js'
+import { appendTo } from '../../../common/wire/collections.js'
+import { samplerOf } from '../chance/sampling.js'
+import type { Judging } from '../judging/judging.js'
+import { toMicros } from '../run/time.js'
+import type { FaultableWorld, OpenWorld, VisibleWorld } from '../run/world.js'
+import { ChaosSource } from './chaos.js'
+import { NodeChooser } from './nodeChooser.js'
+
+/** The part of `Run` that a timeline uses. */
+interface ScriptedWorld extends FaultableWorld, OpenWorld, VisibleWorld {
+  readonly judging: Judging
+}
+
+export class Timeline {
+  readonly #chooser: NodeChooser
+  #cuts = 0
+
+  constructor(readonly run: ScriptedWorld) {
+    this.#chooser = new NodeChooser(run, run.random('timeline'))
+  }
+
+  start(): void {
+    const { run } = this
+    const { setting } = run
+    for (const { at, ...fault } of setting.recorded) {
+      // Such a crash may interrupt a node's first step, which ends before any event.
+      if (at === 0 && fault.fault === 'crash' && fault.afterSends !== undefined) run.inflict(fault)
+      else run.later(toMicros(at), () => run.inflict(fault))
+    }
+    for (const entry of setting.entries) this.#await(entry)
+    if (setting.options.chaos) new ChaosSource(run, setting.options.chaos).start()
+  }
+
+  #await(entry: Entry): void {
+    const { run } = this
+    const { moment } = entry
+    const act = () => this.#do(entry)
+    switch (moment.kind) {
+      case 'at':
+        run.later(toMicros(moment.time), act)
+        return
+      case 'every': {
+        const period = samplerOf(moment.period)
+        const next = (from: number) => {
+          const time = from + toMicros(period(this.#chooser.random))
+          if (time > toMicros(moment.until) || time === from) return
+          run.later(time, () => {
+            act()
+            next(time)
+          })
+        }
+        next(toMicros(moment.from))
+        return
+      }
+      case 'when': {
+        const wanted = run.setting.triggers.get(entry)
+        let was = false
+        let left = moment.times
+        run.judging.watch((condition, holds) => {
+          if (condition !== wanted) return
+          const rises = holds && !was
+          was = holds
+          if (!rises || left <= 0) return
+          left--
+          // Deferred, so that the fault does not strike inside the step that made the condition true.
+          run.later(run.now + toMicros(moment.after), act)
+        })
+      }
+    }
+  }
+
+  #do({ command, lasts }: Entry): void {
+    const { run } = this
+    const ends: Fault[] = []
+    for (const [fault, end] of this.#faults(command)) {
+      run.inflict(fault)
+      if (end) ends.push(end)
+    }
+    if (lasts === undefined || ends.length === 0) return
+    const time = run.now + toMicros(samplerOf(lasts)(this.#chooser.random))
+    run.later(time, () => {
+      for (const end of ends) run.inflict(end)
+    })
+  }
+
+  /** Faults of a command, each with the fault that ends it. */
+  #faults(command: Command<string, never>): (readonly [Fault, Fault?])[] {
+    const { nodes } = this.run.memory.model
+    const id = (node: number) => nodes[node].id
+    const everybody = nodes.map((_, node) => node)
+    const choose = (who: Who) => this.#chooser.nodes(who)
+    const chooseOrAll = (who: Who | undefined) => (who === undefined ? everybody : choose(who))
+    const linksOf = (from: readonly number[], to: readonly number[]) =>
+      from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [link(id(a), id(b))])))
+    switch (command.kind) {
+      case 'crash':
+        return choose(command.who).map((node) => [
+          { fault: 'crash', node: id(node) },
+          { fault: 'restart', node: id(node) },
+        ])
+      case 'restart':
+        return chooseOrAll(command.who).map((node) => [{ fault: 'restart', node: id(node) }])
+      case 'join':
+      case 'leave':
+        return choose(command.who).map((node) => [
+          { fault: command.kind, node: id(node) },
+          { fault: command.kind === 'join' ? 'leave' : 'join', node: id(node) },
+        ])
+      case 'partition': {
+        const groups = groupsOf(command.groups).map((group) => [...new Set(group.flatMap(choose))])
+        const rest = everybody.filter((node) => !groups.some((group) => group.includes(node)))
+        const all = rest.length > 0 ? [...groups, rest] : groups
+        return this.#cut(separated(all).map(([from, to]) => link(id(from), id(to))))
+      }
+      case 'cut': {
+        const to = chooseOrAll(command.to)
+        return this.#cut(linksOf(choose(command.from), to))
+      }
+      case 'heal':
+        return [[{ fault: 'heal' }]]
+      case 'slow':
+        return choose(command.who).map((node) => [
+          { fault: 'slow', node: id(node), factor: command.factor, timers: command.timers },
+          { fault: 'slow', node: id(node), factor: 1, timers: command.timers },
+        ])
+      case 'clockJump': {
+        const by = samplerOf(command.by)
+        return choose(command.who).map((node) => [{ fault: 'clockJump', node: id(node), by: by(this.#chooser.random) }])
+      }
+      case 'input':
+        return choose(command.who).map((node) => [{ fault: 'input', node: id(node), event: command.event }])
+      case 'poison': {
+        const links = linksOf(chooseOrAll(command.from), chooseOrAll(command.to))
+        const name = `toxic ${++this.#cuts}`
+        const poison: Fault = { fault: 'poison', id: name, links, toxic: command.toxic }
+        return [[poison, { fault: 'cure', id: name }]]
+      }
+    }
+  }
+
+  #cut(links: readonly Link[]): (readonly [Fault, Fault])[] {
+    if (links.length === 0) return []
+    const cut = { fault: 'cut', id: `cut ${++this.#cuts}`, links } as const
+    return [[cut, { fault: 'mend', id: cut.id }]]
+  }
+}
+
+const link = (from: string, to: string): Link => [from, to]
+
+type Who = Parameters<NodeChooser['nodes']>[0]
+
+/** A single group may be written without brackets. */
+function groupsOf(groups: readonly unknown[]): (readonly Who[])[] {
+  return groups.some((group) => Array.isArray(group))
+    ? groups.map((group) => (Array.isArray(group) ? group : [group]) as readonly Who[])
+    : [groups as readonly Who[]]
+}
+
+/** Pairs of nodes that are in no common group. */
+function separated(groups: readonly (readonly number[])[]): (readonly [number, number])[] {
+  const groupsOfNode = new Map<number, number[]>()
+  for (const [index, group] of groups.entries()) {
+    for (const node of group) appendTo(groupsOfNode, node, index)
+  }
+  const isTogether = (a: number, b: number) =>
+    groupsOfNode.get(a)?.some((group) => groupsOfNode.get(b)?.includes(group)) ?? false
+  // Each node counts in its first group only, so that no pair comes twice.
+  const parts = groups.map((group, index) => group.filter((node) => groupsOfNode.get(node)?.[0] === index))
+  return parts.flatMap((a) =>
+    parts.flatMap((b) =>
+      a === b ? [] : a.flatMap((x) => b.flatMap((y) => (isTogether(x, y) ? [] : [[x, y] as const]))),
+    ),
+  )
+}

@@ -1,0 +1,18 @@
+/** Decides whether a thread that has evaluated the cells again may help the kernel, here or on a cluster. */
+import { unlessThrown } from '../../common/wire/errors.js'
+import { strictDigestOf } from '../../engine/code/digest.js'
+
+/** Options that only say where and how long the work is done. They may depend on the machine or the clock. */
+const ignoredOptions = ['signal', 'progress', 'threads', 'cluster', 'memory', 'seconds']
+
+/**
+ * Digest of the arguments of a call, down to the values that their functions use. An equal first run is not enough: a
+ * different constant in a property may only show in a rare run.
+ *
+ * @returns `undefined` if a value cannot be read completely
+ */
+export function identityOf(protocol: object, options: object): string | undefined {
+  const deciding = Object.entries(options).filter(([name]) => !ignoredOptions.includes(name))
+  // The declaration moves when the author adds lines above it. No run calls `with`, which leads into the library.
+  return unlessThrown(() => strictDigestOf([{ ...protocol, declaredAt: undefined, with: undefined }, deciding]))
+}

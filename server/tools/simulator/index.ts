@@ -1,0 +1,16 @@
+/** `simulate` and `sweep`: run a protocol in virtual time, judge its properties and measure it. */
+
+export { authorsCode, cellModules, cellScripts } from '../../engine/code/scripts.js'
+export { shorterLists } from '../../engine/search/index.js'
+export type { OtherMachines, ThreadPool } from './campaign/runner.js'
+export { remoteRunner, serveRunner, threadPoolOf } from './campaign/runner.js'
+export type { Result } from './campaign/work.js'
+export { identityOf } from './identity.js'
+export { PacedRuns, pacedOptions } from './paced.js'
+export type { Happening } from './record/eventLog.js'
+export { Directed, type MessageInFlight } from './run/directed.js'
+export type { Run } from './run/run.js'
+export { startingWith } from './run/start.js'
+export type { Options } from './setting.js'
+export { type EmbeddingOptions, type RecordedRun, resolveOptions, type Simulation, simulate } from './simulate.js'
+export { pointOf, type SweepOptions, sweep } from './sweep.js'

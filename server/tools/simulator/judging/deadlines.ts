@@ -1,0 +1,129 @@
+/** Bounded liveness: conditions that must come true within a given time. */
+import { instancesOf } from '../../../../protocols/model/forEach.js'
+import type { Deadline, Protocol, SimulationOptions } from '../../../../protocols/model/index.js'
+import { moment } from '../../../common/wire/text/amounts.js'
+import { propertiesOf } from '../../../engine/properties/index.js'
+import type { Condition } from '../run/memory.js'
+import { toMicros, toMillis } from '../run/time.js'
+
+/** The part of `Run` that deadlines use. */
+export interface Moments {
+  readonly now: number
+  /** Calls a function at a virtual time. */
+  later(time: number, call: () => void): void
+  violate(property: string, text: string): void
+}
+
+/** Common form of all deadlines: after `whenever` holds, `until` must hold within `time`. */
+interface Claim {
+  readonly name: string
+  /** Length of the deadline, in microseconds. */
+  readonly time: number
+  /** Index in `StepCache.conditions` of the condition that must become true. */
+  readonly until: number
+  /** Index in `StepCache.conditions` of the trigger; `undefined` if the deadline counts from the start of the run. */
+  readonly whenever: number | undefined
+  /**
+   * `once`: `until` must hold once. `each`: once after each `whenever`. `again`: each time `until` ends, it must come
+   * back. `for ever`: `until` must hold from `time` on without a break. `one value`: its value must not change from
+   * `time` on.
+   */
+  readonly mode: 'once' | 'each' | 'again' | 'for ever' | 'one value'
+}
+
+/** A deadline in a run. `kept` is the value that must not change; `undefined` until the deadline is reached. */
+type Waiting = Claim & { since: number; round: number; kept?: number | boolean }
+
+/** Deadline of a liveness property; `undefined` if it has none. */
+export const limitOf = (liveness: SimulationOptions['liveness'], name: string): number | undefined =>
+  typeof liveness === 'number' ? liveness : (liveness as Record<string, number> | undefined)?.[name]
+
+export class Deadlines {
+  /** Conditions of the deadlines. They come first in {@link StepCache.conditions}. */
+  readonly conditions: Condition[] = []
+  readonly claims: Claim[] = []
+  /** Progress of each deadline that is not decided yet. */
+  #open = new Set<Waiting>()
+
+  constructor(protocol: Protocol, { deadlines = {}, liveness }: SimulationOptions) {
+    const place = (name: string, predicate: Condition['predicate'], values?: Map<string, number>) =>
+      this.conditions.push({ name, predicate, ...(values && { values }) }) - 1
+    for (const [name, { time, predicate, whenever }] of Object.entries<Deadline<never>>(deadlines)) {
+      const until = place(name, predicate)
+      const mode = whenever ? 'each' : 'once'
+      this.claims.push({ name, time: toMicros(time), until, whenever: whenever && place(name, whenever), mode })
+    }
+    for (const [name, property] of propertiesOf(protocol)) {
+      const bound = limitOf(liveness, name)
+      if (bound === undefined || property.decidedBy !== 'path' || property.demand === 'possible') continue
+      for (const each of instancesOf(property)) {
+        const until = each.demand === 'one value' ? place(name, each.value, new Map()) : place(name, each.predicate)
+        const whenever = each.demand === 'each' ? place(name, each.antecedent) : undefined
+        this.claims.push({ name, time: toMicros(bound), until, whenever, mode: each.demand })
+      }
+    }
+  }
+
+  /** Starts the deadlines of a new run. */
+  start(run: Moments): void {
+    this.#open = new Set(this.claims.map((claim) => ({ ...claim, since: -1, round: 0 })))
+    for (const waiting of this.#open) {
+      const { mode, time } = waiting
+      if (mode === 'for ever' || mode === 'one value') run.later(time, () => this.#check(waiting, run))
+      else if (mode !== 'each') this.#wait(waiting, run)
+    }
+  }
+
+  /** Checks the deadlines in a state. @param holds value of a condition in the state; 0 or false if it does not hold */
+  judge(run: Moments, holds: (condition: number) => boolean | number): void {
+    this.#holds = holds
+    for (const waiting of this.#open) {
+      const { mode, until, whenever, time } = waiting
+      const is = holds(until)
+      if (mode === 'for ever') {
+        if (!is && run.now >= time) this.#fail(waiting, run)
+      } else if (mode === 'one value') {
+        if (run.now < time) continue
+        if (!is || (waiting.kept ?? is) !== is) this.#fail(waiting, run)
+        else waiting.kept = is
+      } else if (is) {
+        waiting.since = -1
+        waiting.round++
+        if (mode === 'once') this.#open.delete(waiting)
+      } else if (waiting.since < 0 && (mode === 'again' || (whenever !== undefined && holds(whenever)))) {
+        this.#wait(waiting, run)
+      }
+    }
+  }
+
+  #holds: (condition: number) => boolean | number = () => true
+
+  #wait(waiting: Waiting, run: Moments): void {
+    waiting.since = run.now
+    const round = ++waiting.round
+    run.later(run.now + waiting.time, () => {
+      if (waiting.since >= 0 && waiting.round === round && this.#open.has(waiting)) this.#fail(waiting, run)
+    })
+  }
+
+  #check(waiting: Waiting, run: Moments): void {
+    if (!this.#open.has(waiting) || run.now < waiting.time) return
+    const value = this.#holds(waiting.until)
+    if (!value) this.#fail(waiting, run)
+    // `true` is a placeholder from before any state was judged, so do not keep it as the value.
+    else if (value !== true) waiting.kept = value
+  }
+
+  #fail(waiting: Waiting, run: Moments): void {
+    const { name, mode, time: limit, since, kept } = waiting
+    // The first instance of a `forEach` that misses its deadline decides the property.
+    for (const each of this.#open) if (each.name === name) this.#open.delete(each)
+    const time = (micros: number) => moment(toMillis(micros))
+    const text = {
+      'for ever': `It had to stay true from ${time(limit)} on, but it was false.`,
+      'one value': `It had to keep one value from ${time(limit)} on, but it ${kept === undefined ? 'had none' : 'changed'}.`,
+      other: `It did not become true ${since > 0 ? `between ${time(since)} and ${time(since + limit)}` : `within ${time(limit)} of the start`}.`,
+    }
+    run.violate(name, text[mode === 'for ever' || mode === 'one value' ? mode : 'other'])
+  }
+}

@@ -1,0 +1,240 @@
+/** Judges a run: each state and step as in the checker, and the conditions of the options. */
+
+import type { Span } from '../../../common/wire/simulation/spans.js'
+import { isImplied, type KnownProperty, propertiesOf, propertyOf } from '../../../engine/properties/index.js'
+import { ActionKind, actionOf, type Failure, isAboutMessage, kindsWith } from '../../../engine/semantics/index.js'
+import { failureIn } from '../../../engine/traces/index.js'
+import type { Happening } from '../record/eventLog.js'
+import { toMillis } from '../run/time.js'
+import type { World } from '../run/world.js'
+import type { Setting } from '../setting.js'
+
+/** Sentinel network vector that means "the messages currently in flight"; see `RunViews`. */
+const currentMessages = new Int32Array(0)
+const none: number[] = []
+
+/** The part of `Run` that judging uses. */
+interface JudgedWorld extends World {
+  readonly violations: readonly { readonly property: string }[]
+  violate(property: string, text: string): void
+  /** Ends the run if all properties are decided. */
+  settle(): void
+}
+
+export class Judging {
+  /** Time at which each `reachable` property was first satisfied, in microseconds. */
+  readonly reached = new Map<string, number>()
+  /** The conditions of `Setting.eventually` that have been true. */
+  readonly #cameTrue = new Set<number>()
+  /** Names of the `eventually` properties without a deadline that have come true. */
+  readonly fulfilled = new Set<string>()
+  /** Periods in which the condition `available` did not hold. */
+  readonly gaps: Span[] = []
+  /** Each node's most recent failure, if any. */
+  readonly failures: (Failure | undefined)[] = []
+  /** True if a local state has changed since the last judgement. */
+  hasMoved = false
+  readonly #judges: boolean
+  readonly #hasConditions: boolean
+  readonly #previous: Int32Array
+  readonly #triggers: ((condition: number, holds: boolean) => void)[] = []
+  #configuration = -1
+  #unavailableSince: number | undefined
+
+  constructor(readonly run: JudgedWorld) {
+    const { memory, state } = run
+    this.#previous = new Int32Array(state.length)
+    this.#judges = Object.keys(memory.protocol.properties).length > 0
+    this.#hasConditions = memory.conditions.length > 0
+  }
+
+  /** Adds a function that is called with the value of each condition of the timeline, whenever a state is judged. */
+  watch(trigger: (condition: number, holds: boolean) => void): void {
+    this.#triggers.push(trigger)
+  }
+
+  /** Judges the initial state. @param isAfterPrefix then the abstract machine of a refinement may be in any state */
+  begin(isAfterPrefix = false): void {
+    const { state, memory } = this.run
+    this.#previous.set(state)
+    this.#judgeImplied()
+    if (!this.#judges) return
+    this.#configuration = memory.configurations.intern(state)
+    memory.views.taken = none
+    memory.views.put = none
+    const start = { configuration: this.#configuration, locals: state, network: currentMessages }
+    if (this.run.isInPrefix) return
+    if (!isAfterPrefix) for (const name of memory.judge.initial(start)) this.#decided(name)
+    for (const name of memory.judge.state(this.#configuration, state, currentMessages)) this.#decided(name)
+  }
+
+  /**
+   * Judges the state, and the step that led to it. `kind`, `a` and `b` are as in `SuccessorSink`, but inputs have their
+   * ids in the step cache.
+   *
+   * @param chooses has the step made choices? Then the same action may lead to another state next time.
+   */
+  judge(kind: number, a: number, b: number, chooses = false): void {
+    const { memory, state, isInPrefix } = this.run
+    if (this.#judges) {
+      const { judge, views } = memory
+      const before = this.#configuration
+      const configuration = this.hasMoved ? memory.configurations.intern(state) : before
+      this.#configuration = configuration
+      if (judge.judgesSteps && isJudgedStep(kind) && !isInPrefix) {
+        // Distinct actions have distinct codes; the operands stay far below 2^40.
+        const action = (isAboutMessage(kind) ? a : b * memory.model.nodes.length + a) * 32 + kind
+        // A step with choices must not be cached, so add 2^32: `Judge` does not cache codes that large.
+        const code = chooses ? action + 2 ** 32 : action
+        if (!judge.knowsStep(before, code)) this.#step(before, code, { kind, a, b })
+      }
+      views.taken = none
+      views.put = none
+      if (!judge.knowsState(configuration) && !isInPrefix) {
+        for (const name of judge.state(configuration, state, currentMessages)) this.#decided(name)
+      }
+      if (this.hasMoved) this.#previous.set(state)
+    }
+    this.#judgeImplied()
+    this.judgeConditions()
+    this.hasMoved = false
+  }
+
+  /** Evaluates the conditions in the current state. */
+  judgeConditions(): void {
+    if (!this.#hasConditions) return
+    const { run } = this
+    const { memory, setting, state } = run
+    const configuration = this.#judges ? this.#configuration : memory.configurations.intern(state)
+    const valueIn = (condition: number) => memory.conditions[condition].at(configuration, state, currentMessages)
+    const holds = (condition: number) => Boolean(valueIn(condition))
+    setting.deadlines.judge(run, valueIn)
+    if (this.fulfilled.size < setting.eventually.size) {
+      for (const [name, conditions] of setting.eventually) {
+        for (const condition of conditions) if (holds(condition)) this.#cameTrue.add(condition)
+        if (conditions.every((condition) => this.#cameTrue.has(condition))) this.fulfilled.add(name)
+      }
+      run.settle()
+    }
+    for (const condition of setting.triggers.values()) {
+      const is = holds(condition)
+      for (const trigger of this.#triggers) trigger(condition, is)
+    }
+    if (setting.available === undefined) return
+    if (!holds(setting.available)) this.#unavailableSince ??= run.now
+    else this.endGap()
+  }
+
+  /** Judges the final state of a run in which nothing can happen any more. */
+  stuck(): void {
+    if (!this.#judges) return
+    for (const name of this.run.memory.judge.stuck(this.#configuration, this.run.state, currentMessages)) {
+      this.run.violate(name, 'The run ended in a deadlock.')
+    }
+  }
+
+  /** Ends a period of unavailability: the system is available again, or the run is over. */
+  endGap(): void {
+    const { now } = this.run
+    if (this.#unavailableSince !== undefined && now > this.#unavailableSince) {
+      this.gaps.push({ from: toMillis(this.#unavailableSince), to: toMillis(now) })
+    }
+    this.#unavailableSince = undefined
+  }
+
+  /** Switches to a renewed step cache, in which local states have new ids. */
+  renew(): void {
+    const { memory, state, violations } = this.run
+    memory.judge.decide([...this.reached.keys(), ...violations.map(({ property }) => property)])
+    this.#previous.set(state)
+    if (this.#judges) this.#configuration = memory.configurations.intern(state)
+  }
+
+  #step(before: number, code: number, coded: { kind: number; a: number; b: number }): void {
+    const { memory, state } = this.run
+    const was = { configuration: before, locals: this.#previous, network: memory.views.before }
+    const is = { configuration: this.#configuration, locals: state, network: currentMessages }
+    const action =
+      coded.kind === ActionKind.input
+        ? ({ type: 'input', node: memory.model.nodes[coded.a].id, event: memory.inputs[coded.b] } as const)
+        : actionOf(memory.model, coded, this.#previous[coded.a])
+    for (const name of memory.judge.step(was, is, code, action)) this.#decided(name)
+  }
+
+  /** Judges the implicit property "no unhandled error", if a step has failed. */
+  #judgeImplied(): void {
+    if (this.failures.length === 0 || this.run.isInPrefix) return
+    const { setting, memory, state, violations } = this.run
+    for (const [name, property] of propertiesOf(setting.protocol)) {
+      if (property.kind !== 'noUnhandledError' || !isImplied(property)) continue
+      if (violations.some((each) => each.property === name)) continue
+      if (!property.predicate(memory.views.of(state, currentMessages) as never)) this.#decided(name)
+    }
+  }
+
+  #decided(name: string): void {
+    const property = propertyOf(this.run.setting.protocol, name)
+    if (property?.isGoal) {
+      this.reached.set(name, this.run.now)
+      this.run.settle()
+    } else this.run.violate(name, property?.kind === 'noUnhandledError' ? this.#failureText(name) : textOf(property!))
+  }
+
+  #failureText(name: string): string {
+    const { setting, memory, state } = this.run
+    const model = { protocol: setting.protocol, nodes: memory.model.nodes }
+    return failureIn(model, name, memory.views.of(state, currentMessages), (node) => this.failures[node])!.text
+  }
+}
+
+function textOf({ decidedBy, judges, decisive }: KnownProperty): string {
+  if (decidedBy !== 'step') return `It became ${decisive}.`
+  return judges ? 'A step violated it.' : 'The abstract machine does not allow one of the steps.'
+}
+
+/** Kinds of actions that `step` properties see in a simulation. */
+const isJudgedStep = kindsWith(({ subject }) => ['message', 'timer', 'input', 'node'].includes(subject))
+
+// Decisions of a run: its violations, and the properties that are still open.
+
+/** A property that was violated. */
+export interface Violation {
+  readonly property: string
+  /** Virtual time of the violation, in microseconds. */
+  readonly at: number
+  readonly text: string
+  /** Everything that happened up to the violation; `undefined` if the run is not recorded. */
+  readonly actions: readonly Happening[] | undefined
+}
+
+/** The part of `Run` needed to tell which properties are decided. */
+interface JudgedRun {
+  readonly now: number
+  /** Did the run complete before its duration was up, because nothing more could happen? */
+  readonly isFinished: boolean
+  readonly setting: Setting
+  readonly judging: Judging
+  readonly violations: readonly Violation[]
+  /** The simulation's option `stop`, which controls whether a violation ends the run. */
+  readonly stop: boolean | undefined
+}
+
+/** Properties and deadlines that a run has not decided. */
+export function undecidedIn({ now, isFinished, setting, judging, violations }: JudgedRun): string[] {
+  const isWhole = isFinished || now >= setting.duration
+  return setting.claims.filter((name) => {
+    if (judging.reached.has(name) || judging.fulfilled.has(name)) return false
+    if (violations.some(({ property }) => property === name)) return false
+    return !isWhole || setting.unbounded.has(name) || setting.eventually.has(name)
+  })
+}
+
+/** Are all properties decided, so that the run can stop? */
+export function isDecided(run: JudgedRun): boolean {
+  const { setting, violations, stop } = run
+  if (violations.length === 0 || stop === false) return false
+  const { expect = {} } = setting.options
+  const isExpected = ({ property }: Violation) => (expect as Record<string, unknown>)[property] === 'violated'
+  if (stop ? !violations.every(isExpected) : violations.some(isExpected)) return stop === true
+  return undecidedIn(run).every((name) => setting.unbounded.has(name))
+}

@@ -1,0 +1,67 @@
+/**
+ * A closer look at the run that a report shows: samples of the time in which something happens, and the steps of a short
+ * run. Only the end of a run tells whether it needs them, so it is repeated.
+ */
+
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { walked } from '../../../common/wire/exploring/exploring.js'
+import type { RunRecord } from '../../../common/wire/simulation/simulation.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
+import { needsClocks } from '../../../engine/confinement/index.js'
+import type { Run, RunData } from '../run/run.js'
+import { toMicros } from '../run/time.js'
+import type { Setting } from '../setting.js'
+import { scheduleOf } from '../shrinking/schedule.js'
+import { shownRun } from '../shrinking/shownRun.js'
+import type { FineSampling } from './measuring.js'
+
+/** With more events, plots say more than a diagram. */
+const maxDrawnEvents = 50
+/** A run whose events span fewer samples is sampled more finely. */
+const minSamples = 20
+const maxFineSamples = 200
+/** Fine samples go on for a while after the last event, as the plots do. */
+const spanFactor = 1.5
+
+/** What a repetition of a run has to collect; `undefined` if it would add nothing. */
+export function closeUpOf(setting: Setting, record: RunRecord): RunData | undefined {
+  const { events, violations } = record
+  const isDrawn = (setting.options.runs ?? 1) === 1 && violations.length === 0 && events > 0 && events <= maxDrawnEvents
+  const fine = fineSamplingOf(setting, record)
+  return isDrawn || fine ? { ...(isDrawn && { recorded: [] }), ...(fine && { fine }) } : undefined
+}
+
+function fineSamplingOf({ options, sample }: Setting, { lastEventAt = 0, times }: RunRecord): FineSampling | undefined {
+  const active = toMicros(lastEventAt)
+  if (options.sample !== undefined || times.length < 2 * minSamples) return undefined
+  if (active === 0 || active >= minSamples * sample) return undefined
+  const until = spanFactor * active
+  return { every: roundedUp(until / maxFineSamples), until }
+}
+
+/** The first of 1, 2, 5, 10, 20, ... that is not less than a number. */
+function roundedUp(least: number): number {
+  for (let power = 1; ; power *= 10) {
+    const round = [power, 2 * power, 5 * power].find((each) => each >= least)
+    if (round) return round
+  }
+}
+
+/** All steps of a recorded run; `undefined` if they cannot be replayed without time. Yields often. */
+export function* traceOfRun(run: Run): Generator<undefined, Trace | undefined> {
+  const actions = run.log.recorded
+  if (!actions || run.memory.model.localStates.readsClocks) return undefined
+  try {
+    const schedule = scheduleOf(run, walked, actions)
+    const taken = schedule.taken(actions)
+    const steps = actions.filter(({ type }) => type !== 'world' && type !== 'partition')
+    if (taken.actions.length < steps.length) return undefined
+    const text = 'One simulated run. Other seeds may give other runs.'
+    const trace = yield* shownRun(schedule, actions, taken, text)
+    return trace && { ...trace, purpose: 'witness' }
+  } catch (error) {
+    // What only the checker refuses must not end a simulation that has succeeded.
+    if (needsClocks(error) || error instanceof ProtocolError) return undefined
+    throw error
+  }
+}

@@ -1,0 +1,239 @@
+/**
+ * Keeps the latest events of a run in a ring buffer, which is cheap enough to be always on. A *scene*
+ * (an excerpt for playback) can be cut from it at any time.
+ */
+
+import { Packing } from '../../../common/wire/simulation/parts.js'
+import type { Scene } from '../../../common/wire/simulation/scene.js'
+import type { FaultBand } from '../../../common/wire/simulation/spans.js'
+import { areEqual } from '../../../engine/interning/index.js'
+import { lanesOf, Pictures } from '../../../engine/traces/index.js'
+import type { Meter } from '../metrics/meter.js'
+import type { Flights } from '../run/flights.js'
+import { RunViews, type StepCache } from '../run/memory.js'
+import { toMillis } from '../run/time.js'
+import type { World } from '../run/world.js'
+
+/** Number of states kept. It exceeds the messages in a scene, because timers and inputs also change the state. */
+const maxPastStates = 2048
+/** Limit on the drawn elements (cells, items, arrows) in all pictures of one playback excerpt. */
+const maxParts = 50_000
+
+interface PastState {
+  /** Number of events before the state. */
+  readonly events: number
+  /** Time of the event that led to the state, in microseconds. */
+  readonly since: number
+  readonly memory: StepCache
+  readonly locals: Int32Array
+  readonly messages: number[]
+  readonly clocks: readonly number[]
+}
+
+/**
+ * The latest states of a run, for the protocol's `picture`. Most of them are never shown, so a state is drawn only when
+ * a scene with it is kept.
+ */
+class PastStates {
+  /** A ring buffer. */
+  readonly #states: PastState[] = []
+  #count = 0
+
+  constructor(readonly run: FilmedWorld) {}
+
+  /** Keeps the current state. Of several states at the same time, only the last one is kept. */
+  add(): void {
+    const { now, memory, state, log } = this.run
+    const last = this.#states[(this.#count - 1) % maxPastStates]
+    if (last?.events === log.count) return
+    if (last?.since !== now) this.#count++
+    const { flights } = memory.views
+    this.#states[(this.#count - 1) % maxPastStates] = {
+      events: log.count,
+      since: now,
+      memory,
+      locals: state.slice(),
+      messages: flights!.messages,
+      clocks: memory.model.nodes.map((_, node) => memory.model.localStates.timeOf(state[node]) as number),
+    }
+  }
+
+  /**
+   * Adds the pictures to a scene that ends now. If not all of its states are kept, or if the pictures would be too
+   * large, the scene begins later.
+   */
+  drawnFor(scene: Scene): Scene {
+    this.add()
+    const packing = new Packing()
+    const shown: [since: number, picture: number][] = []
+    let views: RunViews | undefined
+    let drawn: PastState | undefined
+    for (let number = this.#count - 1; number >= Math.max(0, this.#count - maxPastStates); number--) {
+      const state = this.#states[number % maxPastStates]
+      const { since, memory, locals, messages, clocks } = state
+      // Redraw only if needed: a picture that read no messages or clocks is unchanged while the local states are.
+      if (drawn?.memory !== memory || views?.networkRead || !areEqual(drawn.locals, locals)) {
+        if (drawn?.memory !== memory) views = new RunViews(memory.model)
+        drawn = state
+        views!.forget()
+        views!.flights = { messages }
+        views!.clocks = clocks
+        const { picture } = new Pictures(this.run.setting.protocol).next(views!, { locals, network: nothing })
+        const index = packing.add(picture)
+        if (shown.at(-1)?.[1] !== index) shown.push([0, index])
+      }
+      shown.at(-1)![0] = toMillis(since)
+      if (toMillis(since) <= scene.from || packing.parts.length > maxParts) break
+    }
+    shown.reverse()
+    const from = Math.max(scene.from, shown[0][0])
+    return { ...scene, from, pictures: { parts: packing.parts, shown } }
+  }
+}
+
+const nothing = new Int32Array(0)
+
+/** Number of events in the buffer; a power of 2. */
+const capacity = 1024
+const mask = capacity - 1
+/** Events are recorded for playback only up to this many nodes. */
+const maxWatched = 48
+/** Fraction of a playback excerpt that comes after the moment of interest. */
+const shareAfterMoment = 0.6
+
+/** A message in flight, as ids. */
+export interface UnderWay {
+  readonly type: number
+  readonly from: number
+  readonly to: number
+  readonly since: number
+}
+
+/** The end of a message, with an index in `fates`, or a node's change of state. Times are in microseconds. */
+type FilmedEvent =
+  | (UnderWay & { readonly at: number; readonly fate: number })
+  | { readonly at: number; readonly node: number; readonly was: number; readonly state: number }
+
+/** The part of `Run` that {@link Film}, the recorder of recent events, uses. */
+interface FilmedWorld extends World {
+  readonly log: { readonly count: number }
+  readonly meter: Meter | undefined
+  readonly traffic: { readonly flights: Flights; readonly underWay: readonly UnderWay[] }
+  readonly faults: { readonly current: readonly FaultBand[] }
+}
+
+/**
+ * Creates the recorder of a run's recent events; `undefined` if none is wanted or there are too many nodes.
+ * @param keeps whether playback excerpts (scenes) are kept
+ */
+export function filmOf(run: FilmedWorld, keeps: boolean): Film | undefined {
+  const isWanted = run.meter?.chosen.has('scenes') && run.memory.model.nodes.length <= maxWatched
+  return isWanted ? new Film(run, keeps) : undefined
+}
+
+export class Film {
+  readonly scenes: Scene[] = []
+  /** States for the protocol's picture; `undefined` if it draws none, or if no scenes are kept. */
+  readonly past: PastStates | undefined
+  /** The ring buffer. */
+  readonly #events: FilmedEvent[] = []
+  #count = 0
+  /** Event count at which the next playback excerpt is saved, and its title. */
+  #due = capacity
+  #about = 'the beginning'
+  /** True once the last playback excerpt has been saved. */
+  #isOver: boolean
+  readonly #places: Int32Array
+
+  constructor(
+    readonly run: FilmedWorld,
+    keeps: boolean,
+  ) {
+    if (keeps && run.setting.protocol.picture) this.past = new PastStates(run)
+    this.#places = new Int32Array(run.memory.model.nodes.length)
+    this.#isOver = !keeps
+    if (!keeps) this.#due = Number.POSITIVE_INFINITY
+  }
+
+  /**
+   * Records that a message was delivered or lost.
+   * @param fate index in `fates`
+   * @param slot of the message in `flights`
+   */
+  message(fate: number, type: number, from: number, to: number, slot: number): void {
+    this.#add({ at: this.run.now, fate, type, from, to, since: this.run.traffic.flights.since[slot] })
+  }
+
+  /** Records that a node has entered another state. */
+  moved(node: number, state: number): void {
+    const was = this.#places[node]
+    if (was === state) return
+    this.#places[node] = state
+    this.#add({ at: this.run.now, node, was, state })
+  }
+
+  #add(event: FilmedEvent): void {
+    this.#events[this.#count & mask] = event
+    if (++this.#count >= this.#due) this.#keep()
+  }
+
+  /** Schedules a playback excerpt around the current moment. Each title is used only once. */
+  around(title: string): void {
+    if (this.#isOver || this.#about === title || this.scenes.some((scene) => scene.title === title)) return
+    // A scene that is already scheduled is cut short here.
+    if (this.#due < Number.POSITIVE_INFINITY && this.#count > 0) this.#keep()
+    this.#about = title
+    this.#due = this.#count + Math.round(capacity * shareAfterMoment)
+  }
+
+  /** Saves a final playback excerpt, which ends at the current moment. */
+  upTo(title: string): void {
+    if (this.#isOver) return
+    this.#isOver = true
+    if (this.#due < Number.POSITIVE_INFINITY) this.#keep()
+    const last = this.scenes.at(-1)
+    // In a short run, the last scene may already reach this moment.
+    if (last && last.to >= toMillis(this.run.now)) return
+    this.#keep(title)
+  }
+
+  /** Builds a playback excerpt from the latest events. @param most maximum number of events */
+  cut(title: string, most: number): Scene {
+    const { now, memory, meter, traffic, faults, setting } = this.run
+    const first = Math.max(0, this.#count - Math.min(most, capacity))
+    const start = [...this.#places]
+    const changes: [number, number, number][] = []
+    const messages: [number, number, number, number, number, number][] = []
+    for (let number = this.#count - 1; number >= first; number--) {
+      const event = this.#events[number & mask]
+      if ('node' in event) {
+        changes.push([toMillis(event.at), event.node, event.state])
+        start[event.node] = event.was
+      } else {
+        messages.push([event.type, event.from, event.to, toMillis(event.since), toMillis(event.at), event.fate])
+      }
+    }
+    const from = first === 0 ? 0 : toMillis(this.#events[first & mask].at)
+    const to = toMillis(now)
+    const still = traffic.underWay.map(
+      ({ type, from, to: receiver, since }) => [type, from, receiver, toMillis(since), to, 2] as const,
+    )
+    return {
+      ...{ title, from, to },
+      states: [...meter!.stateNames],
+      stateOrder: lanesOf(setting.protocol).stateOrder,
+      types: [...memory.types.keys()],
+      start,
+      nodes: memory.model.nodes.map(({ id }) => id),
+      changes: changes.reverse(),
+      messages: [...messages.reverse(), ...still.slice(0, most)],
+      faults: faults.current.filter((band) => band.from <= to && band.to >= from).slice(0, most),
+    }
+  }
+
+  #keep(title = this.#about): void {
+    this.#due = Number.POSITIVE_INFINITY
+    const scene = this.cut(title, capacity)
+    this.scenes.push(this.past?.drawnFor(scene) ?? scene)
+  }
+}

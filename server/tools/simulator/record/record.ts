@@ -1,0 +1,106 @@
+/** Turns a run into its summary and its full record. */
+
+import { sumOf } from '../../../common/wire/collections.js'
+import type { RecordedFault, RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import { undecidedIn } from '../judging/judging.js'
+import { HdrHistogram } from '../metrics/histogram.js'
+import { bounded, Numbers } from '../metrics/series.js'
+import type { Run } from '../run/run.js'
+import { toMillis } from '../run/time.js'
+
+/** The final value of each metric of a run; empty if nothing is measured. */
+export function numbersOf(run: Run): Numbers {
+  const { meter, now, judging } = run
+  if (!meter) return new Numbers()
+  const all = meter.numbers(now)
+  addUnavailability(run, all)
+  for (const [name, at] of judging.reached) all.add(['time to <property>', name], toMillis(at))
+  return all
+}
+
+/** Summary of a run. @param numbers result of {@link numbersOf} */
+export function summaryOf(run: Run, { all }: Numbers): RunSummary {
+  const { seed, log, now } = run
+  const open = undecidedIn(run)
+  return {
+    seed,
+    hash: log.hash,
+    ended: run.ended ?? 'cancelled',
+    time: toMillis(now),
+    events: log.count,
+    violations: run.violations.map(({ property, at, text }) => ({ property, at: toMillis(at), text })),
+    reached: Object.fromEntries([...run.judging.reached].map(([name, at]) => [name, toMillis(at)])),
+    ...(open.length > 0 && { open }),
+    metrics: all,
+  }
+}
+
+/** Adds the total time in which the system was unavailable, and the longest period. */
+function addUnavailability({ unavailable, meter, setting }: Run, all: Numbers): void {
+  if (setting.available === undefined && !meter?.chosen.has('operations')) return
+  const lengths = unavailable.map(({ from, to }) => to - from)
+  const total = sumOf(lengths, (length) => length)
+  all.add('unavailable', total)
+  all.add('longest unavailable', Math.max(0, ...lengths))
+}
+
+/** Full record of a run. */
+export function recordOf(run: Run): RunRecord {
+  const { meter } = run
+  const heat = meter?.heat
+  return {
+    ...summaryOf(run, numbersOf(run)),
+    lastEventAt: toMillis(run.log.lastTime),
+    ...bounded({ times: meter?.series.times ?? [], series: meter?.series.all ?? [] }),
+    histograms: meter?.histograms.map((histogram) => histogram.toJSON()) ?? [],
+    faults: run.faults.bands,
+    states: meter?.stays?.spans ?? [],
+    ...(heat && { heat }),
+    ...(meter?.links && { links: meter.links.toJSON() }),
+    scenes: run.film?.scenes ?? [],
+    unavailable: run.unavailable,
+    timeline: run.timeline as readonly RecordedFault[],
+  }
+}
+
+/** Metrics whose distribution over the runs is reported, besides `time to <property>`. */
+const overRuns = ['unavailable', 'longest unavailable'] as const
+
+/** Histograms of several runs, merged by name. */
+export class Merged {
+  readonly #all = new Map<string, HdrHistogram>()
+  /** Distributions over the runs. */
+  readonly #overRuns: readonly HdrHistogram[]
+  readonly #arrivals: readonly HdrHistogram[]
+  #runs = 0
+
+  /** @param goals names of `reachable` properties. The time to each of them is reported, even if no run reached it */
+  constructor(goals: readonly string[]) {
+    this.#overRuns = overRuns.map((metric) => new HdrHistogram(metric))
+    this.#arrivals = goals.map((property) => new HdrHistogram(['time to <property>', property]))
+  }
+
+  add(histograms: readonly HdrHistogram[]): void {
+    for (const histogram of histograms) {
+      const known = this.#all.get(histogram.name)
+      if (known) known.merge(histogram)
+      else this.#all.set(histogram.name, histogram.copy())
+    }
+  }
+
+  /** Adds the metrics that are reported as a distribution over the runs. */
+  addRun({ metrics }: RunSummary): void {
+    this.#runs++
+    for (const histogram of [...this.#overRuns, ...this.#arrivals]) {
+      const value = metrics[histogram.name]
+      if (value !== undefined) histogram.add(value)
+    }
+  }
+
+  get all(): readonly HdrHistogram[] {
+    const all = [...this.#all.values()]
+    if (this.#runs < 2) return all
+    for (const arrival of this.#arrivals) arrival.never = this.#runs - arrival.count
+    return [...all, ...this.#overRuns.filter(({ count }) => count > 0), ...this.#arrivals]
+  }
+}

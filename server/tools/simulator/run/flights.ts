@@ -1,0 +1,102 @@
+/** Messages in flight and inputs that wait at a node, in slots that are reused. */
+
+import { getOrMake } from '../../../common/wire/collections.js'
+
+/** Value of `otherCopy` for a slot without a second copy. */
+export const noCopy = -1
+
+export class Flights {
+  /** For each slot: the message's envelope id, or the bitwise complement of an input's id. */
+  readonly envelope: number[] = []
+  readonly to: number[] = []
+  /** Time at which the message was sent, or at which the input came to the node's queue. */
+  readonly since: number[] = []
+  /** Slot of the other copy of a duplicated message, while both copies are in flight; else {@link noCopy}. */
+  readonly otherCopy: number[] = []
+  /** Version of the slot. It changes when events in the queue that refer to the slot become outdated. */
+  readonly version: number[] = []
+  readonly #free: number[] = []
+  readonly #taken: boolean[] = []
+
+  /** Envelopes of the messages in flight. A duplicate is one message until one of its copies arrives. */
+  get messages(): number[] {
+    const all: number[] = []
+    for (const slot of this.slots()) {
+      if (this.envelope[slot] >= 0 && this.otherCopy[slot] < slot) all.push(this.envelope[slot])
+    }
+    return all
+  }
+
+  /** Total age of all messages currently in flight, in microseconds. */
+  messageTime(now: number): number {
+    let sum = 0
+    for (const slot of this.slots()) if (this.envelope[slot] >= 0) sum += now - this.since[slot]
+    return sum
+  }
+
+  /** @returns the slot */
+  add(envelope: number, to: number, since: number): number {
+    const slot = this.#free.pop() ?? this.version.push(0) - 1
+    this.envelope[slot] = envelope
+    this.to[slot] = to
+    this.since[slot] = since
+    this.otherCopy[slot] = noCopy
+    this.#taken[slot] = true
+    return slot
+  }
+
+  /** Frees a slot. Its content can be read until the slot is used again. */
+  remove(slot: number): void {
+    this.#taken[slot] = false
+    this.version[slot]++
+    this.#free.push(slot)
+  }
+
+  /** The slots in use. */
+  *slots(): Generator<number> {
+    for (let slot = 0; slot < this.#taken.length; slot++) if (this.#taken[slot]) yield slot
+  }
+}
+
+// The order of messages in a fifo network: only the first message of a link can be delivered, as in a check.
+
+export class Lanes {
+  /** For each link: slots of its messages, in the order of sending. */
+  readonly #byLink = new Map<number, number[]>()
+  readonly #bySlot: (number[] | undefined)[] = []
+
+  /** @param link unique id of the pair of sender and receiver */
+  add(slot: number, link: number): void {
+    const lane = getOrMake(this.#byLink, link, () => [])
+    lane.push(slot)
+    this.#bySlot[slot] = lane
+  }
+
+  /** Slots of the messages of a link, oldest first. */
+  of(link: number): readonly number[] {
+    return this.#byLink.get(link) ?? []
+  }
+
+  /** Is an earlier message of the same link still in flight? */
+  isBlocked(slot: number): boolean {
+    const lane = this.#bySlot[slot]
+    return lane !== undefined && lane[0] !== slot
+  }
+
+  /**
+   * @param mayOvertake whether a message can be delivered from the middle of the link
+   * @returns slot of the message whose turn may have come; `undefined` if there is none
+   */
+  remove(slot: number, mayOvertake = false): number | undefined {
+    const lane = this.#bySlot[slot]
+    if (!lane) return undefined
+    this.#bySlot[slot] = undefined
+    if (lane[0] === slot) {
+      lane.shift()
+      return lane[0]
+    }
+    const index = lane.lastIndexOf(slot)
+    lane.splice(index, 1)
+    return mayOvertake ? lane[index] : undefined
+  }
+}

@@ -1,0 +1,526 @@
+/** Messages and inputs on their way: from the sender over a link to the receiver's queue, and into its machine. */
+
+import { refuseUndeclaredDuplicate } from '../../../../protocols/model/roles/asyncRoles.js'
+import { clockReads } from '../../../engine/confinement/index.js'
+import type { Random } from '../../../engine/search/index.js'
+import { ActionKind, nowhere, type Step } from '../../../engine/semantics/index.js'
+import type { Choices } from '../chance/choices.js'
+import { type Sampler, samplerOf } from '../chance/sampling.js'
+import { Counter } from '../metrics/counters.js'
+import type { Meter } from '../metrics/meter.js'
+import type { EventLog } from '../record/eventLog.js'
+import type { Film, UnderWay } from '../record/film.js'
+import type { Setting } from '../setting.js'
+import { Flights, Lanes, noCopy } from './flights.js'
+import { Links, lostOnTheWay } from './links.js'
+import type { StepCache } from './memory.js'
+import { Sockets, type SocketWorld } from './sockets.js'
+import { Station } from './stations.js'
+import { toMicros } from './time.js'
+
+/** The part of `Run` that traffic uses. */
+interface ConnectedWorld extends SocketWorld {
+  readonly choices: Choices
+  readonly log: EventLog
+  readonly meter: Meter | undefined
+  readonly film: Film | undefined
+  /** For each node: a callback for when the node emits the response to an operation. */
+  readonly onAnswer: (((now: number) => void) | undefined)[]
+  /** Applies a step to its node and the network, and judges the result. */
+  apply(node: number, step: Step, kind: number, a: number, b: number): void
+  isAbsent(node: number): boolean
+  readonly presence: { obey(node: number, deliver: () => void): void }
+  /** Gives an input to a node's machine. */
+  given(node: number, input: number): boolean
+  /** Virtual time at which a node's clock reaches its next whole millisecond. */
+  nextReading(node: number): number
+}
+
+/** If connections overlap, an end takes up to this many latencies to learn of a break, so its peer may be faster. */
+const maxLatenciesToLearn = 10
+
+export class Traffic {
+  readonly flights = new Flights()
+  readonly links: Links
+  /** `undefined` if the network has no connections. */
+  readonly sockets: Sockets | undefined
+  readonly stations: readonly Station[]
+  /** Remaining loss budget for messages whose receiver is down or whose link is cut. Once it is spent, they wait. */
+  #losses: number
+  /** True if a crashed node loses its messages, whatever the budget. */
+  readonly #crashLoses: boolean
+  /** `undefined` if messages may overtake each other. */
+  readonly #lanes: Lanes | undefined
+  /** Slots of messages whose service time is over, but that wait for an earlier message on their FIFO link. */
+  readonly #handled = new Set<number>()
+  /** Nodes whose deferred messages are retried when their clocks advance. */
+  readonly #retrying = new Set<number>()
+  /** True if a message that would not change its receiver stays in flight. */
+  readonly #keeps: boolean
+  /** For each receiver: the messages that cannot be delivered yet, as slots of `Flights`. */
+  readonly #parked: Set<number>[]
+  readonly #latency: readonly Random[]
+  readonly #service: readonly Random[]
+  /** Time at which each message or input reached its node, by its slot in `Flights`. */
+  readonly #arrivedAt: number[] = []
+  /** For each queued input, by its slot in `Flights`: a condition that must still hold when the machine receives it. */
+  readonly #conditions: ((() => boolean) | undefined)[] = []
+  /** Draws the latency of messages that are sent before the network is stable. */
+  readonly #early: Sampler
+
+  constructor(readonly run: ConnectedWorld) {
+    const { setting, memory } = run
+    const { protocol, options } = setting
+    const { nodes } = memory.model
+    const isFifo = protocol.network.order === 'fifo'
+    this.links = new Links(setting)
+    this.stations = nodes.map((node) => new Station(setting.nodeOptions(node), setting.hasDeclaredQueue(node)))
+    this.#losses = lossesOf(setting)
+    this.#crashLoses = protocol.faults.crash?.losesMessages === true && options.network?.unreachable !== 'wait'
+    this.#lanes = isFifo ? new Lanes() : undefined
+    this.sockets =
+      memory.model.connections &&
+      new Sockets(run, {
+        flights: this.flights,
+        slotsOf: (from, to) => this.#lanes!.of(from * nodes.length + to),
+        notify: (notice) => this.#notify(notice),
+        discard: (slot) => this.#discard(slot),
+        replace: (slot) => this.#replace(slot),
+      })
+    this.#keeps = protocol.network.unhandled === 'keep'
+    this.#parked = nodes.map(() => new Set())
+    this.#latency = nodes.map(({ id }) => run.random(`latency ${id}`))
+    this.#service = nodes.map(({ id }) => run.random(`service ${id}`))
+    this.#early = samplerOf({ kind: 'exponential', mean: 10 * (setting.delta ?? 0) })
+  }
+
+  send(envelope: number): void {
+    const { flights, links } = this
+    const { memory, meter, now, isInPrefix } = this.run
+    if (memory.typeOf[envelope] === undefined) memory.register(envelope)
+    const { from, to } = memory.model.envelopes.all[envelope]
+    if (memory.model.envelopes.entering(envelope) === nowhere) return
+    const bytes = memory.bytesOf[envelope]
+    const random = this.#latency[from]
+    const { slowness } = this.stations[from]
+    const drawn = links.arrival(from, to, bytes, now, slowness, random)
+    const arrival = this.#bounded(drawn === lostOnTheWay && isInPrefix ? this.#plainArrival(from, to) : drawn, random)
+    const slot = flights.add(envelope, to, now)
+    const { causalities } = this.run.setting.watchers
+    causalities?.sent(slot, from)
+    meter?.messages?.sent(memory.typeOf[envelope], bytes, from, to)
+    if (this.sockets?.carries(slot)) {
+      this.#lanes!.add(slot, from * this.stations.length + to)
+      if (arrival === lostOnTheWay) this.lose(slot)
+      else this.#schedule(this.arrive, arrival, slot)
+      this.sockets.afterSending(envelope)
+      return
+    }
+    if (arrival === lostOnTheWay) {
+      this.lose(slot)
+      return
+    }
+    this.#lanes?.add(slot, from * this.stations.length + to)
+    this.#schedule(this.arrive, arrival, slot)
+    if (isInPrefix || !links.duplicates(from, to, random)) return
+    refuseUndeclaredDuplicate(this.run.setting.protocol)
+    const again = links.arrival(from, to, bytes, now, slowness, random)
+    if (again === lostOnTheWay) return
+    const otherCopy = flights.add(envelope, to, now)
+    causalities?.sent(otherCopy, from)
+    flights.otherCopy[otherCopy] = slot
+    flights.otherCopy[slot] = otherCopy
+    meter?.count(Counter.duplicated)
+    this.#lanes?.add(otherCopy, from * this.stations.length + to)
+    this.#schedule(this.arrive, again, otherCopy)
+  }
+
+  /** Sends the notice of a broken connection. It takes the latency of its link, but none of the link's faults. */
+  #notify(notice: number): void {
+    const { memory, meter, now } = this.run
+    if (memory.typeOf[notice] === undefined) memory.register(notice)
+    const { from, to } = memory.model.envelopes.all[notice]
+    const slot = this.flights.add(notice, to, now)
+    meter?.messages?.sent(memory.typeOf[notice], 0, from, to)
+    this.run.setting.watchers.causalities?.sent(slot, from)
+    this.#lanes!.add(slot, from * this.stations.length + to)
+    const latencies = this.sockets!.overlaps(slot) ? 1 + (maxLatenciesToLearn - 1) * this.#latency[from].unit() : 1
+    this.#schedule(this.arrive, now + Math.round(latencies * (this.#plainArrival(from, to) - now)), slot)
+  }
+
+  /** Marks a notice as replaced. Nothing is written to that connection any more, so half of these never arrive. */
+  #replace(slot: number): void {
+    const { memory } = this.run
+    const notice = memory.model.envelopes.replaced(this.flights.envelope[slot])
+    if (memory.typeOf[notice] === undefined) memory.register(notice)
+    this.flights.envelope[slot] = notice
+    if (this.#latency[memory.model.envelopes.all[notice].from].unit() < 0.5) this.flights.version[slot]++
+  }
+
+  #plainArrival(from: number, to: number): number {
+    return this.run.now + toMicros(samplerOf(this.links.rulesOf(from, to).latency!)(this.#latency[from]))
+  }
+
+  /** Loses a message of a broken connection, wherever it waits. This is not a step of its own. */
+  #discard(slot: number): void {
+    const to = this.flights.to[slot]
+    const { waiting, served } = this.stations[to]
+    this.#parked[to].delete(slot)
+    this.#removeLost(slot)
+    if (served.delete(slot)) this.#serveNext(to)
+    else if (waiting.includes(slot)) {
+      waiting.splice(waiting.indexOf(slot), 1)
+      this.run.meter?.queues?.changed(to, waiting.length, served.size, this.run.now)
+    }
+  }
+
+  /** Handles a message that reaches its receiver. @param slot its index in `Flights` */
+  arrive(slot: number): void {
+    const { memory, now } = this.run
+    const { from, to, order, isNotice } = memory.model.envelopes.all[this.flights.envelope[slot]]
+    const passage = this.links.passage(from, to, now)
+    if (isNotice) this.#deliver(slot)
+    else if (passage === 'lose' || this.#isLostToCrash(this.flights.envelope[slot])) this.lose(slot)
+    else if (passage === 'wait') this.#hold(slot, this.#waits())
+    else if (order) this.run.presence.obey(to, () => this.#deliver(slot))
+    else if (!this.run.isUp(to)) this.#hold(slot, this.#waitsFor(to))
+    else if (this.stations[to].takesTime && !this.#handled.has(slot) && !this.run.isInPrefix) this.#queueUp(slot)
+    else this.#deliver(slot)
+  }
+
+  /** Queues an input at a node that takes time to handle it. @param input id in the step cache */
+  give(node: number, input: number, isAllowed: (() => boolean) | undefined): void {
+    const slot = this.flights.add(~input, node, this.run.now)
+    this.#conditions[slot] = isAllowed
+    this.#queueUp(slot)
+  }
+
+  /** Called when a slot's service time ends: passes its message or input to the machine. */
+  served(slot: number): void {
+    const { flights, run } = this
+    const to = flights.to[slot]
+    const station = this.stations[to]
+    const takesPlace = !station.aside.delete(slot)
+    if (takesPlace) {
+      station.served.delete(slot)
+      if (run.meter?.warm) run.meter.queues?.stayed(to, run.now - this.#arrivedAt[slot])
+      if (!this.#keeps) this.#serveNext(to)
+    }
+    const envelope = flights.envelope[slot]
+    if (envelope >= 0) {
+      if (this.#isBlocked(slot)) this.#handled.add(slot)
+      this.#deliver(slot)
+    } else {
+      flights.remove(slot)
+      if (this.#conditions[slot]?.() ?? true) run.given(to, ~envelope)
+    }
+    // The node's new state decides which message it can handle next.
+    if (takesPlace && this.#keeps) this.#serveNext(to)
+  }
+
+  /** Counts a loss that was not drawn against the protocol's budget. */
+  spendLoss(): void {
+    this.#losses = Math.max(0, this.#losses - 1)
+  }
+
+  /** Takes a message out of the network. */
+  lose(slot: number): void {
+    if (this.sockets?.carries(slot)) {
+      this.sockets.breakAt(slot)
+      return
+    }
+    const { flights, run } = this
+    const envelope = flights.envelope[slot]
+    const otherCopy = flights.otherCopy[slot]
+    this.#removeLost(slot)
+    run.log.note(ActionKind.lose, run.now, flights.to[slot], run.memory.hashOf[envelope])
+    // If one of two copies is lost, the other one is an ordinary message, and nothing is recorded.
+    if (otherCopy !== noCopy) flights.otherCopy[otherCopy] = noCopy
+    else this.#record('lose', envelope)
+  }
+
+  #removeLost(slot: number): void {
+    const { memory, meter, film } = this.run
+    const envelope = this.flights.envelope[slot]
+    const { from, to } = memory.model.envelopes.all[envelope]
+    this.#remove(slot)
+    meter?.deliveries?.lost(slot, memory.typeOf[envelope])
+    film?.message(1, memory.typeOf[envelope], from, to, slot)
+  }
+
+  /** Clears the queue of a node that has crashed or left. Its messages wait or are lost; its inputs are dropped. */
+  crashed(node: number): void {
+    const station = this.stations[node]
+    for (const slot of [...station.served, ...station.aside, ...station.waiting]) {
+      if (this.flights.envelope[slot] < 0) this.flights.remove(slot)
+      else if (this.#crashLoses && !this.run.isAbsent(node)) {
+        // The message arrives again when the node is down, so that its loss follows the crash, as in a check.
+        this.flights.version[slot]++
+        this.#schedule(this.arrive, this.run.now, slot)
+      } else if (this.#waitsFor(node)) {
+        // Invalidate the scheduled end of service: the message is served from the beginning after the restart.
+        this.flights.version[slot]++
+        this.#park(slot)
+      } else this.lose(slot)
+    }
+    for (const slot of this.#parked[node]) this.#handled.delete(slot)
+    station.served.clear()
+    station.aside.clear()
+    station.waiting.length = 0
+    this.run.meter?.queues?.changed(node, 0, 0, this.run.now)
+  }
+
+  /** Retries deferred messages, because the node may handle them in its new state. */
+  moved(node: number): void {
+    if (this.#keeps) this.release(node)
+  }
+
+  /** Retries the arrival of all messages that are parked for a node. */
+  release(node: number): void {
+    const parked = this.#parked[node]
+    if (parked.size === 0) return
+    for (const slot of parked) this.#schedule(this.arrive, this.run.now, slot)
+    parked.clear()
+  }
+
+  releaseAll(): void {
+    for (let node = 0; node < this.stations.length; node++) this.release(node)
+  }
+
+  /** Translates the ids of messages and inputs into those of a renewed step cache. */
+  renew(old: StepCache, fresh: StepCache): void {
+    const { flights } = this
+    for (const slot of flights.slots()) {
+      const envelope = flights.envelope[slot]
+      if (envelope < 0) {
+        flights.envelope[slot] = ~fresh.input(old.inputs[~envelope])
+        continue
+      }
+      const { from, to, sent } = old.model.envelopes.all[envelope]
+      const number = fresh.model.envelopes.intern(from, to, sent)
+      flights.envelope[slot] = number
+      if (fresh.typeOf[number] === undefined) fresh.register(number)
+    }
+  }
+
+  /** Schedules the arrival of a message, or the end of its service time. Nothing happens if its slot is outdated. */
+  #schedule(handle: (slot: number) => void, time: number, slot: number): void {
+    const version = this.flights.version[slot]
+    this.run.later(time, () => {
+      if (this.flights.version[slot] === version) handle.call(this, slot)
+    })
+  }
+
+  /** Before stabilisation a message may take any time, but it arrives at most delta after stabilisation. */
+  #bounded(arrival: number, random: Random): number {
+    const { now, setting } = this.run
+    if (arrival === lostOnTheWay || now >= setting.stable) return arrival
+    const bound = setting.stable + toMicros((setting.delta as number) * random.unit())
+    return Math.min(bound, Math.max(arrival, now + toMicros(this.#early(random))))
+  }
+
+  #queueUp(slot: number): void {
+    const { flights, run } = this
+    const to = flights.to[slot]
+    const station = this.stations[to]
+    if (this.#isOfNoUse(slot)) {
+      this.#park(slot)
+      return
+    }
+    const type = this.#typeOf(slot)
+    if (station.isBeside(type, flights.envelope[slot] < 0)) {
+      station.aside.add(slot)
+      this.#schedule(this.served, run.now + station.serviceTime(type, this.#service[to]), slot)
+      return
+    }
+    this.#arrivedAt[slot] = run.now
+    if (station.served.size < station.concurrency && station.waiting.length === 0) this.#serve(slot, station)
+    else if (station.waiting.length < station.capacity) station.waiting.push(slot)
+    else {
+      const oldest = station.shedsOldest ? station.waiting.shift() : undefined
+      if (oldest !== undefined) station.waiting.push(slot)
+      this.#turnAway(oldest ?? slot)
+    }
+    run.meter?.queues?.changed(to, station.waiting.length, station.served.size, run.now)
+  }
+
+  #turnAway(slot: number): void {
+    const { flights, run } = this
+    const to = flights.to[slot]
+    const envelope = flights.envelope[slot]
+    run.meter?.count(Counter.turnedAway)
+    run.meter?.queues?.turnedAway(to)
+    if (envelope < 0) {
+      flights.remove(slot)
+      run.onAnswer[to]?.(run.now)
+      return
+    }
+    this.lose(slot)
+    const { refuse } = this.stations[to]
+    if (refuse === undefined) return
+    const { nodes, envelopes } = run.memory.model
+    const event = { type: refuse, from: nodes[envelopes.all[envelope].from].id }
+    run.later(run.now, () => {
+      if (run.isUp(to)) run.given(to, run.memory.input(event))
+    })
+  }
+
+  /** Serves the first queued message or input that the node can handle. */
+  #serveNext(node: number): void {
+    const station = this.stations[node]
+    let next = station.waiting.shift()
+    while (next !== undefined && this.#isOfNoUse(next)) {
+      this.#park(next)
+      next = station.waiting.shift()
+    }
+    if (next !== undefined) this.#serve(next, station)
+    this.run.meter?.queues?.changed(node, station.waiting.length, station.served.size, this.run.now)
+  }
+
+  #serve(slot: number, station: Station): void {
+    const { flights, run } = this
+    const to = flights.to[slot]
+    station.served.add(slot)
+    if (run.meter?.warm) run.meter.queues?.waited(to, run.now - this.#arrivedAt[slot])
+    this.#schedule(this.served, run.now + station.serviceTime(this.#typeOf(slot), this.#service[to]), slot)
+  }
+
+  /** Is this a message that would not change its node, and therefore stays in flight? */
+  #isOfNoUse(slot: number): boolean {
+    const envelope = this.flights.envelope[slot]
+    if (!this.#keeps || envelope < 0) return false
+    return this.#stepOn(slot).silent
+  }
+
+  /**
+   * The receiver's step on a message. If it read its clock and deferred the message, retries when the clock advances.
+   */
+  #stepOn(slot: number): Step {
+    const { flights, run } = this
+    const to = flights.to[slot]
+    const reads = clockReads()
+    const step = run.choices.drawn(to, run.memory.model.localStates.onMessage(run.state[to], flights.envelope[slot]))
+    if (this.#keeps && step.silent && clockReads() !== reads && !this.#retrying.has(to)) {
+      this.#retrying.add(to)
+      run.later(run.nextReading(to), () => {
+        this.#retrying.delete(to)
+        this.release(to)
+      })
+    }
+    return step
+  }
+
+  #typeOf(slot: number): string {
+    const envelope = this.flights.envelope[slot]
+    const { inputs, model } = this.run.memory
+    return (envelope < 0 ? inputs[~envelope] : model.envelopes.all[envelope].sent).type
+  }
+
+  #isBlocked(slot: number): boolean {
+    return Boolean(this.#lanes?.isBlocked(slot)) && !this.sockets?.mayOvertake(slot)
+  }
+
+  #deliver(slot: number): void {
+    const { flights, run } = this
+    const { memory, meter, log } = run
+    const envelope = flights.envelope[slot]
+    const to = flights.to[slot]
+    if (this.#isBlocked(slot)) {
+      this.#park(slot)
+      return
+    }
+    const step = this.#stepOn(slot)
+    if (step.silent && this.#keeps) {
+      this.#handled.delete(slot)
+      this.#park(slot)
+      return
+    }
+    const otherCopy = flights.otherCopy[slot]
+    const kind = otherCopy === noCopy ? ActionKind.deliver : ActionKind.duplicate
+    if (otherCopy !== noCopy) flights.otherCopy[otherCopy] = noCopy
+    const noticesAhead = this.sockets?.beforeDelivery(slot)
+    this.#remove(slot)
+    if (meter) {
+      meter.deliveries?.delivered(!step.isIgnored, slot)
+      if (meter.transit && meter.warm) meter.transit.add((run.now - flights.since[slot]) / 1000)
+    }
+    run.setting.watchers.causalities?.received(slot, to)
+    run.film?.message(0, memory.typeOf[envelope], memory.model.envelopes.all[envelope].from, to, slot)
+    log.note(kind, run.now, to, memory.hashOf[envelope])
+    this.#record(kind === ActionKind.deliver ? 'deliver' : 'duplicate', envelope, noticesAhead)
+    if (memory.judge.judgesSteps && otherCopy === noCopy) memory.views.taken = [...memory.views.taken, envelope]
+    run.apply(to, step, kind, envelope, 0)
+  }
+
+  /** Removes a message from the network, and retries the next one on its FIFO link if that was blocked behind it. */
+  #remove(slot: number): void {
+    this.flights.remove(slot)
+    if (!this.#lanes) return
+    this.#handled.delete(slot)
+    const next = this.#lanes.remove(slot, this.flights.envelope[slot] >= 0 && this.sockets?.overlaps(slot))
+    if (next === undefined || !this.#parked[this.flights.to[next]].delete(next)) return
+    this.#schedule(this.arrive, this.run.now, next)
+  }
+
+  #record(type: 'deliver' | 'duplicate' | 'lose', envelope: number, noticesAhead = 0): void {
+    const { log, memory, now } = this.run
+    if (!log.recorded) return
+    const { from, to, sent } = memory.model.envelopes.all[envelope]
+    const byCrash = type === 'lose' && this.#isLostToCrash(envelope)
+    log.recorded.push({
+      at: now,
+      type,
+      from,
+      to,
+      message: sent,
+      ...(byCrash && { byCrash }),
+      ...(noticesAhead > 0 && { noticesAhead }),
+    })
+  }
+
+  #isLostToCrash(envelope: number): boolean {
+    const { model } = this.run.memory
+    return this.#crashLoses && model.mayLoseToCrash(envelope, this.run.state[model.envelopes.all[envelope].to])
+  }
+
+  /** Messages in flight or waiting, for the playback of the run. */
+  get underWay(): UnderWay[] {
+    const { flights } = this
+    const { envelopes } = this.run.memory.model
+    return [...flights.slots()].flatMap((slot) => {
+      const envelope = flights.envelope[slot]
+      if (envelope < 0) return []
+      const { from, to } = envelopes.all[envelope]
+      return [{ type: this.run.memory.typeOf[envelope], from, to, since: flights.since[slot] }]
+    })
+  }
+
+  /** Do messages wait for a node that is not up? An absent node never gets them, unless every message is kept. */
+  #waitsFor(node: number): boolean {
+    return this.run.isAbsent(node) ? this.#keeps : this.#waits()
+  }
+
+  /** Does a message that cannot reach its receiver wait? If not, it counts against the loss budget. */
+  #waits(): boolean {
+    if (this.#losses === 0) return true
+    this.#losses--
+    return false
+  }
+
+  #hold(slot: number, waits: boolean): void {
+    if (waits) this.#park(slot)
+    else this.lose(slot)
+  }
+
+  #park(slot: number): void {
+    this.#parked[this.flights.to[slot]].add(slot)
+  }
+}
+
+/** How many messages to unreachable receivers are lost before the rest wait. Default: the protocol's loss budget. */
+function lossesOf({ options, protocol }: Setting): number {
+  const { unreachable } = options.network ?? {}
+  const { loss } = protocol.network
+  if (unreachable === 'wait') return 0
+  return unreachable === 'lose' || loss === 'unbounded' ? Number.POSITIVE_INFINITY : (loss?.max ?? 0)
+}

@@ -1,0 +1,48 @@
+/**
+ * The interfaces through which the parts of a run see it. A part that needs more declares its own next to its class.
+ */
+import type { EventObject } from 'xstate'
+import type { Fault } from '../../../../protocols/model/index.js'
+import type { Random } from '../../../engine/search/index.js'
+import type { Setting } from '../setting.js'
+import type { Flights } from './flights.js'
+import type { StepCache } from './memory.js'
+
+export interface World {
+  /** Current virtual time, in microseconds. */
+  readonly now: number
+  readonly setting: Setting
+  readonly memory: StepCache
+  /** Local states of the nodes. The last number is 1 if the network is stable, else 0. */
+  readonly state: Int32Array
+  /** Is the run taking the steps of `from`? They say what happens, so nothing is drawn, queued or judged. */
+  readonly isInPrefix: boolean
+  /** A random stream derived from the run's seed, independent for each `purpose`. */
+  random(purpose: string): Random
+  /** Calls a function at a virtual time. @param time in microseconds */
+  later(time: number, call: () => void): void
+  isUp(node: number): boolean
+}
+
+/** A run whose state can be read by conditions, and by functions that choose nodes. */
+export interface VisibleWorld extends World {
+  readonly view: object
+}
+
+/** A run into which faults can be injected. */
+export interface FaultableWorld extends World {
+  readonly traffic: { readonly flights: Pick<Flights, 'messages'> }
+  /** @param struck called when a crash has taken its node down */
+  inflict(fault: Fault, struck?: () => void): void
+}
+
+/** A run whose nodes accept external events. */
+export interface OpenWorld extends World {
+  /**
+   * Gives a node an event from outside.
+   *
+   * @param isAllowed condition that must still be true if the event reaches the machine later
+   * @returns whether the node takes the event, at once or into its queue
+   */
+  give(node: number, event: EventObject, isAllowed?: () => boolean): boolean
+}

@@ -1,0 +1,302 @@
+/**
+ * Replays the actions of a simulated run in the checker's untimed semantics, to find out which can be taken in sequence
+ * and whether they violate a property. This turns a run in virtual time into a run of the checker.
+ */
+
+import type { EventObject } from 'xstate'
+import { asynchronous, type Property, type Protocol } from '../../../../protocols/model/index.js'
+import { asSimulated } from '../../../engine/confinement/index.js'
+import { TupleTree } from '../../../engine/interning/index.js'
+import { codeOf, Judge } from '../../../engine/properties/index.js'
+import {
+  ActionKind,
+  actionOf,
+  actorOf,
+  type CodedAction,
+  follow,
+  loadedVectors,
+  Model,
+  midStepOf,
+  pickerOf,
+  picksOf,
+  type Step,
+  Successors,
+  withMidStep,
+  withOutcome,
+} from '../../../engine/semantics/index.js'
+import { connectionsFor, countSpent, type Happening } from '../record/eventLog.js'
+import { type Start, startingWith } from '../run/start.js'
+import type { Setting } from '../setting.js'
+import { same } from './same.js'
+
+/** The actions that could be taken, both as recorded and in the checker's encoding. */
+export interface Taken {
+  readonly actions: readonly Happening[]
+  readonly coded: readonly CodedAction[]
+  /** The monitor's own sentence about the violation in which the actions end. */
+  readonly said?: string
+}
+
+/** An action in the checker's encoding, and the step that a machine takes in it. */
+interface Applied {
+  readonly coded: CodedAction
+  readonly step?: Step
+}
+
+/**
+ * The protocol without time, with one property, and with the limits that a run needs. Every run of a timed protocol is
+ * also a run of this one.
+ */
+export function relaxed(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
+  const count = (type: Happening['type']) => countSpent(actions, type)
+  const roles = Object.entries(protocol.nodes).flatMap(([role, { count = 1 }]) => new Array<string>(count).fill(role))
+  const inputs: Record<string, { event: EventObject; max: 'unbounded' }[]> = {}
+  for (const action of actions) {
+    if (action.type !== 'input') continue
+    inputs[roles[action.node]] ??= []
+    const known = inputs[roles[action.node]]
+    if (!known.some(({ event }) => same(event, action.event))) known.push({ event: action.event, max: 'unbounded' })
+  }
+  const { partition: _, crash, clockSkew: __, ...faults } = protocol.faults
+  const { loss: _loss, duplication, ...network } = protocol.network
+  const properties = protocol.properties as Record<string, Property<never>>
+  return {
+    ...asSimulated(withMidStep(protocol, midStepOf(protocol))),
+    timing: asynchronous,
+    within: undefined,
+    timers: undefined,
+    // A rejected message counts as lost, and the event that notified the machine counts as an input.
+    capacity: undefined,
+    inputs,
+    network: {
+      ...network,
+      connections: connectionsFor(protocol, actions),
+      loss: { max: count('lose') },
+      ...((duplication || count('duplicate') > 0) && { duplication: { max: count('duplicate') } }),
+    },
+    faults: { ...faults, crash: { max: count('crash'), ...(crash?.losesMessages && { losesMessages: true }) } },
+    ...(count('join') + count('leave') > 0 && {
+      membership: { ...protocol.membership, join: { max: count('join') }, leave: { max: count('leave') } },
+    }),
+    properties: (property in properties
+      ? { [property]: properties[property] }
+      : {}) as unknown as Protocol['properties'],
+  }
+}
+
+/** The schedule for some actions of a run. */
+export function scheduleOf(
+  { setting, start }: { readonly setting: Setting; readonly start: Start },
+  property: string,
+  actions: readonly Happening[],
+): Schedule {
+  const { protocol, memory } = setting
+  // Use the simulation's delays, so that named delays are encoded by the same numbers.
+  const simulated = { ...startingWith(protocol, start.inputs), delays: memory.protocol.delays }
+  return new Schedule(relaxed(simulated, property, actions), property, start.steps.map(picksOf))
+}
+
+export class Schedule {
+  readonly model: Model
+  readonly #judge: Judge
+  readonly configurations: TupleTree
+  readonly successors: Successors
+
+  /**
+   * @param protocol result of {@link relaxed}
+   * @param picksAtStart by node: indices of the options that it has chosen at its start
+   */
+  constructor(
+    readonly protocol: Protocol,
+    readonly property: string,
+    picksAtStart: readonly (readonly number[])[] = [],
+  ) {
+    this.model = new Model(protocol)
+    // A simulated step may have more outcomes than a check can try.
+    this.model.localStates.isSampled = true
+    this.model.starts.pickerOf = (node) => pickerOf(picksAtStart[node])
+    this.#judge = new Judge(this.model)
+    this.configurations = new TupleTree(this.model.width)
+    this.successors = new Successors(this.model)
+  }
+
+  /** Takes the actions that can be taken, up to the violation. @returns `undefined` if there is no violation */
+  violating(wanted: readonly Happening[]): Taken | undefined {
+    const judge = this.#judge
+    judge.restart()
+    this.start()
+    const actions: Happening[] = []
+    const coded: CodedAction[] = []
+    let before = loadedVectors(this)
+    if (judge.initial(before).length + judge.state(before.configuration, before.locals, before.network).length > 0) {
+      return { actions, coded }
+    }
+    for (const action of wanted) {
+      const taken = this.take(action)?.coded
+      if (!taken) continue
+      actions.push(action)
+      coded.push(taken)
+      const after = loadedVectors(this)
+      if (judge.judgesSteps) {
+        const code = codeOf(this.model, taken)
+        if (!judge.knowsStep(before.configuration, code)) {
+          const described = actionOf(this.model, taken, before.locals[taken.a])
+          if (judge.step(before, after, code, described).length > 0) return { actions, coded }
+        }
+      }
+      if (judge.state(after.configuration, after.locals, after.network).length > 0)
+        return { actions, coded, said: this.#saidIn(after.locals) }
+      before = after
+    }
+    return undefined
+  }
+
+  #saidIn(locals: Int32Array): string | undefined {
+    const found = this.model.observers.of(this.property, locals)
+    return found?.observer.hasOwnText?.(found.state) ? found.observer.violation(found.state) : undefined
+  }
+
+  /** Returns to the initial state. @returns the first step of each node */
+  start(): readonly Step[] {
+    return this.successors.initialise()
+  }
+
+  /** Takes the actions that can be taken, and leaves out the others. */
+  taken(wanted: readonly Happening[]): Taken {
+    this.start()
+    const found = wanted.flatMap((action) => {
+      const coded = this.take(action)?.coded
+      return coded ? [{ action, coded }] : []
+    })
+    return { actions: found.map(({ action }) => action), coded: found.map(({ coded }) => coded) }
+  }
+
+  /**
+   * Takes an action if it is possible in the current state. Messages, timers and inputs are looked up directly, because
+   * expanding their node would run its machine for all the others, too.
+   */
+  take(action: Happening): Applied | undefined {
+    const { localStates } = this.model
+    const { configuration } = this.successors
+    switch (action.type) {
+      case 'deliver':
+      case 'duplicate':
+      case 'lose':
+        return this.#message(action)
+      case 'timer': {
+        const { node } = action
+        const local = localStates.all[configuration[node]]
+        const timer = local.up ? local.timers.findIndex(({ name }) => name === action.timer) : -1
+        if (timer < 0 || (local.isSending && timer !== local.timerList.nextHeld)) return undefined
+        return this.#own(ActionKind.timer, action, timer, localStates.onTimer(configuration[node], timer))
+      }
+      case 'input': {
+        const { node } = action
+        const found = localStates
+          .onInputs(configuration[node])
+          .find(({ input }) => same(this.model.inputs[input].event, action.event))
+        return found && this.#own(ActionKind.input, action, found.input, found.step)
+      }
+      case 'crash': {
+        const { node } = action
+        if (!localStates.all[configuration[node]].up) return undefined
+        const which = Math.min(action.survives, localStates.crashes(configuration[node]).length - 1)
+        return this.#follow({ kind: ActionKind.crash, a: node, b: which })
+      }
+      case 'restart':
+      case 'join': {
+        const { type, node } = action
+        const { up, isAbsent } = localStates.all[configuration[node]]
+        if (up || isAbsent !== (type === 'join')) return undefined
+        return this.#own(ActionKind[type], action, 0, localStates.restart(configuration[node]))
+      }
+      case 'lie': {
+        const lie = this.model.lies.findIndex(
+          ({ node, to, envelope }) =>
+            node === action.node && to === action.to && same(this.model.envelopes.all[envelope].sent, action.message),
+        )
+        if (lie < 0) return undefined
+        return this.#apply({ kind: ActionKind.byzantine, a: action.node, b: lie }, this.model.lies[lie].step)
+      }
+      case 'disconnect':
+        return this.#follow({ kind: ActionKind.disconnect, a: action.node, b: action.peer })
+      case 'world':
+      case 'partition':
+        // Without time, any message may be delayed forever, so a cut link or a slow node adds no behaviour.
+        return undefined
+      default:
+        return this.#follow({ kind: ActionKind[action.type], a: action.node, b: 0 })
+    }
+  }
+
+  #follow(coded: CodedAction): Applied | undefined {
+    const [next] = follow(this.successors, this.successors, [coded])
+    return next && { coded }
+  }
+
+  /** Takes a step that needs no message. @param index index among the node's timers, or in `Model.inputs` */
+  #own(kind: number, action: Happening & { readonly node: number }, index: number, found: Step) {
+    const { step, outcome } = outcomeFor(found, action.picks)
+    if (kind === ActionKind.input && step.silent && !step.handled) return undefined
+    return this.#apply({ kind, a: action.node, b: withOutcome(index, outcome) }, step)
+  }
+
+  /** Delivers, duplicates or loses the recorded message or, if it is not in flight, one of the same type and link. */
+  #message({
+    type,
+    from,
+    to,
+    message,
+    picks,
+    byCrash,
+    noticesAhead = 0,
+  }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
+    const { mailboxes, envelopes, localStates, protocol } = this.model
+    const { configuration, network } = this.successors
+    const mailbox = network[to]
+    let position = -1
+    let notices = 0
+    for (let at = 0; at < mailboxes.count(mailbox); at++) {
+      if (!mailboxes.deliverable(mailbox, at)) continue
+      const { from: sender, sent, isNotice } = envelopes.all[mailboxes.at(mailbox, at)]
+      if (sender !== from) continue
+      const isSameConnection = notices === noticesAhead
+      if (isNotice) notices++
+      if (sent.type !== message.type) continue
+      if (position < 0) position = at
+      if (isSameConnection && same(sent, message)) {
+        position = at
+        break
+      }
+    }
+    if (position < 0) return undefined
+    const envelope = mailboxes.at(mailbox, position)
+    if (type === 'lose') {
+      if (byCrash && !this.model.mayLoseToCrash(envelope, configuration[to])) return undefined
+      network[to] = mailboxes.without(mailbox, position)
+      return { coded: { kind: ActionKind.lose, a: envelope, b: position } }
+    }
+    const { isReachable, isSending } = localStates.all[configuration[to]]
+    if (isSending || (!isReachable && !envelopes.all[envelope].order)) return undefined
+    const { step, outcome } = outcomeFor(
+      localStates.onMessage(configuration[to], envelopes.all[envelope].content),
+      picks,
+    )
+    if (step.silent && protocol.network.unhandled === 'keep') return undefined
+    if (type === 'deliver') network[to] = mailboxes.afterDelivery(mailbox, position)
+    return this.#apply({ kind: ActionKind[type], a: envelope, b: withOutcome(position, outcome) }, step)
+  }
+
+  #apply(coded: CodedAction, step: Step): Applied {
+    this.successors.configuration[actorOf(this.model, coded.kind, coded.a)] = step.next
+    this.successors.effects(step)
+    return { coded, step }
+  }
+}
+
+/** The outcome of a step that best matches the choices recorded in the run, and its index. */
+function outcomeFor(step: Step, picks: Happening['picks']): { readonly step: Step; readonly outcome: number } {
+  if (!step.outcomes) return { step, outcome: 0 }
+  const outcome = step.outcomes.kept(pickerOf(picks))
+  return { step: step.outcomes.steps[outcome], outcome }
+}

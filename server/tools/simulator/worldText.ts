@@ -1,0 +1,244 @@
+/** Describes the world of a simulation in words: nodes, network, load and faults. */
+
+import type { Arrivals, Chaos, Distribution, Entry, NodeOptions, Workload } from '../../../protocols/model/index.js'
+import { assumptionText } from '../../common/wire/assumptions.js'
+import { groupBy } from '../../common/wire/collections.js'
+import { listed, number, percent, plural, rounded } from '../../common/wire/text/amounts.js'
+import { countOfRole } from '../../common/wire/text/names.js'
+import { actorAssumptions } from '../../engine/checker/index.js'
+import type { Setting } from './setting.js'
+
+/** Describes the simulated environment, with one phrase for each aspect: nodes, network, load and faults. */
+export function worldOf(setting: Setting): string[] {
+  const { protocol, options } = setting
+  const { network = {}, places = {}, chaos, nodes = {}, delays = {}, workload } = options
+  const roles = Object.entries(protocol.nodes).map(([role, { count = 1 }]) => countOfRole(count, role))
+  return [
+    roles.join(', '),
+    ...setting.firstSteps.slice(0, 1).map(({ steps }) => assumptionText({ kind: 'from', steps: steps.length })),
+    ...(protocol.membership?.absent?.length ? [`${listed(protocol.membership.absent)} absent at first`] : []),
+    ...Object.entries(places).map(([place, members]) => `${members.join(', ') || 'nobody'} in ${place}`),
+    `latency ${timeText(network.latency ?? setting.latency)}`,
+    ...(network.jitter === undefined ? [] : [`jitter ${timeText(network.jitter)}`]),
+    ...(network.bandwidth === undefined ? [] : [`${number(network.bandwidth)} bytes/s on each link`]),
+    ...probability(network.loss, 'lost'),
+    ...probability(network.duplication, 'duplicated'),
+    ...probability(network.reordering, 'reordered'),
+    ...(network.links?.length ? [`${plural(network.links.length, 'exception')} for links`] : []),
+    ...Object.entries(nodes).flatMap(([name, node]) => {
+      const parts = nodeTexts(node ?? {})
+      return parts.length > 0 ? [`${name}: ${parts.join(', ')}`] : []
+    }),
+    ...delayTexts(delays),
+    ...actorAssumptions(protocol).map(assumptionText),
+    ...(workload === undefined ? [] : [workload].flat().map((each) => workloadText(each as Workload))),
+    ...timelineTexts(setting.entries),
+    ...(setting.recorded.length ? [`a recorded timeline of ${plural(setting.recorded.length, 'fault')}`] : []),
+    ...(chaos ? chaosTexts(chaos) : []),
+    ...(options.guided ? ['faults mutated from runs that reached new coverage'] : []),
+  ]
+}
+
+/** Named delays: `timeout 500 ms, pause1 and pause2 0 ms`. */
+function delayTexts(delays: { readonly [name: string]: Distribution }): string[] {
+  const byTime = groupBy(Object.keys(delays), (name) => timeText(delays[name]))
+  return [...byTime].map(([time, names]) => `${listed(names)} ${time}`)
+}
+
+/** Options of a node: `service 20 ms, 4 at a time, clock 50% fast`; `service 20 ms for job, 1 ms for others`. */
+function nodeTexts({ service, concurrency = 1, queue, shed, beside = [], clock = {} }: NodeOptions): string[] {
+  const { drift = 0, offset } = clock
+  return [
+    ...(service === undefined ? [] : [`service ${serviceText(service)}`]),
+    ...(concurrency > 1 ? [`${concurrency} at a time`] : []),
+    ...(queue === undefined || !Number.isFinite(queue)
+      ? []
+      : [`at most ${queue} waiting${shed === 'oldest' ? ', the oldest is dropped' : ''}`]),
+    ...(beside.length > 0 ? [`${beside.join(' and ')} beside other work`] : []),
+    ...(typeof drift === 'object' ? [`clock ${paceText(drift.min)} to ${paceText(drift.max)}`] : []),
+    ...(typeof drift === 'number' && drift !== 0 ? [`clock ${paceText(drift)}`] : []),
+    ...(offset === undefined ? [] : [`clock ahead by ${timeText(offset)}`]),
+  ]
+}
+
+function serviceText(service: NonNullable<NodeOptions['service']>): string {
+  if (typeof service === 'number' || 'kind' in service) return timeText(service as Distribution)
+  return listed(
+    Object.entries(service).map(([type, time]) => `${timeText(time)} for ${type === '*' ? 'others' : type}`),
+  )
+}
+
+/** `50% fast`, `1% slow`. */
+const paceText = (drift: number): string => `${percent(Math.abs(drift), 6)} ${drift < 0 ? 'slow' : 'fast'}`
+
+/** Commands whose texts describe a state that continues, not an event. */
+const continuing: ReadonlySet<Entry['command']['kind']> = new Set(['partition', 'cut', 'slow', 'poison'])
+
+/** Maximum number of inputs of one type that are listed one by one. */
+const mostListedInputs = 3
+
+/** The entries of a timeline. Many inputs of one type share a phrase: `propose is given 30 times from 1 s to 4 s`. */
+function timelineTexts(entries: readonly Entry[]): string[] {
+  const inputs = entries.map(({ command, moment }) =>
+    command.kind === 'input' && moment.kind === 'at' ? { type: command.event.type, time: moment.time } : undefined,
+  )
+  const byType = groupBy(
+    inputs.filter((input) => input !== undefined),
+    ({ type }) => type,
+  )
+  return entries.flatMap((entry, index) => {
+    const input = inputs[index]
+    const alike = (input && byType.get(input.type)) ?? []
+    if (alike.length <= mostListedInputs) return entryText(entry)
+    if (input !== alike[0]) return []
+    const times = alike.map(({ time }) => time).sort((a, b) => a - b)
+    const [first, last] = [timeText(times[0]), timeText(times[times.length - 1])]
+    return `${input.type} is given ${alike.length} times ${first === last ? `at ${first}` : `from ${first} to ${last}`}`
+  })
+}
+
+/** An entry of a timeline: `worker1 crashes at 40 s`, `server1 ↛ server4 from 1 s`. */
+function entryText({ moment, command, lasts }: Entry): string {
+  const what = commandText(command)
+  const long = lasts === undefined ? '' : ` for ${timeText(lasts)}`
+  if (moment.kind === 'at') {
+    const from = lasts === undefined && continuing.has(command.kind) ? 'from' : 'at'
+    return `${what} ${from} ${moment.time === 0 ? 'the start' : timeText(moment.time)}${long}`
+  }
+  return moment.kind === 'every'
+    ? `${what} every ${timeText(moment.period)}${long}`
+    : `${what}${long} when a condition becomes true`
+}
+
+function commandText(command: Entry['command']): string {
+  switch (command.kind) {
+    case 'crash':
+      return acting(command.who, 'crashes', 'crash')
+    case 'restart':
+      return command.who === undefined ? 'all crashed nodes restart' : acting(command.who, 'restarts', 'restart')
+    case 'join':
+      return acting(command.who, 'joins', 'join')
+    case 'leave':
+      return acting(command.who, 'leaves', 'leave')
+    case 'partition':
+      return command.groups.length === 1 ? `${whoText(command.groups[0])} cut off` : 'a partition'
+    case 'cut':
+      return `${whoText(command.from)} ↛ ${whoText(command.to ?? others)}`
+    case 'heal':
+      return 'links mended'
+    case 'slow':
+      return `${whoText(command.who)} ${command.factor} times slower`
+    case 'clockJump':
+      return `clock of ${whoText(command.who)} jumps`
+    case 'input':
+      return `${acting(command.who, 'is given', 'are given')} ${command.event.type}`
+    case 'poison':
+      return command.from === undefined && command.to === undefined
+        ? `${command.toxic.type} on all links`
+        : `${command.toxic.type} on ${whoText(command.from ?? others)} → ${whoText(command.to ?? others)}`
+  }
+}
+
+/** Subject and verb of an entry. The verb is plural only for nodes that a function chooses. */
+const acting = (who: unknown, one: string, many: string): string =>
+  `${whoText(who)} ${typeof who === 'function' ? many : one}`
+
+const others = 'all others'
+
+const whoText = (who: unknown): string => {
+  if (typeof who === 'string') return who
+  if (Array.isArray(who)) return who.map(whoText).join(' and ')
+  return typeof who === 'object' && who !== null && 'anyOf' in who ? `any ${whoText(who.anyOf)}` : 'chosen nodes'
+}
+
+/** Random faults: `a crash every 50 ms on average (exponential)`. */
+export const chaosTexts = (chaos: Chaos): string[] =>
+  Object.entries(chaos).flatMap(([fault, value]) => {
+    if (fault === 'from' || fault === 'until' || fault === 'syncLoss') return []
+    if (typeof value === 'number') return probability(value, chaosWords[fault] ?? fault)
+    return [`${chaosWords[fault] ?? fault} every ${timeText((value as { every: Distribution }).every)}`]
+  })
+
+const probability = (share: number | undefined, what: string): string[] =>
+  share ? [`${percent(share, 6)} of messages ${what}`] : []
+
+const chaosWords: Readonly<Record<string, string>> = {
+  ...{ crash: 'a crash', partition: 'a partition', oneWay: 'a one-way link', delay: 'slow links', slow: 'a slow node' },
+  ...{
+    clockJump: 'a clock jump',
+    lie: 'a lie',
+    loss: 'lost',
+    duplication: 'duplicated',
+    reordering: 'reordered',
+  },
+}
+
+function workloadText(workload: Workload): string {
+  const to = typeof workload.to === 'string' ? workload.to : 'chosen nodes'
+  if (workload.kind === 'closed') {
+    const who =
+      workload.clients === undefined
+        ? `each ${to} asks`
+        : `${countOfRole(workload.clients, to)} ${workload.clients === 1 ? 'asks' : 'ask'}`
+    return `${who} again ${workload.think === undefined ? 'at once' : timeText(workload.think)} after the answer`
+  }
+  return `${arrivalsText(workload.arrivals)} to ${to}`
+}
+
+function arrivalsText(arrivals: Arrivals): string {
+  switch (arrivals.kind) {
+    case 'poisson':
+      return `${perSecondText(arrivals.perSecond)} (Poisson)`
+    case 'constant':
+      return perSecondText(arrivals.perSecond)
+    case 'bursts':
+      return `bursts of ${distributionText(arrivals.size)} requests`
+    case 'diurnal':
+      return `${arrivals.low} to ${arrivals.high} requests/s (diurnal)`
+    case 'trace':
+      return plural(arrivals.times.length, 'recorded request')
+  }
+}
+
+const perSecondText = (rate: number): string => `${shown(rate)} ${rate === 1 ? 'request' : 'requests'}/s`
+
+/** `1 to 5`, `10 on average (exponential)`. @param unit text that follows each amount */
+function distributionText(distribution: Distribution, unit = ''): string {
+  if (typeof distribution === 'number') return shown(distribution) + unit
+  switch (distribution.kind) {
+    case 'constant':
+      return shown(distribution.value) + unit
+    case 'uniform':
+      return `${shown(distribution.min)} to ${shown(distribution.max)}${unit}`
+    case 'normal':
+      return `${shown(distribution.mean)} ± ${shown(distribution.deviation)}${unit} (normal)`
+    case 'logNormal': {
+      const most = Number((distribution.median * Math.exp(2.3263 * distribution.sigma)).toPrecision(2))
+      return `${shown(distribution.median)}${unit} (median; 1% over ${unit ? timeText(most) : shown(most)})`
+    }
+    case 'exponential':
+      return `${shown(distribution.mean)}${unit} on average (exponential)`
+    case 'pareto':
+      return `${shown(distribution.least)}${unit} and more (Pareto, shape ${distribution.shape})`
+    case 'empirical':
+      return plural(distribution.values.length, 'measured value')
+  }
+}
+
+function timeText(distribution: Distribution): string {
+  const [scaled, unit] = inSeconds(distribution) ?? [distribution, 'ms']
+  return distributionText(scaled, ` ${unit}`)
+}
+
+/** The distribution in seconds, if its values are one second or more; else `undefined`. */
+function inSeconds(distribution: Distribution): [Distribution, 's'] | undefined {
+  const given = typeof distribution === 'number' ? { kind: 'constant' as const, value: distribution } : distribution
+  if (given.kind === 'constant' && given.value >= 1000) return [given.value / 1000, 's']
+  if (given.kind === 'exponential' && given.mean >= 1000) return [{ ...given, mean: given.mean / 1000 }, 's']
+  if (given.kind === 'uniform' && given.min >= 1000)
+    return [{ ...given, min: given.min / 1000, max: given.max / 1000 }, 's']
+  return undefined
+}
+
+/** Formats an option's value without floating-point noise. */
+const shown = (value: number): string => rounded(value, 6)

@@ -1,0 +1,178 @@
+/**
+ * Finds all steps of single nodes that a protocol can take. The global steps follow from them: any node may take any of
+ * its steps, as far as the network and the budgets of faults and inputs allow it.
+ */
+
+import { nodesOf, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
+import { getOrMake } from '../../common/wire/collections.js'
+import { number } from '../../common/wire/text/amounts.js'
+import { ForgottenOrders, OrderMatters, pure } from '../../engine/confinement/index.js'
+import { StateTable, TupleTree } from '../../engine/interning/index.js'
+import {
+  ActionKind,
+  isProgress,
+  Model,
+  outcomeIn,
+  type Step,
+  Successors,
+  withIds,
+} from '../../engine/semantics/index.js'
+import { Decisions } from './decisions.js'
+
+/** Step of one node. Nodes, local states and messages are identified by their numbers in the `Model`. */
+export interface NodeStep {
+  readonly next: number
+  /** Messages that the step sends, in order. Those that vanish at once are left out. */
+  readonly sent: readonly number[]
+}
+
+/** Steps of a node in one of its local states. */
+export class StepsFrom {
+  /** Delivery steps by message, one per outcome of `choose()`. An unhandled message that has to wait has no step. */
+  readonly onMessage = new Map<number, NodeStep[]>()
+  /** Timer steps, keyed by the action's operand, which encodes the timer's index and the outcome of `choose()`. */
+  readonly onTimer = new Map<number, NodeStep>()
+  /** Input steps, keyed by the action's operand, which encodes the input's index and the outcome of `choose()`. */
+  readonly onInput = new Map<number, NodeStep>()
+  /** The local states that a crash can leave, keyed by the crash action's operand. */
+  readonly onCrash = new Map<number, number>()
+  /** Restart steps, one per outcome of `choose()`. */
+  readonly onRestart: NodeStep[] = []
+}
+
+export interface InitialState {
+  readonly locals: readonly number[]
+  readonly sent: readonly number[]
+}
+
+export interface LocalSteps {
+  readonly model: Model
+  /** The steps from each local state, in the order in which the local states were found. */
+  readonly steps: ReadonlyMap<number, StepsFrom>
+  readonly initial: readonly InitialState[]
+  /** Values of predicates in all states that were found, by name. */
+  readonly decisions: ReadonlyMap<string, Decisions>
+  /** Number of distinct states. */
+  readonly states: number
+  /** Largest number of messages in flight, also in successors outside `within`. */
+  readonly mostMessages: number
+}
+
+/** Predicate on states, as a user writes it. */
+export type Predicate = (state: never) => unknown
+
+/**
+ * @param predicates by name. `within` limits the states.
+ * @param mostStates largest number of states
+ * @throws ProtocolError if there are more states
+ */
+export function localStepsOf(
+  protocol: Protocol,
+  predicates: ReadonlyMap<string, Predicate>,
+  mostStates: number,
+): LocalSteps {
+  refuseHandlers(protocol, 'The export to TLA+')
+  // As in a check, the order of Set items, Map entries and keys is ignored unless the protocol depends on it.
+  let forgotten: ForgottenOrders | undefined = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
+  for (;;) {
+    try {
+      const model = pure(() => new Model(withIds(protocol, 'reused'), undefined, forgotten))
+      return pure(() => visited(model, predicates, mostStates))
+    } catch (error) {
+      if (!(error instanceof OrderMatters)) throw error
+      if (error.moved) forgotten?.learn(error.moved)
+      else forgotten = undefined
+    }
+  }
+}
+
+/** Visits all states. */
+function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostStates: number): LocalSteps {
+  const successors = new Successors(model)
+  const configurations = new TupleTree(model.width)
+  const networks = new TupleTree(model.nodes.length)
+  const states = new StateTable()
+  const steps = new Map<number, StepsFrom>()
+  const decisions = new Map([...predicates].map(([name, predicate]) => [name, new Decisions(model, name, predicate)]))
+  const within = decisions.get('within')
+  let mostMessages = 0
+  const add = () => {
+    const { configuration, network } = successors
+    mostMessages = Math.max(mostMessages, successors.inFlight())
+    if (within?.at(configuration, network) === false) return
+    if (!states.add(configurations.intern(configuration), networks.intern(network), -1)) return
+    for (const decision of decisions.values()) decision.at(configuration, network)
+    if (states.size > mostStates) throw tooMany(model.protocol, mostStates)
+  }
+  const sentBy = ({ sent }: Step) => sent.filter((envelope) => model.envelopes.entering(envelope) >= 0)
+  const stepOf = (step: Step): NodeStep => ({ next: step.next, sent: sentBy(step) })
+  const initial = successors.starts.flatMap((start): InitialState[] => {
+    const first = successors.initialise(start)
+    const { size } = states
+    add()
+    return states.size === size ? [] : [{ locals: first.map(({ next }) => next), sent: first.flatMap(sentBy) }]
+  })
+  if (initial.length === 0) throw outside(model.protocol)
+  const before = new Int32Array(model.width)
+  for (let state = 0; state < states.size; state++) {
+    configurations.read(states.configuration(state), successors.configuration)
+    networks.read(states.network(state), successors.network)
+    before.set(successors.configuration)
+    const from = (node: number) => getOrMake(steps, before[node], () => new StepsFrom())
+    for (let node = 0; node < model.nodes.length; node++) noteWaiting(model, from(node), successors, node)
+    successors.expand({
+      successor: (kind, a, b, step) => {
+        switch (kind) {
+          case ActionKind.deliver:
+          case ActionKind.duplicate: {
+            const { to, content } = model.envelopes.all[a]
+            getOrMake(from(to).onMessage, content, () => [])[outcomeIn(b)] = stepOf(step!)
+            break
+          }
+          case ActionKind.timer:
+            // Skip a timer step that makes no progress: this stuttering step would hide a deadlock from TLC.
+            if (isProgress(step!, before[a])) from(a).onTimer.set(b, stepOf(step!))
+            break
+          case ActionKind.input:
+            from(a).onInput.set(b, stepOf(step!))
+            break
+          case ActionKind.crash:
+            from(a).onCrash.set(b, successors.configuration[a])
+            break
+          case ActionKind.restart:
+            from(a).onRestart[outcomeIn(b)] = stepOf(step!)
+            break
+        }
+        add()
+        return true
+      },
+    })
+  }
+  return { model, steps, initial, decisions, states: states.size, mostMessages }
+}
+
+/** Records messages that have to wait in the mailbox of a node, because its machine does not handle them. */
+function noteWaiting(
+  { protocol, mailboxes, envelopes, localStates }: Model,
+  from: StepsFrom,
+  state: Successors,
+  node: number,
+) {
+  if (protocol.network.unhandled !== 'keep') return
+  const [local, mailbox] = [state.configuration[node], state.network[node]]
+  if (!localStates.all[local].isReachable) return
+  for (let position = 0; position < mailboxes.count(mailbox); position++) {
+    const envelope = envelopes.all[mailboxes.at(mailbox, position)].content
+    if (mailboxes.deliverable(mailbox, position) && localStates.onMessage(local, envelope).silent)
+      from.onMessage.set(envelope, [])
+  }
+}
+
+const outside = ({ name }: Protocol) =>
+  new ProtocolError(`"${name}": no initial state is inside of \`within\`. Change \`within\` so that it is true there.`)
+
+const tooMany = ({ name }: Protocol, mostStates: number) =>
+  new ProtocolError(
+    `"${name}" has more than ${number(mostStates)} states. Give TLC a smaller one, with fewer nodes, inputs or faults.`,
+  )

@@ -1,8 +1,0 @@
-import type { Protocol } from '../../../protocols/model/index.js'
-import { type Thresholds, thresholds } from '../../../server/checker/attempts/scheduler/thresholds.js'
-import { type CheckOptions, checkWith } from '../../../server/checker/check.js'
-import type { CheckReport } from '../../../server/wire/report.js'
-
-/** A check whose strategies begin at other sizes. */
-export const checkAt = (sizes: Partial<Thresholds>, protocol: Protocol, options: CheckOptions): Promise<CheckReport> =>
-  checkWith({ thresholds: { ...thresholds, ...sizes } }, protocol, options)

@@ -1,0 +1,63 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import fc from 'fast-check'
+import { literal, regressionCell } from '../../../../server/common/exchange/regression.js'
+import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
+import type { CheckReport } from '../../../../server/common/wire/report.js'
+import { toJson } from '../../../../server/common/wire/text/json.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { taken } from '../../../../server/tools/conformance/claims.js'
+import { replay } from '../../../../server/tools/conformance/replayRun.js'
+import { checked, request } from './traces.js'
+
+/** Runs the text of a cell. */
+function run(cell: string): Promise<CheckReport> {
+  const body = cell.replace(/^import .*$/m, '').replace('await replay(', 'return replay(')
+  return new Function('replay', 'request', body)(replay, request)
+}
+
+test('the regression cell of a trace repeats its steps and its verdict', async () => {
+  for (const { trace, property } of tracesOfReport(await checked())) {
+    const cell = regressionCell(trace, 'kept\nfor ever', 'request', true)
+    assert.match(cell, /^\/\/ kept for ever\n/)
+    assert.match(cell, /^import \{ replay \} from 'protocol-notebook'$/m)
+    const report = await run(cell)
+    const again = report.properties[taken].trace as Trace
+    assert.deepEqual(
+      again.steps.map(({ text, nodes }) => ({ text, nodes })),
+      trace.steps.map(({ text, nodes }) => ({ text, nodes })),
+    )
+    assert.equal(report.asExpected, true)
+    if (trace.purpose === 'violation' && trace.loop === undefined) {
+      assert.equal(report.properties[property].verdict, 'violated')
+    }
+  }
+})
+
+test('a written value is the same when it is read again', () => {
+  const plain = fc.letrec((tie) => ({
+    value: fc.oneof(
+      { maxDepth: 3 },
+      fc.string(),
+      fc.integer(),
+      fc.double({ noNaN: true, noDefaultInfinity: true }).filter((number) => !Object.is(number, -0)),
+      fc.boolean(),
+      fc.bigInt(),
+      fc.constantFrom(null, undefined),
+      fc.array(tie('value'), { maxLength: 3 }),
+      fc.array(tie('value'), { maxLength: 3 }).map((values) => new Set(values)),
+      fc.dictionary(
+        fc.string().filter((key) => key !== '__proto__' && !key.startsWith('$')),
+        tie('value'),
+        { maxKeys: 3 },
+      ),
+    ),
+  })).value
+  fc.assert(
+    fc.property(plain, (value) => {
+      const read = new Function(`return (${literal(toJson(value))})`)()
+      assert.deepEqual(toJson(read), toJson(value))
+    }),
+    { seed: 1, numRuns: 300 },
+  )
+})

@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { createMachine } from 'xstate'
+import { protocol } from '../../../../protocols/model/index.js'
+import { mergeVerdicts } from '../../../../server/engine/checker/attempts/merge.js'
+import { check } from '../../../../server/engine/checker/index.js'
+import { optionNamesFor } from '../../../../server/engine/search/index.js'
+
+test('stored checks are identified by the same options, in the same order', () => {
+  assert.deepEqual(optionNamesFor('checkpoint'), ['depth', 'states', 'inFlight', 'complete', 'only'])
+  assert.deepEqual(optionNamesFor('cluster'), ['depth', 'inFlight', 'complete'])
+})
+
+test('a verdict of another attempt decides the check, and is compared with what the author expects', async () => {
+  const machine = createMachine({ initial: 'idle', states: { idle: { after: { 100: 'done' } }, done: {} } })
+  const timer = protocol({
+    name: 'Timer',
+    nodes: { node: { machine } },
+    properties: ({ always }) => ({ waits: always(({ node }) => node[0].matches('idle')) }),
+  })
+  const cut = await check(timer, { depth: 1, expect: { waits: 'violated' } })
+  assert.deepEqual([cut.verdict, cut.asExpected], ['unknown', false])
+  const merged = mergeVerdicts(cut, (await check(timer)).properties)
+  assert.deepEqual([merged.verdict, merged.asExpected], ['violated', true])
+  assert.equal(mergeVerdicts(cut, { waits: undefined }).verdict, 'unknown')
+})
+
+test('a property that another attempt leaves unknown is not said to hold within the bound', async () => {
+  const machine = createMachine({ initial: 'idle', states: { idle: { after: { 100: 'done' } }, done: {} } })
+  const bounded = await check(
+    protocol({
+      name: 'Timer',
+      nodes: { node: { machine } },
+      within: ({ node }) => node[0].matches('idle'),
+      properties: ({ always }) => ({ waits: always(({ node }) => node[0].matches('idle')) }),
+    }),
+  )
+  assert.match(String(bounded.warnings), /holds only within/)
+  const merged = mergeVerdicts(bounded, { waits: { ...bounded.properties.waits, verdict: 'unknown' } })
+  assert.doesNotMatch(String(merged.warnings), /holds only within/)
+  assert.equal(merged.beyondBound, undefined)
+})

@@ -1,0 +1,63 @@
+/** A fault in our own code that could give a wrong `holds` ends the check with an internal error. */
+import assert from 'node:assert/strict'
+import { mock } from 'node:test'
+import { assign, createMachine } from 'xstate'
+import { protocol } from '../../../../protocols/model/index.js'
+import { unlessThrown } from '../../../../server/common/wire/errors.js'
+import { invariant } from '../../../../server/common/wire/invariant.js'
+import { EarnedVerdicts } from '../../../../server/engine/checker/attempts/earned.js'
+import { check } from '../../../../server/engine/checker/index.js'
+import { Judge } from '../../../../server/engine/properties/judge.js'
+import { DirectExpander } from '../../../../server/engine/search/directExpander.js'
+import { Levels } from '../../../../server/engine/search/schedules/levels.js'
+import { test } from '../../../effort.js'
+
+const machine = createMachine({
+  context: { n: 0 },
+  on: { add: { actions: assign({ n: ({ context }) => context.n + 1 }) } },
+})
+
+const counting = (isFine = (n: number) => n < 3) =>
+  protocol({
+    name: 'Counting',
+    nodes: { counter: { machine } },
+    inputs: { counter: [{ event: { type: 'add' }, max: 3 }] },
+    properties: ({ always }) => ({ small: always(({ counter }) => isFine(counter[0].context.n)) }),
+  })
+
+const internal = (message: RegExp) => ({ name: 'InternalError', message })
+
+test('a state that is not expanded, not judged, or left in the queue gives no verdict', async () => {
+  const faults = [
+    [() => mock.method(DirectExpander.prototype, 'expand', () => {}), 'depth-first', /every successor .* is stored/],
+    [() => mock.method(Judge.prototype, 'knowsState', () => true), 'depth-first', /every stored state was judged/],
+    [() => mock.getter(Levels.prototype, 'queue', () => 0), undefined, /every successor .* is stored/],
+  ] as const
+  for (const [plant, order, message] of faults) {
+    assert.equal((await check(counting(), { order })).verdict, 'violated')
+    const planted = plant()
+    await assert.rejects(check(counting(), { order }), internal(message)).finally(() => planted.mock.restore())
+  }
+})
+
+test('a `holds` needs a complete search of that property', async () => {
+  const cut = await check(counting(), { depth: 2 })
+  const claimed = { ...cut, properties: { small: { ...cut.properties.small, verdict: 'holds' as const } } }
+  const earned = new EarnedVerdicts()
+  earned.add(cut)
+  earned.assertCovers(cut)
+  assert.throws(() => earned.assertCovers(claimed), internal(/some search .* "small" holds/))
+  assert.throws(() => earned.assertCovers({ ...cut, verdict: 'holds' }), internal(/only if all its properties do/))
+  assert.throws(() => earned.add(claimed), internal(/only after a complete search/))
+  const statistics = { ...cut.statistics, complete: true }
+  assert.throws(() => earned.add({ ...claimed, statistics }), internal(/no limit has cut/))
+})
+
+test('no `catch` swallows or rewords a failed invariant, and the next check is not affected', async () => {
+  const fail = (): boolean => {
+    invariant(false, 'pigs fly')
+  }
+  for (const isFine of [fail, () => unlessThrown(fail) ?? true])
+    await assert.rejects(check(counting(isFine)), internal(/has a bug.*pigs fly/))
+  assert.equal((await check(counting(() => true))).verdict, 'holds')
+})

@@ -1,0 +1,123 @@
+/** Crashes between the writes, syncs and messages of one step. */
+import assert from 'node:assert/strict'
+import { assign, createMachine, emit, sendTo } from 'xstate'
+import { type Protocol, protocol, send, sync } from '../../../../../protocols/model/index.js'
+import { check } from '../../../../../server/engine/checker/check.js'
+import { replay } from '../../../../../server/tools/conformance/replayRun.js'
+import { simulate } from '../../../../../server/tools/simulator/simulate.js'
+import { longTest, test } from '../../../../effort.js'
+import { resumed } from '../../../../laws/support/checkpoints.js'
+
+// biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types
+type Any = any
+
+const [a, b, c] = ['a', 'b', 'c'].map((key) => assign({ [key]: 1 } as Any))
+const tell = send('peer1', { type: 'told' })
+const next = sendTo(({ self }: Any) => self, { type: 'next' })
+const peer = createMachine({ context: { told: false }, on: { told: { actions: assign({ told: true }) } } })
+const explicit = { sync: 'explicit' }
+
+/** A server that takes one step: the actions `go`, and those of the event `next`, if it sends itself one. */
+const saving = (on: Record<string, unknown[]>, storage?: object, midStep = true): Protocol =>
+  protocol({
+    name: 'saving',
+    nodes: {
+      server: {
+        machine: createMachine({
+          context: { a: 0, b: 0, c: 0 },
+          on: Object.fromEntries(Object.entries(on).map(([type, actions]) => [type, { actions }])),
+        } as Any),
+        durable: ['a', 'b', 'c'],
+      },
+      peer: { machine: peer },
+    },
+    inputs: { server: [{ event: { type: 'go' }, max: 1 }] },
+    faults: { crash: { max: 1, nodes: ['server'], midStep }, storage },
+  } as Any)
+
+/** What a crash may leave, as the keys that are set, and `!` if the peer is told. */
+async function outcomesOf(model: Protocol): Promise<string[]> {
+  const seen = new Set<string>()
+  const note = ({ server: [{ up, context }], peer: [other] }: Any) =>
+    up || Boolean(seen.add([...'abc'].filter((key) => context[key]).join('') + (other.context.told ? '!' : '')))
+  await check(model.with({ properties: ({ always }: Any) => ({ noted: always(note) }) }), { reductions: 'none' })
+  return [...seen].sort()
+}
+
+const torn = (model: Protocol) =>
+  model.with({
+    properties: ({ always }: Any) => ({ whole: always(({ server: [{ context }] }: Any) => context.a === context.b) }),
+  }) as Protocol
+
+test('a crash may come between any two syncs, and messages leave after the last', async () => {
+  const go = [tell, a, sync(), b, sync(), c, sync()]
+  assert.deepEqual(await outcomesOf(saving({ go }, explicit)), ['', 'a', 'ab', 'abc', 'abc!'])
+  assert.deepEqual(await outcomesOf(saving({ go }, explicit, false)), ['', 'abc', 'abc!'])
+  assert.deepEqual(await outcomesOf(saving({ go })), ['', 'abc', 'abc!'])
+  assert.deepEqual(await outcomesOf(saving({ go: [a, b, sync(), tell] }, explicit)), ['', 'ab', 'ab!'])
+})
+
+longTest('a crash may tear the write that a sync is saving', async () => {
+  const model = saving({ go: [a, b, sync(), tell] }, { ...explicit, torn: true })
+  assert.deepEqual(await outcomesOf(model), ['', 'a', 'ab', 'ab!', 'b'])
+})
+
+test('a message leaves before the writes of the next event in the same step', async () => {
+  const expected = ['', 'a', 'a!', 'ab', 'ab!']
+  assert.deepEqual(await outcomesOf(saving({ go: [a, tell, next], next: [b] })), expected)
+  assert.deepEqual(await outcomesOf(saving({ go: [a, sync(), tell, next], next: [b, sync()] }, explicit)), expected)
+  assert.deepEqual(await outcomesOf(saving({ go: [tell, next], next: [a, sync()] }, explicit)), ['', '!', 'a', 'a!'])
+})
+
+longTest('what a step emits after its syncs is not seen before them', async () => {
+  const watcher = createMachine({
+    initial: 'waiting',
+    states: { waiting: { on: { saved: 'seen' } }, seen: { tags: 'violation' } },
+  })
+  const model = saving({ go: [a, sync(), b, sync(), emit({ type: 'saved' })] }, explicit)
+  const { properties } = await check(model.with({ properties: ({ monitor }: Any) => ({ seen: monitor(watcher) }) }))
+  assert.equal(properties.seen.trace!.steps.at(-1)!.text, 'server1 completes a write')
+})
+
+longTest('without midStep, the report says that a crash never falls between the syncs', async () => {
+  const report = await check(torn(saving({ go: [a, sync(), b, sync()] }, explicit, false)))
+  assert.equal(report.verdict, 'holds')
+  assert.ok(report.assumed!.some(({ kind }) => kind === 'wholeSteps'))
+})
+
+longTest('a replay and a simulation crash between two syncs', async () => {
+  const model = torn(saving({ go: [a, sync(), b, sync(), tell] }, explicit))
+  const [go, crash] = [{ input: 'go', at: 'server1' }, { crash: 'server1' }]
+  assert.equal((await replay(model, [go, crash])).properties.whole.verdict, 'violated')
+  assert.equal((await replay(model, [go, { timer: 'message 1 of 1', at: 'server1' }, crash])).verdict, 'holds')
+  const timeline = (afterSends: number, survives: number) => [
+    { at: 0, fault: 'crash', node: 'server1', afterSends, survives },
+    { at: 1, fault: 'input', node: 'server1', event: { type: 'go' } },
+  ]
+  const isTorn = async (afterSends: number, survives: number) => {
+    const { properties } = await simulate(model, {
+      threads: 1,
+      shrink: 0,
+      shortest: 0,
+      timeline: timeline(afterSends, survives),
+    } as Any)
+    return properties.whole.judgement === 'violated'
+  }
+  assert.deepEqual([await isTorn(0, 0), await isTorn(0, 1), await isTorn(1, 0)], [true, false, false])
+})
+
+longTest('reductions and checkpoints agree on a crash between two syncs', async () => {
+  for (const [go, verdict] of [
+    [[a, sync(), b, sync(), tell], 'violated'],
+    [[a, b, sync(), c, sync(), tell], 'holds'],
+  ] as const) {
+    const model = saving({ go: [...go] }, explicit).with({
+      nodes: { server: { count: 2 } },
+      properties: ({ always }: Any) => ({
+        whole: always(({ server }: Any) => server.every(({ context }: Any) => context.a === context.b)),
+      }),
+    }) as Protocol
+    assert.equal((await check(model, { reductions: { symmetry: true, partialOrder: true } })).verdict, verdict)
+    assert.equal((await resumed(model, 1, () => model))?.verdict, verdict)
+  }
+})

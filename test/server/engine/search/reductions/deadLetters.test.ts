@@ -1,0 +1,72 @@
+/** Liveness where messages pile up at a node that has crashed for good. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { createMachine } from 'xstate'
+import { protocol, reply, send, synchronous } from '../../../../../protocols/model/index.js'
+import { unknownSummaries } from '../../../../../server/common/wire/text/unknown/summary.js'
+import { check } from '../../../../../server/engine/checker/check.js'
+
+const client = createMachine({
+  initial: 'asking',
+  states: {
+    asking: {
+      entry: [send('server1', { type: 'ask' }), send('server2', { type: 'ask' })],
+      after: { 50: { target: 'asking', reenter: true } },
+      on: { ok: 'done' },
+    },
+    done: { entry: send('server1', { type: 'beat' }), after: { 50: { target: 'done', reenter: true } } },
+  },
+})
+const server = createMachine({ on: { ask: { actions: reply({ type: 'ok' }) } } })
+
+const asking = (crashes: number) =>
+  protocol({
+    name: 'asking',
+    nodes: { client: { machine: client }, server: { machine: server, count: 2 } },
+    timing: synchronous({ delta: 10 }),
+    faults: { crash: { max: crashes, nodes: ['server'], restart: false } },
+    properties: ({ eventually }) => ({ answered: eventually(({ client }) => client[0]!.matches('done')) }),
+  })
+const small = { threads: 1, states: 20_000 }
+
+test('a retry against crashed servers is a loop, although its messages pile up', async () => {
+  const { verdict, trace } = (await check(asking(2), small)).properties.answered
+  assert.equal(verdict, 'violated')
+  assert.equal(trace!.steps.slice(trace!.loop).flatMap(({ sent }) => sent).length, 2)
+})
+
+test('a goal holds, although heartbeats pile up at a crashed server', async () => {
+  assert.equal((await check(asking(1), small)).verdict, 'holds')
+})
+
+test('a verdict without dead letters is confirmed for timers that tie', async () => {
+  const tying = createMachine({
+    initial: 'asking',
+    entry: send('server1', { type: 'ask' }),
+    after: { 50: { target: '.done' } },
+    states: {
+      asking: { on: { ok: 'resting' } },
+      resting: { after: { 40: 'done' } },
+      done: { entry: send('server1', { type: 'beat' }), after: { 50: { target: 'done', reenter: true } } },
+    },
+  })
+  const { verdict, text } = (await check(asking(1).with({ nodes: { client: { machine: tying } } }), small)).properties
+    .answered
+  assert.equal(verdict, 'holds')
+  assert.match(text, /The order of timers that are due in the same tick makes no difference/)
+})
+
+test('dead letters are dropped after the steps of `from`, too', async () => {
+  const { verdict, trace } = (await check(asking(2), { ...small, from: [{ crash: 'server2' }] })).properties.answered
+  assert.equal(verdict, 'violated')
+  assert.ok(trace!.given === 1 && trace!.loop! < trace!.steps.length)
+})
+
+test('a property that reads dead letters gets no verdict without them, and the advice names their receiver', async () => {
+  const reading = asking(1).with({
+    properties: ({ infinitelyOften }) => ({ few: infinitelyOften(({ messages }) => messages.length < 1000) }),
+  })
+  const report = await check(reading, { threads: 1, states: 3000 })
+  assert.equal(report.verdict, 'unknown')
+  assert.match(unknownSummaries(report)[0]!.step, /^server1 has crashed for good.*`losesMessages: true`/)
+})

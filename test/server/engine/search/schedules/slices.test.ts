@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assign, createMachine } from 'xstate'
+import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
+import { now, pure } from '../../../../../server/engine/confinement/index.js'
+import { searchOf } from '../../../../../server/engine/search/assemble.js'
+import { planOf } from '../../../../../server/engine/search/index.js'
+import { Model } from '../../../../../server/engine/semantics/index.js'
+
+const machine = createMachine({
+  context: { term: 1 },
+  on: { raise: { actions: assign({ term: ({ context }) => context.term + 1 }) } },
+})
+const terms = protocol({
+  name: 'Terms',
+  nodes: { server: { machine, count: 3 } },
+  inputs: { server: [{ event: { type: 'raise' }, max: 'unbounded' }] },
+  growing: { keys: ['term'] },
+}) as unknown as Protocol
+
+test('a search that probes its steps reads the clock after each state, in every order', () => {
+  for (const order of ['breadth-first', 'depth-first', 'random', 'hunt'] as const) {
+    pure(() => {
+      const model = new Model(terms)
+      const search = searchOf(model, { order }, planOf(model, { order }))
+      for (let slices = 1; slices <= 5; slices++) {
+        search.run(now, 0)
+        // A swarm walk computes only the step that it takes.
+        assert.equal(search.generated, 1 + (order === 'hunt' ? 1 : 3) * slices, order)
+      }
+    })
+  }
+})

@@ -1,0 +1,171 @@
+import assert from 'node:assert/strict'
+import { after, afterEach, before } from 'node:test'
+import type { CodeLens } from 'vscode-languageserver-protocol'
+import { longTest, test } from '../../../effort.js'
+import { tickets } from '../../tools/doubt/tickets.js'
+import { type EditedNotebook, Editor } from './editor.js'
+import { acquireEditor, releaseEditor } from './sharedEditor.js'
+
+let editor: Editor
+before(async () => {
+  editor = await acquireEditor()
+})
+afterEach(() => editor.closeNotebooks())
+after(releaseEditor)
+
+const lenses = async (notebook: EditedNotebook, index: number, { connection } = editor) =>
+  (
+    await connection.sendRequest<CodeLens[]>('textDocument/codeLens', {
+      textDocument: { uri: notebook.cell(index) },
+    })
+  ).map(({ range, command }) => [range.start.line, command?.title, ...(command?.arguments ?? [])])
+
+const run = (notebook: EditedNotebook, ...cells: number[]) =>
+  editor.connection.sendRequest('protocolNotebook/run', {
+    notebook: notebook.uri,
+    cells: cells.map((index) => notebook.cell(index)),
+  })
+
+const declaration = `import { createMachine } from 'xstate'
+import { check, protocol } from 'protocol-notebook'
+const light = createMachine({ initial: 'red', states: { red: { after: { 10: 'green' } }, green: { after: { 10: 'red' } } } })
+const lights = protocol({
+  name: 'Lights',
+  nodes: { light: { machine: light } },
+  properties: ({ always, reachable }) => ({
+    'never green': always(({ light: [one] }) => !one.matches('green')),
+    'green some day': reachable(({ light: [one] }) => one.matches('green')),
+  }),
+})`
+
+test('the lens of a protocol runs its checks, or adds a check if there is none; properties show their verdicts', async () => {
+  const notebook = await editor.open('lenses.protocol.md', [declaration])
+  const beside = notebook.cell(0)
+  const simulates = "import { simulate } from 'protocol-notebook'\nawait simulate(lights)"
+  const explore = [3, '$(type-hierarchy) Explore', { cell: beside, variable: 'lights', protocol: 'Lights' }]
+  assert.deepEqual(await lenses(notebook, 0), [
+    [3, '$(play) Check', { cells: [], beside, add: { name: 'check', variable: 'lights' } }],
+    [3, '$(pulse) Simulate', { cells: [], beside, add: { name: 'simulate', variable: 'lights' } }],
+    explore,
+  ])
+  await notebook.insert(1, 'await check(lights)')
+  await notebook.insert(2, simulates)
+  const check = [3, '$(play) Check', { cells: [notebook.cell(1)], beside }]
+  const others = [[3, '$(pulse) Simulate', { cells: [notebook.cell(2)], beside }], explore]
+  assert.deepEqual(await lenses(notebook, 0), [check, ...others])
+  await run(notebook, 1)
+  assert.deepEqual(await lenses(notebook, 0), [
+    check,
+    ...others,
+    [7, '$(error) violated in 1 step'],
+    [8, '$(pass) reached in 1 step'],
+  ])
+  // the verdicts disappear, because they may differ for the new text
+  await notebook.type(0, declaration.replace('!one', 'one'))
+  assert.deepEqual(await lenses(notebook, 0), [check, ...others])
+})
+
+test('a property with a type error gets no tick', async () => {
+  const mistyped = `${declaration.replace("!one.matches('green')", 'one.up !== 1')}\nawait check(lights)`
+  const notebook = await editor.open('mistyped.protocol.md', [mistyped])
+  await notebook.diagnostics(0)
+  await run(notebook, 0)
+  assert.deepEqual((await lenses(notebook, 0)).slice(-2), [
+    [7, '$(warning) holds: the property has a type error'],
+    [8, '$(pass) reached in 1 step'],
+  ])
+})
+
+longTest('properties show the verdicts of a protocol and of its variant', async () => {
+  const notebook = await editor.open('variants.protocol.md', [
+    declaration,
+    "const dark = lights.with({ name: 'Dark', network: { order: 'fifo' } })",
+    "await check(lights)\nawait check(dark, { expect: { 'never green': 'violated' } })",
+  ])
+  assert.deepEqual(
+    (await lenses(notebook, 1)).map(([line, title]) => [line, title]),
+    [
+      [0, '$(play) Check'],
+      [0, '$(pulse) Simulate'],
+      [0, '$(type-hierarchy) Explore'],
+    ],
+  )
+  await run(notebook, 2)
+  const first = (await lenses(notebook, 0)).find(([line]) => line === 7)
+  assert.match(
+    String(first?.[1]),
+    /^Lights: \$\(error\) violated in 1 step · Dark: \$\(error\) violated in 1 step, as expected$/,
+  )
+})
+
+longTest('a protocol that holds can be doubted, and the findings are marked while they are current', async () => {
+  const cells = [tickets, 'await check(tickets)', 'await doubt(tickets, { threads: 1, seconds: 600 })']
+  const notebook = await editor.open('doubted.protocol.md', cells)
+  const lens = async () => (await lenses(notebook, 0)).find(([, title]) => title === '$(beaker) Doubt')?.[2]
+  const marks = async () => {
+    await lens() // the server has sent its marks before it answers
+    const found = editor.latest(notebook.cell(0)).filter(({ code }) => code === 'doubt')
+    return found.map(({ range, severity, message }) => `${range.start.line} ${severity} ${message}`).join('\n')
+  }
+  assert.equal(await lens(), undefined)
+  await run(notebook, 1, 2)
+  assert.deepEqual(await lens(), { cell: notebook.cell(0), variable: 'tickets', protocol: 'Tickets' })
+  const marked = await marks()
+  assert.match(marked, /^8 2 The bound hides a mutant in "Tickets": .* guard hasSeats$/m)
+  assert.match(marked, /^18 3 An undeclared fault breaks a property in "Tickets": .*crash/m)
+  await notebook.type(0, `// moved\n${tickets}`)
+  assert.deepEqual([await lens(), await marks()], [undefined, ''])
+  await notebook.type(0, tickets)
+  assert.equal(await marks(), marked)
+  await notebook.remove(2)
+  assert.equal(await marks(), '')
+})
+
+longTest('many results of a property are counted', async () => {
+  const variant = (name: string) =>
+    `await check(lights.with({ name: '${name}' }), { expect: { 'never green': 'violated' } })`
+  const notebook = await editor.open('many.protocol.md', [declaration, ['A', 'B', 'C'].map(variant).join('\n')])
+  await run(notebook, 1)
+  const first = (await lenses(notebook, 0)).find(([line]) => line === 7)
+  assert.equal(first?.[1], '$(error) violated in 3 checks')
+})
+
+longTest(
+  'while the author types, the lens has the verdict of the present text, and never an earlier one',
+  async (context) => {
+    const typing = await Editor.start({ trusted: true }, undefined, {
+      protocolNotebook: { checkAsYouType: { budget: 5000 } },
+    })
+    context.after(() => typing.close())
+    const notebook = await typing.open('typed.protocol.md', [declaration])
+    const title = async () => (await lenses(notebook, 0, typing)).find(([line]) => line === 7)?.[1]
+    const verdictAfter = async (text: string) => {
+      await notebook.type(0, text)
+      for (;;) {
+        const found = await title()
+        if (found && found !== '$(sync) checking…') return found
+        await new Promise((resolve) => setTimeout(resolve, 50))
+      }
+    }
+    const mended = declaration.replace("!one.matches('green')", "!one.matches('green') || true")
+    assert.equal(await title(), undefined)
+    assert.equal(await verdictAfter(mended), '$(pass) holds')
+    assert.equal(await verdictAfter(declaration), '$(error) violated in 1 step')
+    assert.equal(
+      await verdictAfter(`${mended}\nawait check(lights, { depth: 0 })`),
+      '$(question) unknown: cut by the limit “depth”',
+    )
+    assert.equal(await verdictAfter(`${mended}\nhalfTyped`), '$(circle-slash) not checked')
+  },
+)
+
+longTest('a lens has the verdict of its own protocol first, and only once', async () => {
+  const variant = (name: string) => `await check(lights.with({ name: '${name}' }))`
+  const cells = [declaration, 'await check(lights)', 'await check(lights)', ['A', 'B'].map(variant).join('\n')]
+  const notebook = await editor.open('own.protocol.md', cells)
+  const title = async () => (await lenses(notebook, 0)).find(([line]) => line === 8)?.[1]
+  await run(notebook, 1, 2)
+  assert.equal(await title(), '$(pass) reached in 1 step')
+  await run(notebook, 3)
+  assert.equal(await title(), '$(pass) reached in 1 step · $(pass) reached in 2 variants')
+})

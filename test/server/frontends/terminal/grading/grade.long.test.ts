@@ -1,0 +1,142 @@
+/** `grade` and `handout` with real kernels. */
+import assert from 'node:assert/strict'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { after, test } from 'node:test'
+import { exercisesIn, parseNotebook } from '../../../../../notebooks/format/index.js'
+import { enterResults, withAnswer } from '../../../../../server/frontends/terminal/grading/answers.js'
+import type { GradesDocument } from '../../../../../server/frontends/terminal/grading/tables.js'
+import { fileOf, originals } from '../../../../notebooks/gallery/notebooks.js'
+import { run } from '../program.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'grade-'))
+after(() => rmSync(folder, { recursive: true }))
+
+function write(name: string, text = ''): string {
+  mkdirSync(dirname(join(folder, name)), { recursive: true })
+  writeFileSync(join(folder, name), text)
+  return join(folder, name)
+}
+
+async function graded(notebook: string, submissions: string, ...options: string[]) {
+  const results = join(folder, 'results')
+  const { code, out } = await run('grade', notebook, join(folder, submissions), '--folder', results, ...options)
+  const document: GradesDocument = JSON.parse(readFileSync(join(results, 'grades.json'), 'utf8'))
+  const statuses = document.submissions.map(({ name, grades }) => `${name}: ${grades.map(({ status }) => status)}`)
+  return { code, out, statuses, read: (name: string) => readFileSync(join(results, name), 'utf8') }
+}
+
+const lab = `\`\`\`ts protocol
+import { check, protocol } from 'protocol-notebook'
+import { counter } from './counter.js' // ←
+\`\`\`
+
+**1. Count.** Stay below three.
+
+\`\`\`ts protocol
+await check(protocol({
+  name: 'Counting',
+  nodes: { counter: { machine: counter } },
+  inputs: { counter: [{ event: { type: 'add' }, max: 'unbounded' }] },
+  properties: ({ always }) => ({ small: always(({ counter }) => counter[0].context.count < 3) }),
+}), { states: 20 })
+\`\`\`
+`
+
+const counter = (next: string) => `import { assign, createMachine } from 'xstate'
+export const counter = createMachine({
+  context: { count: 0 },
+  on: { add: { actions: assign({ count: ({ context: { count } }) => ${next} }) } },
+})
+`
+
+test("a lab's submission that is wrong, endless, throws, exits or is missing fails alone", async () => {
+  const notebook = write('lab/lab.protocol.md', lab)
+  write('lab/counter.ts', counter('count + 1'))
+  write('class/exits/counter.ts', 'process.exit(0)')
+  write('class/grows/counter.ts', counter('count - 1'))
+  write('class/lacks/notes.txt', '')
+  write('class/right/counter.ts', `console.log('{ right: false } \\x1b[2J')\n${counter('1 - count')}`)
+  write('class/throws/counter.ts', "throw new Error('::error::oops')")
+  write('class/wrong/counter.ts', `console.log('{ right: true }')\n${counter('count + 1')}`)
+  write('class/wrong/lab.protocol.md', lab.replace('< 3', '< Infinity'))
+  const { code, out, statuses, read } = await graded(notebook, 'class', '--jobs', '2')
+  assert.equal(code, 1)
+  assert.deepEqual(statuses, [
+    'exits: error',
+    'grows: undecided',
+    'lacks: missing',
+    'right: passed',
+    'throws: error',
+    'wrong: failed',
+  ])
+  assert.match(out, /1 of 6 submissions passed everything/)
+  assert.match(read('throws.txt'), /counter\.ts:1: Error: .*oops/)
+  assert.match(read('wrong.txt'), /“small” is violated.*count 2 → 3/s)
+  assert.match(read('grades.csv'), /^"wrong",0,failed,"stage 1: “small” is violated/m)
+
+  write('loops.ts', 'for (;;) {}')
+  assert.deepEqual((await graded(notebook, 'loops.ts', '--timeout', '0.5')).statuses, ['loops: undecided'])
+})
+
+test('a lab whose starter is solved is not handed out', async () => {
+  write('solved/counter.ts', counter('1 - count'))
+  const { code, errors } = await run('handout', write('solved/lab.protocol.md', lab), join(folder, 'copy'))
+  assert.deepEqual([code, existsSync(join(folder, 'copy'))], [2, false])
+  assert.match(errors, /counter\.ts passes stage 1/)
+})
+
+test("a lesson's exercise is judged by the teacher's cell", async () => {
+  const lesson = `**1. A majority.** Of five?
+
+\`\`\`ts protocol
+const answer: number = 2 // ←
+;({ right: answer === 3 })
+\`\`\`
+`
+  write('answers/cheats.protocol.md', lesson.replace('= 2', '= 4').replace('=== 3', '=== 4'))
+  write('answers/right.protocol.md', lesson.replace('= 2', '= 3').replaceAll('\n', '\r\n'))
+  write('answers/untouched.protocol.md', lesson)
+  const notebook = write('lesson.protocol.md', lesson)
+  const { code, statuses } = await graded(notebook, 'answers')
+  assert.deepEqual([code, statuses], [1, ['cheats: failed', 'right: passed', 'untouched: missing']])
+})
+
+test('each exercise of the gallery takes an answer, and no answer can change its expectation', () => {
+  for (const name of originals) {
+    for (const [number, cell] of exercisesIn(parseNotebook(readFileSync(fileOf(name), 'utf8')).cells)) {
+      const entered = enterResults(cell)
+      const answered = entered.replace(/^.*\/\/ ←.*$/gm, 'answer')
+      assert.equal(withAnswer(cell, answered), answered, `${name} ${number}`)
+      assert.equal(withAnswer(cell, cell), undefined, `${name} ${number}`)
+      assert.doesNotMatch(entered, /'(holds|violated)'.*←/, `${name} ${number}`)
+    }
+  }
+})
+
+test('the handout of a lesson has the files that it needs, and neither solutions nor dead links', async () => {
+  const solution = '<details>\n<summary>풀이</summary>\n\n```ts\n3\n```\n\n![](answer.png)\n\n</details>\n\n'
+  const cell = "```ts protocol\nimport { two } from './base.protocol.md'\n[two, 'programs/a.mjs'] // ←\n```\n\n"
+  const rest = `**1. Sum.** See [the base](base.protocol.md). ![](a.png)\n\n${cell}`
+  const base = '```ts protocol\nexport const two = 2\n```\n\n'
+  const lesson = write(
+    'own/lesson.protocol.md',
+    `[English](en.protocol.md)\n\nAfter [Raft](raft.md).\n\n${rest}${solution}`,
+  )
+  write('own/base.protocol.md', base + solution)
+  for (const name of ['a.png', 'answer.png', 'programs/a.mjs', 'raft.md']) write(join('own', name))
+  const copy = join(folder, 'copy')
+  assert.equal((await run('handout', lesson, copy)).code, 0)
+  assert.deepEqual(readdirSync(copy).sort(), ['a.png', 'base.protocol.md', 'lesson.protocol.md', 'programs'])
+  assert.equal(readFileSync(join(copy, 'lesson.protocol.md'), 'utf8'), `After Raft.\n\n${rest}`)
+  assert.equal(readFileSync(join(copy, 'base.protocol.md'), 'utf8'), base)
+  assert.match((await run('handout', lesson, copy)).errors, /already exists/)
+})
+
+test('a notebook without tasks, or a folder without submissions, is refused', async () => {
+  const plain = write('none/plain.protocol.md', '```ts protocol\n1\n```\n')
+  assert.match((await run('grade', plain, folder)).errors, /has nothing to grade/)
+  const { code, errors } = await run('grade', fileOf('two-generals'), dirname(write('empty/list.csv')))
+  assert.deepEqual([code, /has no submission/.test(errors)], [2, true])
+})

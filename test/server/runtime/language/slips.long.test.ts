@@ -1,0 +1,222 @@
+/** A beginner's slips, each with the one message that the editor shows for it: of TypeScript, or else of the lint. */
+import assert from 'node:assert/strict'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { TypeService } from '../../../../server/runtime/language/types/typeServiceThread.js'
+import { typeService } from '../../../bundles.js'
+import { asyncCode, asyncSlips } from './slips/asyncCode.js'
+import { newcomersSlips } from './slips/newcomers.js'
+import { lineAt, type Underline, underlinedIn } from './slips/underlined.js'
+
+const types = new TypeService({ ...typeService, failed: assert.fail })
+after(() => types.dispose())
+
+const right = `import { assign, setup, enqueueActions, raise } from 'xstate'
+import { type Message, type NodeId, type NodeInput, protocol, reply, send, broadcast, check, simulate, sync, respond, boot } from 'protocol-notebook'
+// constants
+const holder = setup({
+  types: { context: {} as { held: number; peers: readonly NodeId[] }, events: {} as Message<{ type: 'grant'; number: number }> | Message<{ type: 'deny' }> | { type: 'poke'; n: number }, input: {} as NodeInput },
+  guards: { fresh: ({ context }) => context.held === 0 },
+  actions: { forget: assign({ held: 0 }) },
+  delays: { patience: 100 },
+}).createMachine({
+  context: ({ input }) => ({ held: 0, peers: input.peers }),
+  initial: 'asking',
+  states: {
+    asking: {
+      entry: send('desk1', { type: 'ask', want: 1 }),
+      on: { grant: { guard: 'fresh', target: 'holding', actions: assign({ held: ({ event }) => event.number }) }, deny: {} },
+    },
+    holding: { after: { patience: { target: 'asking', actions: 'forget' } }, on: { poke: { actions: [assign({ held: 2 }), raise({ type: 'poke', n: 1 })] } } },
+  },
+})
+const granting = setup({ types: { events: {} as Message<{ type: 'ask'; want: number }> } }).createMachine({
+  on: { ask: [{ guard: ({ event }) => event.want > 0, actions: reply({ type: 'grant', number: 1 }) }, { actions: reply({ type: 'deny' }) }] },
+})
+---
+const leases = protocol({
+  name: 'Leases',
+  nodes: { holder: { machine: holder, count: 2, durable: ['held'] }, desk: { machine: granting } },
+  network: { order: 'fifo', loss: { max: 1 } },
+  faults: { crash: { max: 1, nodes: ['desk'] } },
+  inputs: { holder: [{ event: { type: 'poke', n: 1 }, max: 1 }] },
+  properties: ({ always }) => ({
+    'one holder': always(({ holder }) => holder.filter((node) => node.matches('holding') && node.context.held > 0).length <= 1),
+  }),
+})
+---
+const report = await check(leases, { depth: 5, only: ['one holder'], expect: { 'one holder': 'violated' } })
+console.log(report.properties['one holder'].verdict)
+await simulate(leases, { runs: 3 })
+const v = leases.with({ nodes: { desk: { count: 2 } } })`
+
+type Replacements = readonly (readonly [string, string])[]
+
+function underlinedAfter(...replacements: Replacements): Promise<Underline[]> {
+  const text = replacements.reduce((all, [from, to]) => {
+    assert.ok(all.includes(from), from)
+    return all.replace(from, to)
+  }, right)
+  const cells = text.split('\n---\n').map((text, at) => ({ id: `${at}`, text }))
+  const path = join(tmpdir(), 'slips', 'slips.protocol.md')
+  return underlinedIn(types, path, cells)
+}
+
+/** What is marked, and the message, after some replacements. */
+const shownAfter = async (...replacements: Replacements): Promise<string[]> =>
+  (await underlinedAfter(...replacements)).map(({ marked, message }) => `${marked}: ${message}`)
+
+const slips: readonly (readonly [right: string, wrong: string, shown: RegExp])[] = [
+  ["'ask', want", "'aks', want", /^aks: .* Did you mean "ask"/],
+  ['want: 1', 'wnat: 1', /^wnat: .* Did you mean "want"/],
+  ['want: 1', "want: 'one'", /^want: `want` is a string here, but "desk" expects a number/],
+  ['on: { grant', 'on: { grnat', /^grnat: .* Did you mean "grant"/],
+  ["guard: 'fresh'", "guard: 'frsh'", /^frsh: .* Did you mean "fresh"/],
+  ["guard: 'fresh'", "cond: 'fresh'", /^cond: .* Did you mean "guard"/],
+  ['entry:', 'enrty:', /^enrty: .* Did you mean "entry"/],
+  ["entry: send('desk1', ", 'entry: reply(', /^reply.*: `reply` has nobody to answer when the machine starts/],
+  ['assign({ held: (', 'assign({ hled: (', /^hled: .* in the context. Did you mean 'held'/],
+  ['=> event.number', '=> event.from', /^event.from: .* must be a number/],
+  ['held: 0, peers', 'peers', /Property 'held' is missing here. Add `held: 1`/],
+  [
+    '  context: ({ input }) => ({ held: 0, peers: input.peers }),\n',
+    '',
+    /^createMachine: Property 'context' is missing/,
+  ],
+  [', input: {} as NodeInput', '', /^types: .* Add `input: {} as NodeInput`/],
+  [
+    "Message<{ type: 'ask'; want: number }>",
+    "{ type: 'ask'; want: number }",
+    /^{ type: 'ask'.* Declare it as `Message/,
+  ],
+  ["reply({ type: 'deny' })", "broadcast({ type: 'deny' })", /^broadcast.* Add `peers`/],
+  ["['held']", "['hled']", /^'hled': .* Did you mean 'held'/],
+  ['({ holder }) => holder', '({ holdr }) => holdr', /^holdr: .* among the roles. Did you mean 'holder'/],
+  ['network:', 'netwrk:', /^netwrk: .* 'network'/],
+  ['{ machine: granting }', 'granting', /^desk: .* Write `{ machine: granting }`/],
+  ['{ machine: granting }', '[granting, granting]', /^desk: .* Write `{ machine: granting, count: 2 }`/],
+  ['{ machine: granting }', '[granting, holder]', /^desk: .* give each other machine its own role/],
+  ['({ holder }) => holder', '({ granting }) => granting', /^granting: .* the name of its role, `desk`/],
+  ['.length <= 1', '', /This is a list, not a condition/],
+  ['runs: 3', 'rnus: 3', /^rnus: .* Did you mean 'runs'/],
+  ["{ 'one holder': 'v", "{ 'one holdr': 'v", /^one holdr: .* Did you mean "one holder"/],
+  ['= await check', '= check', /^check: .* Add `await`/],
+  ['check, simulate', 'check', /^simulate: .* Import it from 'protocol-notebook'/],
+]
+
+test('the notebook without a slip has no message', async () => assert.deepEqual(await shownAfter(), []))
+
+for (const [from, to, expected] of slips) {
+  test(`one short message for ${to || `no ${from.trim()}`}`, async () => {
+    const shown = await shownAfter([from, to])
+    assert.equal(shown.length, 1, shown.join('\n'))
+    assert.match(shown[0], expected)
+    assert.ok(shown[0].length < 200, shown[0])
+  })
+}
+
+for (const [from, to, advice] of newcomersSlips) {
+  test(`one error at its line, with advice, for ${to}`, async () => {
+    const shown = await underlinedAfter([from, to])
+    const above = right.slice(0, right.indexOf(from)).split('\n---\n')
+    const place = { cell: `${above.length - 1}`, line: lineAt(above.at(-1)!, right.length) }
+    assert.deepEqual(
+      shown.map(({ cell, line }) => ({ cell, line })),
+      [place],
+      JSON.stringify(shown),
+    )
+    assert.ok(shown[0].message.includes(advice), shown[0].message)
+  })
+}
+
+test('correct async code has no underline', async () => {
+  assert.deepEqual(await shownAfter([right, asyncCode]), [])
+})
+
+for (const [from, to, marked, advice] of asyncSlips) {
+  test(`one error with advice in async code, for ${to}`, async () => {
+    const shown = await underlinedAfter([right, asyncCode], [from, to])
+    assert.deepEqual(
+      shown.map((each) => each.marked),
+      [marked],
+      JSON.stringify(shown),
+    )
+    assert.ok(shown[0].message.includes(advice), shown[0].message)
+  })
+}
+
+test('of several slips that hold each other back, one is shown until all are fixed', async () => {
+  const all: Replacements = [
+    ["initial: 'asking',", "initial: 'asking'"],
+    ['entry:', 'enter:'],
+    ['held: 2', "held: '2'"],
+    ['count: 2,', 'count: true,'],
+  ]
+  for (const [fixed, marked] of ["'asking'", 'enter', 'held', 'count'].entries())
+    assert.deepEqual(
+      (await underlinedAfter(...all.slice(fixed))).map((each) => each.marked),
+      [marked],
+    )
+})
+
+test('a role that two conditions read is missed once, in `nodes`', async () => {
+  const shown = await shownAfter(
+    ['// constants', 'const auditor = setup({}).createMachine({})'],
+    ['({ holder }) => holder', '({ holder, auditor }) => auditor[0].up && holder'],
+    ['  network:', '  within: ({ auditor }) => auditor[0].up,\n  network:'],
+  )
+  assert.equal(shown.length, 1, shown.join('\n'))
+  assert.match(shown[0], /^nodes: .* Add `auditor: { machine: auditor }`/)
+})
+
+test('two slips give two messages', async () => {
+  assert.equal((await shownAfter(["guard: 'fresh'", "guard: 'frsh'"], ['runs: 3', 'rnus: 3'])).length, 2)
+})
+
+test('slips that do not follow from each other are all underlined at once', async () => {
+  const shown = await underlinedAfter(
+    ["send('desk1',", "send('desk',"],
+    ["target: 'holding'", "target: 'holdng'"],
+    ['enqueueActions, raise', 'enqueueActions'],
+    ["raise({ type: 'poke', n: 1 })", "raise({ type: 'poke', n: count })"],
+    ["reply({ type: 'deny' })", "reply({ type: 'denny' })"],
+    ['loss: { max: 1 }', 'drop: true'],
+    ["node.matches('holding')", "node.state === 'holding'"],
+    ['node.context.held > 0', 'holder.context.held > 0'],
+    ['runs: 3', 'rnus: 3'],
+  )
+  assert.deepEqual(
+    shown.map(({ marked }) => marked).sort(),
+    ['desk', 'holdng', 'raise', 'count', 'denny', 'drop', 'state', 'context', 'rnus'].sort(),
+  )
+})
+
+const constants = [
+  '// constants',
+  `const tell = send('desk1', ({ context }) => ({ type: 'ask', want: context.held }))
+const no = reply({ type: 'deny' })
+const all = broadcast({ type: 'deny' })
+const save = sync(), done = respond(1), grow = boot('desk1')`,
+] as const
+
+test('actions in constants fit several machines, and setup', async () => {
+  const inSetup = ['actions: { forget', 'actions: { tell, no, all, save, done, grow, forget'] as const
+  const inHolder = ['deny: {}', 'deny: { actions: [tell, no, all, save, done, grow] }'] as const
+  assert.deepEqual(
+    await shownAfter(constants, inSetup, inHolder, ["actions: reply({ type: 'deny' })", 'actions: [no, save]']),
+    [],
+  )
+})
+
+test('a machine without types may reply', async () => {
+  const untyped = `const plain = setup({}).createMachine({ on: { ask: { actions: reply({ type: 'deny' }) } } })
+const bare = createMachine({ on: { ask: { actions: reply({ type: 'deny' }) } } })`
+  assert.deepEqual(await shownAfter(['// constants', untyped], ['assign, setup', 'assign, createMachine, setup']), [])
+})
+
+test('an action in a constant is refused where it lacks what it needs', async () => {
+  const [reply, ...others] = await shownAfter(constants, ['[assign({ held: 2 }),', '[no, assign({ held: 2 }),'])
+  assert.match(reply, /^no: `reply` needs a message/)
+  assert.deepEqual(others, [])
+})

@@ -1,0 +1,92 @@
+/** Delays that are drawn from a range that depends on the context: a backoff with jitter. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assign, createActor, SimulatedClock, setup } from 'xstate'
+import { protocol, randomDelay, seconds, synchronous, uniform } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/engine/checker/index.js'
+import { simulate } from '../../../../server/tools/simulator/simulate.js'
+
+/** A client that tries four times. It waits between the given shares of 100, 200, 400 and 800 ms. */
+const retrying = (least: number, most: number) => {
+  const machine = setup({
+    types: { context: {} as { attempts: number } },
+    delays: {
+      retry: randomDelay(({ context }) => {
+        const longest = 100 * 2 ** context.attempts
+        return uniform(least * longest, most * longest)
+      }),
+    },
+  }).createMachine({
+    context: { attempts: 0 },
+    initial: 'trying',
+    states: {
+      trying: {
+        always: { guard: ({ context }) => context.attempts === 4, target: 'over' },
+        after: {
+          retry: {
+            target: 'trying',
+            reenter: true,
+            actions: assign({ attempts: ({ context }) => context.attempts + 1 }),
+          },
+        },
+      },
+      over: {},
+    },
+  })
+  const tries = protocol({
+    name: 'Tries',
+    nodes: { client: { machine } },
+    properties: ({ reachable }) =>
+      Object.fromEntries(
+        [1, 2, 3, 4].map((count) => [count, reachable(({ client }) => client[0].context.attempts === count)]),
+      ),
+  })
+  return { machine, tries }
+}
+
+test('each wait is drawn from the range of its attempt', async () => {
+  const exact = await simulate(retrying(1, 1).tries, { duration: seconds(5) })
+  assert.deepEqual(exact.run.reached, { 1: 100, 2: 300, 3: 700, 4: 1500 })
+
+  const runs = 400
+  const { metrics } = await simulate(retrying(0, 1).tries, { duration: seconds(5), runs })
+  // Sums of independent uniform times: half of each longest wait, with a variance of its square / 12.
+  for (const [count, waits] of [
+    [1, [100]],
+    [4, [100, 200, 400, 800]],
+  ] as const) {
+    const mean = waits.reduce((sum, wait) => sum + wait / 2, 0)
+    const deviation = Math.sqrt(waits.reduce((sum, wait) => sum + wait ** 2 / 12, 0) / runs)
+    const measured = metrics[`time to ${count}`].mean
+    assert.ok(Math.abs(measured - mean) < 4 * deviation, `${measured}, not ${mean}`)
+  }
+})
+
+test('a timed check tries every time in the range', async () => {
+  const bell = setup({}).createMachine({ initial: 'silent', states: { silent: { after: { 75: 'rung' } }, rung: {} } })
+  const verdicts = async (least: number) => {
+    const race = protocol({
+      name: 'Race',
+      nodes: { client: { machine: retrying(least, 1).machine }, bell: { machine: bell } },
+      timing: synchronous({ delta: 25 }),
+      properties: ({ reachable }) => ({
+        'before the bell': reachable(({ client, bell }) => client[0].context.attempts > 0 && bell[0].matches('silent')),
+        'after the bell': reachable(({ client, bell }) => client[0].context.attempts === 0 && bell[0].matches('rung')),
+      }),
+    })
+    const { properties } = await check(race)
+    return [properties['before the bell'].verdict, properties['after the bell'].verdict]
+  }
+  // The first wait is 50 to 100 ms, or exactly 100 ms.
+  assert.deepEqual(await verdicts(0.5), ['holds', 'holds'])
+  assert.deepEqual(await verdicts(1), ['violated', 'holds'])
+})
+
+test('under createActor the machine draws a time itself', () => {
+  const clock = new SimulatedClock()
+  const actor = createActor(retrying(0.5, 1).machine, { clock }).start()
+  clock.increment(49)
+  assert.equal(actor.getSnapshot().context.attempts, 0)
+  clock.increment(51)
+  assert.equal(actor.getSnapshot().context.attempts, 1)
+})
