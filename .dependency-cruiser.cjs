@@ -1,215 +1,50 @@
-/** The arrows that are allowed between folders; see ARCHITECTURE.md. Everything else is an error. */
+/** The imports that are allowed between folders; see docs/internals/map.md. */
 const folder = (name) => `^${name}/`
 
-/** Each folder, and the folders of ours that it may know. */
-const allowed = {
+/** The folders of `server`, from the bottom up. Each may import those before it. */
+const layers = {
+  common: ['wire', 'threads', 'plots', 'text', 'exchange', 'charts', 'debugger'],
+  engine: [
+    'code',
+    'interning',
+    'confinement',
+    'semantics',
+    'history',
+    'properties',
+    'search',
+    'traces',
+    'following',
+    'checker',
+  ],
+  tools: ['conformance', 'covering', 'tla', 'doubt', 'explorer', 'simulator', 'programs'],
+  runtime: ['language', 'execution'],
+  frontends: ['init', 'nodes', 'terminal', 'assistants', 'lsp'],
+}
+const ordered = Object.entries(layers).flatMap(([layer, names]) => names.map((name) => `server/${layer}/${name}`))
+const engines = folder('server/(engine|tools)')
+
+/** All of ours that these folders may import. */
+const only = {
   'protocols/model': [],
   'protocols/library': ['protocols/model'],
-  'protocols/drivers': ['protocols/library', 'protocols/model'],
+  'protocols/drivers': ['protocols'],
+  'server/(common|engine|tools)': ['protocols/model'],
   'server/common/wire': [],
-  'server/common/exchange': ['server/common/wire', 'protocols/model'],
-  'server/common/threads': ['server/common/wire'],
-  'server/common/charts': ['server/common/threads', 'server/common/wire'],
   'server/common/debugger': ['server/common/wire'],
-  'server/engine/code': ['protocols/model', 'server/common/wire'],
-  'server/engine/semantics': ['server/engine/code', 'protocols/model', 'server/common/wire'],
-  'server/engine/history': ['server/engine/semantics', 'protocols/model', 'server/common/wire'],
-  'server/engine/properties': [
-    'server/engine/code',
-    'server/engine/semantics',
-    'server/engine/history',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/engine/search': [
-    'server/engine/code',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/engine/traces': [
-    'server/engine/code',
-    'server/engine/search',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/engine/following': [
-    'server/engine/traces',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/engine/checker': [
-    'server/engine/following',
-    'server/common/text',
-    'server/common/threads',
-    'server/engine/code',
-    'server/engine/traces',
-    'server/engine/search',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/tools/conformance': [
-    'server/engine/following',
-    'server/common/text',
-    'server/engine/checker',
-    'server/engine/traces',
-    'server/engine/properties',
-    'server/engine/history',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/tools/covering': [
-    'server/engine/traces',
-    'server/engine/properties',
-    'server/engine/search',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/tools/doubt': [
-    'server/common/text',
-    'server/common/threads',
-    'server/engine/code',
-    'server/engine/checker',
-    'server/engine/following',
-    'server/engine/traces',
-    'server/engine/search',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  'server/tools/tla': ['server/engine/semantics', 'protocols/model', 'server/common/wire'],
-  'server/tools/explorer': [
-    'server/engine/following',
-    'server/tools/conformance',
-    'server/engine/traces',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  // A simulated counterexample is followed, judged and made smaller by those who do so for a check.
-  'server/tools/simulator': [
-    'server/engine/following',
-    'server/common/threads',
-    'server/engine/code',
-    'server/engine/checker',
-    'server/tools/conformance',
-    'server/engine/traces',
-    'server/engine/search',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'server/engine/history',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  // The network between programs is that of a simulation, in real time.
-  'server/tools/programs': [
-    'server/common/text',
-    'server/tools/simulator',
-    'server/engine/traces',
-    'server/engine/properties',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-  ],
-  // What an author says of a plot has a shape, as all options have.
-  'server/common/plots': ['server/common/wire', 'protocols/model'],
-  'server/runtime/language': ['server/common/threads', 'server/common/wire', 'protocols/model', 'notebooks/format'],
-  'server/frontends/init': ['server/runtime/execution', 'server/runtime/language', 'server/common/wire'],
-  'server/frontends/lsp': [
-    'server/common/charts',
-    'server/frontends/init',
-    'server/runtime/language',
-    'server/common/wire',
-    'server/runtime/execution',
-    'server/common/exchange',
-  ],
-  'server/common/text': ['server/common/plots', 'server/common/wire'],
-  'server/runtime/execution': [
-    'server/engine/code',
-    'server/common/threads',
-    'server/common/wire',
-    'server/common/exchange',
-    'server/runtime/language',
-    'server/engine/history',
-    'server/engine/checker',
-    'server/tools/conformance',
-    'server/tools/covering',
-    'server/tools/doubt',
-    'server/engine/traces',
-    'server/tools/explorer',
-    'server/tools/simulator',
-    'server/tools/programs',
-    'server/common/plots',
-    'server/common/text',
-    'protocols/model',
-    'protocols/library',
-    'protocols/drivers',
-    'notebooks/format',
-  ],
+  'server/runtime/language': ['server/common', 'protocols/model', 'notebooks/format'],
   // Its types are those of its user; see server/runtime/execution/cluster/clusterPackage.ts.
   'server/cluster': ['server/runtime/execution'],
-  'server/frontends/nodes': [
-    'server/runtime/execution',
-    'server/runtime/language',
-    'server/tools/programs',
-    'server/engine/semantics',
-    'protocols/model',
-    'server/common/wire',
-    'notebooks/format',
-  ],
-  'server/frontends/terminal': [
-    'server/frontends/init',
-    'server/frontends/nodes',
-    'server/tools/tla',
-    'protocols/model',
-    'server/runtime/execution',
-    'server/common/exchange',
-    'server/common/text',
-    'server/common/charts',
-    'server/runtime/language',
-    'server/common/wire',
-    'notebooks/format',
-  ],
-  'server/frontends/assistants': [
-    'server/frontends/terminal',
-    'server/runtime/execution',
-    'server/common/exchange',
-    'server/common/text',
-    'server/runtime/language',
-    'server/common/wire',
-  ],
   'notebooks/format': [],
-  'notebooks/renderer': ['server/common/wire', 'server/common/plots'],
-  extension: ['server/common/wire', 'server/common/debugger', 'notebooks/format'],
+  'notebooks/renderer': ['server/common/(wire|plots)'],
+  extension: ['server/common/(wire|debugger)', 'notebooks/format'],
 }
 
-/** Engines: others know them by their `index.ts`. Tests look inside. */
-const engines = [
-  'semantics',
-  'history',
-  'properties',
-  'search',
-  'traces',
-  'following',
-  'checker',
-  'conformance',
-  'covering',
-  'doubt',
-  'tla',
-  'explorer',
-  'simulator',
-  'driver',
-].map((name) => `server/${name}`)
+const importsOnly = (name, from, allowed) => ({
+  name: `${name}-of-${from}`,
+  severity: 'error',
+  from: { path: folder(from) },
+  to: { path: folder('(protocols|server|notebooks|extension|test)'), pathNot: [from, ...allowed].map(folder) },
+})
 
 module.exports = {
   forbidden: [
@@ -225,21 +60,32 @@ module.exports = {
       from: { orphan: true, pathNot: ['\\.d\\.ts$', '^notebooks/gallery/programs/'] },
       to: {},
     },
-    ...Object.entries(allowed).map(([from, to]) => ({
-      name: `arrows-of-${from.replace('/', '-')}`,
+    ...ordered.map((from, at) =>
+      importsOnly('layer', from, [...ordered.slice(0, at), 'protocols', 'notebooks/format']),
+    ),
+    ...Object.entries(only).map(([from, allowed]) => importsOnly('imports', from, allowed)),
+    {
+      name: 'engines-run-in-kernels',
       severity: 'error',
-      from: { path: folder(from) },
+      // The commands `node`, `cluster` and `tla` need no kernel.
+      from: { path: folder('server/frontends'), pathNot: '^server/frontends/(nodes/|terminal/tlaCommand)' },
+      to: { path: engines },
+    },
+    {
+      name: 'engines-by-their-index',
+      severity: 'error',
+      from: { path: '^(server/\\w+(?:/\\w+/|[/.]))' },
       to: {
-        path: ['protocols', 'server', 'notebooks', 'extension', 'test'].map(folder),
-        pathNot: [from, ...to].map(folder),
+        path: engines,
+        pathNot: ['^$1', '^server/\\w+/\\w+/index\\.ts$', folder('server/engine/(code|interning|confinement)')],
       },
-    })),
-    ...engines.map((engine) => ({
-      name: `door-of-${engine.replace('/', '-')}`,
+    },
+    {
+      name: 'only-semantics-looks-into-confinement',
       severity: 'error',
-      from: { pathNot: [folder(engine), '^test/'] },
-      to: { path: folder(engine), pathNot: `^${engine}/index\\.ts$` },
-    })),
+      from: { pathNot: [folder('server/engine/(confinement|semantics)'), '^test/'] },
+      to: { path: folder('server/engine/confinement'), pathNot: '/index\\.ts$' },
+    },
     ...Object.entries({
       'notebooks/renderer/trace/reading': [],
       'notebooks/renderer/trace/geometry': ['notebooks/renderer/trace/reading'],
@@ -279,9 +125,10 @@ module.exports = {
       name: 'engines-know-no-files',
       severity: 'error',
       from: {
-        path: [...engines, 'server/engine/code'].map(folder),
+        path: engines,
         pathNot: [
-          '^server/(driver/|semantics/effects/(worldGuard|yarnFiles).ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
+          folder('server/tools/programs'),
+          '^server/engine/(confinement/effects/(worldGuard|yarnFiles).ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
           // It reads the author's code as it was loaded, and V8 forgets a script that has left no function behind.
           '^server/engine/code/browserTests.ts$',
           // It only recognises processes and workers.
