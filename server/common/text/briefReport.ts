@@ -62,10 +62,9 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
     ])
   }
   const isShown = findings.some((name) => properties[name].trace)
-  const smallPrint = [
-    ...(isShown ? [] : assumptionLines(report, layout)),
-    ...warningLines({ warnings: warningsOf(report) }, layout),
-  ]
+  // The lines of the verdicts have named these conditions.
+  const warnings = warningsOf({ ...report, vacuity: { ...report.vacuity, antecedents: [] } })
+  const smallPrint = [...(isShown ? [] : assumptionLines(report, layout)), ...warningLines({ warnings }, layout)]
   if (isShown) blocks.push(smallPrint)
   else blocks.at(-1)?.push(...smallPrint)
   const beyond = (report.beyondBound ?? []).map((trace) => [

@@ -569,6 +569,7 @@ export const caveats: Table = {
     takesTick: true,
   },
   condition: { note: () => l10n.t('a condition was never true'), takesTick: true },
+  selfComparison: { note: ({ name }) => l10n.t('compares “{0}” with itself', name), takesTick: true },
   openPremise: {
     note: () => l10n.t('not decided whether its premise occurs'),
     warning: ({ text }, property) =>
@@ -699,6 +700,12 @@ export const caveats: Table = {
     note: ({ place, isOpen }) => (isOpen ? l10n.t('{0} was not seen to run', place) : l10n.t('{0} never ran', place)),
     warning: ({ place, returned }, property) =>
       `${returned ? `Every run returned \`${returned}\`. ` : ''}${place} may write what ${property} reads, and did not run. Is a row, an input or a failure missing, or does the code throw before it?`,
+    takesTick: true,
+  },
+  idleRetry: {
+    note: ({ place }) => l10n.t('no retry after {0}', place),
+    warning: ({ place }) =>
+      `The \`catch\` at ${place} gets errors, but none leads to a retry. A failed call has the \`code\` \`'ETIMEDOUT'\`, and no \`status\`. Retry that too, or translate it in the service's \`client\`.`,
     takesTick: true,
   },
   idleHandler: {

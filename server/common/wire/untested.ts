@@ -21,6 +21,8 @@ export type Untested =
   | { readonly kind: 'constant' }
   /** The condition of an implication was never true. */
   | { readonly kind: 'condition'; readonly text: string }
+  /** The two sides of a comparison are the same code. */
+  | { readonly kind: 'selfComparison'; readonly name: string }
   /** The operations of a type were invoked, and never got a result. */
   | { readonly kind: 'unansweredOperation'; readonly name: string }
   /** The machine of a monitor has no state with the tag `violation` or `pending`. */
@@ -112,6 +114,8 @@ export type Untested =
    * is the result of their handler, if it is always the same.
    */
   | { readonly kind: 'unrunCode'; readonly place: string; readonly isOpen?: true; readonly returned?: string }
+  /** A `catch` in a loop gets errors, and never lets it repeat code that may write what the property reads. */
+  | { readonly kind: 'idleRetry'; readonly place: string }
   /** A handler never waited for a call. */
   | { readonly kind: 'idleHandler'; readonly roles: readonly string[] }
   /** No run of a handler returns. */

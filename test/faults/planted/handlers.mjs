@@ -16,6 +16,13 @@ export const handlers = {
     trap: 'test/server/engine/checker/untested/ran.test.ts',
     test: 'a step that is computed, and that no run takes, has not run',
   },
+  errorHandlingIsNeeded: {
+    file: 'server/engine/checker/ran/ingredients.ts',
+    replace: ' || writesIn(model).isWrittenOnError({ role, path })',
+    by: '',
+    trap: 'test/server/engine/checker/untested/ran.test.ts',
+    test: 'an unused `catch` keeps the tick although the property reads what it writes',
+  },
   replaysOutliveTheCheck: {
     file: 'server/engine/semantics/handlers/runtime.ts',
     replace: 'getOrMake(sharedReplays(), handler,',

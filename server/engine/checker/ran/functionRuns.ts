@@ -6,13 +6,14 @@ import type { CheckReport, FunctionReport, UnrunLines } from '../../../common/wi
 import { valueText } from '../../../common/wire/text/values.js'
 import type { Untested } from '../../../common/wire/untested.js'
 import { stackAt } from '../../code/scripts.js'
-import { actionsOf } from '../../confinement/index.js'
 import { propertyOf } from '../../properties/index.js'
-import { type AsyncStep, functionsReachedBy, type Model, type Step } from '../../semantics/index.js'
+import type { AsyncStep, Model, Step } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { exhaustive, noteUntested } from '../attempts/merge.js'
-import { type Statement, statementsOf } from './statements.js'
-import { writesFor } from './writes.js'
+import { idleRetriesIn } from './errorHandling.js'
+import { isAlarm, keysReadBy } from './keys.js'
+import { isLoopUpdate, mentions, type Statement, statementsOf } from './statements.js'
+import { writesIn } from './writes.js'
 
 const maxResults = 8
 
@@ -42,12 +43,13 @@ export class FunctionRuns {
     const model = this.#model
     const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
     if (!model || holding.length === 0) return report
-    const code = codeByRole(protocol)
+    const { code, isNeededFor } = writesIn(model)
     const statements = await statementsOf(new Set([...code.values()].flat()), distinctRepeats(this.#steps))
     const handlers = Object.values(protocol.nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
     // Nobody needs every method, and a helper that is never called shows where it would be.
     const called = new Set([...handlers, ...statements.flatMap(({ owner, hasRun }) => (hasRun ? owner : []))])
-    const gaps = gapsIn(statements.filter(({ owner }) => called.has(owner)))
+    const gaps = gapsIn(statements.filter((each) => called.has(each.owner) && !isLoopUpdate(each)))
+    const retries = [...called].flatMap((owner) => (owner ? idleRetriesIn(owner, statements) : []))
     const gapsOf = (role: string) => gaps.filter(([{ owner }]) => code.get(role)!.includes(owner))
     const functions = [...code.keys()].map((role): FunctionReport => {
       const neverRan = gapsOf(role).map(linesOf)
@@ -56,20 +58,18 @@ export class FunctionRuns {
     const ofHandlers = functions.flatMap((each) => this.#ofHandler(each, protocol))
     const found = holding.map((name): [string, Untested[]] => {
       const property = propertyOf(protocol, name)
-      const mayWrite = property ? writesFor(property, model, code) : () => false
-      const notes = functions.flatMap(({ role, returned, threw }) =>
-        gapsOf(role)
-          .filter((gap) => gap.some(mayWrite))
-          .map(
-            (gap): Untested => ({
-              kind: 'unrunCode',
-              place: linesOf(gap).place,
-              ...(this.#isComplete
-                ? returned.length === 1 && threw.length === 0 && { returned: returned[0] }
-                : { isOpen: true }),
-            }),
-          ),
-      )
+      const keys = property ? keysReadBy(property, model).keys : []
+      const matters = (each: Statement) => keys.some((key) => isNeededFor(each, key) && !isAlarm(key, property!, model))
+      const notes = functions.flatMap(({ role, returned, threw }): Untested[] => {
+        const isConstant = returned.length === 1 && returned[0] !== 'undefined' && threw.length === 0
+        const extent = this.#isComplete ? isConstant && { returned: returned[0] } : { isOpen: true as const }
+        const unrun = gapsOf(role).filter((gap) => gap.some(matters))
+        return unrun.map((gap) => ({ kind: 'unrunCode', place: linesOf(gap).place, ...extent }))
+      })
+      // A helper that retries gets the work from its callers.
+      for (const retry of retries)
+        if ([retry, ...statements.filter((each) => mentions(each, retry.owner.name))].some(matters))
+          notes.push({ kind: 'idleRetry', place: linesOf([retry]).place })
       return [name, ofHandlers.some(({ kind }) => kind === 'idleHandler') ? ofHandlers : [...notes, ...ofHandlers]]
     })
     const shown = functions.filter(({ returned, threw, neverRan }) => returned[0] || threw[0] || neverRan[0])
@@ -92,15 +92,6 @@ export class FunctionRuns {
     return threw.length > 0 && returned.length === 0 ? [{ kind: 'throwingHandler', role }] : []
   }
 }
-
-const codeByRole = ({ nodes }: Protocol) =>
-  new Map(
-    Object.entries(nodes).flatMap(([role, { machine }]) => {
-      const traits = asyncTraitsOf(machine)
-      if (!traits || traits.store) return []
-      return [[role, functionsReachedBy(traits.handler ? [traits.handler.run] : actionsOf(machine))] as const]
-    }),
-  )
 
 const runsIn = (local: AsyncStep['before']): readonly object[] => Object(local?.context).runs ?? []
 

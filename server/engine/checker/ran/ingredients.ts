@@ -14,7 +14,7 @@ import { functionsReachedBy, type Model } from '../../semantics/index.js'
 import type { Premise } from '../untested/premises.js'
 import { sampleStates } from '../untested/watchReads.js'
 import { firstStatesOf, keysReadBy, raised, valueAt, withRaised } from './keys.js'
-import { mayWriteKey } from './writes.js'
+import { mayWriteKey, writesIn } from './writes.js'
 
 interface Node {
   readonly up: boolean
@@ -79,7 +79,7 @@ const unenteredStatesOf = (property: KnownProperty, { protocol, coverage, nodes 
       )
   })
 
-/** Only those that the machine's own code would fill. A store has tables that are only looked up. */
+/** Only those that the machine's own code would fill, and no `catch`. A store has tables that are only looked up. */
 const emptyKeysOf = (property: KnownProperty, model: Model): Ingredient[] =>
   keysReadBy(property, model).keys.flatMap(({ role, path }): Ingredient | [] => {
     const firstValues = firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
@@ -90,7 +90,7 @@ const emptyKeysOf = (property: KnownProperty, model: Model): Ingredient[] =>
     // Roles may divide the work of one machine between them.
     const alike = model.nodes.filter((node) => model.protocol.nodes[node.role].machine === machine)
     if (path[0] === 'tables' || alike.some(({ role }) => occursIn(model, { role, isIn }))) return []
-    if (!mayWriteKey(machine, path[0])) return []
+    if (!mayWriteKey(machine, path[0]) || writesIn(model).isWrittenOnError({ role, path })) return []
     const addTo = (node: Node) => (isIn(node) ? {} : { context: withRaised(node.context, path) as object })
     return { role, text: `${name} changes`, absence: { kind: 'unchangedKey', name }, isIn, addTo }
   })

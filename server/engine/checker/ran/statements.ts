@@ -1,8 +1,8 @@
 /** Which statements of handlers and services run: their steps are repeated with a breakpoint on each. */
-import { type AnyFunction, nodesIn } from '../../code/functions.js'
+import { type AnyFunction, nodesIn, wordsIn } from '../../code/functions.js'
 import { Breakpoints } from '../../code/inspector.js'
 import { positionIn, type ScriptPosition } from '../../code/scripts.js'
-import type { AnyNode } from '../../code/syntax.js'
+import { type AnyNode, descendantsOf } from '../../code/syntax.js'
 import { Slices } from '../../confinement/index.js'
 
 export interface Statement {
@@ -16,10 +16,15 @@ export interface Statement {
 function partsOf(node: AnyNode): AnyNode[] {
   if (/^(Expression|Return|Throw|Break|Continue)Statement$|^VariableDeclaration$/.test(node.type)) return [node]
   if (node.type === 'IfStatement') return [{ ...node.test, start: node.start }]
+  if (node.type === 'ForStatement') return node.update ? [node.update] : []
   if (node.type === 'ArrowFunctionExpression') return node.expression ? [node.body] : []
   if (node.type === 'LogicalExpression') return [node.right].filter(isCall)
   return node.type === 'ConditionalExpression' ? [node.consequent, node.alternate].filter(isCall) : []
 }
+
+export const isLoopUpdate = ({ owner, node }: Statement) => nodesIn(owner).some((each) => Object(each).update === node)
+
+export const mentions = ({ owner, node }: Statement, name: string) => wordsIn(owner, descendantsOf(node)).includes(name)
 
 const isCall = ({ type }: AnyNode): boolean => type === 'CallExpression' || type === 'AwaitExpression'
 

@@ -4,9 +4,9 @@ import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { type AnyFunction, nodesIn, wordsIn } from '../../code/functions.js'
 import { type AnyNode, descendantsOf, memberOf, nameOf, targetsOf } from '../../code/syntax.js'
 import { actionsOf } from '../../confinement/index.js'
-import type { KnownProperty } from '../../properties/index.js'
 import { functionsReachedBy, type Model } from '../../semantics/index.js'
-import { isAlarm, keysReadBy } from './keys.js'
+import { catchesIn, isInside } from './errorHandling.js'
+import type { Key } from './keys.js'
 import type { Statement } from './statements.js'
 
 const assignedIn = (nodes: readonly AnyNode[]): string[] =>
@@ -28,35 +28,43 @@ const writing = /^(insert|update|upsert|merge|create|save|put|remove|[hmsz]?(del
 /** `order_items`, `orderItems` and `OrderItem` are one table. */
 const tableName = (word: string): string => word.toLowerCase().replace(/_|s$/g, '')
 
-/**
- * @param code the functions of each handler and service
- * @returns a test of a statement, with all that it calls
- */
-export function writesFor(
-  property: KnownProperty,
-  model: Model,
-  code: ReadonlyMap<string, readonly AnyFunction[]>,
-): (statement: Statement) => boolean {
-  const { keys } = keysReadBy(property, model)
-  const traitsOf = (role: string) => asyncTraitsOf(model.protocol.nodes[role].machine)
+/** What the handlers and services of a model may write. */
+export function writesIn({ protocol: { nodes } }: Model) {
+  const code = new Map<string, readonly AnyFunction[]>()
+  for (const [role, { machine }] of Object.entries(nodes)) {
+    const traits = asyncTraitsOf(machine)
+    if (!traits || traits.store) continue
+    code.set(role, functionsReachedBy(traits.handler ? [traits.handler.run] : actionsOf(machine)))
+  }
   const all = [...code.values()].flat()
-  return ({ owner, node }) => {
+  const reachedBy = (owner: AnyFunction, node: AnyNode) => {
     const parts = new Map([[owner, descendantsOf(node) as readonly AnyNode[]]])
     const words = new Set<string>()
     for (const [user, nodes] of parts) {
       for (const word of wordsIn(user, nodes)) words.add(word)
       for (const each of all) if (words.has(each.name) && !parts.has(each)) parts.set(each, nodesIn(each))
     }
-    const written = keys.filter(({ role, path: [key, table] }) => {
-      if (!traitsOf(role)?.store)
-        return (
-          traitsOf(role)?.service && code.get(role)!.some((each) => assignedIn(parts.get(each) ?? []).includes(key))
-        )
-      const isOtherTable = key === 'tables' && table && ![...words].map(tableName).includes(tableName(table))
-      return !isOtherTable && isAsynchronous(node) && [...words].some((word) => writing.test(word))
-    })
-    return written.some((key) => !isAlarm(key, property, model))
+    return { parts, words: [...words] }
   }
+  const mayWrite = (owner: AnyFunction, node: AnyNode, { role, path: [key, table] }: Key) => {
+    const { store, service } = asyncTraitsOf(nodes[role].machine) ?? {}
+    const { parts, words } = reachedBy(owner, node)
+    if (!store) return service && code.get(role)!.some((each) => assignedIn(parts.get(each) ?? []).includes(key))
+    const isOtherTable = key === 'tables' && table && !words.map(tableName).includes(tableName(table))
+    return !isOtherTable && isAsynchronous(node) && words.some((word) => writing.test(word))
+  }
+  /** In a `catch`, a write counts only if it repeats a call that has failed. */
+  const isNeededFor = ({ owner, node }: Statement, key: Key) => {
+    const around = catchesIn(owner).filter(({ handler }) => isInside(node, handler))
+    const { words } = reachedBy(owner, node)
+    const isRepeated = (call: AnyNode) =>
+      call.type === 'CallExpression' && wordsIn(owner, descendantsOf(call)).every((word) => words.includes(word))
+    const repeated = around.flatMap(({ guarded }) => descendantsOf(guarded).filter(isRepeated))
+    return (around.length > 0 ? repeated : [node]).some((each) => mayWrite(owner, each, key))
+  }
+  const isWrittenOnError = (key: Key) =>
+    all.some((owner) => catchesIn(owner).some(({ handler }) => mayWrite(owner, handler, key)))
+  return { code, isNeededFor, isWrittenOnError }
 }
 
 /** Tells `await cache.set(...)` from `seen.set(...)`. */

@@ -43,20 +43,28 @@ export class MissingNames {
 
   #readBy(read: AnyFunction): Untested[] {
     const { failed, questions } = watchReads(this.model, read)
-    const absent = failed.filter((each) => !this.#exists(each))
     // A computed key may rightly be absent, and so may one that a library probes for.
-    const named = absent.length > 0 ? membersReadBy([read]) : undefined
+    const isNamed = (each: FailedRead) => !this.#exists(each) && membersReadBy([read]).has(each.key)
+    const misplaced = failed.find((each) => this.#isOfOtherSort(each))
     return [
       ...missingStates(this.model, [...questions.values()], writtenQuestions(read)),
-      ...absent.flatMap((each) => (named!.has(each.key) ? this.#described(each) : [])),
+      ...failed.flatMap((each) => (each === misplaced || isNamed(each) ? this.#described(each) : [])),
       ...this.#comparedBy(read),
     ]
   }
 
   #exists({ path, key, isData }: FailedRead): boolean {
     if (!isData) return false
+    if (path.at(-1) === 'context') return this.#vocabulary.has('keys', key)
     // Further inside, a text may become a key, as in `{ [name]: 1 }`.
-    return this.#vocabulary.has('keys', key) || (path.at(-1) !== 'context' && this.#vocabulary.has('texts', key))
+    return this.#vocabulary.has(path.includes('context') ? 'parts' : 'keys', key) || this.#vocabulary.has('texts', key)
+  }
+
+  /** No run puts a position among the ids of nodes, or an object among either. */
+  #isOfOtherSort({ key, others }: FailedRead): boolean {
+    const sorts = [/^\d+$/, /^\[object /, { test: (text: string) => this.model.nodes.some(({ id }) => id === text) }]
+    const [own, ...rest] = [key, ...others].map((text) => sorts.find((sort) => sort.test(text)))
+    return own !== undefined && rest.length > 0 && rest.every((sort) => sort && sort !== own)
   }
 
   #described({ path, key, isData, others }: FailedRead): Untested {
@@ -82,7 +90,8 @@ export class MissingNames {
       const [key, name] = [nameOf(field.type === 'ChainExpression' ? field.expression : field), stringOf(literal)]
       const isOfState = name && (key === 'type' || key === 'value' || vocabulary.ofRuns.keys.has(key))
       if (!isOfState || vocabulary.has('texts', name)) return []
-      return suggesting({ kind: 'unknownValue', name }, name, [...vocabulary.ofRuns.texts, ...vocabulary.states])
+      const values = [...vocabulary.ofRuns.texts].filter((text) => !vocabulary.ofRuns.keys.has(text))
+      return suggesting({ kind: 'unknownValue', name }, name, [...values, ...vocabulary.states])
     })
   }
 

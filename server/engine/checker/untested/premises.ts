@@ -144,6 +144,8 @@ function implications(predicate: Condition): { text: string; condition: Conditio
   const when = (text: string, isMet: IsMet) => ({ text, condition: sometimes(instrumented, isMet) })
   const results = [...rows.keys()].filter((row) => rows[row].result && rows[row].owner < 0)
   const hasExits = results.length > 1 && results.slice(0, -1).every((row) => rows[row].text === 'true')
+  const exits = rows.flatMap(({ slot, parent, text }) => (slot === 'condition' && parent < 0 ? text : []))
+  const noExit = exits.length === results.length - 1 ? `!(${exits.join(' || ')})` : 'no early `return` is taken'
   return [
     ...[...asked].map((wanted) => when(rows[wanted].text, (row, value) => row === wanted && Boolean(value))),
     ...rows.flatMap(({ kind, text, owner }, call) =>
@@ -151,11 +153,20 @@ function implications(predicate: Condition): { text: string; condition: Conditio
         ? when(`${text.split(/\s*\.every\(/)[0]} has an item`, (row) => rows[row].owner === call)
         : [],
     ),
-    ...(hasExits && rows[results.at(-1)!].text !== 'false'
-      ? [when('the last `return` is reached', (row) => row === results.at(-1))]
-      : []),
+    ...countedIn(rows).map((list) =>
+      when(`${rows[list].text} has an item`, (row, value) => row === list && Object(value).length > 0),
+    ),
+    ...(hasExits && rows[results.at(-1)!].text !== 'false' ? [when(noExit, (row) => row === results.at(-1))] : []),
   ]
 }
+
+/** The filters in `filter(p).length <= 1`, where one item is allowed. States are left to `ingredientsOf`. */
+const countedIn = (rows: Instrumented['rows']): number[] =>
+  rows.flatMap(({ parent, declared }, row) => {
+    const { kind, text } = rows[declared ?? row]
+    const isBounded = /\.length (<= [1-9]|< [2-9]|< \d\d)\d*$/.test(rows[rows[parent]?.parent]?.text ?? '')
+    return kind === 'filter' && isBounded && !/\.(matches|hasTag)\(/.test(text) ? (declared ?? row) : []
+  })
 
 type IsMet = (row: number, value: unknown) => boolean
 

@@ -1,7 +1,7 @@
 /** Slips that the source of a property shows, and that make a test always true or always false. */
 import type { Untested } from '../../../common/wire/untested.js'
 import { type AnyFunction, nodesIn } from '../../code/functions.js'
-import { type AnyNode, childrenOf, memberOf } from '../../code/syntax.js'
+import { type AnyNode, childrenOf, descendantsOf, memberOf, nameOf } from '../../code/syntax.js'
 
 const testing = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
 const listing = ['filter', 'map', 'flatMap']
@@ -10,7 +10,8 @@ export function slipsInCallbacks(value: AnyFunction): Untested[] {
   const nodes = nodesIn(value)
   const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
   return nodes.flatMap((node): Untested[] => {
-    if (comparesItself(node)) return [{ kind: 'condition', text: 'the two sides of its comparison differ' }]
+    if (comparesItself(node))
+      return [{ kind: 'selfComparison', name: descendantsOf(node).map(nameOf).find(Boolean) ?? '' }]
     const callback = node.type === 'CallExpression' && node.arguments[0]
     if (!callback || !isFunction(callback)) return []
     const method = methodOf(node)

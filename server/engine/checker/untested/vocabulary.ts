@@ -3,12 +3,14 @@ import { types } from 'node:util'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { isFunction, nodesIn } from '../../code/functions.js'
 import { isObject } from '../../code/objects.js'
-import { type AnyNode, assignedBy, memberOf, nameOf, stringOf } from '../../code/syntax.js'
+import { assignedBy, memberOf, nameOf, stringOf } from '../../code/syntax.js'
 import { actionsOf, stateNodes } from '../../confinement/index.js'
 import { ActionKind, type Model, treeOf, visitReached } from '../../semantics/index.js'
 
 class Words {
   readonly keys = new Set<string>()
+  /** The keys, without those that only a context itself has. */
+  readonly parts = new Set<string>()
   readonly texts = new Set<string>()
 
   /** A text may be SQL, or the part of a template, so its words count as well. */
@@ -17,8 +19,9 @@ class Words {
     for (const each of [text, ...(text.match(/[\p{ID_Continue}$]+/gu) ?? [])]) this.texts.add(each)
   }
 
-  addKeysOf(value: object): void {
-    if (!types.isProxy(value)) for (const key of Object.keys(value)) this.keys.add(key)
+  addKeys(keys: readonly string[], isOfContext: boolean): void {
+    for (const key of keys) this.keys.add(key)
+    if (!isOfContext) for (const key of keys) this.parts.add(key)
   }
 }
 
@@ -34,7 +37,7 @@ export class Vocabulary {
     this.states = model.nodes.flatMap(({ stepper }) => stateNodes(stepper.machine.root).map(({ key }) => key))
   }
 
-  has(kind: 'keys' | 'texts', word: string): boolean {
+  has(kind: 'keys' | 'parts' | 'texts', word: string): boolean {
     return this.states.includes(word) || this.#hasData(kind, word)
   }
 
@@ -43,7 +46,7 @@ export class Vocabulary {
   }
 
   /** The code is read only if no run has the word. */
-  #hasData(kind: 'keys' | 'texts', word: string): boolean {
+  #hasData(kind: 'keys' | 'parts' | 'texts', word: string): boolean {
     return this.ofRuns[kind].has(word) || (this.#ofCode ??= wordsOfCode(this.model))[kind].has(word)
   }
 
@@ -63,17 +66,18 @@ function wordsOfRuns({ localStates, envelopes, nodes, coverage }: Model): Words 
     for (const { ref, snapshot } of treeOf(chart)?.actors ?? [])
       values.add(ref.id).add(snapshot.context).add(snapshot.output)
   }
+  const contexts = new Set<unknown>(localStates.all.map(({ context }) => context))
   for (const value of values) {
     words.addText(value)
     if (!isObject(value) || types.isProxy(value)) continue
-    words.addKeysOf(value)
+    words.addKeys(Object.keys(value), contexts.has(value))
     const members = Object.values(Object.getOwnPropertyDescriptors(value)).map((each) => each.value)
     for (const part of value instanceof Map || value instanceof Set ? value : members) values.add(part)
   }
   return words
 }
 
-function wordsOfCode({ protocol: { nodes, inputs, faults } }: Model): Words {
+function wordsOfCode({ protocol: { nodes, inputs, faults }, localStates }: Model): Words {
   const words = new Words()
   const roots = Object.values(nodes).map(({ machine, input, actors, effects }) => {
     const invoked = stateNodes(machine.root).map(({ config }) => config.invoke)
@@ -81,18 +85,19 @@ function wordsOfCode({ protocol: { nodes, inputs, faults } }: Model): Words {
     return [own, invoked, input, actors, effects]
   })
   const events = Object.values(inputs).flatMap((all) => all.map(({ when: _, ...input }) => input))
+  const ofContexts = new Set(localStates.all.flatMap(({ context }) => Object.keys(context)))
+  const fitsContext = (keys: string[]) => keys.every((key) => ofContexts.has(key))
+  const addObject = (keys: string[]) => words.addKeys(keys, fitsContext(keys))
   visitReached([roots, events, faults], ({ value, parts, code: { maker } }) => {
     for (const part of parts) words.addText(part.value)
-    if (!isFunction(value)) words.addKeysOf(value)
+    if (!isFunction(value)) addObject(types.isProxy(value) ? [] : Object.keys(value))
     else if (maker?.kind !== 'host' && maker?.kind !== 'package')
       for (const node of nodesIn(value)) {
         words.addText(node.type === 'TemplateElement' ? node.value.raw : stringOf(node))
-        for (const key of keysWrittenBy(node)) words.keys.add(key)
+        if (node.type === 'ObjectExpression') addObject(node.properties.map(nameOf))
+        else words.addKeys(assignedBy(node).map(memberOf), false)
       }
     return undefined
   })
   return words
 }
-
-const keysWrittenBy = (node: AnyNode): string[] =>
-  node.type === 'ObjectExpression' ? node.properties.map(nameOf) : assignedBy(node).map(memberOf)

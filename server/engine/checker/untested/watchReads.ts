@@ -96,8 +96,9 @@ class Watcher {
         : object instanceof Set && new Set([...object].map(inside))
     const get = (key: string | symbol): unknown => {
       const value = Reflect.get(copy || object, key)
-      if (typeof key === 'symbol' || /^-?\d/.test(key)) return copy ? value?.bind?.(copy) : inside(value)
-      this.#note(object, path, key)
+      const isIndex = typeof key === 'symbol' || /^-?\d/.test(key)
+      if (typeof key === 'string' && !(isIndex && Array.isArray(object))) this.#note(object, path, key)
+      if (isIndex) return copy ? value?.bind?.(copy) : inside(value)
       if (askingMethods.includes(key) && typeof value === 'function') return this.#asking(key, path, value)
       return copy && typeof value === 'function' ? value.bind(copy) : this.watch(value, [...path, key])
     }

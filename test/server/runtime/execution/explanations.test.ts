@@ -196,6 +196,9 @@ longTest('conditions of implications that were never true are named as they were
     both: always(({ lamp }) => lamp.some((each) => !each.up), () => false),
     filtered: always(({ lamp }) => lamp.filter((each) => !each.up).every((each) => each.matches('on'))),
     early: always(({ lamp }) => { if (lamp[0]!.up) return true; return lamp[0]!.matches('on') }),
+    counted: always(({ lamp }) => lamp.filter((each) => each.context.n > 2).length <= 1),
+    met: always(({ lamp }) => lamp.filter((each) => each.context.n > 1).length < 4),
+    none: always(({ lamp }) => lamp.filter((each) => each.context.n > 2).length === 0),
     other: always(({ lamp }) => lamp.length === 3 || lamp.length > 5),
   }) }))`
   notebook.edit([lamps, helpers, checked.replace(/properties: .*/s, properties)])
@@ -208,7 +211,8 @@ longTest('conditions of implications that were never true are named as they were
     'leads: lamp.some((each) => !each.up)',
     'both: lamp.some((each) => !each.up)',
     'filtered: lamp.filter((each) => !each.up) has an item',
-    'early: the last `return` is reached',
+    'early: !(lamp[0]!.up)',
+    'counted: lamp.filter((each) => each.context.n > 2) has an item',
   ])
   assert.equal(report.properties.idle!.verdict, 'holds')
   assert.match(report.properties.idle!.text, /But “each.context.n > 2” was never true\.$/)

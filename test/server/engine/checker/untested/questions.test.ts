@@ -10,13 +10,21 @@ import { checkAt } from '../withThresholds.js'
 import { greeter, isUp, type Kinds, lineOf, vacuous } from './shop.js'
 
 const accountant = createMachine({
-  context: { hasPaid: false, bills: [] as object[], payers: new Set<string>(), byId: new Map<string, object>() },
+  context: {
+    owed: {},
+    hasPaid: false,
+    bills: [] as object[],
+    payers: new Set<string>(),
+    byId: new Map<string, object>(),
+  },
   on: {
     pay: [
       { guard: ({ context }) => context.hasPaid, actions: assign(() => ({ fraud: { reason: 'twice' } }) as never) },
       {
         actions: assign({
           hasPaid: true,
+          owed: { shop1: 1 },
+          payers: new Set(['bills']),
           bills: [{ amount: 1, phase: 'settled' }],
           byId: new Map([['first', { amount: 1 }]]),
         }),
@@ -40,6 +48,11 @@ const slips: [string, (state: Loose) => boolean][] = [
     'no context has “bills.amuont” · did you mean “amount”?',
     ({ buyer }) => !buyer[0].context.bills.some(({ amuont }: Loose) => amuont > 1),
   ],
+  ['no context has “bills.hasPaid”', ({ buyer }) => !buyer[0].context.bills[0]?.hasPaid],
+  ['no context has “owed.0”', ({ buyer }) => buyer.every(({ context }: Loose, at: number) => !context.owed?.[at])],
+  ['nothing has the value “bill”', ({ buyer }) => buyer[0].context.bills[0]?.phase !== 'bill'],
+  // biome-ignore lint/suspicious/noSelfCompare: the slip
+  ['compares “hasPaid” with itself', ({ buyer }) => buyer[0].context.hasPaid >= buyer[0].context.hasPaid],
   ['no context has “byId.total”', ({ buyer }) => !buyer[0].context.byId.get('first')?.total],
   [
     'nothing has the value “setled” · did you mean “settled”?',
@@ -65,6 +78,8 @@ test('a field that only a bad run would set keeps the tick, and so does a comput
   const right: ((state: Loose) => boolean)[] = [
     ({ buyer }) => buyer[0].context.fraud?.reason !== 'twice',
     ({ buyer }) => !buyer[0].context[key],
+    ({ buyer }) => !buyer[0].context.owed[buyer[0].id],
+    ({ buyer }) => !buyer[0].context.bills[0]?.reason,
     ({ buyer, shop }) => [...buyer, ...shop].every(({ context }) => !context.bills?.[1]),
   ]
   for (const predicate of right) assert.match(await lineOf(predicate, books), /^✓ .* states$/)

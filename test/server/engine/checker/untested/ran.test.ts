@@ -140,3 +140,35 @@ test('a write that only a repeated message causes earns no tick, whichever searc
     .properties
   assert.deepEqual([once.verdict, once.anyMessages, once.mayBeVacuous], ['holds', true, true])
 })
+
+test('a loop that gets errors and never tries again takes the tick, also in a helper', async () => {
+  const retrying = async (isTransient: (error: Any) => boolean, max = 1) => {
+    async function retry(work: () => Promise<unknown>) {
+      for (let attempt = 0; ; attempt++)
+        try {
+          return await work()
+        } catch (error) {
+          if (!isTransient(error) || attempt > 0) throw error
+        }
+    }
+    return check(charging(async (bank) => await retry(() => bank.charge()), { failures: { max } }))
+  }
+  const { properties, warnings } = await retrying(({ status }) => status === 503)
+  assert.ok(kindsOf(properties.once).includes('idleRetry') && properties.once.mayBeVacuous)
+  assert.match(String(warnings), /^The `catch` at .*ran\.test\.js:\d+ gets errors, but none leads to a retry/)
+  assert.equal((await retrying(({ code }) => code === 'ETIMEDOUT')).properties.once.verdict, 'violated')
+  assert.deepEqual(kindsOf((await retrying(() => false, 0)).properties.once), [])
+})
+
+test('an unused `catch` keeps the tick although the property reads what it writes, unless it retries', async () => {
+  const handling = async (run: (bank: Any) => Promise<unknown>) => {
+    const isCovered = ({ bank: [{ context }] }: Any) => context.charges + context.notes <= 1
+    const model = charging(run).with({ properties: ({ always }: Any) => ({ once: always(isCovered) }) } as never)
+    const { properties, warnings = [] } = await check(model)
+    assert.doesNotMatch(String(warnings), /Every run returned/)
+    return kindsOf(properties.once)
+  }
+  assert.deepEqual(await handling((bank) => bank.charge().catch(() => bank.note())), [])
+  const retried = await handling(async (bank) => void (await bank.charge().catch(() => bank.charge(2))))
+  assert.ok(retried.includes('unrunCode'))
+})
