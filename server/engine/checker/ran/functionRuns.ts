@@ -49,7 +49,10 @@ export class FunctionRuns {
     // Nobody needs every method, and a helper that is never called shows where it would be.
     const called = new Set([...handlers, ...statements.flatMap(({ owner, hasRun }) => (hasRun ? owner : []))])
     const gaps = gapsIn(statements.filter((each) => called.has(each.owner) && !isLoopUpdate(each)))
-    const retries = [...called].flatMap((owner) => (owner ? idleRetriesIn(owner, statements) : []))
+    // Without failures, a `catch` gets only errors that no retry would mend.
+    const failing = report.assumed?.flatMap((each) => (each.kind === 'failedCalls' && each.max ? each.role : [])) ?? []
+    const retrying = new Set(failing.flatMap((role) => code.get(role) ?? []))
+    const retries = [...retrying].flatMap((owner) => idleRetriesIn(owner, statements))
     const gapsOf = (role: string) => gaps.filter(([{ owner }]) => code.get(role)!.includes(owner))
     const functions = [...code.keys()].map((role): FunctionReport => {
       const neverRan = gapsOf(role).map(linesOf)

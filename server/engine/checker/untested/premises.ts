@@ -164,7 +164,8 @@ function implications(predicate: Condition): { text: string; condition: Conditio
 const countedIn = (rows: Instrumented['rows']): number[] =>
   rows.flatMap(({ parent, declared }, row) => {
     const { kind, text } = rows[declared ?? row]
-    const isBounded = /\.length (<= [1-9]|< [2-9]|< \d\d)\d*$/.test(rows[rows[parent]?.parent]?.text ?? '')
+    const rest = rows[rows[parent]?.parent]?.text.replace(rows[row].text, '') ?? ''
+    const isBounded = /^ ?\.length (<= [1-9]|< [2-9]|< \d\d)\d*$/.test(rest)
     return kind === 'filter' && isBounded && !/\.(matches|hasTag)\(/.test(text) ? (declared ?? row) : []
   })
 

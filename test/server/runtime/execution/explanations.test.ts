@@ -199,6 +199,7 @@ longTest('conditions of implications that were never true are named as they were
     counted: always(({ lamp }) => lamp.filter((each) => each.context.n > 2).length <= 1),
     met: always(({ lamp }) => lamp.filter((each) => each.context.n > 1).length < 4),
     none: always(({ lamp }) => lamp.filter((each) => each.context.n > 2).length === 0),
+    beside: always(({ lamp }) => lamp.filter((each) => !each.up).join() === '' && lamp.length <= 3),
     other: always(({ lamp }) => lamp.length === 3 || lamp.length > 5),
   }) }))`
   notebook.edit([lamps, helpers, checked.replace(/properties: .*/s, properties)])

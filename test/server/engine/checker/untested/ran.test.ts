@@ -142,7 +142,7 @@ test('a write that only a repeated message causes earns no tick, whichever searc
 })
 
 test('a loop that gets errors and never tries again takes the tick, also in a helper', async () => {
-  const retrying = async (isTransient: (error: Any) => boolean, max = 1) => {
+  const retrying = async (isTransient: (error: Any) => boolean, max = 1, finish = () => {}) => {
     async function retry(work: () => Promise<unknown>) {
       for (let attempt = 0; ; attempt++)
         try {
@@ -151,13 +151,17 @@ test('a loop that gets errors and never tries again takes the tick, also in a he
           if (!isTransient(error) || attempt > 0) throw error
         }
     }
-    return check(charging(async (bank) => await retry(() => bank.charge()), { failures: { max } }))
+    return check(charging(async (bank) => await retry(() => bank.charge().then(finish)), { failures: { max } }))
   }
   const { properties, warnings } = await retrying(({ status }) => status === 503)
   assert.ok(kindsOf(properties.once).includes('idleRetry') && properties.once.mayBeVacuous)
   assert.match(String(warnings), /^The `catch` at .*ran\.test\.js:\d+ gets errors, but none leads to a retry/)
   assert.equal((await retrying(({ code }) => code === 'ETIMEDOUT')).properties.once.verdict, 'violated')
-  assert.deepEqual(kindsOf((await retrying(() => false, 0)).properties.once), [])
+  const decline = () => {
+    throw new Error('declined')
+  }
+  const declined = await retrying(() => false, 0, decline)
+  assert.ok(!declined.properties.once.mayBeVacuous, 'no failure is declared')
 })
 
 test('an unused `catch` keeps the tick although the property reads what it writes, unless it retries', async () => {
