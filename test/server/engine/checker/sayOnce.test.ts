@@ -73,6 +73,7 @@ test('progress names all searches that take turns, with the numbers of the large
     ({
       purpose,
       protocol: counter,
+      declared: counter,
       options: { progress: (now: CheckProgress) => said.push(now) },
     }) as unknown as Attempt
   const at = (distinct: number) => ({ distinct }) as CheckProgress

@@ -16,12 +16,12 @@ import { seedOr } from '../../../../seeded.js'
 
 const events = ['x', 'y']
 
-const modelOf = (machine: AnyStateMachine, options: DeadEndOptions = {}, most = Number.POSITIVE_INFINITY) =>
+const modelOf = (machine: AnyStateMachine, options: DeadEndOptions = {}, most?: number) =>
   protocol({
     name: 'Chart',
     nodes: { app: { machine } },
     inputs: { app: events.map((type) => ({ event: { type }, max: 'unbounded' as const })) },
-    within: ({ app: [node] }) => (node.context.n ?? 0) <= most,
+    ...(most !== undefined && { within: ({ app: [node] }) => (node.context.n ?? 0) <= most }),
     properties: ({ noDeadEnd, noUnreachableState }) => ({ left: noDeadEnd(options), entered: noUnreachableState() }),
   })
 
