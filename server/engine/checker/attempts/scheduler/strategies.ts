@@ -135,7 +135,7 @@ const rising: Strategy = {
   share({ attempt, work }, { progress }) {
     if (progress === Number.POSITIVE_INFINITY) return portions(attempt, 50) + 4 * work
     // A short search ends without it. Then each rise that it sees earns work to look for the next one.
-    const since = work - portions(attempt, 5)
+    const since = work - 100 * attempt.thresholds.first
     return since / 50 + Math.min(since / 2, portions(attempt, 3 * progress))
   },
   leads: (_, { progress }) => progress === Number.POSITIVE_INFINITY,
