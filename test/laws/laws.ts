@@ -76,8 +76,8 @@ export const seedOfDeadEnds = 10
 const withDeadEnds = ({ properties }: Trial['spec']): Trial['spec']['properties'] => [
   ...properties,
   ...properties.slice(0, 1).flatMap((like) => [
-    { ...like, kind: 'noDeadEnd' as const },
-    { ...like, kind: 'noUnreachableState' as const },
+    { ...like, kind: 'noDeadEnd' as const, isForEach: false },
+    { ...like, kind: 'noUnreachableState' as const, isForEach: false },
   ]),
 ]
 
