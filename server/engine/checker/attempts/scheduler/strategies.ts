@@ -108,7 +108,8 @@ const deadMessages: Strategy = {
     const { attempt, size, work } = standing
     // Then the search of all states has no end, and this one may have.
     if (standing.hasDeadLetters) return field.valuesRise ? work : portions(attempt, 50) + 4 * work
-    const isTooEarly = (standing.search.schedule.work ?? size) <= macroSteps.from(attempt)
+    // Its scout costs as much as a million states, in which an early pass over paths may well end the check.
+    const isTooEarly = (standing.search.schedule.work ?? size) <= (wishedFrom(attempt) ?? 6 * attempt.thresholds.many)
     return isTooEarly || dropsOnlyDeadLetters(attempt.protocol) ? 0 : macroSteps.share(standing, field)
   },
   begin: (attempt) => new MacroSteps(attempt, 'liveness'),
