@@ -13,6 +13,7 @@ import { explains } from '../../../../../server/tools/conformance/claims.js'
 import { conforms } from '../../../../../server/tools/conformance/replayRun.js'
 import { effort, scaledTest, test, trials } from '../../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
+import { Counts, seedOr } from '../../../../seeded.js'
 import { request } from '../traces.js'
 
 const readable = ['jsonl', 'shiviz', 'itf', 'otlp'] as const
@@ -50,19 +51,18 @@ test('every trace of a check is the same run again, in every format that is read
 })
 
 scaledTest('so are traces of random protocols', async () => {
-  const counts = { roundTrips: 0, refusedProtocols: 0 }
+  const counts = new Counts({ protocols: trials(25), roundTrips: effort(20, 68) })
   const property = fc.asyncProperty(protocolSpec, async (spec) => {
     try {
       const protocol = protocolOf(spec) as unknown as Protocol
-      counts.roundTrips += await roundTrips(protocol, (await check(protocol, { states: 300 })) as CheckReport)
+      counts.add('roundTrips', await roundTrips(protocol, (await check(protocol, { states: 300 })) as CheckReport))
+      counts.add('protocols')
     } catch (error) {
       // some random protocols cannot be checked
       if (!(error instanceof ProtocolError)) throw error
-      counts.refusedProtocols++
     }
   })
-  await fc.assert(property, { numRuns: trials(25), seed: 7 })
-  assert.deepEqual(counts, effort({ roundTrips: 20, refusedProtocols: 0 }, { roundTrips: 68, refusedProtocols: 1 }))
+  await counts.draw(property, { seed: seedOr(7) })
 })
 
 test('an entry that was tampered with is the first that the model does not allow', async () => {
