@@ -72,7 +72,12 @@ export function arrowsOf(
     }),
   )
   arrived.sort((a, b) => a.to - b.to)
-  return withStubs(arrived, inFlight, lanes, marks, yOf, boxAt)
+  // Messages that end in a folded row can have the same line, which has no room for a name for each.
+  const alike = groupBy(arrived, ({ x1, y1, x2, y2, kind, journey }) =>
+    JSON.stringify([x1, y1, x2, y2, kind, journey.message.type]),
+  )
+  const distinct = [...alike.values()].map(([first]) => first)
+  return withStubs(distinct, inFlight, lanes, marks, yOf, boxAt)
 }
 
 /** A lost message ends in the last gap before its receiver. */

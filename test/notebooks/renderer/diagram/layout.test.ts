@@ -7,6 +7,7 @@ import type { Label } from '../../../../notebooks/renderer/trace/geometry/labels
 import { layoutOf } from '../../../../notebooks/renderer/trace/geometry/layout.js'
 import { areClear, shapeOfBox, shapeOfLine } from '../../../../notebooks/renderer/trace/geometry/shape.js'
 import { journeysOf } from '../../../../notebooks/renderer/trace/reading/journeys.js'
+import { slotsOf } from '../../../../notebooks/renderer/trace/reading/slots.js'
 import { wholeView } from '../../../../notebooks/renderer/trace/reading/view.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { doubleVote, longTrace } from '../samples/samples.js'
@@ -45,6 +46,21 @@ test('every arrival has an arrow from the row of the sending to the row of the a
     }),
     { seed: 1 },
   )
+})
+
+test('messages of one type share an arrow if folded rows give them the same line', () => {
+  const trace = longTrace()
+  const slots = slotsOf(trace, (step) => step % 40 === 0)
+  const view = { ...wholeView(trace), slots }
+  const { arrows, slotOf } = layoutOf(trace, { width: 800, fixedRowHeight: 40 }, roughly, view)
+  const delivered = journeysOf(trace).flatMap(({ message, sent, arrivals }) =>
+    arrivals
+      .filter(({ kind, step }) => kind === 'delivered' && slotOf[step] !== slotOf[sent])
+      .map(({ step }) => [message.type, message.from, message.to, slotOf[sent], slotOf[step]].join()),
+  )
+  const distinct = new Set(delivered).size
+  assert.ok(distinct < delivered.length)
+  assert.equal(arrows.filter(({ kind }) => kind === 'delivered').length, distinct)
 })
 
 test('an arrow begins at its sender and ends at its receiver, going down', () => {
