@@ -126,11 +126,13 @@ longTest('a message that never meets a local state does not count as tested ther
   const declared = protocol({
     name: 'Late answer',
     nodes: { client: { machine: client }, server: { machine: server }, noise },
-    properties: ({ always }) => ({ calm: always(({ client: [node] }) => !node.matches('confused')) }),
+    properties: ({ always }) => ({
+      calm: always(({ client: [asker], server: [asked] }) => !(asker.matches('confused') && asked.matches('busy'))),
+    }),
   })
   const { properties, statistics } = await checkEarly(declared)
   assert.ok(statistics.reductions?.macroSteps)
-  assert.deepEqual(properties.calm!.untested![0], { kind: 'unenteredState', name: 'confused' })
+  assert.deepEqual(properties.calm!.untested?.[0], { kind: 'unenteredState', name: 'confused' })
 })
 
 longTest('Paxos with three operations is linearizable by the default check, with symmetry', async () => {
