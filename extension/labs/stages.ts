@@ -1,5 +1,6 @@
 /** Judges the stages of a lab by their results, as `grade` does, and words the student's progress. */
 import type { CheckReport } from '../../server/common/wire/report.js'
+import { leavesTaskOpen } from '../../server/common/wire/samples.js'
 import { l10n } from '../../server/common/wire/text/l10n.js'
 import type { KeptOutput, Result } from '../results/result.js'
 
@@ -11,16 +12,14 @@ export interface Stage {
   readonly isRunning: boolean
 }
 
-/** An unknown verdict is no pass, and neither is a cell that has checked nothing. */
+/** An unknown verdict is no pass, except that of a sample. Neither is a cell that has checked nothing. */
 export function isPassed({ result }: Pick<Stage, 'result'>): boolean {
   if (!result?.hasSucceeded || result.outputs.some(isAgainst)) return false
   return result.outputs.some(({ report, text }) => report || /\bright: true\b/.test(text))
 }
 
 const isAgainst = ({ report, text }: KeptOutput): boolean =>
-  report?.kind === 'check'
-    ? (JSON.parse(report.json) as CheckReport).verdict === 'unknown'
-    : /\bright: false\b/.test(text)
+  report?.kind === 'check' ? leavesTaskOpen(JSON.parse(report.json) as CheckReport) : /\bright: false\b/.test(text)
 
 /** The stage that the student works on: the first that is not passed, or else the last. */
 export const currentStage = <Each extends Stage>(stages: readonly Each[]): Each | undefined =>

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { currentStage, isPassed, progressTitle, type Stage } from '../../../extension/labs/stages.js'
 import type { KeptOutput, Result } from '../../../extension/results/result.js'
 
-const checked = (verdict: string): KeptOutput => ({
+const checked = (verdict: string, more: object = {}): KeptOutput => ({
   text: verdict,
-  report: { kind: 'check', json: JSON.stringify({ verdict }) },
+  report: { kind: 'check', json: JSON.stringify({ verdict, limits: [], statistics: {}, properties: {}, ...more }) },
 })
 const resultOf = (hasSucceeded: boolean, ...outputs: KeptOutput[]): Result => ({
   ...{ key: '', text: '', files: [], time: 0 },
@@ -27,6 +27,12 @@ test('a stage passes only if it has checked something, and nothing speaks agains
     undefined,
   ]
   for (const result of others) assert.equal(isPassed({ result }), false)
+})
+
+test('a hunt that finds nothing passes, unless it was cut short', () => {
+  const hunted = (limit: string) => checked('unknown', { statistics: { hunt: { runs: 498 } }, limits: [{ limit }] })
+  assert.equal(isPassed({ result: resultOf(true, hunted('states')) }), true)
+  for (const limit of ['memory', 'cancelled']) assert.equal(isPassed({ result: resultOf(true, hunted(limit)) }), false)
 })
 
 test('the lens counts the passed stages, and names the first that fails', () => {

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { exercisesIn, parseNotebook, readText } from '../../../../notebooks/format/index.js'
 import type { CellOutput } from '../../../common/wire/output.js'
+import { leavesTaskOpen } from '../../../common/wire/samples.js'
 import { type FileCell, readNotebook } from '../notebookFile.js'
 import { examined } from '../reporters/claims.js'
 import { type Finding, findingsOf } from '../reporters/finding.js'
@@ -11,7 +12,7 @@ import { CollectedResult } from '../run/collectedResult.js'
 import { withAnswer } from './answers.js'
 import { type Assignment, cellsImporting, cellsOfTask, type Task } from './assignment.js'
 import { errorReason } from './errorReasons.js'
-import { isSample, type Search, searchesOf } from './searches.js'
+import { type Search, searchesOf } from './searches.js'
 import type { Work } from './submissions.js'
 
 export interface Grade {
@@ -123,12 +124,7 @@ function worstFinding(outputs: readonly Shown[], running: CellsRun, { parts }: J
   return findingsOf(examined({ result: own.end().result, cells: running.cells }, parts))[0]
 }
 
-/** A sample cannot prove a property, so it passes with `unknown`, unless the computer has cut it short. */
-function isOpen(output: Shown): boolean {
-  if (output.type !== 'check' || output.report.verdict !== 'unknown') return false
-  const isCutShort = output.report.limits.some(({ limit }) => ['memory', 'disk', 'cancelled'].includes(limit))
-  return isCutShort || !isSample(output.report)
-}
+const isOpen = (output: Shown): boolean => output.type === 'check' && leavesTaskOpen(output.report)
 
 type Shown = Exclude<CellOutput, { type: 'error' }>
 

@@ -1,6 +1,7 @@
 /** Says how far the reports of a task go: what was searched completely, and what was only sampled. */
 import type { ReportOutput } from '../../../common/wire/output.js'
 import type { CheckReport } from '../../../common/wire/report.js'
+import { isSample } from '../../../common/wire/samples.js'
 import { scopeNotes } from '../../../common/wire/scope.js'
 import { simulatedText } from '../../../common/wire/simulation/simulatedText.js'
 import { plural } from '../../../common/wire/text/amounts.js'
@@ -31,8 +32,3 @@ function searchOfCheck(report: CheckReport): Search {
   const text = [size, ...scopeNotes(scopeOfHolding(report)), ...briefAssumptions(report)].join(' · ')
   return { protocol: report.protocol, extent, text }
 }
-
-/** True for a hunt, and for random walks. */
-export const isSample = ({ statistics, properties }: CheckReport): boolean =>
-  statistics.hunt !== undefined ||
-  Object.values(properties).some(({ hints = [] }) => hints.some(({ kind }) => kind === 'walks'))

@@ -1,0 +1,14 @@
+/** When a check passes a task although its verdict is `unknown`. The editor and `grade` have to agree on that. */
+import type { CheckReport } from './report.js'
+
+/** True for a hunt, and for random walks. */
+export const isSample = ({ statistics, properties }: CheckReport): boolean =>
+  statistics.hunt !== undefined ||
+  Object.values(properties).some(({ hints = [] }) => hints.some(({ kind }) => kind === 'walks'))
+
+/** A sample cannot prove a property, so it passes with `unknown`, unless the computer has cut it short. */
+export function leavesTaskOpen(report: CheckReport): boolean {
+  if (report.verdict !== 'unknown') return false
+  const isCutShort = report.limits.some(({ limit }) => ['memory', 'disk', 'cancelled'].includes(limit))
+  return isCutShort || !isSample(report)
+}
