@@ -92,6 +92,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // `isMine`, which drops a late answer for another part. No property limits retries, backup tasks or fetches, or reads
   // the gauge or a worker's cleanup. The next timeout makes up for a missing `noteFailed`, `released` or `handOut`.
   // A master that retries in vain has infinitely many states. In `oneWord`, counting a text again does no harm.
+  // If both workers crash, the job cannot end.
   'map-reduce': [
     ['oneWord', 'oneWord', 1000],
     ['timely', 'timely.with({ timing: kit.synchronous({ delta: 0 }) })', 5000],
@@ -212,8 +213,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
     ['single', 'single'],
   ],
   'webhook-outbox': [['outbox', 'outbox', 6000]],
-  // Only the model is doubted, not the programs or the small Raft. A client that never stops writing has infinitely
-  // many states.
+  // Only the model is doubted, not the programs or the small Raft.
   'your-program': [['finishing', 'finishing']],
 }
 
