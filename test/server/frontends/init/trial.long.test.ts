@@ -92,7 +92,8 @@ const casesOfTimers: typeof cases = [
   ['keeps the order of the timers of regions', 'toastInRegions', holds],
   ['keeps the order of delayed events', 'toastByEvents', holds],
   ['shows an error in the real order of timers', 'earlyToast', /reading 'text'.*100 ms pass/s],
-  ['does without time if there are too many ticks', 'longToast', /^✓.*timers in any order/],
+  ['keeps the order of timers that are an hour apart', 'longToast', holds, /^ *timing: synchronous/m],
+  ['does without time if there are too many ticks', 'blinkingToast', /^✓.*timers in any order/],
   ['does without time if a delay is no whole number', 'oddToast', /^✓.*timers in any order/],
 ]
 
