@@ -16,6 +16,7 @@ const cell = `import { check, fromAsync, protocol, service } from 'protocol-note
 import { increment } from './counter.js'
 
 export const seen = new Set<number>()
+export const done = new WeakSet<object>()
 const db = service({ count: 0 }, {
   read: (state) => state.count,
   write: (state, count: number) => void (state.count = count),
@@ -61,7 +62,7 @@ test('the debugger stops at an await in an imported file, and at a method', asyn
   assert.deepEqual([reason, node, line], ['breakpoint', 'api1', 'await db.write(count + 1)'])
   assert.equal(await session.value('db1.context.count'), '0')
   await breakAt(counterUri)
-  assert.deepEqual(await breakAt(notebook.cell(0), 7), [true])
+  assert.deepEqual(await breakAt(notebook.cell(0), 8), [true])
   const served = await session.go('continue')
   assert.equal(served.reason, 'breakpoint')
   assert.match(served.stack[0], /db1 receives write\(1\) from api1, for run #1 \(counter\.ts:3\)$/)
@@ -85,7 +86,7 @@ test('while typing, a violation links to its awaits, and what is refused is unde
   assert.deepEqual(editor.latest(notebook.cell(0)), [violation])
   const slips = [
     ['const { read: fetch } = db', '', /cannot use `fetch`/, 'fetch()'],
-    ['// first', "Reflect.set(globalThis, 'typed', 1)", /changes "globalThis"/, 'globalThis'],
+    ['// first', 'if (!done.has(seen)) await db.read()\n  done.add(seen)', /changes "done"/, 'done.add'],
     ['=> state.count,', '=> state.count + seen.add(2).size,', /changes "seen" \(used in read/, 'seen.add'],
     ['write: (', 'write: async (', /returns a promise/, 'write: async'],
     ['fromAsync({ db }', 'fromAsync({ db, cache: db }', /neither a role nor a node/, 'api: { machine'],
