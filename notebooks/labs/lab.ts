@@ -88,6 +88,8 @@ function awaiting(protocol: Lab, type: string | undefined): Lab {
   const monitors = Object.entries(protocol.properties).flatMap(([name, property]) => {
     if (property.kind !== 'monitor') return []
     const { config, implementations } = property.machine
+    // This copies a monitor, which the editor reads where it is written.
+    // protocol-ignore PN130
     const machine = createMachine({ ...config, on: { [type]: {}, ...config.on } }, implementations as never)
     return [[name, { ...property, machine }]]
   })
