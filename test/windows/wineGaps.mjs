@@ -38,6 +38,9 @@ const needLinks = {
     'links are followed, and cycles give each notebook once',
     'a notebook behind a broken link is not left out',
   ],
+  'test/server/frontends/terminal/grading/submissions.test.ts': [
+    "a link to a folder is not followed in a student's folder",
+  ],
 }
 
 /** For a missing command, cmd.exe exits with 1, which cross-spawn relies on. Wine's exits with 9009. */
