@@ -5,6 +5,7 @@ import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import ts from 'typescript'
+import { serialOf } from '../../protocols/model/roles/serialProperty.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
 import { fromFields } from '../../server/engine/following/index.js'
 import { checkFields } from '../../server/engine/search/index.js'
@@ -13,6 +14,7 @@ import { withSurroundings } from './laws.js'
 import { searchOptions } from './neutralOptions.js'
 import { protocolSpec, variedBy } from './random/drawProtocols.js'
 import { definitionOf, type ProtocolSpec, protocolOf } from './random/protocols.js'
+import { plans, protocolOf as serialProtocolOf } from './random/serialRuns.js'
 import { checked, limits } from './support/law.js'
 
 const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url))
@@ -76,6 +78,9 @@ test('every kind of property is drawn', () => {
       withSurroundings(seed, spec).properties.map(({ kind, isForEach }) => (isForEach ? 'forEach' : kind)),
     ),
   )
+  // `asIfSerial` refuses faults and plain machines, so `trials/serial.long.test.ts` draws protocols for it.
+  const [plan] = fc.sample(plans, { seed: 1, numRuns: 1 })
+  if (Object.values(serialProtocolOf(plan).properties).some(serialOf)) drawn.add('asIfSerial')
   const offered = typeNamed('PropertyKinds')
     .getProperties()
     .map(({ name }) => name)

@@ -22,7 +22,7 @@ export const withEndlessCrashes = <S extends Spec>(spec: S, choice: number): S =
 
 const breakLimits = [{ max: 1 }, 'unbounded', { max: 2 }, 'unbounded', undefined] as const
 
-const overlaps = [undefined, true, ['p']] as const
+const overlaps = [undefined, true, ['p'], false, true, ['p']] as const
 
 /** With connections, and without what they exclude. The caller removes the timing. */
 export function connected<S extends Spec>(spec: S, choice: number): S {
