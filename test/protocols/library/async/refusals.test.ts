@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { assign, createMachine } from 'xstate'
 import { check, choose, doubt, fromAsync, protocol, rowStore, service, simulate } from '../../../../server/api.js'
 import { longTest, test } from '../../../effort.js'
-import { counting, db, increment, sleep } from './models.js'
+import { counting, type Db, db, increment, sleep } from './models.js'
 
 /** Ways in which a handler may lose an error. */
 const swallowers: ((work: () => Promise<unknown>) => Promise<unknown>)[] = [
@@ -139,16 +139,24 @@ test('if every run throws before its first call, a check and a simulation fail w
   await assert.rejects(simulate(model, { runs: 3 }), failure)
 })
 
-longTest('one run that gets further is enough, and a role without one takes the tick', async () => {
+longTest('one run that gets further is enough, and a role that never gets to its write takes the tick', async () => {
   await assert.rejects(doubt(untested()), /REGION is not set/)
   const sometimes = counting((db) => (choose(true, false) ? increment(db) : unconfigured()))
   assert.equal((await check(sometimes, { complete: true })).warnings, undefined)
   const beside = (machine: unknown) => counting(increment).with({ nodes: { other: { machine } } } as never)
-  const failing = beside(fromAsync({ db }, unconfigured, { atStart: true }))
+  const thenIncrement = async ({ db }: { db: Db }) => {
+    await unconfigured()
+    await increment(db)
+  }
+  const failing = beside(fromAsync({ db }, thenIncrement, { atStart: true }))
   const { properties, warnings } = await check(failing)
   assert.ok(Object.values(properties).some(({ mayBeVacuous }) => mayBeVacuous))
   for (const said of [warnings, (await simulate(failing, { runs: 2 })).warnings])
     assert.match(String(said), /Every run of other throws.*: REGION is not set/)
+  // A role that has no write cannot have hidden one, so it gets only a note.
+  const harmless = await check(beside(fromAsync({ db }, unconfigured, { atStart: true })))
+  const [{ untested: notes, mayBeVacuous }] = Object.values(harmless.properties)
+  assert.deepEqual([notes, mayBeVacuous], [[{ kind: 'throwingHandler', role: 'other' }], undefined])
   // Without services, it stands for a system that always fails.
   assert.equal((await check(beside(fromAsync({}, unconfigured, { atStart: true })))).verdict, 'holds')
 })
