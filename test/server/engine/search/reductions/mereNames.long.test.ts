@@ -115,7 +115,6 @@ const refused: Readonly<Record<string, AnyStateMachine>> = {
     return { heard, last: [...heard].sort()[0]! }
   }),
   'a sorted list': assigning(({ context, event }) => ({ list: [...context.list, event.from].sort() })),
-  'ids joined with other text': assigning(({ event }) => ({ note: `${event.from}!` })),
   'numbers made of ids': assigning(({ event }) => ({ note: Number(event.from.slice(4)) })),
   'one id in a closure': guarded(({ event }: Given) => event.from === favourite.id),
   'one id among so many others': guarded(
@@ -232,6 +231,11 @@ for (const [what, clerk] of Object.entries(refused)) test(`refused: ${what}`, ()
 for (const [what, clerk] of Object.entries(looking)) {
   test(`refused: ${what}`, () => isRefused(greeting(clerk), /reads the order of a Set, a Map or the keys of an object/))
 }
+
+test('refused: ids joined with other text', () => {
+  const clerk = assigning(({ event }) => ({ note: `${event.from}!` }))
+  return isRefused(greeting(clerk), /clerk puts an id into a string, such as “node1!”/)
+})
 
 test('types of messages that are ids are renamed, and refused where one is told from the others', async () => {
   const named = createMachine({ on: { go: { actions: send('clerk1', ({ self }) => ({ type: self.id })) } } })
