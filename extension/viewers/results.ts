@@ -105,11 +105,14 @@ export async function revealResult(
   try {
     await run()
   } finally {
-    if (following === own) keepInView()
     setTimeout(() => own.dispose(), drawingGraceMs)
   }
-  const failed = following === own && failedCellBefore(cell)
-  if (failed) await reveal(failed)
+  if (following !== own) return
+  const failed = failedCellBefore(cell)
+  if (!failed) return keepInView()
+  // VS Code may finish two scrolls in either order, so do not start one more to this cell.
+  own.dispose()
+  await reveal(failed)
 }
 
 /** Scrolls a visible notebook to the result of a cell that has run. The focus stays where the user may be typing. */
