@@ -14,10 +14,10 @@ import {
   type Position,
   type TextDocument,
   type Uri,
-  workspace,
 } from 'vscode'
 import { notebooksOnDisk, type TypeErrorInFile, typeErrorsInFile } from '../server/common/wire/editor/importedFiles.js'
 import type { NotificationOf } from '../server/common/wire/editor/messages.js'
+import { watchNotebookFiles } from './notebook/notebookFiles.js'
 
 type Notify = <Params>(notification: NotificationOf<Params>, params: Params) => void
 type UriOf = (uri: Uri) => string
@@ -27,21 +27,20 @@ export const informServer = (notify: Notify, uriOf: UriOf): Disposable =>
   Disposable.from(reportNotebooks(notify, uriOf), reportTypeErrors(notify, uriOf))
 
 function reportNotebooks(notify: Notify, uriOf: UriOf): Disposable {
-  const files = '**/*.protocol.md'
-  const known = new Set<string>()
-  const report = () => notify(notebooksOnDisk, { uris: [...known] })
-  const add = (uris: readonly Uri[]) => {
-    for (const uri of uris) if (!uri.path.includes('/node_modules/')) known.add(uriOf(uri))
-    report()
-  }
-  void workspace.findFiles(files, '**/node_modules/**').then(add)
-  const watcher = workspace.createFileSystemWatcher(files)
-  return Disposable.from(
-    watcher,
-    watcher.onDidCreate((uri) => add([uri])),
-    watcher.onDidChange(report),
-    watcher.onDidDelete((uri) => known.delete(uriOf(uri)) && report()),
-  )
+  const known = new Map<string, Uri>()
+  const report = () => notify(notebooksOnDisk, { uris: [...known.keys()] })
+  return watchNotebookFiles({
+    found(files) {
+      for (const file of files) known.set(uriOf(file), file)
+      report()
+    },
+    changed: report,
+    deleted(isGone) {
+      const gone = [...known.values()].filter(isGone)
+      for (const file of gone) known.delete(uriOf(file))
+      if (gone.length > 0) report()
+    },
+  })
 }
 
 function reportTypeErrors(notify: Notify, uriOf: UriOf): Disposable {

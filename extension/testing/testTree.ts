@@ -17,9 +17,9 @@ import type { SourceRange } from '../../server/common/wire/editor/places.js'
 import type { DeclaredTest } from '../../server/common/wire/editor/tests.js'
 import type { Server } from '../client.js'
 import { firstLinesOf } from '../notebook/cellPlaces.js'
+import { findNotebookFiles, watchNotebookFiles } from '../notebook/notebookFiles.js'
 import { type FirstLines, placeText } from '../notebook/stackText.js'
 
-const files = '**/*.protocol.md'
 /** Time without edits before a text is read again. */
 const debounceMs = 500
 
@@ -36,12 +36,14 @@ export class TestTree implements Disposable {
     this.#server = server
     controller.resolveHandler = (item) => (item ? this.resolve(item) : this.#find())
     controller.refreshHandler = () => this.#find()
-    const watcher = workspace.createFileSystemWatcher(files)
     this.#disposable = Disposable.from(
-      watcher,
-      watcher.onDidCreate((uri) => this.#root(uri)),
-      watcher.onDidChange((uri) => this.#changedOnDisk(uri)),
-      watcher.onDidDelete((uri) => controller.items.delete(uri.toString())),
+      watchNotebookFiles({
+        found: (files) => this.#addRoots(files),
+        changed: (file) => this.#changedOnDisk(file),
+        deleted: (isGone) => {
+          for (const [id, { uri }] of controller.items) if (uri && isGone(uri)) controller.items.delete(id)
+        },
+      }),
       workspace.onDidOpenNotebookDocument((notebook) => this.#follow(notebook)),
       workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
         if (contentChanges.length > 0 || cellChanges.some(({ document }) => document)) this.#follow(notebook)
@@ -52,7 +54,6 @@ export class TestTree implements Disposable {
       }),
     )
     for (const notebook of workspace.notebookDocuments) this.#follow(notebook)
-    void this.#find()
   }
 
   /** The check of an item; for the item of a property, the check that contains it. */
@@ -94,8 +95,11 @@ export class TestTree implements Disposable {
   }
 
   async #find(): Promise<void> {
-    const found = await workspace.findFiles(files, '**/node_modules/**')
-    for (const uri of found) this.#root(uri)
+    this.#addRoots(await findNotebookFiles())
+  }
+
+  #addRoots(files: readonly Uri[]): void {
+    for (const file of files) this.#root(file)
   }
 
   #root(uri: Uri): TestItem {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import {
   type CodeLens,
   type Command,
@@ -85,5 +85,30 @@ describe('the files that a notebook imports', () => {
     assert.deepEqual([target.isDirty, unrelated.isDirty], [false, true])
     await runCell(editor.notebook, 2)
     await lensOf(file, '2 of 2 passed')
+  })
+
+  it('get help while a folder with their notebook is in the workspace @long', async () => {
+    const outside = mkdtempSync(join(folder(), '..', 'moved-'))
+    const inside = join(folder(), basename(outside))
+    const notebook = Uri.file(join(inside, 'deep', 'user.protocol.md'))
+    mkdirSync(join(outside, 'deep'))
+    writeFileSync(join(outside, 'deep', 'user.protocol.md'), notebookOf("import { lost } from '../../lost.js'"))
+    const file = await openFile(
+      'lost.ts',
+      "import { createMachine } from 'xstate'\nexport const lost = createMachine({ initial: 'a', states: { a: {} } })",
+    )
+    await showText(file.uri)
+    const isKnown = (wanted: boolean) =>
+      eventually(`the notebook is ${wanted ? 'known' : 'forgotten'}`, async () => {
+        const tests = await commands.executeCommand<unknown[]>('vscode.testing.getTestsInFile', notebook)
+        const hasHelp = (await lensesOf(file)).some(({ title }) => title.endsWith('Statechart'))
+        return (hasHelp === wanted && tests.length > 0 === wanted) || undefined
+      })
+    await isKnown(false)
+    renameSync(outside, inside)
+    await isKnown(true)
+    renameSync(inside, outside)
+    await isKnown(false)
+    rmSync(outside, { recursive: true })
   })
 })
