@@ -335,7 +335,14 @@ longTest('an input that a guard always refuses gets a note, and no warning', asy
         properties: ({ always }) => ({ few: always(({ n }) => n[0].status === 'active') }),
       }),
     )
-  const { properties, warnings } = await checked({ quantity: 1 })
+  const { properties, warnings } = await checked({ qty: 0 })
   assert.deepEqual([properties.few.untested, warnings], [[{ kind: 'refusedInput', name: 'buy' }], undefined])
   assert.equal((await checked({ qty: 0 }, { qty: 1 })).properties.few.untested, undefined)
+  // If the cause is a field that does not exist, that is a mistake.
+  const misspelt = await checked({ quantity: 1 })
+  assert.deepEqual(misspelt.properties.few.untested, [
+    { kind: 'unknownField', name: 'event.qty' },
+    { kind: 'refusedInput', name: 'buy' },
+  ])
+  assert.deepEqual(misspelt.warnings, ['`event.qty` is always `undefined`. No message or input has it.'])
 })
