@@ -80,8 +80,8 @@ function* smallTrace(
   const isSafety = decidedBy !== undefined && decidedBy !== 'deadlock' && decidedBy !== 'path'
   const steps = first.actions.length
   effort.found(steps)
-  const untimed =
-    isSafety && protocol.timing.kind === 'asynchronous' ? yield* untimedViolationOf(first, property, effort) : undefined
+  const mayIgnoreTime = isSafety && protocol.timing.kind === 'asynchronous' && !hasConditionalInput(first)
+  const untimed = mayIgnoreTime ? yield* untimedViolationOf(first, property, effort) : undefined
   const possible = untimed && (yield* inTime(first, untimed.taken.actions, property))
   if (possible) return { ...possible, steps }
 
@@ -202,7 +202,7 @@ function* withFewerFaults(
     effort.found(found.actions.length)
     return true
   }
-  if (hasWaitedFromStart(first, property)) {
+  if (hasWaitedFromStart(first, property) || hasConditionalInput(first)) {
     if (options.chaos) yield* attempt({}, options.timeline)
     return best
   }
@@ -239,6 +239,14 @@ function hasWaitedFromStart({ setting: { protocol, options }, at }: Recorded, pr
   const isMonitor = propertyOf(protocol, property)?.kind === 'monitor'
   return isMonitor && limit !== undefined && at === toMicros(limit)
 }
+
+/**
+ * May a `when` entry of the timeline have given an input? It tells a node that the condition holds, for example that
+ * its peer has crashed. A run with the input but without the crash would blame a right design.
+ */
+const hasConditionalInput = ({ setting, timeline, at }: Recorded): boolean =>
+  [...setting.triggers.keys()].some(({ command }) => command.kind === 'input') &&
+  timeline.some((entry) => entry.fault === 'input' && entry.at <= toMillis(at))
 
 /**
  * Finds fewer actions that lead to the same violation, in the checker's semantics: without time, so that a timer may

@@ -74,6 +74,28 @@ longTest('a deadline that faults break: the faults that do it, and no others', a
   assert.equal(report.asExpected, false)
 })
 
+test('an input that waits for a crash is not shown without that crash', async () => {
+  const backup = createMachine({ initial: 'waiting', states: { waiting: { on: { alone: 'serving' } }, serving: {} } })
+  const pair = protocol({
+    name: 'Failover',
+    nodes: { primary: { machine: createMachine({}) }, backup: { machine: backup } },
+    inputs: { backup: [{ event: { type: 'alone' }, max: 0 }] },
+    properties: ({ always }) => ({ waits: always(({ backup }) => backup[0].matches('waiting')) }),
+  })
+  const report = await simulate(pair, {
+    duration: seconds(1),
+    timeline: ({ at, when }) => [
+      at(100).crash('primary'),
+      when(({ primary }) => !primary[0].up, { after: 50 }).input('backup', { type: 'alone' }),
+    ],
+  })
+  const [cause] = report.properties.waits.causes
+  assert.deepEqual(
+    cause.trace?.steps.map(({ action }) => action.type),
+    ['crash', 'input'],
+  )
+})
+
 test('liveness with a bound: the protocol’s own properties, judged by the clock', async () => {
   const idle = setup({ types: { events: {} as { type: 'go' } } }).createMachine({
     initial: 'off',
