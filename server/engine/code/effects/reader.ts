@@ -6,6 +6,7 @@
 import { EventEmitter } from 'node:events'
 import { traitsOf } from '../../../common/wire/globals.js'
 import { type AnyFunction, referencesOf } from '../functions.js'
+import { capturesThis, receiversOfCall } from '../graph/arrows.js'
 import { variablesOf } from '../inspector.js'
 import {
   hasBuiltinMethods,
@@ -31,6 +32,7 @@ import {
   type Call,
   type Findings,
   type Frame,
+  fieldOf,
   isCallback,
   isFunction,
   type Key,
@@ -77,9 +79,14 @@ export interface Reading extends Readonly<Findings> {
 export const readAction = (action: AnyFunction, system: unknown, allowsOwn: boolean): Reading =>
   read(system, allowsOwn, (reader) => reader.action(action))
 
-/** Analyses a function that an action receives through its arguments. @param owner path of the object that has it */
-export const readMethod = (method: AnyFunction, owner: Path, system: unknown): Reading =>
-  read(system, false, (reader) => reader.method(method, owner))
+/**
+ * Analyses a function that an action receives through its arguments.
+ *
+ * @param holder the object that has it
+ * @param owner path of that object
+ */
+export const readMethod = (method: AnyFunction, holder: object, owner: Path, system: unknown): Reading =>
+  read(system, false, (reader) => reader.method(method, holder, owner))
 
 /** Analyses a call of a client's method, with any arguments. @param isUsed does the caller use the result? */
 export const readClientCall = (method: AnyFunction, client: object, isUsed: boolean, system: unknown): Reading =>
@@ -139,6 +146,8 @@ class Reader implements Meaning {
   #readsClock = false
   /** Number of enclosing callbacks that were handed to code which is not analysed. */
   #deferrals = 0
+  /** The object that has the method which is analysed. */
+  #holder: Things = nothing
 
   constructor(
     readonly system: unknown,
@@ -176,7 +185,8 @@ class Reader implements Meaning {
     return { ...this.#found, isGeneral: false }
   }
 
-  method(method: AnyFunction, owner: Path): Reading {
+  method(method: AnyFunction, holder: object, owner: Path): Reading {
+    this.#holder = this.#members.of(holder)
     const call = { self: this.#members.given(owner), args: [], isUsed: false, from: engine }
     const text = pathText([...owner, method.name])
     const result = this.call(this.#members.of(method), { ...call, text })
@@ -245,7 +255,7 @@ class Reader implements Meaning {
       else if (thing.kind === 'outer' && typeof thing.value === 'string') continue
       else if (thing.kind === 'outer' && isReadOnly(thing.value)) this.#found.changesContext = true
       else if (thing.kind !== 'unknown' || !from.isOfPackage) {
-        if (thing.kind === 'outer') this.#found.written.add(thing.value)
+        if (thing.kind === 'outer') this.#found.written.add(thing.value).add(fieldOf(thing.value as object, key))
         if (!from.isOfPackage) this.#found.written.add(text)
         if (!this.#mayChangeOwn(from) || !this.#isOwnField(thing, key)) this.#touch(`changes ${text}`, from)
         this.#handOver(value, from)
@@ -498,7 +508,8 @@ class Reader implements Meaning {
         this.#mayChange(union(call.self.filter(isInstance), argumentsOf(call).filter(isOuter)))
       return this.#unread(call)
     }
-    const around = this.#members.around(scopes)
+    const captured = this.#members.around(scopes)
+    const around = (name: string) => (name === 'this' ? this.#thisOf(callee, call) : captured(name))
     const isConstructed = call.isNew === true
     const self = isConstructed ? [made([], this.#members.of(callee.prototype))] : call.self
     const base = this.#members.of(Object.getPrototypeOf(callee))
@@ -515,6 +526,19 @@ class Reader implements Meaning {
       if (isIdle || (result.length === 1 && result[0] === promise[0])) this.#touch(`calls ${call.text}`, call.from)
     }
     return isConstructed ? union(self, result) : result
+  }
+
+  /**
+   * The `this` of an arrow function. It can only be inferred, which may add sends and writes, but must not make an action
+   * run. So it also stays a value of the application.
+   */
+  #thisOf(arrow: AnyFunction, { self }: Call): Things {
+    const near = union(self, this.#holder).flatMap((thing) =>
+      thing.kind === 'outer' && isObject(thing.value) ? [thing.value] : [],
+    )
+    const receivers = capturesThis(arrow) ? receiversOfCall(arrow, near) : near
+    const things = union(...receivers.map((each) => this.#members.of(each)))
+    return union(world('this'), receivers.length > 0 ? things : unknown)
   }
 
   /** A number that grows when a call does something that the action can notice. */

@@ -2,11 +2,20 @@
  * Abstract values: what an expression may evaluate to during the analysis of a function. Captured values are known
  * exactly, parts of the arguments are represented by their paths, and numbers and the like are ignored.
  */
+import { getOrMake } from '../../../common/wire/collections.js'
 import type { FunctionNode } from '../syntax.js'
 
 /** Stands for every key of an object, and every item of a collection. */
 export const anyKey = Symbol('any key')
 export type Key = string | typeof anyKey
+
+const fields = new WeakMap<object, Map<Key, object>>()
+
+/** Stands for one field of an object, in the sets of what is written and what is read. */
+export function fieldOf(object: object, key: Key): object {
+  const known = getOrMake(fields, object, () => new Map<Key, object>())
+  return getOrMake(known, key, () => ({}))
+}
 
 /** Path into the arguments of an action. It begins with `context`, `event` or `params`. */
 export type Path = readonly Key[]
@@ -134,7 +143,7 @@ export interface Findings {
   returnsObject?: boolean
   /** Name of an action creator whose result it drops. */
   drops: string | undefined
-  /** Outside objects that the function mutates, and the names of outside variables that it assigns. */
+  /** Outside objects that the function mutates, their {@link fieldOf fields}, and the names of outside variables that it assigns. */
   readonly written: Set<object | string>
   /** True if it may change an object or a variable that outlives the call, or if the analysis cannot tell. */
   mayWrite?: boolean

@@ -1,7 +1,9 @@
 /** The `this` of arrow functions. Even the inspector does not show it, so it is found by the class that holds their code. */
 import { types } from 'node:util'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { type AnyFunction, isFunction, sourceOf, syntaxOf } from '../functions.js'
 import { allObjects } from '../inspector.js'
+import { perCheck } from '../perCheck.js'
 import { type AnyNode, childrenOf, memoize } from '../syntax.js'
 import { constructorsOf, contentsOf } from './contents.js'
 import { makerOf } from './makers.js'
@@ -34,12 +36,17 @@ export const isThisOf = (value: unknown): value is ThisOf => !types.isProxy(valu
 const encloses = (code: unknown, arrow: AnyFunction): boolean =>
   isFunction(code) && sourceOf(code) !== sourceOf(arrow) && sourceOf(code).includes(sourceOf(arrow))
 
-/** Is the arrow written in the object's class or, if it is static, in the class that the object is? */
+/** The classes whose code may have the object as its `this`: those of an instance, or a class with static members. */
+function classesOf(object: object): readonly AnyFunction[] {
+  if (isFunction(object))
+    return sourceOf(object).startsWith('class') && /\bstatic\b/.test(sourceOf(object)) ? [object] : []
+  return Object.hasOwn(object, 'constructor') ? [] : constructorsOf(Object.getPrototypeOf(object))
+}
+
 const mayBeThisOf = (object: object, arrow: AnyFunction): boolean =>
-  isFunction(object)
-    ? sourceOf(object).startsWith('class') && /\bstatic\b/.test(sourceOf(object)) && encloses(object, arrow)
-    : !Object.hasOwn(object, 'constructor') &&
-      constructorsOf(Object.getPrototypeOf(object)).some((each) => encloses(each, arrow))
+  classesOf(object).some((each) => encloses(each, arrow))
+
+const readable = (objects: Iterable<object>): object[] => [...objects].filter((object) => !types.isProxy(object))
 
 const found = new WeakMap<AnyFunction, readonly object[]>()
 
@@ -48,7 +55,6 @@ const found = new WeakMap<AnyFunction, readonly object[]>()
  * @param near objects that are tried first, because a search of the heap takes some tenths of a second
  */
 export function receiversOf(arrows: readonly AnyFunction[], near: Iterable<object>): (readonly object[])[] {
-  const readable = (objects: Iterable<object>) => [...objects].filter((object) => !types.isProxy(object))
   let heap: object[] | undefined
   return arrows.map((arrow) => {
     const hasMethod = (object: object) => contentsOf(object).some((part) => encloses(part, arrow))
@@ -56,8 +62,37 @@ export function receiversOf(arrows: readonly AnyFunction[], near: Iterable<objec
     if (known.length > 0 || found.has(arrow)) return known
     heap ??= readable(allObjects())
     const instances = heap.filter((object) => mayBeThisOf(object, arrow))
-    const holders = instances.filter((object) => contentsOf(object).includes(arrow))
-    found.set(arrow, holders.length > 0 ? holders : instances)
+    found.set(arrow, holdersOrAll(instances, arrow))
     return found.get(arrow) as object[]
   })
+}
+
+/** The objects whose classes have arrow functions. One search of the heap serves a whole check. */
+const withArrows = perCheck(() =>
+  readable(allObjects())
+    .filter((object) => classesOf(object).some((each) => sourceOf(each).includes('=>')))
+    .map((object) => new WeakRef(object)),
+)
+const instancesBySource = perCheck(() => new Map<string, readonly object[]>())
+
+/**
+ * Like {@link receiversOf}, for one function. One that is called without an object is an action or a guard, or is made
+ * by one in each step, so its receiver was there before the check.
+ *
+ * @param near the objects on which it is called
+ */
+export function receiversOfCall(arrow: AnyFunction, near: readonly object[]): readonly object[] {
+  if (near.length > 0) return receiversOf([arrow], near)[0]
+  const instances = getOrMake(instancesBySource(), sourceOf(arrow), () =>
+    withArrows()
+      .flatMap((each) => each.deref() ?? [])
+      .filter((object) => mayBeThisOf(object, arrow)),
+  )
+  return holdersOrAll(instances, arrow)
+}
+
+/** An arrow function that is a field belongs to the object that holds it. */
+function holdersOrAll(instances: readonly object[], arrow: AnyFunction): readonly object[] {
+  const holders = instances.filter((object) => contentsOf(object).includes(arrow))
+  return holders.length > 0 ? holders : instances
 }

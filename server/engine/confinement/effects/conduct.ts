@@ -109,7 +109,7 @@ class Uses {
     const key = path[at]
     if (isObject(value) && key !== anyKey && isForeign && !hasBuiltinMethods(value)) {
       const getter = propertyOf(value, key)?.get
-      if (getter && how !== 'hands over') this.#read(getter, path.slice(0, at))
+      if (getter && how !== 'hands over') this.#read(getter, value, path.slice(0, at))
       if (getter && (how === 'hands over' || this.conduct.touches)) return
     }
     if (at < path.length - 1 || how === 'assigns' || how === 'hands over') {
@@ -126,7 +126,8 @@ class Uses {
         else if (how === 'calls for its effect' && !isOfValue)
           this.#call(part as AnyFunction, value as object, isForeign, path)
         else {
-          if (this.#read(part as AnyFunction, path.slice(0, -1)).returnsObject && isForeign) this.#touch('calls', path)
+          const { returnsObject } = this.#read(part as AnyFunction, value as object, path.slice(0, -1))
+          if (returnsObject && isForeign) this.#touch('calls', path)
           if (isForeign && this.readings.ofClient(part as AnyFunction, value as object, true, this.system).mayWrite)
             this.conduct.changedClients.add(String(this.#client))
         }
@@ -134,8 +135,8 @@ class Uses {
     }
   }
 
-  #read(method: AnyFunction, owner: Path): Reading {
-    const reading = this.readings.ofMethod(method, owner, this.system)
+  #read(method: AnyFunction, holder: object, owner: Path): Reading {
+    const reading = this.readings.ofMethod(method, holder, owner, this.system)
     this.add(reading)
     return reading
   }

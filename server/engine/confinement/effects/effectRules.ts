@@ -227,7 +227,10 @@ export class EffectRules {
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
     this.#dryRuns.run(action, reading, isEnqueued, info, params)
     this.reasons.set(name, reason)
-    const changed = this.#heldInContext(reading, changedClients, info, enqueued) ?? this.#judged(reading)
+    const changed =
+      this.#heldInContext(reading, changedClients, info, enqueued) ??
+      this.#passed(reading, info, enqueued) ??
+      this.#judged(reading)
     return new Skip(skipped(name, params), laterEvents, changed)
   }
 
@@ -323,15 +326,24 @@ export class EffectRules {
    * @param enqueued source of the action, if it is made by other code of the machine
    */
   #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
-    const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
     for (const each of written) {
-      const { state, words } = this.#readBy('variables', matters, enqueued)
+      const { state, words } = this.#readBySteps(info, enqueued)
       const global = typeof each === 'string' && /^(?:globalThis|global|process\.env)\.([\w$]+)$/.exec(each)
       const name = global && words.has(global[1]) ? global[0] : state.get(each)
       if (name !== undefined) return name
     }
     // Ignore plain actions: one that refers to a client is usually a side effect itself.
     return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key)) ?? this.#fed(written)
+  }
+
+  /** Name of an outside object that steps pass to other code, and within which the action changes something. */
+  #passed({ written }: Reading, info: Info, enqueued?: string): string | undefined {
+    return [...written].map((each) => this.#readBySteps(info, enqueued).passed().get(each)).find(Boolean)
+  }
+
+  #readBySteps(info: Info, enqueued: string | undefined): Read {
+    const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
+    return this.#readBy('variables', matters, enqueued)
   }
 
   /** A key of the context that steps mention, and that may hold what the action changes. It may as well hold a copy. */
@@ -368,8 +380,8 @@ export class EffectRules {
   #judged({ written }: Reading): string | undefined {
     if (written.size === 0 || !this.protocol) return undefined
     const parts = () => Object.values<object>(this.protocol!.properties).flatMap(Object.values)
-    const { state } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
-    return [...written].map((each) => state.get(each)).find(Boolean)
+    const { state, passed } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
+    return [...written].map((each) => state.get(each) ?? passed().get(each)).find(Boolean)
   }
 
   #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {

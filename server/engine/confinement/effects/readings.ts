@@ -27,10 +27,10 @@ export class Readings {
     return reading
   }
 
-  /** @param owner path of the method's object in the arguments of an action */
-  ofMethod(method: AnyFunction, owner: Path, system: unknown): Reading {
+  /** @param owner path of `holder`, the method's object, in the arguments of an action */
+  ofMethod(method: AnyFunction, holder: object, owner: Path, system: unknown): Reading {
     const byOwner = getOrMake(this.#methods, method, () => new Map<string, Reading>())
-    return getOrMake(byOwner, pathText(owner), () => unguarded(() => readMethod(method, owner, system)))
+    return getOrMake(byOwner, pathText(owner), () => unguarded(() => readMethod(method, holder, owner, system)))
   }
 
   ofClient(method: AnyFunction, client: object, isUsed: boolean, system: unknown): Reading {

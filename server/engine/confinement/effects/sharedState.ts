@@ -1,32 +1,25 @@
 /** Finds mutable state outside a machine that one of its functions writes and another reads. */
-import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
+import { anyKey, fieldOf } from '../../code/effects/things.js'
 import { type AnyFunction, isFunction, mayContain, sourceOf, wordsIn } from '../../code/functions.js'
-import { isThisOf } from '../../code/graph/arrows.js'
-import { graphOfCheck, max } from '../../code/graph/graph.js'
+import { capturesThis, isThisOf, receiversOfCall } from '../../code/graph/arrows.js'
+import { graphOfCheck } from '../../code/graph/graph.js'
 import { computed, isOnlyWritten, membersIn, writesIn } from '../../code/graph/summary.js'
-import { type NamedValue, privateFieldsOf } from '../../code/inspector.js'
-import {
-  isBuiltIn,
-  isCollection,
-  isData,
-  isMachine,
-  isModule,
-  isObject,
-  itemsOf,
-  propertyOf,
-} from '../../code/objects.js'
+import type { NamedValue } from '../../code/inspector.js'
+import { isBuiltIn, isCollection, isData, isMachine, isObject } from '../../code/objects.js'
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { isStorageName, storageNames } from '../../code/standIns.js'
 import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
-import { type Follow, walk } from '../../code/walk.js'
+import { argumentsIn, membersWithHelpers, objectsIn, objectsReadIn } from './readObjects.js'
 import { stateNodes, transitionsOf } from './stateNodes.js'
 
 /** What a set of functions reads, including through their helpers. */
 export interface Read {
   /** Maps each variable name that is read, and each object reachable from a variable, to that variable's name. */
   readonly state: ReadonlyMap<string | object, string>
+  /** Like `state`, for all that is within the objects which they pass to other code. That code may read any of it. */
+  readonly passed: () => ReadonlyMap<string | object, string>
   /** Identifiers in their source. `context` counts only where a function in the context is called. */
   readonly words: ReadonlySet<string>
   /** The functions and their helpers, the nearest first. */
@@ -80,6 +73,7 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
 export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrites = false): Read {
   const state = new Map<string | object, string>()
   const functions: AnyFunction[] = []
+  const given: NamedValue[] = []
   // The way to a method is the object on which it was found, with the variable that leads there.
   graphOfCheck().query<NamedValue>(roots, {
     visit(vertex, follow, owner) {
@@ -88,7 +82,9 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
       functions.push(user)
       const { uses, maker, closure } = vertex.code
       const bound = closure?.bound
-      const variables = owner ? [owner] : []
+      const receivers = capturesThis(user) ? receiversOfCall(user, owner?.slice(1).filter(isObject) ?? []) : []
+      const variables: NamedValue[] = receivers.map((each) => ['this', each])
+      if (owner) variables.push(owner)
       for (const { variable: name, value, node, scope } of maker?.kind === 'host' ? [] : uses) {
         if (!scope || isThisOf(value) || (ignoresWrites && isOnlyWritten(node, user) && isData(value))) continue
         const variable = bound ? user.name : node ? textOf(node) : name
@@ -98,15 +94,24 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
         if (isFunction(value)) follow(value, bound && [variable, bound[1]])
         variables.push([variable, value])
       }
+      const own = argumentsIn(user, owner ? [...variables, ['this', owner[1]]] : variables)
+      given.push(...own.filter(([, value]) => isObject(value) && !isFunction(value)))
+      const hasObject = variables.some(([, value]) => isObject(value) && !isFunction(value))
+      const members = hasObject ? membersWithHelpers(user) : membersIn(user)
       for (const [variable, root] of variables) {
-        const objects = objectsReadIn(root, membersIn(user), (method, owner) => follow(method, [variable, owner]))
-        for (const object of objects) state.set(object, variable)
+        for (const object of objectsReadIn(root, members, (method, owner) => follow(method, [variable, owner]))) {
+          // The object that makes a machine usually has fields for its view as well, which no step reads.
+          const isByField = variable === 'this' && !isCollection(object) && !members.includes(computed)
+          if (!isByField) state.set(object, variable)
+          else for (const key of [anyKey, ...members] as const) state.set(fieldOf(object, key), 'a field of this')
+        }
       }
     },
   })
   const words = new Set(functions.flatMap((each) => wordsIn(each)))
   if (!functions.some((each) => mayContain(each, isCallInContext))) words.delete('context')
-  return { state, words, functions }
+  let passed: Read['state'] | undefined
+  return { state, passed: () => (passed ??= objectsIn(given)), words, functions }
 }
 
 /** May the functions read browser storage, under its own name or another? */
@@ -148,23 +153,6 @@ export const consultedBy = (functions: Iterable<AnyFunction>, apart?: string): R
 
 const isCallInContext = (node: AnyNode): boolean =>
   'callee' in node && node.callee.type === 'MemberExpression' && nameOf(node.callee.object) === 'context'
-
-/** The objects that a function can reach from one, following only the members that it names and collection items. */
-function objectsReadIn(root: unknown, members: readonly string[], followMethod: Follow<object>): object[] {
-  const isPrivate = members.some((name) => name.startsWith('#'))
-  const visit = (object: object, follow: Follow): void => {
-    if (types.isProxy(object) || isModule('', object)) return
-    const hidden = new Map(isPrivate ? privateFieldsOf(object) : [])
-    for (const name of members) {
-      const { get, value = get } = propertyOf(object, name) ?? {}
-      const part = hidden.get(name) ?? value
-      if (isFunction(part)) followMethod(part, object)
-      else follow(part)
-    }
-    if (isCollection(object) || members.includes(computed)) for (const item of itemsOf(object)) follow(item)
-  }
-  return walk([root], visit, max.values)
-}
 
 export interface OutsideVariable {
   readonly name: string

@@ -1,0 +1,35 @@
+/** A guard may read what a skipped action changes without naming it: it passes the object to other code. */
+import assert from 'node:assert/strict'
+import { assign, createMachine } from 'xstate'
+import { test } from '../../../../effort.js'
+import { checked } from './doing.js'
+
+const app = { cart: { items: [] as number[] }, limits: { most: 3 } }
+const hasItems = ({ cart }: typeof app) => cart.items.length > 0
+const isReady = (each: typeof app) => hasItems(each)
+
+const checkedWith = (guard: () => boolean) =>
+  checked(
+    createMachine({
+      context: { pings: 0 },
+      entry: () => void app.cart.items.push(1),
+      on: { go: { guard, actions: assign({ pings: 1 }) } },
+    }),
+  )
+
+test('an action is refused if the helper of a guard reads what it changes', async () => {
+  for (const guard of [() => hasItems(app), () => isReady({ ...app })])
+    await assert.rejects(checkedWith(guard), /may also change app, which the machine reads/)
+  assert.deepEqual(app.cart.items, [])
+})
+
+test('a verdict has no tick if a guard passes what an action changes to code that is not followed', async () => {
+  const { verdict, warnings } = await checkedWith(() => JSON.stringify(app.cart).includes('1'))
+  assert.equal(verdict, 'holds')
+  assert.match(String(warnings), /A skipped action would change `app\.cart`/)
+})
+
+test('a guard may pass another part of the same object', async () => {
+  const { verdict, warnings } = await checkedWith(() => JSON.stringify(app.limits).includes('1'))
+  assert.deepEqual([verdict, warnings], ['holds', undefined])
+})
