@@ -143,7 +143,10 @@ export interface Findings {
   returnsObject?: boolean
   /** Name of an action creator whose result it drops. */
   drops: string | undefined
-  /** Outside objects that the function mutates, their {@link fieldOf fields}, and the names of outside variables that it assigns. */
+  /**
+   * Outside objects that the function mutates, their {@link fieldOf fields}, and the names of outside variables that it
+   * assigns.
+   */
   readonly written: Set<object | string>
   /** True if it may change an object or a variable that outlives the call, or if the analysis cannot tell. */
   mayWrite?: boolean

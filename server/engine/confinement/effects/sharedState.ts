@@ -11,7 +11,7 @@ import { isBuiltIn, isCollection, isData, isMachine, isObject } from '../../code
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { isStorageName, storageNames } from '../../code/standIns.js'
 import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
-import { argumentsIn, membersWithHelpers, objectsIn, objectsReadIn } from './readObjects.js'
+import { type Argument, argumentsIn, membersWithHelpers, objectsIn, objectsReadIn } from './readObjects.js'
 import { stateNodes, transitionsOf } from './stateNodes.js'
 
 /** What a set of functions reads, including through their helpers. */
@@ -73,7 +73,7 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
 export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrites = false): Read {
   const state = new Map<string | object, string>()
   const functions: AnyFunction[] = []
-  const given: NamedValue[] = []
+  const given: Argument[] = []
   // The way to a method is the object on which it was found, with the variable that leads there.
   graphOfCheck().query<NamedValue>(roots, {
     visit(vertex, follow, owner) {
@@ -94,18 +94,19 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
         if (isFunction(value)) follow(value, bound && [variable, bound[1]])
         variables.push([variable, value])
       }
-      const own = argumentsIn(user, owner ? [...variables, ['this', owner[1]]] : variables)
-      given.push(...own.filter(([, value]) => isObject(value) && !isFunction(value)))
-      const hasObject = variables.some(([, value]) => isObject(value) && !isFunction(value))
-      const members = hasObject ? membersWithHelpers(user) : membersIn(user)
-      for (const [variable, root] of variables) {
+      const read = (variable: string, root: unknown, members: readonly string[]): void => {
         for (const object of objectsReadIn(root, members, (method, owner) => follow(method, [variable, owner]))) {
           // The object that makes a machine usually has fields for its view as well, which no step reads.
-          const isByField = variable === 'this' && !isCollection(object) && !members.includes(computed)
+          const isByField = /^this\b/.test(variable) && !isCollection(object) && !members.includes(computed)
           if (!isByField) state.set(object, variable)
           else for (const key of [anyKey, ...members] as const) state.set(fieldOf(object, key), 'a field of this')
         }
       }
+      const own = argumentsIn(user, owner ? [...variables, ['this', owner[1]]] : variables)
+      const ofHelpers = own.length > 0 ? membersWithHelpers(user) : []
+      for (const { name, object } of own) read(name, object, ofHelpers)
+      for (const [variable, root] of variables) read(variable, root, membersIn(user))
+      given.push(...own.filter(({ isUsed }) => isUsed))
     },
   })
   const words = new Set(functions.flatMap((each) => wordsIn(each)))

@@ -18,8 +18,12 @@ const checkedWith = (guard: () => boolean) =>
   )
 
 test('an action is refused if the helper of a guard reads what it changes', async () => {
-  for (const guard of [() => hasItems(app), () => isReady({ ...app })])
-    await assert.rejects(checkedWith(guard), /may also change app, which the machine reads/)
+  const byAlias = () => {
+    const all = app
+    return hasItems(all)
+  }
+  for (const guard of [() => hasItems(app), () => isReady({ ...app }), byAlias])
+    await assert.rejects(checkedWith(guard), /may also change (app|all), which the machine reads/)
   assert.deepEqual(app.cart.items, [])
 })
 
@@ -30,6 +34,9 @@ test('a verdict has no tick if a guard passes what an action changes to code tha
 })
 
 test('a guard may pass another part of the same object', async () => {
-  const { verdict, warnings } = await checkedWith(() => JSON.stringify(app.limits).includes('1'))
-  assert.deepEqual([verdict, warnings], ['holds', undefined])
+  const isZero = (limits: Record<string, number>, key: string) => limits[key] === 0
+  for (const guard of [() => JSON.stringify(app.limits).includes('1'), () => isZero(app.limits, 'most')]) {
+    const { verdict, warnings } = await checkedWith(guard)
+    assert.deepEqual([verdict, warnings], ['holds', undefined])
+  }
 })
