@@ -10,7 +10,8 @@ export function throughMethod(meaning: Meaning, key: string, call: Call): Things
   const { self, args, from, text } = call
   const itemsOf = (things: Things) => meaning.member(things, anyKey, from)
   const given = argumentsOf(call)
-  const items = itemsOf(self)
+  // A statement such as `list.push(item)` reads nothing.
+  const items = mutators.has(key) && !call.isUsed && !iterators.has(key) ? nothing : itemsOf(self)
   if (mutators.has(key)) meaning.write(self, anyKey, given, from, text.replace(/\.\w+$/, ''))
   if (key === 'getOrInsert') return union(items, args[1] ?? nothing)
   if (key === 'getOrInsertComputed') {
@@ -68,6 +69,10 @@ export function throughFunction(meaning: Meaning, name: string, call: Call): Thi
       return [made([], first)]
     case 'Reflect.get':
       return itemsOf(first)
+    case 'Object.keys':
+    case 'Object.hasOwn':
+      itemsOf(first)
+      return nothing
     case 'Object.values':
     case 'Set':
       return listOf(itemsOf(first))

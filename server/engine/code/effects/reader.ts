@@ -25,6 +25,7 @@ import { continuations, creators, isBuiltinMethod, iterators } from './builtins.
 import { throughFunction, throughMethod } from './flows.js'
 import { Members } from './members.js'
 import { type Origin, Origins } from './origins.js'
+import { Reads } from './reads.js'
 import {
   actor,
   anyKey,
@@ -52,6 +53,7 @@ import {
   type Use,
   union,
   unknown,
+  variableOf,
   world,
 } from './things.js'
 import { isUtility, startsChain, throughUtility, utilityName } from './utilities.js'
@@ -96,9 +98,16 @@ export const readClientCall = (method: AnyFunction, client: object, isUsed: bool
 export const writesOutside = (predicate: AnyFunction): boolean =>
   read(undefined, true, (reader) => reader.predicate(predicate)).written.size > 0
 
-function read(system: unknown, allowsOwn: boolean, work: (reader: Reader) => Reading): Reading {
+/** What guards, assigners or predicates read outside of themselves. */
+export function readsOf(functions: readonly AnyFunction[]): Reads {
+  const reads = new Reads()
+  for (const each of functions) read(undefined, true, (reader) => reader.predicate(each), reads)
+  return reads
+}
+
+function read(system: unknown, allowsOwn: boolean, work: (reader: Reader) => Reading, reads?: Reads): Reading {
   try {
-    return inspect(() => work(new Reader(system, allowsOwn)))
+    return inspect(() => work(new Reader(system, allowsOwn, reads)))
   } catch (error) {
     // For example, a module's getter threw. That is not the machine's error, but the function may then do anything.
     return {
@@ -152,6 +161,7 @@ class Reader implements Meaning {
   constructor(
     readonly system: unknown,
     readonly allowsOwn: boolean,
+    readonly reads?: Reads,
   ) {
     this.#members = new Members(system)
   }
@@ -214,10 +224,14 @@ class Reader implements Meaning {
       if (thing?.kind !== 'outer' || !('node' in this.#origins.of(thing.value as AnyFunction, self))) return unknown
       return this.call(getter, { self, args: [], isUsed: true, from, text: String(key) })
     }
-    return union(...of.map((thing) => this.#members.member(thing, key, get)))
+    const parts = union(...of.map((thing) => this.#members.member(thing, key, get)))
+    if (!from.isOfPackage) this.reads?.member(of, key, parts)
+    return parts
   }
 
-  read(name: string, [thing]: Things, from: Frame): void {
+  read(name: string, value: Things, from: Frame): void {
+    if (!from.isOfPackage) this.reads?.variable(name, value)
+    const [thing] = value
     const isMissing = thing?.kind === 'world' && !(name in globalThis) && !this.#origins.hasVariable(name)
     if (isMissing && !from.isOfPackage) this.#touch(`uses ${name}`, from)
   }
@@ -237,7 +251,7 @@ class Reader implements Meaning {
     // In a package call assumed to be pure, only the entry function's writes count: a store updates its state there,
     // while deeper writes are caches.
     if (from.computing > 0 && !from.isEntry) return
-    this.#found.written.add(name)
+    this.#found.written.add(name).add(variableOf(name))
     this.#found.mayWrite ||= this.#origins.hasVariable(name)
     if (!this.#mayChangeOwn(from) || !this.#origins.hasVariable(name)) this.#touch(`changes ${name}`, from)
     this.#handOver(value, from)
@@ -367,6 +381,7 @@ class Reader implements Meaning {
       this.#use(call.isUsed || call.from.isOfPackage ? 'calls' : 'calls for its effect', path)
     if (key === 'getSnapshot') return this.#members.snapshot()
     if (iterators.has(key as string)) return nothing
+    this.#pass(call)
     this.#handOver(argumentsOf(call), call.from)
     return key === 'send' || key === anyKey || isBuiltinMethod(key) ? nothing : world('a result')
   }
@@ -431,6 +446,7 @@ class Reader implements Meaning {
     const method = /\.prototype\.(\w+)$/.exec(name)?.[1]
     if (isStorageName(name.split('.')[0])) return nothing
     if (method && !call.isUsed && !iterators.has(method)) this.#mayChange(call.self.filter(isInstance))
+    this.#pass(call)
     const { conduct } = traitsOf(name)
     if (conduct === 'prints' || name === 'send') this.#purposes++
     if (name === 'send') this.#found.sends = true
@@ -453,6 +469,7 @@ class Reader implements Meaning {
       return this.#mayChangeOwn(call.from) ? nothing : this.#unread(call)
     }
     const origin = this.#origins.of(callee, call.self)
+    if (origin.kind !== 'author' && origin.kind !== 'bound') this.#pass(call)
     // The writes of Node.js are not analysed, and those of a package whose result is used count as caches.
     const isForEffect = mutators.has(callee.name) || (!call.isUsed && /^(host|computation)$/.test(origin.kind))
     if (isForEffect && origin.kind !== 'author' && !call.from.isOfPackage) this.#mayChange(call.self.filter(isInstance))
@@ -594,8 +611,14 @@ class Reader implements Meaning {
    * it.
    */
   #unread(call: Call): Things {
+    this.#pass(call)
     this.#handOver(argumentsOf(call), call.from)
     return unknown
+  }
+
+  /** Notes that the result of a call may depend on any part of its arguments. */
+  #pass(call: Call): void {
+    if (call.isUsed && !call.from.isOfPackage) this.reads?.pass(argumentsOf(call))
   }
 
   #handOver(things: Things, from: Frame, seen = new Set<Thing>()): void {

@@ -17,6 +17,9 @@ export function fieldOf(object: object, key: Key): object {
   return getOrMake(known, key, () => ({}))
 }
 
+/** Stands for the value of a variable, in the same sets. Its bare name also stands for a change within that value. */
+export const variableOf = (name: string): string => `variable ${name}`
+
 /** Path into the arguments of an action. It begins with `context`, `event` or `params`. */
 export type Path = readonly Key[]
 

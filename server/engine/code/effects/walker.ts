@@ -183,6 +183,12 @@ export class Walker {
       }
       case 'LogicalExpression':
         return union(this.#visit(node.left, scope), this.#visit(node.right, scope, isUsed))
+      case 'BinaryExpression': {
+        if (node.operator === 'in')
+          meaning.member(this.#visit(node.right, scope), this.#key(node.left, true, scope), frame)
+        else for (const side of [node.left, node.right]) this.#visit(side, scope)
+        return nothing
+      }
       case 'ConditionalExpression':
         this.#visit(node.test, scope)
         return union(this.#visit(node.consequent, scope, isUsed), this.#visit(node.alternate, scope, isUsed))
@@ -212,7 +218,8 @@ export class Walker {
         const inner = blockOf(node, scope)
         const all = this.#visit(node.right, scope)
         const target = node.left.type === 'VariableDeclaration' ? node.left.declarations[0].id : node.left
-        this.#bind(target, node.type === 'ForOfStatement' ? meaning.member(all, anyKey, frame) : nothing, inner)
+        const items = meaning.member(all, anyKey, frame)
+        this.#bind(target, node.type === 'ForOfStatement' ? items : nothing, inner)
         return this.#visit(node.body, inner)
       }
       case 'CatchClause':

@@ -301,7 +301,7 @@ export class EffectRules {
     const shared = this.#shared(reading, new Set(), info, enqueued)
     if (shared) return `change ${shared}, which the machine reads`
     const reads = getOrMake(this.#consulted, reading, () => this.#consultedWith(action, info, enqueued))
-    const [name] = reads.flatMap(({ state }) => [...reading.written].flatMap((each) => state.get(each) ?? []))
+    const [name] = reads.flatMap(({ noticing }) => [...reading.written].flatMap((each) => noticing(each) ?? []))
     return name && `change ${name}, which a machine or a property reads`
   }
 
@@ -327,9 +327,9 @@ export class EffectRules {
    */
   #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
     for (const each of written) {
-      const { state, words } = this.#readBySteps(info, enqueued)
+      const { noticing, words } = this.#readBySteps(info, enqueued)
       const global = typeof each === 'string' && /^(?:globalThis|global|process\.env)\.([\w$]+)$/.exec(each)
-      const name = global && words.has(global[1]) ? global[0] : state.get(each)
+      const name = global && words.has(global[1]) ? global[0] : noticing(each)
       if (name !== undefined) return name
     }
     // Ignore plain actions: one that refers to a client is usually a side effect itself.
@@ -380,8 +380,8 @@ export class EffectRules {
   #judged({ written }: Reading): string | undefined {
     if (written.size === 0 || !this.protocol) return undefined
     const parts = () => Object.values<object>(this.protocol!.properties).flatMap(Object.values)
-    const { state, passed } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
-    return [...written].map((each) => state.get(each) ?? passed().get(each)).find(Boolean)
+    const { noticing, passed } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
+    return [...written].map((each) => noticing(each) ?? passed().get(each)).find(Boolean)
   }
 
   #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {

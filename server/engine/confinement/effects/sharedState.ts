@@ -1,6 +1,8 @@
 /** Finds mutable state outside a machine that one of its functions writes and another reads. */
 import type { AnyStateMachine } from 'xstate'
 import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
+import { readsOf } from '../../code/effects/reader.js'
+import type { Reads } from '../../code/effects/reads.js'
 import { anyKey, fieldOf } from '../../code/effects/things.js'
 import { type AnyFunction, isFunction, mayContain, sourceOf, wordsIn } from '../../code/functions.js'
 import { capturesThis, isThisOf, receiversOfCall } from '../../code/graph/arrows.js'
@@ -11,13 +13,15 @@ import { isBuiltIn, isCollection, isData, isMachine, isObject } from '../../code
 import { positionIn, stackAt } from '../../code/scripts.js'
 import { isStorageName, storageNames } from '../../code/standIns.js'
 import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
-import { type Argument, argumentsIn, membersWithHelpers, objectsIn, objectsReadIn } from './readObjects.js'
+import { objectsIn, objectsReadIn } from './readObjects.js'
 import { stateNodes, transitionsOf } from './stateNodes.js'
 
 /** What a set of functions reads, including through their helpers. */
 export interface Read {
   /** Maps each variable name that is read, and each object reachable from a variable, to that variable's name. */
   readonly state: ReadonlyMap<string | object, string>
+  /** Names the variable through which they would notice a write. Unlike `state`, it follows values through calls. */
+  readonly noticing: (write: string | object) => string | undefined
   /** Like `state`, for all that is within the objects which they pass to other code. That code may read any of it. */
   readonly passed: () => ReadonlyMap<string | object, string>
   /** Identifiers in their source. `context` counts only where a function in the context is called. */
@@ -73,9 +77,9 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
 export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrites = false): Read {
   const state = new Map<string | object, string>()
   const functions: AnyFunction[] = []
-  const given: Argument[] = []
+  const all = [...roots]
   // The way to a method is the object on which it was found, with the variable that leads there.
-  graphOfCheck().query<NamedValue>(roots, {
+  graphOfCheck().query<NamedValue>(all, {
     visit(vertex, follow, owner) {
       const user = vertex.value
       if (!isFunction(user) || (apart !== undefined && sourceOf(user).includes(apart))) return
@@ -94,7 +98,8 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
         if (isFunction(value)) follow(value, bound && [variable, bound[1]])
         variables.push([variable, value])
       }
-      const read = (variable: string, root: unknown, members: readonly string[]): void => {
+      const members = membersIn(user)
+      for (const [variable, root] of variables) {
         for (const object of objectsReadIn(root, members, (method, owner) => follow(method, [variable, owner]))) {
           // The object that makes a machine usually has fields for its view as well, which no step reads.
           const isByField = /^this\b/.test(variable) && !isCollection(object) && !members.includes(computed)
@@ -102,17 +107,21 @@ export function readBy(roots: Iterable<AnyFunction>, apart?: string, ignoresWrit
           else for (const key of [anyKey, ...members] as const) state.set(fieldOf(object, key), 'a field of this')
         }
       }
-      const own = argumentsIn(user, owner ? [...variables, ['this', owner[1]]] : variables)
-      const ofHelpers = own.length > 0 ? membersWithHelpers(user) : []
-      for (const { name, object } of own) read(name, object, ofHelpers)
-      for (const [variable, root] of variables) read(variable, root, membersIn(user))
-      given.push(...own.filter(({ isUsed }) => isUsed))
     },
   })
   const words = new Set(functions.flatMap((each) => wordsIn(each)))
   if (!functions.some((each) => mayContain(each, isCallInContext))) words.delete('context')
   let passed: Read['state'] | undefined
-  return { state, passed: () => (passed ??= objectsIn(given)), words, functions }
+  let reads: Reads | undefined
+  // This analysis is slow, and only needed if an action writes.
+  const traced = (): Reads => (reads ??= readsOf(all.filter((root) => functions.includes(root))))
+  return {
+    state,
+    noticing: (write) => state.get(write) ?? traced().noticed.get(write),
+    passed: () => (passed ??= objectsIn(traced().passed)),
+    words,
+    functions,
+  }
 }
 
 /** May the functions read browser storage, under its own name or another? */

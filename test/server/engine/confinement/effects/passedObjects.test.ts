@@ -22,7 +22,8 @@ test('an action is refused if the helper of a guard reads what it changes', asyn
     const all = app
     return hasItems(all)
   }
-  for (const guard of [() => hasItems(app), () => isReady({ ...app }), byAlias])
+  const store = { getState: () => app }
+  for (const guard of [() => hasItems(app), () => isReady({ ...app }), byAlias, () => hasItems(store.getState())])
     await assert.rejects(checkedWith(guard), /may also change (app|all), which the machine reads/)
   assert.deepEqual(app.cart.items, [])
 })
