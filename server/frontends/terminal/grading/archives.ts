@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { createReadStream, createWriteStream } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { PassThrough } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
 import { createTarDecoder } from 'modern-tar'
@@ -112,8 +113,10 @@ function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: ZipEntry): 
 }
 
 async function* tarEntries(archive: string, isGzip: boolean): AsyncGenerator<Entry> {
-  const file = createReadStream(archive)
-  const entries = ReadableStream.from(bounded(isGzip ? file.compose(createGunzip()) : file))
+  const tar = isGzip ? createGunzip() : new PassThrough()
+  // An error also reaches whoever reads `tar`. Unlike `compose`, a pipeline handles one that comes between two reads.
+  pipeline(createReadStream(archive), tar).catch(() => {})
+  const entries = ReadableStream.from(bounded(tar))
   for await (const { header, body } of entries.pipeThrough(createTarDecoder({ strict: true }))) {
     const { name, size, type = 'file' } = header
     yield {

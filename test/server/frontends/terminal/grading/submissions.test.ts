@@ -228,6 +228,18 @@ test('an archive that cannot be read costs only its student, who learns why', as
   await assert.rejects(read(fileOf('class.zip', 'PK')), /class\.zip cannot be read: it is damaged/)
 })
 
+test('an archive is reported as damaged wherever it is cut off', async () => {
+  const text = Array.from({ length: 2000 }, (_, index) => `// ${index}`).join('\n')
+  const files = { 'a.ts': text, 'node_modules/b.js': text, 'c.ts': text }
+  const tar = await tarOf(files)
+  for (const archive of [await zipOf(files), tar, gzipSync(tar)]) {
+    for (let percent = 2; percent < 95; percent++) {
+      const cut = fileOf('cut', archive.subarray(0, (archive.length * percent) / 100))
+      await assert.rejects(unpack(cut, folderOf({}), { files: 2, bytes: 2 * text.length }), /it is damaged/)
+    }
+  }
+})
+
 test('an archive unpacks only within its limits, and clutter does not count', async () => {
   const files = { 'a.ts': '1234', 'node_modules/x/index.js': 'x'.repeat(100_000), 'b.ts': '5678' }
   for (const archive of [fileOf('a.zip', await zipOf(files)), fileOf('a.tar', await tarOf(files))]) {
