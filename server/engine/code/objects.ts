@@ -63,6 +63,12 @@ export function itemsOf(object: object): unknown[] {
   return Object.keys(object).map((key) => Object.getOwnPropertyDescriptor(object, key)?.value)
 }
 
+/** The objects in the fields of an object, each with the name of its field. No getter is called. */
+export const partsOf = (object: object): [object, string][] =>
+  Object.entries(Object.getOwnPropertyDescriptors(object)).flatMap(([key, { value }]) =>
+    isObject(value) ? [[value, key]] : [],
+  )
+
 /**
  * Is the value the node's actor system, or one of its actors? An application's actor in a context has another system.
  */

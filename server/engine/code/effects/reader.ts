@@ -191,7 +191,9 @@ class Reader implements Meaning {
   predicate(predicate: AnyFunction): Reading {
     this.#origins.begin(predicate)
     const args = ['state', 'next', 'action'].map((name) => this.#members.given([name]))
-    this.call(this.#members.of(predicate), { self: nothing, args, isUsed: true, from: engine, text: predicate.name })
+    const call = { self: nothing, args, isUsed: true, from: engine, text: predicate.name }
+    const result = this.call(this.#members.of(predicate), call)
+    this.reads?.result(result)
     return { ...this.#found, isGeneral: false }
   }
 
@@ -616,9 +618,10 @@ class Reader implements Meaning {
     return unknown
   }
 
-  /** Notes that the result of a call may depend on any part of its arguments. */
+  /** Notes that the result of a call, or an action such as `enqueue.raise`, may depend on any part of its arguments. */
   #pass(call: Call): void {
-    if (call.isUsed && !call.from.isOfPackage) this.reads?.pass(argumentsOf(call))
+    const isOfStep = call.self.some(({ kind }) => kind === 'given' || kind === 'actor')
+    if ((call.isUsed || isOfStep) && !call.from.isOfPackage) this.reads?.pass(argumentsOf(call))
   }
 
   #handOver(things: Things, from: Frame, seen = new Set<Thing>()): void {

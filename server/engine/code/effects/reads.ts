@@ -1,5 +1,5 @@
 /** What an analysed function reads outside of itself, in the terms in which writes are recorded. */
-import { isObject } from '../objects.js'
+import { isObject, partsOf } from '../objects.js'
 import { anyKey, fieldOf, type Key, type Thing, type Things, variableOf } from './things.js'
 
 export class Reads {
@@ -7,6 +7,8 @@ export class Reads {
   readonly noticed = new Map<object | string, string>()
   /** The objects that it passes to code which is not analysed, with the expression that leads there. */
   readonly passed = new Map<object, string>()
+  /** The objects in its result, each with the field of the result that leads there. */
+  readonly returned = new Map<object, string>()
   readonly #names = new Map<Thing, string>()
 
   variable(name: string, value: Things): void {
@@ -25,6 +27,21 @@ export class Reads {
 
   pass(things: Things): void {
     for (const [object, name] of this.#objects(things, true)) this.passed.set(object, name)
+  }
+
+  /** Other code gets the result, and may read any of it. */
+  result(things: Things): void {
+    this.pass(things)
+    for (const thing of things) {
+      const fields = thing.kind === 'made' ? thing.fields : []
+      for (const [key, value] of fields)
+        for (const [object, name] of this.#objects(value, true)) this.returned.set(object, key === anyKey ? name : key)
+      for (const [object, name] of this.#objects([thing], false)) {
+        // An object that is spread into the result only lends its parts.
+        if (thing.kind === 'outer') this.returned.set(object, name)
+        for (const [part, key] of partsOf(object)) this.returned.set(part, key)
+      }
+    }
   }
 
   #name(things: Things, name: string): void {

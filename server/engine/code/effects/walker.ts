@@ -189,6 +189,9 @@ export class Walker {
         else for (const side of [node.left, node.right]) this.#visit(side, scope)
         return nothing
       }
+      case 'TemplateLiteral':
+        for (const each of node.expressions) meaning.member(this.#visit(each, scope), anyKey, frame)
+        return nothing
       case 'ConditionalExpression':
         this.#visit(node.test, scope)
         return union(this.#visit(node.consequent, scope, isUsed), this.#visit(node.alternate, scope, isUsed))

@@ -7,10 +7,12 @@
 import { type AnyStateMachine, enqueueActions } from 'xstate'
 import { isSync, type Machines, type Protocol, type Role } from '../../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../../protocols/model/roles/actionNames.js'
+import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { withCure } from '../../../common/wire/cures.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import type { Reading } from '../../code/effects/reader.js'
+import { type Reading, readsOf } from '../../code/effects/reader.js'
+import type { Reads } from '../../code/effects/reads.js'
 import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
 import { isMachine, isObject } from '../../code/objects.js'
 import { engineName } from '../../code/standIns.js'
@@ -19,12 +21,14 @@ import { ImpureError, UndeclaredRead, unguarded } from '../values/purity.js'
 import { running } from '../values/running.js'
 import { conductOf, type Info } from './conduct.js'
 import { DryRuns } from './dryRun/dryRun.js'
+import { objectsGivenBy } from './givenObjects.js'
 import { Readings } from './readings.js'
 import {
+  childInputsOf,
   consultedBy,
   decidersOf,
-  feedersOf,
   findOutsideVariable,
+  ingredientsOf,
   mayReadStorage,
   type OutsideVariable,
   type Read,
@@ -87,6 +91,8 @@ export class EffectRules {
   readonly #read = new Map<string, Read>()
   readonly #consulted = new WeakMap<Reading, readonly Read[]>()
   readonly #readings = new Readings(false)
+  #given: Read['state'] | undefined
+  #readByStarts: Reads | undefined
   #isStorageRead: boolean | undefined
   readonly #dryRuns = new DryRuns()
   /** In a simulation: analyses that allow changes of the notebook's own variables. */
@@ -115,6 +121,7 @@ export class EffectRules {
   ): { config: AnyStateMachine['config']; actions: Record<string, unknown> } {
     this.#machines.add(machine)
     this.#read.clear()
+    this.#given = this.#readByStarts = undefined
     const named = machine.implementations.actions as Record<string, Plain | undefined>
     const actions: Record<string, unknown> = {}
     const ruledAction = (action: Plain | undefined, name: string): unknown => {
@@ -230,6 +237,7 @@ export class EffectRules {
     const changed =
       this.#heldInContext(reading, changedClients, info, enqueued) ??
       this.#passed(reading, info, enqueued) ??
+      this.#started(reading) ??
       this.#judged(reading)
     return new Skip(skipped(name, params), laterEvents, changed)
   }
@@ -275,11 +283,15 @@ export class EffectRules {
     if (this.#isStorageRead !== undefined) return this.#isStorageRead
     const machine = this.#declared
     if (!this.protocol || !machine) return false
-    const { faults, membership } = this.protocol
-    const restarts = Boolean(faults.crash || membership) || modeOf(this.protocol) === 'simulation'
-    const matters = (action: AnyFunction) => 'resolve' in action || affectsStep(this.#readings.of(action, info))
-    this.#isStorageRead = mayReadStorage(readBy([...decidersOf(machine, matters), ...startersOf(machine, restarts)]))
+    const starters = startersOf(machine, this.#restarts)
+    this.#isStorageRead = mayReadStorage(readBy([...decidersOf(machine, this.#matters(info)), ...starters]))
     return this.#isStorageRead
+  }
+
+  /** May a node start after another has taken a step, or start again? */
+  get #restarts(): boolean {
+    const { protocol } = this
+    return Boolean(protocol && (protocol.faults.crash || protocol.membership || modeOf(protocol) === 'simulation'))
   }
 
   /** May a step see the order in which actors were registered? */
@@ -342,46 +354,75 @@ export class EffectRules {
   }
 
   #readBySteps(info: Info, enqueued: string | undefined): Read {
-    const matters = (action: AnyFunction) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
-    return this.#readBy('variables', matters, enqueued)
+    return this.#readBy('variables', this.#matters(info), enqueued)
   }
 
-  /** A key of the context that steps mention, and that may hold what the action changes. It may as well hold a copy. */
+  /** Tells whether the outcome of a step may depend on an action. */
+  #matters(info: Info): (action: AnyFunction) => boolean {
+    return (action) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
+  }
+
+  /** Name of data that steps or properties mention, and that may be what the action changes. It may as well be a copy. */
   #heldInContext(
     { written, writers }: Reading,
     clients: ReadonlySet<string>,
     info: Info,
     enqueued?: string,
   ): string | undefined {
-    const keys = [...clients, ...[...written, ...writers].flatMap((each) => this.#keysHolding(each, info))]
+    const changed = [...written, ...writers].filter(isObject)
+    if (changed.length === 0 && clients.size === 0) return undefined
+    const context = Object(info.context)
+    const keys = Object.keys(context)
+    const holding = keys.filter((key) => changed.includes(context[key]))
+    const given = changed.flatMap((each) => this.#givenAsData(info).get(each) ?? [])
     const sends = (action: AnyFunction) => isBuiltin(action) || onlySends(this.#readings.of(action, info))
-    return keys.find((key) => this.#readBy('senders', sends, enqueued).words.has(key))
+    const isMentioned = (key: string) =>
+      this.#readBy('senders', sends, enqueued).words.has(key) || this.#readByProperties().words.has(key)
+    return [...clients, ...holding, ...given].find(isMentioned) ?? given.find((name) => !keys.includes(name))
   }
 
-  /** The keys of the context that began as this outside object. Plain data is copied, so only its name shows that. */
-  #keysHolding(written: string | object, { context }: Info): string[] {
-    const machine = this.#declared
-    if (typeof written === 'string' || !machine) return []
-    const first: unknown = machine.config.context
-    const name = getOrMake(this.#read, 'start', () => readBy([first].filter(isFunction))).state.get(written)
-    return Object.keys(context).filter(
-      (key) => key === name || [context, first].some((each) => Object(each)[key] === written),
-    )
+  #givenAsData(info: Info): Read['state'] {
+    if (this.#given) return this.#given
+    const machines = [...this.#machines].flatMap(withDescendants)
+    const constants = [...this.#machines].flatMap((machine) => ingredientsOf(machine, this.#matters(info)))
+    this.#given = objectsGivenBy({
+      params: constants.filter((each) => !isFunction(each)),
+      event: (this.protocol?.inputs[this.role as string] ?? []).map(({ event }) => event),
+      input: [this.protocol?.nodes[this.role as string]?.input, ...[...this.#machines].flatMap(childInputsOf)],
+      context: machines.map(({ config }) => config.context),
+    })
+    return this.#given
+  }
+
+  /** Name of an outside variable that the action changes, and that an actor reads when it starts later. */
+  #started({ written }: Reading): string | undefined {
+    const top = this.#declared
+    if (written.size === 0 || !top) return undefined
+    if (!this.#readByStarts) {
+      const contexts = withDescendants(top).map((each) => (this.#restarts || each !== top) && each.config.context)
+      this.#readByStarts = readsOf([...contexts, ...childInputsOf(top)].filter(isFunction))
+    }
+    return [...written].map((each) => this.#readByStarts!.noticed.get(each)).find(Boolean)
   }
 
   /** Name of a variable that is assigned, and whose value goes into the input of a child. */
   #fed(written: Reading['written']): string | undefined {
     if (written.size === 0 || [...written].some(isObject)) return undefined
-    const { state } = getOrMake(this.#read, 'inputs', () => readBy([...this.#machines].flatMap(feedersOf)))
+    const feeders = () => [...this.#machines].flatMap(childInputsOf).filter(isFunction)
+    const { state } = getOrMake(this.#read, 'inputs', () => readBy(feeders()))
     return [...written].map((each) => state.get(each)).find(Boolean)
   }
 
   /** Name of an outside variable that the action changes, and that a property would always find as it is at first. */
   #judged({ written }: Reading): string | undefined {
-    if (written.size === 0 || !this.protocol) return undefined
-    const parts = () => Object.values<object>(this.protocol!.properties).flatMap(Object.values)
-    const { noticing, passed } = getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
+    if (written.size === 0) return undefined
+    const { noticing, passed } = this.#readByProperties()
     return [...written].map((each) => noticing(each) ?? passed().get(each)).find(Boolean)
+  }
+
+  #readByProperties(): Read {
+    const parts = () => Object.values<object>(this.protocol?.properties ?? {}).flatMap(Object.values)
+    return getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
   }
 
   #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {

@@ -35,12 +35,17 @@ export interface Read {
  *
  * @param matters decides whether to include an action
  */
-export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) => boolean): Set<AnyFunction> {
-  const functions = new Set<AnyFunction>()
+export const decidersOf = (top: AnyStateMachine, matters: (action: AnyFunction) => boolean): Set<AnyFunction> =>
+  new Set(ingredientsOf(top, matters).filter(isFunction))
+
+/** The functions of {@link decidersOf}, and the constants beside them: parameters, events and assigned values. */
+export function ingredientsOf(top: AnyStateMachine, matters: (action: AnyFunction) => boolean): unknown[] {
+  const found = new Set<unknown>()
   const meet = (value: unknown): void => {
     if (typeof value !== 'function') {
+      found.add(value)
       if (isObject(value) && 'params' in value) meet(value.params)
-    } else if (!isBuiltIn(value)) functions.add(value as AnyFunction)
+    } else if (!isBuiltIn(value)) found.add(value)
     else {
       const { assignment, collect, event, to, delay, guards = [] } = value as unknown as Record<string, object>
       for (const part of [assignment, collect, event, to, delay, ...Object.values({ ...assignment, ...guards })])
@@ -67,7 +72,7 @@ export function decidersOf(top: AnyStateMachine, matters: (action: AnyFunction) 
       if (isMachine(logic)) machines.add(logic)
       else if (isObject(logic) && !('start' in logic)) meet(Object(logic).config)
   }
-  return functions
+  return [...found]
 }
 
 /**
@@ -144,8 +149,8 @@ export function startersOf(machine: AnyStateMachine, restarts: boolean): AnyFunc
     .filter(isFunction)
 }
 
-/** The functions that compute the inputs of the child machines, which really run. */
-export const feedersOf = (top: AnyStateMachine): AnyFunction[] =>
+/** The inputs of the child machines, which really run: values, or functions that compute them. */
+export const childInputsOf = (top: AnyStateMachine): unknown[] =>
   withDescendants(top).flatMap(({ root, implementations: { actions, actors } }) =>
     stateNodes(root)
       .flatMap((node) => [
@@ -154,8 +159,7 @@ export const feedersOf = (top: AnyStateMachine): AnyFunction[] =>
           Object(typeof action === 'string' ? actions[action] : action),
         ),
       ])
-      .flatMap(({ src, input }) => (isMachine(typeof src === 'string' ? actors[src] : src) ? [input] : []))
-      .filter(isFunction),
+      .flatMap(({ src, input }) => (isMachine(typeof src === 'string' ? actors[src] : src) ? [input] : [])),
   )
 
 /** Like {@link readBy}, but without the variables that the functions only write to, as in `samples.push(level)`. */

@@ -36,6 +36,8 @@ const reads = [
   'cart.isPaid',
   `'coupon' in cart`,
   'Object.keys(cart).length > 3',
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this is source code
+  '`${cart.items}`.length > 0',
 ]
 const writes = ['app.cart.items.push(1)', 'app.cart.seen.add(1)', 'app.cart.isPaid = true', 'app.cart.coupon = 1']
 const unrelated = 'app.log.push(1)'
