@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import ts from 'typescript'
+import { readAction } from '../../../../server/engine/code/effects/reader.js'
 import {
   instrumentedOf,
   registerInstrumented,
@@ -222,4 +223,16 @@ export const waits = async (s: any) => s.flag
 export function own(this: any) { return this }
 export function given() { return arguments.length }`)
   for (const each of [waits, own, given]) assert.equal(instrumentedOf(each), undefined)
+})
+
+test('the twin of a curried function is no side effect of an action that calls it', () => {
+  const { asserts, stores } = evaluated(`
+    const seen: number[] = []
+    const below = (most: number) => (n: number) => { if (n >= most) throw new Error('too many') }
+    const into = (list: number[]) => (n: number) => list.push(n)
+    export const asserts = ({ context }: any) => below(3)(context.n)
+    export const stores = ({ context }: any) => into(seen)(context.n)
+  `)
+  assert.equal(readAction(asserts, undefined, false).touches, undefined)
+  assert.match(String(readAction(stores, undefined, false).touches), /changes list/)
 })
