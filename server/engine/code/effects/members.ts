@@ -12,6 +12,7 @@ import { builtinName } from './builtins.js'
 import {
   actor,
   anyKey,
+  type Client,
   type Key,
   listOf,
   made,
@@ -59,12 +60,20 @@ export class Members {
     // It only gives a number. The user's `next++` stands beside the call, and shows the change.
     if (countFunctions.has(value as object)) return this.#builtin('Number')
     // A proxy may run arbitrary code on any access. Read-only proxies are the engine's own, and only wrap data.
-    if (types.isProxy(value) && !isReadOnly(value)) return world('a proxy')
+    if (types.isProxy(value) && !isReadOnly(value)) return [{ kind: 'world', name: 'a proxy', proxy: value as object }]
     return isActorOf(this.system, value) ? actor : [{ kind: 'outer', value }]
   }
 
   given(path: Path): Things {
     return path.length > maxPathLength ? nothing : this.#once(`given ${pathText(path)}`, { kind: 'given', path })
+  }
+
+  /** Like {@link given}, but with the actual value of a client that lies within. */
+  argument(path: Path, client?: Client): Things {
+    if (!client || path.some((key, index) => key !== client.path[index])) return this.given(path)
+    if (path.length === client.path.length) return this.of(client.value)
+    const key = client.path[path.length]
+    return [made([[key, this.argument([...path, key], client)]], this.given(path))]
   }
 
   /** What `getSnapshot()` of an actor returns. */

@@ -31,6 +31,7 @@ import {
   anyKey,
   argumentsOf,
   type Call,
+  type Client,
   type Findings,
   type Frame,
   fieldOf,
@@ -80,6 +81,10 @@ export interface Reading extends Readonly<Findings> {
  */
 export const readAction = (action: AnyFunction, system: unknown, allowsOwn: boolean): Reading =>
   read(system, allowsOwn, (reader) => reader.action(action))
+
+/** Analyses an action again, now that a client in its arguments is known. That shows what its calls there change. */
+export const readActionWith = (action: AnyFunction, client: Client, system: unknown): Reading =>
+  read(system, false, (reader) => reader.action(action, client))
 
 /**
  * Analyses a function that an action receives through its arguments.
@@ -166,10 +171,10 @@ class Reader implements Meaning {
     this.#members = new Members(system)
   }
 
-  action(action: AnyFunction): Reading {
+  action(action: AnyFunction, client?: Client): Reading {
     const members = this.#members
     const scopes = this.#origins.begin(action)
-    const [context, event, params] = ['context', 'event', 'params'].map((name) => members.given([name]))
+    const [context, event, params] = ['context', 'event', 'params'].map((name) => members.argument([name], client))
     const info = [made(Object.entries({ context, event, self: ownActor, system: actor }))]
     this.call(members.of(action), {
       self: nothing,
@@ -261,6 +266,11 @@ class Reader implements Meaning {
 
   write(target: Things, key: Key, value: Things, from: Frame, text: string): void {
     if (from.computing === 0 || from.isEntry) this.#mayChange(from.isOfPackage ? target.filter(isOuter) : target)
+    this.#suspect(
+      target.filter(({ kind }) => kind === 'world'),
+      from,
+    )
+    this.#found.stores ||= target.some(isStorage)
     for (const thing of target) {
       if (thing.kind === 'made') thing.fields.set(key, union(thing.fields.get(key) ?? nothing, value))
       else if (thing.kind === 'closure' || thing.kind === 'actor') continue
@@ -282,6 +292,14 @@ class Reader implements Meaning {
   /** Notes that a write, or code that is not analysed, may change these. An untracked value may be any object. */
   #mayChange(things: Things): void {
     this.#found.mayWrite ||= things.some((thing) => isOuter(thing) || thing.kind === 'unknown' || isHidden(thing))
+  }
+
+  /** Notes that the user's code has other code change these. */
+  #suspect(things: Things, from: Frame): void {
+    for (const thing of from.isOfPackage ? nothing : things) {
+      if (thing.kind === 'world' && thing.proxy) this.#found.suspected.add(thing.proxy)
+      else if (thing.kind === 'outer' && isInstance(thing)) this.#found.suspected.add(thing.value as object)
+    }
   }
 
   /** Imported code may not: what it changes can be the queue of a client, which is sent later. */
@@ -432,6 +450,7 @@ class Reader implements Meaning {
         return nothing
       case 'world':
         this.#mayChange([thing])
+        if (!call.isUsed) this.#suspect([thing], from)
         // Even a pure package may call optional hooks that are unset, or probe for browser APIs.
         if (from.computing === 0 || /^(fetch|set(Timeout|Interval)|WebSocket)$/.test(thing.name))
           this.#touch(`calls ${call.text}`, from)
@@ -446,7 +465,10 @@ class Reader implements Meaning {
 
   #callBuiltin(name: string, call: Call): Things {
     const method = /\.prototype\.(\w+)$/.exec(name)?.[1]
-    if (isStorageName(name.split('.')[0])) return nothing
+    if (isStorageName(name.split('.')[0])) {
+      this.#found.stores ||= /\.(setItem|removeItem|clear)$/.test(name)
+      return nothing
+    }
     if (method && !call.isUsed && !iterators.has(method)) this.#mayChange(call.self.filter(isInstance))
     this.#pass(call)
     const { conduct } = traitsOf(name)
@@ -471,7 +493,10 @@ class Reader implements Meaning {
       return this.#mayChangeOwn(call.from) ? nothing : this.#unread(call)
     }
     const origin = this.#origins.of(callee, call.self)
-    if (origin.kind !== 'author' && origin.kind !== 'bound') this.#pass(call)
+    if (origin.kind !== 'author' && origin.kind !== 'bound') {
+      this.#pass(call)
+      if (!call.isUsed) this.#suspect(call.self, call.from)
+    }
     // The writes of Node.js are not analysed, and those of a package whose result is used count as caches.
     const isForEffect = mutators.has(callee.name) || (!call.isUsed && /^(host|computation)$/.test(origin.kind))
     if (isForEffect && origin.kind !== 'author' && !call.from.isOfPackage) this.#mayChange(call.self.filter(isInstance))

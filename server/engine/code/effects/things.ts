@@ -43,7 +43,7 @@ export type Thing =
   /** `self`, `system`, or an actor that they lead to. */
   | { readonly kind: 'actor' }
   /** A value of the host or the application that cannot be analysed. */
-  | { readonly kind: 'world'; readonly name: string }
+  | { readonly kind: 'world'; readonly name: string; readonly proxy?: object }
   /** A value that the analysis has not tracked. */
   | { readonly kind: 'unknown' }
 
@@ -155,6 +155,10 @@ export interface Findings {
   mayWrite?: boolean
   /** The user's objects whose methods make such changes. */
   readonly writers: Set<object>
+  /** Outside objects that it may change by code which is not analysed: proxies, and instances of packages or Node.js. */
+  readonly suspected: Set<object>
+  /** True if it changes the browser storage that it uses. */
+  stores?: boolean
   /** How it uses parts of its arguments. Whether that is a side effect depends on their values at run time. */
   readonly uses: Map<string, Use>
 }
@@ -164,8 +168,15 @@ export const noFindings = (): Findings => ({
   laterEvents: new Set(),
   written: new Set(),
   writers: new Set(),
+  suspected: new Set(),
   uses: new Map(),
 })
+
+/** An object or a function in the arguments of an action that is no part of the state. */
+export interface Client {
+  readonly path: Path
+  readonly value: object
+}
 
 export interface Use {
   readonly how: 'calls' | 'calls for its effect' | 'assigns' | 'hands over'

@@ -2,7 +2,7 @@
 import { instanceOf, isOpaque } from '../../../common/wire/text/instances.js'
 import { isBuiltinMethod } from '../../code/effects/builtins.js'
 import type { Reading } from '../../code/effects/reader.js'
-import { anyKey, type Key, type Path, pathText, type Use } from '../../code/effects/things.js'
+import { anyKey, type Client, type Key, type Path, pathText, type Use } from '../../code/effects/things.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { hasBuiltinMethods, isActorOf, isData, isObject, itemsOf, propertyOf } from '../../code/objects.js'
 import { isPlaceholder, storageNames } from '../../code/standIns.js'
@@ -24,6 +24,8 @@ export interface Conduct {
   changesContext: boolean
   /** Keys of the clients and stores in the context whose state it may change. */
   readonly changedClients: Set<string>
+  /** The clients and functions in its arguments that it uses. */
+  readonly clients: Client[]
 }
 
 /** @param readsStorage do the steps of the machine depend on browser storage? */
@@ -50,7 +52,13 @@ export function conductOf(
 
 /** Resolves the argument paths that a function uses, such as `context.client.charge`, against actual values. */
 class Uses {
-  readonly conduct: Conduct = { touches: undefined, sends: false, changesContext: false, changedClients: new Set() }
+  readonly conduct: Conduct = {
+    touches: undefined,
+    sends: false,
+    changesContext: false,
+    changedClients: new Set(),
+    clients: [],
+  }
   /** Name of a browser storage that is used. */
   storage: string | undefined
   readonly #added: Reading[] = []
@@ -101,7 +109,10 @@ class Uses {
     // An instance that this step has made or copied is not canonical yet.
     const isInstance = isObject(value) && (path[0] === 'params' ? instanceOf(value) : fieldsOf(value)) !== undefined
     const isForeign = isInClient || (isObject(value) && (isOpaque(value) || !(isData(value) || isInstance)))
-    if (isForeign && !isInClient) this.#client = path[at - 1]
+    if (isForeign && !isInClient) {
+      this.#client = path[at - 1]
+      if (at < path.length) this.conduct.clients.push({ path: path.slice(0, at), value: value as object })
+    }
     if (at === path.length) {
       if (how === 'assigns') this.#change(isForeign, path)
       return
@@ -120,6 +131,7 @@ class Uses {
     else {
       const isOfValue = !isForeign && isInstance
       for (const part of partsAt(value, key)) {
+        if (typeof part === 'function' && !isForeign && !isInstance) this.conduct.clients.push({ path, value: part })
         if (typeof part !== 'function' || isPlaceholder(part)) this.#follow(use, part, at + 1, isForeign)
         else if (isOfValue && value instanceof AbortController) this.#change(false, path)
         // A stubbed client may do nothing, but the real one would have an effect.

@@ -5,36 +5,20 @@
  */
 
 import { type AnyStateMachine, enqueueActions } from 'xstate'
-import { isSync, type Machines, type Protocol, type Role } from '../../../../protocols/model/index.js'
+import { isSync, type Protocol, type Role } from '../../../../protocols/model/index.js'
 import { anonymous, type WrittenAction, withActions } from '../../../../protocols/model/roles/actionNames.js'
-import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
-import { getOrMake } from '../../../common/wire/collections.js'
 import { withCure } from '../../../common/wire/cures.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import { type Reading, readsOf } from '../../code/effects/reader.js'
-import type { Reads } from '../../code/effects/reads.js'
-import { type AnyFunction, isFunction, sourceOf } from '../../code/functions.js'
-import { isMachine, isObject } from '../../code/objects.js'
+import type { Reading } from '../../code/effects/reader.js'
 import { engineName } from '../../code/standIns.js'
 import { refuseClients } from '../outside/machines.js'
 import { ImpureError, UndeclaredRead, unguarded } from '../values/purity.js'
 import { running } from '../values/running.js'
 import { conductOf, type Info } from './conduct.js'
+import { Dependents, type Effect } from './dependents.js'
 import { DryRuns } from './dryRun/dryRun.js'
-import { objectsGivenBy } from './givenObjects.js'
 import { Readings } from './readings.js'
-import {
-  childInputsOf,
-  consultedBy,
-  decidersOf,
-  findOutsideVariable,
-  ingredientsOf,
-  mayReadStorage,
-  type OutsideVariable,
-  type Read,
-  readBy,
-  startersOf,
-} from './sharedState.js'
+import { findOutsideVariable, type OutsideVariable } from './sharedState.js'
 import { type Skipped, skipped } from './skipped.js'
 import { noting } from './suspects.js'
 
@@ -86,14 +70,8 @@ export class EffectRules {
   /** The side effect of each skipped action that the role's options do not mention, by the action's name. */
   readonly reasons = new Map<string, string>()
   readonly isProgram: boolean
-  /** The role's machines as the user wrote them: its own, and those of the children seen so far. */
-  readonly #machines = new Set<AnyStateMachine>()
-  readonly #read = new Map<string, Read>()
-  readonly #consulted = new WeakMap<Reading, readonly Read[]>()
   readonly #readings = new Readings(false)
-  #given: Read['state'] | undefined
-  #readByStarts: Reads | undefined
-  #isStorageRead: boolean | undefined
+  readonly #dependents: Dependents
   readonly #dryRuns = new DryRuns()
   /** In a simulation: analyses that allow changes of the notebook's own variables. */
   readonly #ownReadings: Readings | undefined
@@ -107,6 +85,8 @@ export class EffectRules {
   ) {
     this.isProgram = mode === 'program'
     this.#ownReadings = mode === 'simulation' ? new Readings(true) : undefined
+    const restarts = Boolean(protocol?.faults.crash || protocol?.membership) || mode === 'simulation'
+    this.#dependents = new Dependents(this.#readings, protocol, role as string, restarts)
   }
 
   /**
@@ -119,9 +99,7 @@ export class EffectRules {
     machine: AnyStateMachine,
     path: string,
   ): { config: AnyStateMachine['config']; actions: Record<string, unknown> } {
-    this.#machines.add(machine)
-    this.#read.clear()
-    this.#given = this.#readByStarts = undefined
+    this.#dependents.add(machine)
     const named = machine.implementations.actions as Record<string, Plain | undefined>
     const actions: Record<string, unknown> = {}
     const ruledAction = (action: Plain | undefined, name: string): unknown => {
@@ -212,34 +190,32 @@ export class EffectRules {
     const reading = this.#readings.of(action, info, isEnqueued)
     if (reading.drops) throw dropped(name, reading.drops)
     if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
-    const judge = (read: Reading) => conductOf(read, info, params, this.#readings, () => this.#readsStorage(info))
-    const { touches, sends, changesContext, changedClients } = judge(reading)
+    const judge = (read: Reading) =>
+      conductOf(read, info, params, this.#readings, () => this.#dependents.readsStorage(info))
+    const { touches, sends, changesContext, changedClients, clients } = judge(reading)
     if (touches === undefined) return perform(action, name, info, params)
     const enqueued = isEnqueued ? action.toString() : undefined
+    const effect: Effect = { action, reading, info, enqueued, changedClients, clients }
     const own = this.#ownReadings?.of(action, info, isEnqueued)
     const reason = own ? judge(own).touches : touches
     if (reason === undefined) {
-      const feedback = this.#feedback(action, own!, info, enqueued)
+      const ownEffect: Effect = { ...effect, reading: own!, changedClients: new Set() }
+      const feedback = this.#feedback(ownEffect)
       if (feedback) throw this.#unclear(name, touches, feedback, 'assign({ ... })')
       perform(action, name, info, params)
       // Record it all the same: monitors must observe what they would in a check.
-      return new Skip({ ...skipped(name, params), ran: true }, [], this.#heldInContext(own!, new Set(), info, enqueued))
+      return new Skip({ ...skipped(name, params), ran: true }, [], this.#dependents.inData(ownEffect))
     }
     if (sends) throw this.#unclear(name, touches, sendsEvent, "raise({ type: '...' })")
     const laterEvents = [...reading.laterEvents].sort()
     if (laterEvents.length > 0) this.#requireInputs(laterEvents, name, touches, info)
     if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
     if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
-    const shared = this.#shared(reading, changedClients, info, enqueued)
+    const shared = this.#dependents.certain(effect)
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
     this.#dryRuns.run(action, reading, isEnqueued, info, params)
     this.reasons.set(name, reason)
-    const changed =
-      this.#heldInContext(reading, changedClients, info, enqueued) ??
-      this.#passed(reading, info, enqueued) ??
-      this.#started(reading) ??
-      this.#judged(reading)
-    return new Skip(skipped(name, params), laterEvents, changed)
+    return new Skip(skipped(name, params), laterEvents, this.#dependents.possible(effect))
   }
 
   /** Refuses a skipped action unless inputs stand for the events that it would send later. */
@@ -278,26 +254,9 @@ export class EffectRules {
     })
   }
 
-  /** May a step read what an action has put into browser storage? */
-  #readsStorage(info: Info): boolean {
-    if (this.#isStorageRead !== undefined) return this.#isStorageRead
-    const machine = this.#declared
-    if (!this.protocol || !machine) return false
-    const starters = startersOf(machine, this.#restarts)
-    this.#isStorageRead = mayReadStorage(readBy([...decidersOf(machine, this.#matters(info)), ...starters]))
-    return this.#isStorageRead
-  }
-
-  /** May a node start after another has taken a step, or start again? */
-  get #restarts(): boolean {
-    const { protocol } = this
-    return Boolean(protocol && (protocol.faults.crash || protocol.membership || modeOf(protocol) === 'simulation'))
-  }
-
   /** May a step see the order in which actors were registered? */
   get listsActors(): boolean {
-    const matters = (action: AnyFunction) => 'resolve' in action || /\bsystem\b/.test(sourceOf(action))
-    return unguarded(() => this.#readBy('system', matters, undefined)).words.has('getAll')
+    return unguarded(() => this.#dependents.listsActors())
   }
 
   /** A variable outside of the role's machines that their guards or assigners change. */
@@ -309,126 +268,11 @@ export class EffectRules {
    * Describes a change of a variable on which a step or a verdict depends. They would be wrong, because a step may be
    * computed several times, or taken from the cache.
    */
-  #feedback(action: Plain, reading: Reading, info: Info, enqueued: string | undefined): string | undefined {
-    const shared = this.#shared(reading, new Set(), info, enqueued)
+  #feedback(effect: Effect): string | undefined {
+    const shared = this.#dependents.certain(effect)
     if (shared) return `change ${shared}, which the machine reads`
-    const reads = getOrMake(this.#consulted, reading, () => this.#consultedWith(action, info, enqueued))
-    const [name] = reads.flatMap(({ noticing }) => [...reading.written].flatMap((each) => noticing(each) ?? []))
+    const name = this.#dependents.inSimulation(effect, (this.protocol as Simulated).simulationOf, this.#ownReadings!)
     return name && `change ${name}, which a machine or a property reads`
-  }
-
-  /** What the machines and properties of a simulation depend on, and the action itself if it affects its step. */
-  #consultedWith(action: Plain, info: Info, enqueued: string | undefined): Read[] {
-    const { nodes, properties } = (this.protocol as Simulated).simulationOf as Protocol<Machines>
-    const matters = (each: AnyFunction) => 'resolve' in each || affectsStep(this.#ownReadings!.of(each, info))
-    const parts = Object.values<object>(properties).flatMap(Object.values)
-    const machines = [...Object.values(nodes).map(({ machine }) => machine), ...parts.filter(isMachine)]
-    const deciders = () => [
-      ...machines.flatMap((machine) => [...decidersOf(machine, matters)]),
-      ...parts.filter((part) => typeof part === 'function'),
-    ]
-    const key = `protocol ${enqueued}`
-    const read = getOrMake(this.#read, key, () => consultedBy(deciders(), enqueued))
-    return matters(action) ? [read, consultedBy([action])] : [read]
-  }
-
-  /**
-   * Name of an outside variable or client that the action changes and that the machine's steps depend on, if any.
-   *
-   * @param enqueued source of the action, if it is made by other code of the machine
-   */
-  #shared({ written }: Reading, clients: ReadonlySet<string>, info: Info, enqueued?: string): string | undefined {
-    for (const each of written) {
-      const { noticing, words } = this.#readBySteps(info, enqueued)
-      const global = typeof each === 'string' && /^(?:globalThis|global|process\.env)\.([\w$]+)$/.exec(each)
-      const name = global && words.has(global[1]) ? global[0] : noticing(each)
-      if (name !== undefined) return name
-    }
-    // Ignore plain actions: one that refers to a client is usually a side effect itself.
-    return [...clients].find((key) => this.#readBy('clients', isBuiltin, enqueued).words.has(key)) ?? this.#fed(written)
-  }
-
-  /** Name of an outside object that steps pass to other code, and within which the action changes something. */
-  #passed({ written }: Reading, info: Info, enqueued?: string): string | undefined {
-    return [...written].map((each) => this.#readBySteps(info, enqueued).passed().get(each)).find(Boolean)
-  }
-
-  #readBySteps(info: Info, enqueued: string | undefined): Read {
-    return this.#readBy('variables', this.#matters(info), enqueued)
-  }
-
-  /** Tells whether the outcome of a step may depend on an action. */
-  #matters(info: Info): (action: AnyFunction) => boolean {
-    return (action) => isBuiltin(action) || affectsStep(this.#readings.of(action, info))
-  }
-
-  /** Name of data that steps or properties mention, and that may be what the action changes. It may as well be a copy. */
-  #heldInContext(
-    { written, writers }: Reading,
-    clients: ReadonlySet<string>,
-    info: Info,
-    enqueued?: string,
-  ): string | undefined {
-    const changed = [...written, ...writers].filter(isObject)
-    if (changed.length === 0 && clients.size === 0) return undefined
-    const context = Object(info.context)
-    const keys = Object.keys(context)
-    const holding = keys.filter((key) => changed.includes(context[key]))
-    const given = changed.flatMap((each) => this.#givenAsData(info).get(each) ?? [])
-    const sends = (action: AnyFunction) => isBuiltin(action) || onlySends(this.#readings.of(action, info))
-    const isMentioned = (key: string) =>
-      this.#readBy('senders', sends, enqueued).words.has(key) || this.#readByProperties().words.has(key)
-    return [...clients, ...holding, ...given].find(isMentioned) ?? given.find((name) => !keys.includes(name))
-  }
-
-  #givenAsData(info: Info): Read['state'] {
-    if (this.#given) return this.#given
-    const machines = [...this.#machines].flatMap(withDescendants)
-    const constants = [...this.#machines].flatMap((machine) => ingredientsOf(machine, this.#matters(info)))
-    this.#given = objectsGivenBy({
-      params: constants.filter((each) => !isFunction(each)),
-      event: (this.protocol?.inputs[this.role as string] ?? []).map(({ event }) => event),
-      input: [this.protocol?.nodes[this.role as string]?.input, ...[...this.#machines].flatMap(childInputsOf)],
-      context: machines.map(({ config }) => config.context),
-    })
-    return this.#given
-  }
-
-  /** Name of an outside variable that the action changes, and that an actor reads when it starts later. */
-  #started({ written }: Reading): string | undefined {
-    const top = this.#declared
-    if (written.size === 0 || !top) return undefined
-    if (!this.#readByStarts) {
-      const contexts = withDescendants(top).map((each) => (this.#restarts || each !== top) && each.config.context)
-      this.#readByStarts = readsOf([...contexts, ...childInputsOf(top)].filter(isFunction))
-    }
-    return [...written].map((each) => this.#readByStarts!.noticed.get(each)).find(Boolean)
-  }
-
-  /** Name of a variable that is assigned, and whose value goes into the input of a child. */
-  #fed(written: Reading['written']): string | undefined {
-    if (written.size === 0 || [...written].some(isObject)) return undefined
-    const feeders = () => [...this.#machines].flatMap(childInputsOf).filter(isFunction)
-    const { state } = getOrMake(this.#read, 'inputs', () => readBy(feeders()))
-    return [...written].map((each) => state.get(each)).find(Boolean)
-  }
-
-  /** Name of an outside variable that the action changes, and that a property would always find as it is at first. */
-  #judged({ written }: Reading): string | undefined {
-    if (written.size === 0) return undefined
-    const { noticing, passed } = this.#readByProperties()
-    return [...written].map((each) => noticing(each) ?? passed().get(each)).find(Boolean)
-  }
-
-  #readByProperties(): Read {
-    const parts = () => Object.values<object>(this.protocol?.properties ?? {}).flatMap(Object.values)
-    return getOrMake(this.#read, 'properties', () => consultedBy(parts().filter(isFunction)))
-  }
-
-  #readBy(purpose: string, matters: (action: AnyFunction) => boolean, apart: string | undefined): Read {
-    const key = `${purpose} ${apart}`
-    const deciders = () => [...this.#machines].flatMap((machine) => [...decidersOf(machine, matters)])
-    return getOrMake(this.#read, key, () => readBy(deciders(), apart))
   }
 
   #unclear(name: string, touches: string, might: string, example: string): ImpureError {
@@ -446,16 +290,6 @@ export class EffectRules {
     )
   }
 }
-
-/** Is the action run, and may it change the outcome of its step? */
-function affectsStep({ touches, sends, laterEvents, changesContext, asserts, uses }: Reading): boolean {
-  const acts = [...uses.values()].some(({ how, path }) => how === 'assigns' || path.at(-1) === 'send')
-  return touches === undefined && (sends || laterEvents.size > 0 || changesContext || asserts || acts)
-}
-
-const isBuiltin = (action: AnyFunction): boolean => 'resolve' in action
-
-const onlySends = ({ touches, sends }: Reading): boolean => touches === undefined && sends
 
 function perform(action: Plain, name: string, info: Info, params: unknown): unknown {
   running.actions.push(name)

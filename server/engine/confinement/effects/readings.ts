@@ -3,8 +3,8 @@
  * the user may change between two checks, so each model has its own.
  */
 import { getOrMake } from '../../../common/wire/collections.js'
-import { type Reading, readAction, readClientCall, readMethod } from '../../code/effects/reader.js'
-import { type Path, pathText } from '../../code/effects/things.js'
+import { type Reading, readAction, readActionWith, readClientCall, readMethod } from '../../code/effects/reader.js'
+import { type Client, type Path, pathText } from '../../code/effects/things.js'
 import type { AnyFunction } from '../../code/functions.js'
 import { unguarded } from '../values/purity.js'
 
@@ -14,6 +14,7 @@ export class Readings {
   readonly #general = new Map<string, Reading>()
   readonly #methods = new WeakMap<AnyFunction, Map<string, Reading>>()
   readonly #clients = new WeakMap<object, Map<AnyFunction, Reading[]>>()
+  readonly #withClients = new WeakMap<Reading, WeakMap<object, Reading>>()
 
   /** @param allowsOwn see {@link readAction} */
   constructor(readonly allowsOwn: boolean) {}
@@ -25,6 +26,12 @@ export class Readings {
     this.#actions.set(action, reading)
     if (isEnqueued && reading.isGeneral) this.#general.set(action.toString(), reading)
     return reading
+  }
+
+  /** @param reading result of {@link of} for the action */
+  withClient(action: AnyFunction, reading: Reading, client: Client, system: unknown): Reading {
+    const byClient = getOrMake(this.#withClients, reading, () => new WeakMap<object, Reading>())
+    return getOrMake(byClient, client.value, () => unguarded(() => readActionWith(action, client, system)))
   }
 
   /** @param owner path of `holder`, the method's object, in the arguments of an action */

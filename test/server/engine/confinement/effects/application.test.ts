@@ -45,6 +45,16 @@ test('a guard reads what an action has stored, in that run only', async () => {
   assert.equal(await outcomeOf(modelOf({ signIn })), 'holds skippedActions')
 })
 
+test('a verdict has no tick if a skipped action stores an item, and a guard reads the storage', async () => {
+  const enter = { guard: () => localStorage.token === '1', target: 'bad' }
+  const reporting = (use: () => unknown) => ({ actions: () => [use(), bridge.on(() => {})] })
+  const stores = reporting(() => localStorage.setItem('token', 1))
+  assert.match(await outcomeOf(modelOf({ enter, stores })), /skippedChanges/)
+  assert.doesNotMatch(await outcomeOf(modelOf({ stores })), /skippedChanges/)
+  const loads = reporting(() => localStorage.getItem('token'))
+  assert.doesNotMatch(await outcomeOf(modelOf({ enter, loads })), /skippedChanges/)
+})
+
 test('each node has a storage, and equal contents are one state', async () => {
   const signOut = { guard: () => localStorage.length > 0, actions: () => localStorage.clear() }
   const model = modelOf({ signIn, signOut }).with({ nodes: { p: { count: 2 } } })
