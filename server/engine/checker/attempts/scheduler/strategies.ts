@@ -24,7 +24,7 @@ const messageSets: Strategy = {
     if (standing.isNetworkEndless) return standing.isBounded ? 'best' : since ? 'good' : 'slight'
     // If the states are finite, `complete` asks for all of them.
     if (standing.attempt.options.complete) return 'none'
-    if (coversAll && standing.differsMostlyInMessages) return 'good'
+    if (coversAll && standing.differsMostlyInMessages) return 'best'
     // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
     return since !== undefined || (standing.isLong && standing.networkGrows) ? 'fair' : 'none'
   },
@@ -62,7 +62,9 @@ const macroSteps: Strategy = {
     const isDue = since !== undefined || wishedFrom(standing.attempt) || standing.isLarge || standing.multiplies
     // They seldom make a growing network finite.
     if (leader || !isDue) return 'none'
-    return valuesRise ? 'fair' : coversAll ? 'best' : 'even'
+    if (valuesRise) return 'fair'
+    // The first turn is a short one, because message sets may be waiting for the next pause.
+    return !coversAll ? 'even' : since ? 'best' : 'good'
   },
   leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
   gives: 'all',
