@@ -124,3 +124,14 @@ test('every text is held to a width within the picture, whatever the font', () =
   assert.ok(texts.some((text) => text.startsWith('server1 and server3 are both leader.')))
   assert.ok(texts.includes('loses votedFor: server1'))
 })
+
+test('the run of a suspicion ends in the colour of a warning', () => {
+  const coloursOf = (trace: ReturnType<typeof doubleVote>) =>
+    parse(svgOf(trace, { theme: 'light', protocol: '' })).elements.flatMap(({ name, attributes }) =>
+      name === 'rect' ? attributes.fill : [],
+    )
+  const suspicion = { ...doubleVote(), warning: 'The system may be stuck.' }
+  const violation = coloursOf(doubleVote())
+  const changed = coloursOf(suspicion).filter((fill, index) => fill !== violation[index])
+  assert.deepEqual(changed, [palettes.light['editorWarning-foreground']])
+})

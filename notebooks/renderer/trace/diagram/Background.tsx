@@ -29,6 +29,8 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
   const { rows, width, slots, slotOf, yOf, partitions } = layout
   const bottom = rows[slots.length].top
   const isJudged = trace.purpose !== 'record' && trace.property !== walked
+  // The run of a warning, such as a suspicion, decides no verdict.
+  const meaning = 'warning' in trace ? 'warning' : trace.purpose
   const marked = slotOf[falseSince(trace) ?? Number.NaN] ?? slots.length - 1
   // Top of the rows that decide the verdict: the whole loop if there is one, or else all from the marked row on.
   const judged = rows[slotOf[(layout.loop?.to ?? Number.NaN) + 1] ?? marked].top
@@ -39,7 +41,7 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
     <>
       {selected >= 0 && (
         <rect
-          class={`pn-selectedrow ${isJudged && rows[selected].top >= judged ? `pn-deciding pn-${trace.purpose}` : ''}`}
+          class={`pn-selectedrow ${isJudged && rows[selected].top >= judged ? `pn-deciding pn-${meaning}` : ''}`}
           x={1}
           y={rows[selected].top + 1}
           width={width - 2}
@@ -101,9 +103,13 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
       })}
       <LoopBracket layout={layout} />
       {isJudged && (
-        <g class={`pn-verdictmark pn-${trace.purpose}`}>
+        <g class={`pn-verdictmark pn-${meaning}`}>
           <rect x={0} y={judged} width={width} height={bottom - judged} rx={4} />
-          <Icon name={trace.purpose === 'violation' ? 'wrong' : 'ok'} at={{ x: 3, y: iconTop }} size={12} />
+          <Icon
+            name={meaning === 'warning' ? meaning : meaning === 'violation' ? 'wrong' : 'ok'}
+            at={{ x: 3, y: iconTop }}
+            size={12}
+          />
         </g>
       )}
     </>

@@ -25,6 +25,7 @@ export const drawingStyle = `
 .pn-selectedrow { fill: var(--pn-selection); stroke: var(--vscode-contrastActiveBorder, transparent); stroke-dasharray: 4 3; }
 /* The theme's selection colour would mix with the verdict's to a muddy one. */
 .pn-deciding { fill: var(--pn-good); fill-opacity: .07; } .pn-deciding.pn-violation { fill: var(--pn-bad); }
+.pn-deciding.pn-warning { fill: var(--pn-open); }
 .pn-call { fill: var(--pn-muted); opacity: .25; } .pn-call.pn-conflicting { fill: var(--pn-bad); opacity: .35; }
 .pn-pinnedrow { fill: none; stroke: var(--pn-focus); stroke-width: 1.5; stroke-dasharray: 6 3; }
 .pn-chain { fill: none; stroke: var(--pn-focus); stroke-width: 7; stroke-linejoin: round; stroke-linecap: round; opacity: .45; pointer-events: none; }
@@ -34,6 +35,7 @@ export const drawingStyle = `
 .pn-loop path { fill: none; stroke: var(--pn-fg); stroke-width: 1.6; } .pn-loop .pn-tip { fill: var(--pn-fg); stroke: none; }
 .pn-drawing .pn-loop text { font-size: 11px; font-style: italic; }
 .pn-verdictmark { color: var(--pn-good); } .pn-verdictmark.pn-violation { color: var(--pn-bad); }
+.pn-verdictmark.pn-warning { color: var(--pn-open); }
 .pn-verdictmark path { stroke-width: 2.6; }
 .pn-verdictmark rect { fill: currentColor; opacity: .09; }
 
