@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { Protocol, RunStep } from '../../protocols/model/index.js'
 import { readLog } from '../../server/common/exchange/logs/readLog.js'
-import { jsonlOf, recordedSteps } from '../../server/common/exchange/recorded.js'
+import { jsonlOf, recordedStart, recordedSteps } from '../../server/common/exchange/recorded.js'
 import { regressionCell } from '../../server/common/exchange/regression.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
 import type { Trace } from '../../server/common/wire/trace/trace.js'
@@ -25,7 +25,9 @@ export function stepsOf(trace: Trace): RunStep[] {
     .map(({ context: _, ...step }) =>
       Object.fromEntries(Object.entries(step).map(([key, value]) => [key, (value as { type?: string }).type ?? value])),
     )
-  return [...steps, ...again] as unknown as RunStep[]
+  const { nodes, isOneOfTooMany } = trace.initial
+  const starts = isOneOfTooMany ? Object.keys(nodes).map((id) => fromJson(recordedStart(id, nodes[id]))) : []
+  return [...starts, ...steps, ...again] as unknown as RunStep[]
 }
 
 /** The protocol with the tick of a trace, which may be finer than the protocol's. */

@@ -11,6 +11,8 @@ import { type Recorded, recordedStart } from './recorded.js'
  * @param imports whether the cell has to import `replay`
  */
 export function regressionCell(trace: Trace, name: string, protocol: string, imports: boolean): string {
+  // A test that leaves its start open judges all of them.
+  const starts = trace.initial.isOneOfTooMany ? startSources(trace) : []
   const steps = stepTexts(trace)
   const expect = trace.purpose === 'violation' && trace.loop === undefined
   const options = [...tickOf(trace), ...(expect ? [`expect: { ${literal(trace.property)}: 'violated' }`] : [])]
@@ -23,6 +25,7 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
     'await replay(',
     `  ${protocol},`,
     '  [',
+    ...starts.map((text) => `    ${text},`),
     ...steps,
     '  ],',
     ...(options.length > 0 ? [`  { ${options.join(', ')} },`] : []),
@@ -34,6 +37,10 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
 /** The option that gives the steps of a trace their own length of a tick, if they need it. */
 const tickOf = ({ tick }: Trace): string[] => (tick ? [`tick: ${tick}`] : [])
 
+/** Source text of the steps that name a trace's initial state. */
+const startSources = ({ initial: { nodes } }: Trace): string[] =>
+  Object.entries(nodes).flatMap(([id, state]) => (state.up ? literal(recordedStart(id, state)) : []))
+
 /** Source text of a trace's steps for `replay`, one per line. */
 const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${stepSource(trace, step)},`)
 
@@ -43,10 +50,8 @@ const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${s
  * @param protocol name of the protocol in the notebook
  */
 export function exploringCell(trace: Trace, steps: number, protocol: string): string {
-  const { nodes, isOneOfSeveral } = trace.initial
-  const starts = isOneOfSeveral ? Object.keys(nodes).filter((id) => nodes[id].up) : []
   const taken = [
-    ...starts.map((id) => literal(recordedStart(id, nodes[id]))),
+    ...(trace.initial.isOneOfSeveral ? startSources(trace) : []),
     ...trace.steps.slice(0, steps).map((step) => literal({ ...written(trace, step), ...survivedIn(step) })),
   ].map((text) => `    ${text},`)
   if (taken.length === 0) return `await explore(${protocol})`

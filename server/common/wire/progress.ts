@@ -73,6 +73,7 @@ function stageText(stage: NonNullable<CheckProgress['stage']>): string {
   if (stage.doing === 'doubting')
     return l10n.t('{0} of {1} mutants tried, {2} survived', stage.done, stage.total, stage.survivors.length)
   if (stage.doing === 'proving') return l10n.t('looking for a proof')
+  if (stage.doing === 'serialOrders') return l10n.t('searching the serial orders')
   if (stage.doing === 'saving') return l10n.t('writing the checkpoint')
   return l10n.t('memory is full: storing fingerprints instead ({0}%)', Math.floor(100 * stage.share))
 }

@@ -400,6 +400,8 @@ export interface CheckProgress {
     | { readonly doing: 'minimising' }
     | { readonly doing: 'saving' }
     | { readonly doing: 'proving' }
+    /** Before the search, for `asIfSerial`. Only the distinct states are counted. */
+    | { readonly doing: 'serialOrders' }
     /** Progress of `doubt`: how many mutants were tried, and the names of those that have survived. */
     | {
         readonly doing: 'doubting'

@@ -12,7 +12,7 @@ import {
   maxSerialStates,
   searchSerially,
 } from '../properties/index.js'
-import type { SearchOptions } from '../search/index.js'
+import { progressIntervalMs, type SearchOptions } from '../search/index.js'
 import { mergeVerdicts } from './attempts/merge.js'
 
 /** Each check has its own serial orders, because the user's constants may have changed, or a mutant may be checked. */
@@ -32,7 +32,7 @@ export function withOwnSerialOrders(protocol: Protocol): Protocol {
 /** @param search checks the protocol, with these changes to its options */
 export async function afterSerialOrders(
   protocol: Protocol,
-  { signal, seconds = Number.POSITIVE_INFINITY, states: maxStates = maxSerialStates }: SearchOptions,
+  { signal, progress, seconds = Number.POSITIVE_INFINITY, states: maxStates = maxSerialStates }: SearchOptions,
   search: (changes?: SearchOptions) => Promise<CheckReport>,
 ): Promise<CheckReport> {
   if (serialNameIn(protocol) === undefined) return search()
@@ -40,8 +40,13 @@ export async function afterSerialOrders(
   const spentSeconds = () => (now() - started) / 1000
   let [isOver, states] = [false, 0]
   const mayGoOn = (count: number) => (states = count) <= maxStates && !isOver
+  let reportedAt = started
   const orders = await new Slices(() => {
     isOver = Boolean(signal?.aborted) || spentSeconds() >= seconds
+    if (!isOver && now() - reportedAt < progressIntervalMs) return
+    reportedAt = now()
+    const counts = { distinct: states, generated: states, depth: 0, queue: 0, statesPerSecond: 0, memoryBytes: 0 }
+    progress?.({ protocol: protocol.name, ...counts, stage: { doing: 'serialOrders' } })
   }).run(searchSerially(protocol, mayGoOn))
   learnSerialOrders(protocol, orders)
   if (orders.isComplete) {

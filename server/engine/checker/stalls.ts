@@ -7,13 +7,14 @@ import { plural } from '../../common/wire/text/amounts.js'
 import { establishedAbout } from '../../common/wire/text/established.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { awaitedNames } from '../properties/index.js'
-import type { Search } from '../search/index.js'
+import { establishedByDraws, type Search } from '../search/index.js'
 import { plainTraceOf } from '../traces/index.js'
 import { withWarnings } from './report.js'
 
 export function withStalls(report: CheckReport, search: Search): CheckReport {
   const { stuck, work } = search.schedule
-  const told = search.sampled && work !== undefined ? { ...report, established: establishedBy(search) } : report
+  const established = search.sampled && work !== undefined ? establishedBy(search) : establishedByDraws(search)
+  const told = established ? { ...report, established } : report
   if (!stuck) return told
   const assumed = [...stuck.violations.values()].flatMap(({ recurrence: { rising } }): Assumption[] =>
     rising ? [rising.keys.length > 0 ? { kind: 'probedGrowth', keys: rising.keys } : { kind: 'probedDate' }] : [],

@@ -3,6 +3,7 @@
  * and in how they number messages, ids and calls, so a step is recognised by its effect or, failing that, by its action.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { appendTo } from '../../common/wire/collections.js'
 import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
 import { StateSpace } from '../properties/index.js'
 import {
@@ -16,6 +17,7 @@ import {
 } from '../semantics/index.js'
 import { Replay } from '../traces/index.js'
 import { Debts } from './debts.js'
+import { narrowStartsToTraces } from './givenStart.js'
 import { keyOf, keyOfStart } from './likeTrace.js'
 
 export type GivenRun = Pick<Trace, 'initial' | 'steps'>
@@ -33,9 +35,10 @@ const fit = { action: 1, effect: 2 }
 
 /** Number of steps of a run that the model takes with the same effects; -1 if it has no such initial state. */
 export function stepsInCommon(model: Model, run: GivenRun): number {
+  narrowStartsToTraces(model, [run])
   const space = new StateSpace(model)
   const debts = new Debts(space)
-  let branches = best(startsFor(space, run), fit.effect)
+  let branches = startsByKey(space).get(keyOfStart(run.initial)) ?? []
   if (branches.length === 0) return -1
   const messages = messagesIn(run)
   for (const [index, step] of run.steps.entries()) {
@@ -52,12 +55,14 @@ export function stepsInCommon(model: Model, run: GivenRun): number {
  * @throws ProtocolError if there is none, or if one leaves `within`
  */
 export function runsLike(model: Model, runs: readonly GivenRun[], tickMs: number | undefined): PrefixRun[] {
+  narrowStartsToTraces(model, runs)
   const space = new StateSpace(model)
   const debts = new Debts(space)
   const parts = tickMs && model.clock ? Math.round(tickMs / model.clock.tick) : 1
+  const starts = startsByKey(space)
   const ends = runs.flatMap((run) => {
     const messages = messagesIn(run)
-    let branches = best(startsFor(space, run), fit.action)
+    let branches = starts.get(keyOfStart(run.initial)) ?? []
     for (const [index, step] of run.steps.entries()) {
       for (let part = step.action.type === 'tick' && !step.action.isJump ? parts : 1; part > 0; part--) {
         const next = nextFor(space, branches, step, messages)
@@ -108,15 +113,16 @@ const withMessages = (known: Branch['messages'], sent: readonly TraceMessage[]):
 const messagesIn = ({ initial, steps }: GivenRun): Branch['messages'] =>
   new Map([initial, ...steps].flatMap(({ sent }) => sent.map((message) => [message.id, message])))
 
-function startsFor(space: StateSpace, { initial }: GivenRun): Scored[] {
-  const wanted = keyOfStart(initial)
-  return space.initial.map((state) => {
+/** By `keyOfStart`. Only ids can differ between the searches of a check, and none has come again at the start. */
+function startsByKey(space: StateSpace): Map<string, Branch[]> {
+  const starts = new Map<string, Branch[]>()
+  for (const state of space.initial) {
     const replay = new Replay(space, '')
     const own = replay.initial(state)
     const branch = { states: [state], actions: [], replay, messages: withMessages(new Map(), own.sent) }
-    // Only ids can differ between the searches of a check, and none has come again at the start.
-    return { branch, score: keyOfStart(own) === wanted ? fit.effect : 0 }
-  })
+    appendTo(starts, keyOfStart(own), branch)
+  }
+  return starts
 }
 
 function nextFor(

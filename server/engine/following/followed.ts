@@ -8,7 +8,8 @@ import { appendTo } from '../../common/wire/collections.js'
 import { StateSpace } from '../properties/index.js'
 import type { CodedAction, Model } from '../semantics/index.js'
 import { EntryPaths, type Path, type PathStep } from './entryPaths.js'
-import type { HiddenSteps } from './hiddenSteps.js'
+import { narrowStartsToSteps } from './givenStart.js'
+import { type HiddenSteps, unnoticed } from './hiddenSteps.js'
 import { Surplus, type Unneeded } from './surplus.js'
 
 /** Options for following a written run. */
@@ -106,6 +107,11 @@ export class Followed {
     readonly how: Following,
     middle?: Middle,
   ) {
+    // After a hidden step of a node, `seen` would say nothing about its start.
+    if (!middle && [...how.hidden.anytime].every((kind) => unnoticed.includes(kind))) {
+      const steps = entries.map(({ step }) => step)
+      narrowStartsToSteps(model, steps)
+    }
     this.states = middle?.paths.states ?? new StateSpace(model)
     this.#places = (middle?.starts ?? this.states.initial).map((state) => ({ state, detours: 0 }))
     this.#now = [...this.#places.keys()]

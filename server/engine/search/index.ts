@@ -69,7 +69,7 @@ export {
 export { type Heir, isUnlimited, optionNamesFor, optionsFor } from './optionTable.js'
 export type { Counts, RecordedEdges, ShownRun } from './parts.js'
 export { isOfPathsIn, mayPend, planOf, type SearchOptions } from './plan.js'
-export { type Advisor, estimateOf, Progress, progressOf } from './progress.js'
+export { type Advisor, establishedByDraws, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'
 export { BoundFailure } from './proofs/replay.js'
 export { obstacleToProofs } from './proofs/scope.js'
 export { ProofTask } from './proofs/task.js'

@@ -1,13 +1,15 @@
 /** Reports the progress of a check, a few times a second. */
 
+import type { Established } from '../../common/wire/established.js'
 import type { Estimate, Growing, Range } from '../../common/wire/estimate.js'
 import type { LargeParts } from '../../common/wire/largeParts.js'
 import type { CheckProgress } from '../../common/wire/report.js'
 import { now } from '../confinement/index.js'
+import { awaitedNames, propertiesOf } from '../properties/index.js'
 import type { Search } from './search.js'
 
 /** Time between two reports, in milliseconds. */
-const intervalMs = 250
+export const progressIntervalMs = 250
 /** Time after which values that grow are looked for, in milliseconds. Most checks end earlier. */
 const growthAfterMs = 1000
 /** Explains why a search is large. That decides no verdict, so `checker/advice` does it. */
@@ -31,6 +33,18 @@ export const progressOf = ({ model, states, generated, schedule, bytes }: Search
   memoryBytes: bytes,
 })
 
+/** A hunt from drawn starts has only its runs to show, because a scope of mishaps is about all initial states. */
+export function establishedByDraws(search: Search): Established | undefined {
+  const { model, schedule, findings } = search
+  const { starts, protocol } = model
+  if (!starts.areDrawn || !schedule.hunt) return undefined
+  const refutable = propertiesOf(protocol).filter(([, { demand, isGoal }]) => demand !== 'possible' && !isGoal)
+  const decided = [...findings.map(({ property }) => property), ...(schedule.stuck?.violations.keys() ?? [])]
+  const open = awaitedNames(protocol).filter((name) => !decided.includes(name))
+  const properties = refutable.map(([name]) => name).filter((name) => open.includes(name))
+  return properties.length > 0 ? { properties, randomRuns: schedule.hunt.runs } : undefined
+}
+
 export class Progress {
   readonly #startedAt = now()
   #reportedAt = this.#startedAt
@@ -48,7 +62,7 @@ export class Progress {
    */
   report(search: Search, stage?: () => CheckProgress['stage']): void {
     const elapsed = now() - this.#reportedAt
-    if (elapsed < intervalMs) return
+    if (elapsed < progressIntervalMs) return
     const growing = stage || now() - this.#startedAt < growthAfterMs ? undefined : this.advisor?.findGrowth(search)
     if (!this.progress) {
       this.#reportedAt = now()
@@ -73,10 +87,13 @@ export class Progress {
     const statesPerSecond = Math.round((Math.max(0, states.size - this.#reportedStates) / elapsed) * 1000)
     const estimate =
       search.shortest && !stage && !growing ? estimateOf([0, ...levelEnds], states.size, statesPerSecond) : undefined
+    // A later stage may be shrinking a counterexample.
+    const established = stage ? undefined : establishedByDraws(search)
     this.progress?.({
       ...progressOf(search),
       statesPerSecond,
       ...(estimate && { estimate }),
+      ...(established && { established }),
       ...(growing && { growing }),
       ...(large && { large }),
       ...(stage && { stage: stage() }),

@@ -292,7 +292,8 @@ export class Replay implements Replayed {
     const sent = steps.flatMap((step) => this.messages.send(step))
     const initial = this.#begin(first, { sent, ...(chosen && { chosen }) })
     this.given = prefix?.actions.map((action, index) => this.#take(() => load(index), action)) ?? []
-    return this.model.starts.areSeveral ? { ...initial, isOneOfSeveral: true } : initial
+    const { areSeveral, areTooMany } = this.model.starts
+    return { ...initial, ...(areSeveral && { isOneOfSeveral: true }), ...(areTooMany && { isOneOfTooMany: true }) }
   }
 
   /** As {@link initial}, for a trace that begins in the middle of a run, with messages in flight. */

@@ -77,7 +77,7 @@ function followTrace(protocol: Protocol, trace: Trace): Walk {
 }
 
 function takeSteps(protocol: Protocol, steps: readonly RunStep[], variants?: readonly Protocol[]): Walk {
-  const walk = new Walk(protocol)
+  const walk = new Walk(protocol, undefined, steps)
   try {
     walk.takeAll(steps)
     return walk

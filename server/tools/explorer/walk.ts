@@ -17,6 +17,8 @@ import {
   faultOf,
   hiddenStepsOf,
   keyOfStep,
+  narrowStartsToSteps,
+  narrowStartsToTraces,
   startsOf,
   type TakenStep,
   writtenStepText,
@@ -87,17 +89,20 @@ export class Walk {
    * Begins at the initial state; if there are several, at the first one.
    *
    * @param property property whose monitor or abstract machine the walk shows beside the nodes
-   * @param tick `Trace.tick` of a trace that the walk is to follow
+   * @param run the run that the walk is to follow
    * @throws ProtocolError when the protocol or a machine is at fault
    */
   constructor(
     readonly protocol: Protocol,
     readonly property: string = walked,
-    tick?: number,
+    run: Trace | readonly RunStep[] = [],
   ) {
     refuseUnknownOrder(protocol)
+    const tick = 'steps' in run ? run.tick : undefined
     const judged = withBoundOnChildren(withImpliedProperty(withTick(protocol, tick)))
     const model = pure(() => new Model(judged, undefined, undefined, true))
+    if ('steps' in run) narrowStartsToTraces(model, [run])
+    else narrowStartsToSteps(model, run)
     this.#properties = new PropertyValues(model)
     this.#states = pure(() => new StateSpace(model))
     this.#starts = pure(() => initialStatesOf(this.#states))
@@ -107,12 +112,12 @@ export class Walk {
   /** A walk that has followed a trace, with the result of {@link follow}. */
   static following(protocol: Protocol, trace: Trace, upTo = trace.steps.length): { walk: Walk; taken: number } {
     const followIn = (variant: Protocol) => {
-      const first = new Walk(variant, trace.property, trace.tick)
+      const first = new Walk(variant, trace.property, trace)
       const [start, ...others] = pure(() => startsOf(trace, first.#states, first.property))
       let best = { walk: first, taken: first.follow(trace, upTo, start) }
       for (const other of others) {
         if (best.taken === upTo) break
-        const walk = new Walk(variant, trace.property, trace.tick)
+        const walk = new Walk(variant, trace.property, trace)
         const taken = walk.follow(trace, upTo, other)
         if (taken > best.taken) best = { walk, taken }
       }

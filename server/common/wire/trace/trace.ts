@@ -381,6 +381,8 @@ export interface Trace {
     readonly chosen?: { readonly [id: NodeId]: readonly JsonValue[] }
     /** Set if the protocol may also start in other ways. */
     readonly isOneOfSeveral?: true
+    /** Set if those ways are too many to list, so that a replay has to name its start. */
+    readonly isOneOfTooMany?: true
     /** The calls and sleeps that handlers begin. */
     readonly awaits?: readonly TraceAwait[]
     /** Initial times on the nodes' clocks. `undefined` if no machine reads them. */

@@ -112,6 +112,7 @@ function joined(shown: CheckReport, all: readonly CheckReport[]): CheckReport {
       memoryBytes: sum('memoryBytes'),
       hunt,
     },
+    ...(shown.established && { established: { ...shown.established, randomRuns: hunt.runs } }),
     vacuity: neverInAny(all.map(({ vacuity }) => vacuity)),
     ...(exercised && { exercised }),
   }

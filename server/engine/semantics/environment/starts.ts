@@ -1,7 +1,8 @@
 /**
  * Enumerates initial states. Nodes may start with several inputs, with different clock times, or make choices at their
  * start. Each combination is a mixed-radix number with one digit per node. If there are too many to list, a search
- * that proves nothing may draw some, which are then numbered in the order of their draws.
+ * that proves nothing may draw some, which are then numbered in the order of their draws. A given run lists only
+ * those that fit its start.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { number } from '../../../common/wire/text/amounts.js'
@@ -23,9 +24,15 @@ interface Sampling {
 /** `initially` may reject nearly all combinations. */
 const maxDraws = 100_000
 
+const productOf = (counts: readonly number[]): number => counts.reduce((product, count) => product * count, 1)
+
 export class Starts {
   /** Set only by a search that never gives `holds` without a witness. */
   sampling: Sampling | undefined
+  /** Set by whoever follows a given run: may a node begin it with this step? Only asked if there are too many starts. */
+  fits: ((node: number, step: Step) => boolean) | undefined
+  /** The digits of each node that {@link fits} has left. */
+  #fitting: readonly (readonly number[])[] | undefined
   /** The digits of the combinations, if they are drawn. */
   #drawn: (readonly number[])[] | undefined
   /**
@@ -60,6 +67,11 @@ export class Starts {
     return this.choices.some((count) => count > 1)
   }
 
+  /** Are there too many combinations to list all of them? */
+  get areTooMany(): boolean {
+    return productOf(this.choices) > maxStarts
+  }
+
   /** Is {@link possible} only a sample? */
   get areDrawn(): boolean {
     return this.#drawn !== undefined
@@ -69,10 +81,12 @@ export class Starts {
   inputs(combination: number): number[] {
     if (this.#drawn) return [...this.#drawn[combination]]
     let rest = combination
-    return this.choices.map((count) => {
+    return this.choices.map((choices, node) => {
+      const digits = this.#fitting?.[node]
+      const count = digits?.length ?? choices
       const input = rest % count
       rest = Math.floor(rest / count)
-      return input
+      return digits?.[input] ?? input
     })
   }
 
@@ -155,12 +169,22 @@ export class Starts {
     return [...drawn.keys()]
   }
 
+  /** If none fits, any one serves to show where the run differs. */
+  #fittingDigits(node: number): number[] {
+    const digits = [...Array(this.choices[node]).keys()].filter((digit) => {
+      const step = this.outcome(node, digit)
+      return step && this.fits!(node, step)
+    })
+    return digits.length > 0 ? digits : [0]
+  }
+
   #find(isInitial: (combination: number) => boolean): readonly number[] {
     const { name } = this.localStates.protocol
     const { isSampled } = this.localStates
     if (!isSampled) this.choices = this.#settings.map((settings, node) => settings * this.#mostOutcomes(node))
     const hasOutcomes = this.choices.some((choices, node) => choices > this.#settings[node])
-    const count = this.choices.reduce((product, choices) => product * choices, 1)
+    if (this.fits && this.areTooMany) this.#fitting = this.choices.map((_, node) => this.#fittingDigits(node))
+    const count = productOf(this.#fitting?.map(({ length }) => length) ?? this.choices)
     const isPossible = (combination: number) =>
       (!hasOutcomes || this.#exists(combination)) && this.#isFirst(combination) && isInitial(combination)
     if (count > maxStarts) {
@@ -169,7 +193,10 @@ export class Starts {
       throw new TooManyStarts(
         `"${name}": the inputs of its nodes${hasOutcomes ? ' and the choices at their start' : ''} have ${number(count)} combinations, but at most ${number(maxStarts)} can be tried. ` +
           (drawn ? `None of ${number(maxDraws)} random ones is an initial state. ` : '') +
-          `Use fewer nodes, ${hasOutcomes ? 'fewer options, ' : ''}fewer inputs in oneOf(...), or a smaller \`skew\`.`,
+          `Use fewer nodes, ${hasOutcomes ? 'fewer options, ' : ''}fewer inputs in oneOf(...), or a smaller \`skew\`.` +
+          (this.fits
+            ? ' Or begin the run with a step `{ seen, context }` for each node, which says how it starts.'
+            : ''),
       )
     }
     const found: number[] = []
@@ -177,6 +204,10 @@ export class Starts {
       if (isPossible(combination)) found.push(combination)
     }
     if (found.length > 0) return found
+    if (this.#fitting)
+      throw new ProtocolError(
+        `The run does not begin in an initial state of "${name}". Change its start, or \`initially\`.`,
+      )
     throw new ProtocolError(
       `"${name}" has no initial state, because \`initially\` is false ${count === 1 ? 'at the start' : `for all ${number(count)} combinations of the nodes' inputs`}. ` +
         'Change `initially`, or the inputs of the nodes.',

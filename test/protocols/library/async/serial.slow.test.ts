@@ -406,3 +406,19 @@ longTest('the other methods of a class need not run', async () => {
   }
   assert.deepEqual(await serialVerdictsOf(counter, (db) => new Counting().add(db)), ['holds'])
 })
+
+test('the search of the serial orders shows progress, and an interruption gives the report', async () => {
+  const endless = twice(
+    counter,
+    fromAsync({ db: counter }, async ({ db }) => {
+      for (let sum = 0; sum < 10; sum++) await db.set(10 * (await db.get()) + choose(1, 2, 3, 4))
+    }),
+  )
+  const stop = new AbortController()
+  const report = await check(endless, {
+    signal: stop.signal,
+    progress: ({ stage, distinct }) => void (stage?.doing === 'serialOrders' && distinct > 0 && stop.abort()),
+  })
+  assert.ok(stop.signal.aborted)
+  assert.equal(report.verdict, 'unknown')
+})

@@ -45,7 +45,7 @@ test('a check begins again with the common divisor, and its counterexample can b
     const trace = (await check(fitted)).properties.waits.trace!
     assert.equal(trace.tick, tick)
     assert.deepEqual(trace.steps, (await check(waitingFor(delays, tick))).properties.waits.trace!.steps)
-    assert.equal(new Walk(fitted, 'waits', trace.tick).follow(trace, trace.steps.length), trace.steps.length)
+    assert.equal(new Walk(fitted, 'waits', trace).follow(trace, trace.steps.length), trace.steps.length)
   }
 })
 
