@@ -5,6 +5,7 @@ import { groupBy } from '../../../common/wire/collections.js'
 import type { Hint } from '../../../common/wire/hints.js'
 import { shortened } from '../../../common/wire/text/amounts.js'
 import type { Search } from '../../search/index.js'
+import { noSleeps } from './smallerModels.js'
 
 /** A run that has slept and made one call so often is probably in a loop. */
 const least = { sleeps: 2, calls: 4 }
@@ -14,7 +15,7 @@ export function handlerLoop({ search: { model } }: { readonly search: Search }):
   const { protocol, nodes, localStates, timerBudgets } = model
   // With a timing, a budget for sleeps would stop time.
   const mayBound = !model.clock && !timerBudgets.slots.has(timerBudgets.keyOf('sleep'))
-  const bound = mayBound && { code: '.with({ timers: { sleep: { max: 0 } } })' }
+  const bound = mayBound && { code: `.with({ ${noSleeps.code} })` }
   const loops = new Map<string, Hint>()
   for (const { node, context } of localStates.all) {
     const { role } = nodes[node]

@@ -22,12 +22,9 @@ export function withLimitAdvice(report: CheckReport): CheckReport {
 function hintText(hint: Hint): string | undefined {
   switch (hint.kind) {
     case 'loop':
-      return `A run of ${hint.role} sleeps and calls ${hint.call} again and again, and each round makes new states. Allow no retries${hint.code ? `, and stop its other sleeps: ${hint.code}` : ''}.`
+      return `A run of ${hint.role} sleeps and calls ${hint.call} again and again, and each round makes new states.`
     case 'ids':
-      return (
-        `Each new id of ${listed(hint.roles)} makes new states, because an id that was sent or computed with never comes again. ` +
-        'Give the input or the timer that leads to it a `max`.'
-      )
+      return `Each new id of ${listed(hint.roles)} makes new states, because an id that was sent or computed with never comes again.`
     case 'symmetry':
       return `If the nodes of ${listed(hint.roles)} are interchangeable, add \`reductions: { symmetry: true }\`.`
     case 'hunt':

@@ -25,6 +25,8 @@ export interface OtherSearches {
   /** Is one of them getting somewhere? Then the user need not shrink the model yet. */
   readonly hasLeader: boolean
   readonly growing?: Growing | undefined
+  /** Names of the values that rise only up to a ceiling. */
+  readonly capped?: readonly string[] | undefined
 }
 
 export class SizeAdvisor implements Advisor {
@@ -46,7 +48,11 @@ export class SizeAdvisor implements Advisor {
   ) {}
 
   get latest() {
-    return { growing: this.known ?? this.#growth?.found, large: this.#large }
+    return { growing: this.known ?? this.#found, large: this.#large }
+  }
+
+  get #found(): Growing | undefined {
+    return this.#growth?.all.find(({ of }) => !this.others.capped?.includes(of))
   }
 
   measureIfDue(search: Search, growing: Growing | undefined): void {
@@ -68,15 +74,15 @@ export class SizeAdvisor implements Advisor {
     // A search with fingerprints that replaces another search may have a new model.
     if (this.#growth?.model !== model) this.#growth = new Growth(model)
     this.#growth.measure()
-    const { found } = this.#growth
+    const found = this.#found
     // The steps of the proof would change the course of a hunt, at a moment that depends on the clock.
     if (found && this.mayProbe && !this.#wasTried && search.isConsistent && !search.sampled) {
       this.#wasTried = true
       this.#endless = endlessGrowthIn(search)
     }
-    return (
-      found && (this.#endless ? { ...this.#endless, largest: Math.max(this.#endless.largest, found.largest) } : found)
-    )
+    if (!found) return undefined
+    const proved = this.#endless && { ...this.#endless, largest: Math.max(this.#endless.largest, found.largest) }
+    return mainCause(proved ?? found, this.others.growing)
   }
 
   #workWith(search: Search): number {
@@ -89,7 +95,7 @@ export class SizeAdvisor implements Advisor {
     if (done && !cutByDepth && !cutByInFlight) return undefined
     const growing = done ? undefined : (this.findGrowth(search) ?? this.others.growing)
     if (!isConsistent) return growing
-    const found = growing?.endless ? growing : (endlessGrowthIn(search) ?? growing)
+    const found = growing?.endless ? growing : mainCause(endlessGrowthIn(search), growing)
     return found && isUnread(search, found) ? { ...found, isUnread: true } : found
   }
 
@@ -115,6 +121,13 @@ export class SizeAdvisor implements Advisor {
     if (search.isConsistent && search.store.isIndexed) this.#large = largePartsOf(search, growing, isQuick, isLate)
     return this.#large
   }
+}
+
+/** A value that the progress has named stays the cause, even if messages turn out to pile up as well. */
+function mainCause(found: Growing | undefined, named: Growing | undefined): Growing | undefined {
+  return found?.unit === 'messages' && named && named.unit !== 'messages'
+    ? { ...named, others: [found] }
+    : (found ?? named)
 }
 
 /** Is the growing context key never read? */

@@ -36,6 +36,12 @@ const instantMessages: Change = {
   code: 'timing: synchronous({ delta: 0 })',
 }
 
+export const noSleeps: Change = {
+  fields: { timers: { sleep: { max: 0 } } },
+  code: 'timers: { sleep: { max: 0 } }',
+  cuts: true,
+}
+
 /** Those that keep most of the question come first. */
 export function changesFor(model: Model, growing: readonly Growing[], hints: readonly Hint[]): Change[] {
   const pilesUp = growing.some(({ unit }) => unit === 'messages')
@@ -51,6 +57,7 @@ export function changesFor(model: Model, growing: readonly Growing[], hints: rea
     hint.kind === 'nodes' ? setting(['nodes', hint.role, 'count'], Math.ceil(hint.count / 2)) : [],
   )
   const combinations = [
+    hints.some((hint) => hint.kind === 'loop' && hint.code) ? [noSleeps] : [],
     values,
     maySetHelp ? [setting(['network', 'duplication'], 'unbounded')] : [],
     pilesUp ? within([...conditions, fewMessages]) : [],

@@ -1,4 +1,6 @@
 /** Asserts that each `holds` of a check goes back to a complete search or a proof, however the rules have merged them. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { invariant } from '../../../common/wire/invariant.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 
@@ -7,23 +9,24 @@ const claimsOf = ({ properties }: CheckReport) =>
   Object.entries(properties).filter(([, { verdict, trace }]) => verdict === 'holds' && !trace)
 
 export class EarnedVerdicts {
-  readonly #names = new Set<string>()
+  /** By the declared protocol: a trial of advice declares another one, with the same names. */
+  readonly #names = new Map<Protocol, Set<string>>()
 
   /** Notes the report of one search. */
-  add(report: CheckReport): void {
+  add(report: CheckReport, declared: Protocol): void {
     const { statistics, limits } = report
     const isWhole = statistics.complete && !statistics.storage && !limits.some(({ cut }) => cut)
     invariant(isWhole || !statistics.complete, 'no limit has cut a complete search')
     for (const [name, { proof }] of claimsOf(report)) {
       // The report of a hunt has the verdicts of all its threads, and their own loops have checked them.
       invariant(proof || isWhole || statistics.hunt, `"${name}" holds only after a complete search or a proof`)
-      this.#names.add(name)
+      getOrMake(this.#names, declared, () => new Set()).add(name)
     }
   }
 
-  assertCovers(report: CheckReport): void {
+  assertCovers(report: CheckReport, declared: Protocol): void {
     for (const [name] of claimsOf(report))
-      invariant(this.#names.has(name), `some search of this check has shown that "${name}" holds`)
+      invariant(this.#names.get(declared)?.has(name), `some search of this check has shown that "${name}" holds`)
     const verdicts = Object.values(report.properties).map(({ verdict }) => verdict)
     invariant(
       report.verdict !== 'holds' || verdicts.every((verdict) => verdict === 'holds'),

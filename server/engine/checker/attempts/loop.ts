@@ -171,7 +171,7 @@ export class AttemptLoop {
     }
     if ('error' in result) throw result.error
     const report = result.report!
-    this.#earned.assertCovers(report)
+    this.#earned.assertCovers(report, first.declared)
     if (!report.limits.some(({ limit }) => resumable.includes(limit))) await this.#keptCheckpoint?.remove()
     this.#warn(this.#keptCheckpoint?.warnings ?? [])
     return report
@@ -183,7 +183,7 @@ export class AttemptLoop {
     for (let searched = open.attempt; !result; ) {
       try {
         const report = yield* this.#search(open, searched)
-        this.#earned.add(report)
+        this.#earned.add(report, searched.declared)
         result = { report }
       } catch (error) {
         let retry: Attempt | undefined

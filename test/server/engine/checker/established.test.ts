@@ -102,6 +102,19 @@ longTest('long runs end an endless model that the search is too shallow to notic
   assert.equal((await checkWith(overdue, epochs(3, 20), options)).verdict, 'holds')
 })
 
+longTest('a counter that a guard stops beyond the reach of the hunt does not end the check', async () => {
+  const overdue = { thresholds: { ...thresholds, first: 100, few: 100, many: 200, endlessSeconds: 0 } }
+  const nodes = { node: { machine: counter(5000) }, crowd: { machine: counter(1), count: 7 } }
+  const model = protocol({
+    name: 'Capped',
+    nodes,
+    properties: ({ always }) => ({
+      natural: always(({ node, crowd }) => [...node, ...crowd].every(({ context }) => context.epoch >= 0)),
+    }),
+  })
+  assert.equal((await checkWith(overdue, model as unknown as Protocol, { threads: 1 })).verdict, 'holds')
+})
+
 test('the counts are repeated while no search reports, and an error of the callback fails the check', async () => {
   const counts: number[] = []
   const listen = ({ distinct }: CheckProgress) => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
 import { assign, createMachine } from 'xstate'
-import { protocol } from '../../../../protocols/model/index.js'
+import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../../server/common/wire/errors.js'
 import { invariant } from '../../../../server/common/wire/invariant.js'
 import { EarnedVerdicts } from '../../../../server/engine/checker/attempts/earned.js'
@@ -41,16 +41,30 @@ test('a state that is not expanded, not judged, or left in the queue gives no ve
 })
 
 test('a `holds` needs a complete search of that property', async () => {
-  const cut = await check(counting(), { depth: 2 })
+  const model = counting() as unknown as Protocol
+  const cut = await check(model, { depth: 2 })
   const claimed = { ...cut, properties: { small: { ...cut.properties.small, verdict: 'holds' as const } } }
   const earned = new EarnedVerdicts()
-  earned.add(cut)
-  earned.assertCovers(cut)
-  assert.throws(() => earned.assertCovers(claimed), internal(/some search .* "small" holds/))
-  assert.throws(() => earned.assertCovers({ ...cut, verdict: 'holds' }), internal(/only if all its properties do/))
-  assert.throws(() => earned.add(claimed), internal(/only after a complete search/))
+  earned.add(cut, model)
+  earned.assertCovers(cut, model)
+  assert.throws(() => earned.assertCovers(claimed, model), internal(/some search .* "small" holds/))
+  assert.throws(
+    () => earned.assertCovers({ ...cut, verdict: 'holds' }, model),
+    internal(/only if all its properties do/),
+  )
+  assert.throws(() => earned.add(claimed, model), internal(/only after a complete search/))
   const statistics = { ...cut.statistics, complete: true }
-  assert.throws(() => earned.add({ ...claimed, statistics }), internal(/no limit has cut/))
+  assert.throws(() => earned.add({ ...claimed, statistics }, model), internal(/no limit has cut/))
+})
+
+test('a `holds` under a bound that advice has added does not count for the model', async () => {
+  const model = counting(() => true) as unknown as Protocol
+  const bounded = model.with({ within: ({ messages }) => messages.length <= 5 })
+  const trial = await check(bounded)
+  const earned = new EarnedVerdicts()
+  earned.add(trial, bounded)
+  earned.assertCovers(trial, bounded)
+  assert.throws(() => earned.assertCovers(trial, model), internal(/some search .* "small" holds/))
 })
 
 test('no `catch` swallows or rewords a failed invariant, and the next check is not affected', async () => {

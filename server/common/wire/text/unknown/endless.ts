@@ -14,27 +14,27 @@ export const shortHorizon: Rule = ({ hint }) => {
   }
 }
 
-export const handlerLoop: Rule = ({ hint }) => {
-  const found = hint('loop')
+export const handlerLoop: Rule = (situation) => {
+  const found = situation.hint('loop')
   if (!found) return undefined
-  return {
-    cause: l10n.t('A run of `{0}` loops: it sleeps and calls `{1}` again and again.', found.role, found.call),
-    // A budget alone would hide the runs that end only after all their retries. It stops what never ends by itself, such
-    // as the renewal of a lock.
-    step: found.code
-      ? l10n.t('Allow no retries, and stop its other sleeps: `{0}`.', found.code)
-      : l10n.t('Allow no retries in the check.'),
-  }
+  const cause = l10n.t('A run of `{0}` loops: it sleeps and calls `{1}` again and again.', found.role, found.call)
+  const next = triedStep(situation) ?? { step: l10n.t('No smaller model is known to finish. Simplify that loop.') }
+  if (!found.code || found.code !== situation.hint('tried')?.code) return { cause, ...next }
+  // A budget alone would hide the runs that end only after all their retries. It stops what never ends by itself, such
+  // as the renewal of a lock.
+  return { cause, ...next, step: l10n.t('Allow no retries, and stop its other sleeps: `{0}`.', found.code) }
 }
 
-export const endlessIds: Rule = ({ hint }) => {
+export const endlessIds: Rule = (situation) => {
+  const { hint } = situation
   const roles = hint('ids')?.roles.map((role) => `\`${role}\``)
   if (!roles && !hint('readIds')) return undefined
+  const step = l10n.t('No smaller model is known to finish. Look at the input or the timer that leads to new ids.')
   return {
     cause: roles
       ? l10n.t('Each new id of {0} makes new states.', listed(roles))
       : l10n.t('Each new id makes new states, because a property or a condition reads its value.'),
-    step: l10n.t('Give a `max` to the input or the timer that leads to new ids.'),
+    ...(triedStep(situation) ?? { step }),
   }
 }
 

@@ -63,11 +63,11 @@ const bound: Rule = ({ report: { statistics, limits }, property, isLiveness, hin
   const declared = (property?.bounds ?? []).filter(({ kind }) => kind !== 'depth' && kind !== 'inFlight')
   const hasCut = declared.length > 0 || statistics.outside > 0
   if (!hasCut || (limits.length > 0 && !isLiveness)) return undefined
-  const { kind = 'within', text = 'within', value } = declared.find(({ alwaysCuts }) => alwaysCuts) ?? declared[0] ?? {}
+  const { kind = 'within', text = 'within' } = declared.find(({ alwaysCuts }) => alwaysCuts) ?? declared[0] ?? {}
   if (!isLiveness) {
     return {
       cause: l10n.t('The answer may lie beyond the bound `{0}`.', text),
-      step: value ? l10n.t('Raise that bound to {0}.', 2 * value) : l10n.t('Widen that bound.'),
+      step: l10n.t('Widen that bound.'),
     }
   }
   const cause = l10n.t('The bound `{0}` cuts runs short, and liveness depends on how they go on.', text)
@@ -82,18 +82,12 @@ const disk: Rule = ({ limit }) => {
   return found && { cause: l10n.t('The states fit neither in memory nor on disk.'), step: found.advice }
 }
 
-const shallow: Rule = ({ limit, isLiveness }) => {
+const shallow: Rule = ({ limit }) => {
   const found = limit('depth', 'inFlight')
   if (!found) return undefined
   return {
     cause: l10n.t('`{0}: {1}` cuts some runs short.', found.limit, found.value ?? 0),
-    step:
-      found.limit === 'inFlight' && !isLiveness
-        ? l10n.t(
-            'Replace it with a bound in the protocol: `within: ({ messages }) => messages.length <= {0}`.',
-            found.value ?? 0,
-          )
-        : l10n.t('Remove `{0}` from the options.', found.limit),
+    step: l10n.t('Remove `{0}` from the options.', found.limit),
   }
 }
 

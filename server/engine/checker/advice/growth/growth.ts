@@ -125,9 +125,8 @@ export class Growth {
    * value often bounds them, too.
    */
   get all(): Growing[] {
-    const growing = [...this.#roles.values()]
-      .flatMap((role) => [...role.all()])
-      .filter(({ records, lastRecord }) => records >= this.fewestRecords && this.#rounds - lastRecord < mostQuietRounds)
+    const growing = this.risen
+      .filter(({ lastRecord }) => this.#rounds - lastRecord < mostQuietRounds)
       .filter((found) => !this.#isHistory(found))
     const isMessages = ({ unit }: Growing) => Number(unit === 'messages')
     growing.sort((a, b) => isMessages(a) - isMessages(b) || b.records - a.records)
@@ -135,6 +134,13 @@ export class Growth {
       const isOfDate = unit === 'age' && this.model.datesMatter
       return { of, site, unit, largest, ...(isOfDate && { reason: 'a machine or a property depends on the date' }) }
     })
+  }
+
+  /** The values that have grown, whether or not they still do. */
+  get risen(): (Growing & Sizes)[] {
+    return [...this.#roles.values()]
+      .flatMap((role) => [...role.all()])
+      .filter(({ records }) => records >= this.fewestRecords)
   }
 
   /** The history of a handler's run grows with each `await`, but `maxAwaits` bounds it. */

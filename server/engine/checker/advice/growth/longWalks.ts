@@ -1,6 +1,7 @@
-/** Two long runs that show what grows: one delivers messages soon, and the other lets them pile up. */
+/** Long runs that show what grows: a calm one delivers messages soon, and a hasty one lets them pile up. */
 import { groupBy } from '../../../../common/wire/collections.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
+import { now } from '../../../confinement/index.js'
 import { Random, workOf } from '../../../search/index.js'
 import {
   ActionKind,
@@ -18,6 +19,8 @@ import { Growth, recordsOfRun } from './growth.js'
 
 /** Steps of a walk. Messages pile up much faster than a term rises. */
 const lengths = { calm: 600, hasty: 120 }
+/** Limits of the walk to a ceiling. Each step copies a growing collection or mailbox, so their `size` has one too. */
+const farthest = { steps: 256 * lengths.calm, size: 1000, ms: 10_000 }
 
 interface Visit extends VectorPair {
   readonly inFlight: number
@@ -27,12 +30,14 @@ interface Visit extends VectorPair {
 }
 
 export class LongWalks {
-  readonly bytes = 0
-  readonly isSpeculative = true
   readonly growing: Growing[] = []
+  /** Names of the values that {@link seekCeiling} has seen stop growing. */
+  capped: readonly string[] = []
   readonly #successors: Successors
   readonly #random = new Random(1)
   #generated = 0
+  /** Has the latest walk run out of new states? */
+  #isExhausted = false
 
   /** @param maxWork of each walk */
   constructor(
@@ -42,13 +47,33 @@ export class LongWalks {
     this.#successors = new Successors(model)
   }
 
-  *run(): Iterable<void> {
+  *seekGrowth(): Iterable<unknown> {
     const growth = new Growth(this.model, recordsOfRun(this.model))
     const calm = yield* this.#walk(lengths.calm, (next) => this.#calmMerit(next))
     growth.measureAlong(calm.map(({ configuration }) => configuration))
     // With `growing`, a search may end although numbers rise.
     if (!this.model.protocol.growing) this.growing.push(...growth.all)
     this.#notePile(yield* this.#walk(lengths.hasty, ({ inFlight }) => inFlight, true))
+  }
+
+  /** Walks on until nothing grows any more, be it for a guard, a budget or a modulus. */
+  *seekCeiling(): Iterable<void> {
+    const deadline = now() + farthest.ms
+    const visited: Int32Array[] = []
+    const measured = (): Growth => {
+      const growth = new Growth(this.model)
+      growth.measureAlong(visited)
+      return growth
+    }
+    for (const { configuration, inFlight } of this.#walk(farthest.steps, (next) => this.#calmMerit(next))) {
+      if (visited.push(configuration) > farthest.steps || inFlight > farthest.size || now() > deadline) break
+      yield
+      // Measure whenever the steps have doubled.
+      if (!Number.isInteger(Math.log2(visited.length / lengths.calm))) continue
+      if (measured().all.some(({ unit, largest }) => unit !== 'value' && largest > farthest.size)) break
+    }
+    const growth = measured()
+    if (!growth.found || this.#isExhausted) this.capped = growth.risen.map(({ of }) => of)
   }
 
   /** Messages come first. But an epoch rises only if a timer is early now and then. */
@@ -63,14 +88,15 @@ export class LongWalks {
    * @param merit of a step, to which chance adds up to 1
    * @returns no states if it has found no run of that length
    */
-  *#walk(length: number, merit: (next: Visit) => number, needsTimers = false): Generator<void, Visit[]> {
+  *#walk(length: number, merit: (next: Visit) => number, needsTimers = false): Generator<Visit, Visit[]> {
     const seen = new Set<string>()
     const run: Visit[] = []
     const lastWork = this.#work + this.maxWork
     this.#successors.initialise()
     const untried = [[this.#visit()]]
     while (run.length < length) {
-      if (untried.length === 0 || this.#work > lastWork) return []
+      this.#isExhausted = untried.length === 0
+      if (this.#isExhausted || this.#work > lastWork) return []
       const visit = untried.at(-1)!.pop()
       if (!visit) {
         untried.pop()
@@ -85,8 +111,10 @@ export class LongWalks {
       if (needsTimers && visit.sender && next.every(({ isByDelivery }) => isByDelivery)) continue
       const ranked = next.map((each) => ({ each, rank: merit(each) + this.#random.below(1000) / 1000 }))
       untried.push(ranked.sort((one, other) => one.rank - other.rank).map(({ each }) => each))
+      // Forgetting old alternatives bounds the memory.
+      untried.at(-2 * lengths.calm)?.splice(0)
       run.push(visit)
-      yield
+      yield visit
     }
     return run
   }

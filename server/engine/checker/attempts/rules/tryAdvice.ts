@@ -7,23 +7,26 @@ import type { Hint } from '../../../../common/wire/hints.js'
 import { traitsOf } from '../../../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { neverTaken } from '../../../../common/wire/text/transitions.js'
-import { now, pure } from '../../../confinement/index.js'
+import { now } from '../../../confinement/index.js'
 import { declaredNames } from '../../../properties/index.js'
-import { graceAfter, NewIncident, prepared, workOf } from '../../../search/index.js'
-import { Model } from '../../../semantics/index.js'
-import { LongWalks } from '../../advice/growth/longWalks.js'
-import { isLimitOfSize } from '../../advice/nextSteps.js'
+import { graceAfter, prepared, type Search, workOf } from '../../../search/index.js'
+import type { LongWalks } from '../../advice/growth/longWalks.js'
+import { isLimitOfSize, setNetwork } from '../../advice/nextSteps.js'
 import { type Change, changesFor } from '../../advice/smallerModels.js'
 import { withGrowth } from '../../report.js'
 import { Vacuity } from '../../untested/vacuity.js'
 import { type Attempt, only, type Proposal, type Proposals, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
+import { isFound } from '../scheduler/standing.js'
 import { Turns } from '../scheduler/turns.js'
+import { isHarmless, walk } from '../walk.js'
 
 /** A walk or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
 const portions = { min: 1, max: 32, share: 1 / 16 }
 /** A search with a limit on time takes the walks once it has used this much of it. */
-const walksAfter = { seconds: 5, share: 0.2 }
+const walksAfter = { seconds: 1, share: 0.2 }
+/** If they show growth, the trials then get this share of the time. */
+const shareOfTrials = 0.15
 
 export const tryAdvice: Rule = (attempt, secondsLeft) => {
   const { untilViolation, from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
@@ -31,84 +34,89 @@ export const tryAdvice: Rule = (attempt, secondsLeft) => {
   // Given steps and serial orders belong to the protocol as it is.
   if (untilViolation || attempt.isSpeculative || isSample || from || serialNameIn(attempt.declared)) return undefined
   const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
-  let walks: LongWalks | undefined
+  const trials = new Trials(attempt)
   return {
-    // The grace may be too short for the walks, and late pauses are rare.
-    *onPause() {
-      const { portion } = attempt.thresholds
+    // The grace may be too short for walks and trials, and late pauses are rare.
+    *onPause(search) {
       if (seconds && seconds - secondsLeft()! > Math.max(walksAfter.seconds, walksAfter.share * seconds))
-        walks ??= yield* walk(attempt, portions.max * portion)
+        yield* trials.anticipate(search, Math.min(deadline!, now() + 1000 * shareOfTrials * seconds))
       return false
     },
-    onReport: (report) => new Trials(attempt, report, deadline).advise(walks),
+    onReport: (report) => trials.advise(report, deadline),
   }
 }
 
-/** The walks have a model of their own, because the numbers in that of the search depend on its threads. */
-function* walk({ protocol }: Attempt, maxWork: number): Proposals<LongWalks> {
-  const walks = pure(() => new LongWalks(new Model(protocol), maxWork))
-  try {
-    yield { probe: walks, hasGrace: true }
-  } catch (error) {
-    if (!isHarmless(error)) throw error
-  }
-  return walks
+/** What one trial may spend. */
+interface Budget {
+  readonly maxWork: number
+  readonly deadline: number | undefined
 }
-
-const isHarmless = (error: unknown): boolean => error instanceof ProtocolError || error instanceof NewIncident
 
 class Trials {
   readonly #tried = new Map<string, Hint>()
-  readonly #maxWork: number
+  #walks: LongWalks | undefined
 
-  constructor(
-    readonly attempt: Attempt,
-    readonly report: CheckReport,
-    readonly deadline: number | undefined,
-  ) {
-    const { portion } = attempt.thresholds
-    // Rounded, because the counts of a cut search depend a little on its threads.
-    const done = 2 ** Math.ceil(Math.log2(workOf(report.statistics) / portion))
-    this.#maxWork = portion * Math.max(portions.min, Math.min(portions.max, done), portions.share * done)
+  constructor(readonly attempt: Attempt) {}
+
+  /** Walks and tries once, while the search pauses. */
+  *anticipate(search: Search, deadline: number): Proposals<void> {
+    if (this.#walks) return
+    const { protocol, thresholds } = this.attempt
+    const maxWork = portions.max * thresholds.portion
+    this.#walks = yield* walk(this.attempt, maxWork, 'seekGrowth')
+    const { model, growing } = this.#walks
+    if (protocol.within || growing.length === 0) return
+    const open = declaredNames(protocol).filter((name) => !isFound(search, name))
+    const hint = setNetwork({ search })
+    for (const change of changesFor(model, growing, hint ? [hint] : []))
+      yield* this.#try(change, open, { maxWork, deadline })
   }
 
-  *advise(earlier: LongWalks | undefined): Proposals {
-    const { attempt, report } = this
+  *advise(report: CheckReport, deadline: number | undefined): Proposals {
+    const { attempt } = this
     const limit = report.limits.find(isLimitOfSize) ?? (report.growing && report.limits.at(-1))
+    const open = declaredNames(attempt.protocol).filter((name) => report.properties[name]?.verdict === 'unknown')
+    const hints = limit?.hints ?? []
+    const loops = hints.some(({ kind }) => kind === 'loop' || kind === 'ids')
     // After so few states, a higher limit is the thing to try.
-    const isTiny = !report.growing && report.statistics.distinct < attempt.thresholds.first
-    if (!limit || isTiny || this.#open.length === 0 || (this.#isOver && !earlier)) return report
-    const walks = earlier ?? (yield* walk(attempt, this.#maxWork))
+    const isTiny = !report.growing && !loops && report.statistics.distinct < attempt.thresholds.first
+    if (!limit || isTiny || open.length === 0 || (this.#isOver(deadline) && !this.#walks)) return report
+    const maxWork = this.#workAfter(report)
+    const walks = this.#walks ?? (yield* walk(attempt, maxWork, 'seekGrowth'))
     // The walks do not heed `within`.
     const growing = joined(report.growing, attempt.protocol.within ? [] : walks.growing)
-    const isLarge = growing.length > 0 || report.statistics.distinct > attempt.thresholds.few
-    for (const change of isLarge ? changesFor(walks.model, growing, limit.hints ?? []) : []) yield* this.#try(change)
+    const isLarge = loops || growing.length > 0 || report.statistics.distinct > attempt.thresholds.few
+    for (const change of isLarge ? changesFor(walks.model, growing, hints) : [])
+      yield* this.#try(change, open, { maxWork, deadline })
     const properties = { ...report.properties }
     for (const [name, hint] of this.#tried)
-      properties[name] = { ...properties[name], hints: [...(properties[name].hints ?? []), hint] }
+      if (open.includes(name))
+        properties[name] = { ...properties[name], hints: [...(properties[name].hints ?? []), hint] }
     const [first, ...others] = growing
     const advised = { ...report, properties }
     return first ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) }) : advised
   }
 
-  get #open(): string[] {
-    const isOpen = (name: string) => this.report.properties[name]?.verdict === 'unknown' && !this.#tried.has(name)
-    return declaredNames(this.attempt.protocol).filter(isOpen)
+  #workAfter({ statistics }: CheckReport): number {
+    const { portion } = this.attempt.thresholds
+    // Rounded, because the counts of a cut search depend a little on its threads.
+    const done = 2 ** Math.ceil(Math.log2(workOf(statistics) / portion))
+    return portion * Math.max(portions.min, Math.min(portions.max, done), portions.share * done)
   }
 
-  get #isOver(): boolean {
-    return this.attempt.options.signal?.aborted || now() >= (this.deadline ?? Number.POSITIVE_INFINITY)
+  #isOver(deadline = Number.POSITIVE_INFINITY): boolean {
+    return this.attempt.options.signal?.aborted || now() >= deadline
   }
 
-  *#try({ fields, code, cuts }: Change): Proposals<void> {
-    const traits = (name: string) => traitsOf(this.report.properties[name].kind)
-    const names = this.#open.filter((name) => !cuts || traits(name).decidedBy !== 'path')
-    if (names.length === 0 || this.#isOver) return
+  *#try({ fields, code, cuts }: Change, open: readonly string[], { maxWork, deadline }: Budget): Proposals<void> {
+    const traits = (name: string) => traitsOf(this.attempt.protocol.properties[name].kind)
+    const names = open.filter((name) => !this.#tried.has(name) && (!cuts || traits(name).decidedBy !== 'path'))
+    if (names.length === 0 || this.#isOver(deadline)) return
     // A fault may name a node that the change removes.
     const declared = unlessThrown(() => this.attempt.declared.with(fields), ProtocolError)
     if (!declared || !names.every((name) => name in declared.properties)) return
-    const turns = new Turns(this.attempt, this.#proposalFor(declared, names), isHarmless)
-    while (!turns.hasEnded && turns.work < this.#maxWork) yield* turns.give()
+    const turns = new Turns(this.attempt, this.#proposalFor(declared, names, deadline), isHarmless)
+    while (!turns.hasEnded && turns.work < maxWork) yield* turns.give()
     const found = turns.report
     yield* turns.stop()
     if (!found) return
@@ -122,11 +130,11 @@ class Trials {
     }
   }
 
-  #proposalFor(declared: Protocol, names: string[]): Proposal {
+  #proposalFor(declared: Protocol, names: string[], deadline: number | undefined): Proposal {
     const { signal, memory } = this.attempt.options
     const protocol = prepared(only(declared, names), declared, [])
     // Half of the time stays for the other trials.
-    const seconds = this.deadline && Math.max(1, this.deadline - now()) / 2000
+    const seconds = deadline && Math.max(1, deadline - now()) / 2000
     const options = { signal, memory, seconds, only: names, threads: 1, storage: 'exact' } as const
     const own = { evidence: noEvidence(protocol), vacuity: new Vacuity(declared) }
     return { purpose: 'variant', declared, protocol, options, ...own }
@@ -137,5 +145,12 @@ class Trials {
 function joined(found: Growing | undefined, walked: readonly Growing[]): readonly Growing[] {
   if (!found) return walked
   const same = walked.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))
-  return [{ ...same, ...found }, ...walked.filter((each) => each !== same)]
+  const { others, ...first } = found
+  return [
+    { ...same, ...first },
+    ...joined(
+      others?.[0],
+      walked.filter((each) => each !== same),
+    ),
+  ]
 }

@@ -6,12 +6,14 @@ import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
 import type { Established } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { now } from '../../../confinement/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { isUnlimited, type Search, type SearchOptions } from '../../../search/index.js'
 import { recordsOfSearch } from '../../advice/growth/growth.js'
 import { searchedSteps } from '../../sentences.js'
 import { withNotes, withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling, StrategyName } from '../attempt.js'
+import { walk } from '../walk.js'
 import { headStartOf, shareOf } from './shares.js'
 import { isFound, nearsEnd, Standing } from './standing.js'
 import { strategies } from './strategies.js'
@@ -27,6 +29,9 @@ const unitCost = { core: 1 / 10, strategy: 1 / 4 }
 /** A search that seems to near its end is believed until the work has grown by this factor. */
 const endFactor = 8
 
+/** Portions of work for the walk that looks for a ceiling of the rising values. */
+const ceilingPortions = 250
+
 interface Entry {
   readonly strategy: Strategy
   readonly contender: Contender
@@ -38,6 +43,9 @@ export class Scheduler implements Scheduling {
   isLeftToOthers = false
   /** Was some strategy getting somewhere at the last pause? */
   hasLeader = false
+  /** Names of the rising values that have a ceiling; `undefined` until a walk has looked for one. */
+  capped: readonly string[] | undefined
+  readonly #started = now()
   /** In the order of the table. */
   readonly #entries: Entry[] = []
   /** By the options of the search: a retry with other reductions counts anew. */
@@ -62,7 +70,9 @@ export class Scheduler implements Scheduling {
 
   /** What long runs have seen grow. A breadth-first search is seldom deep enough to notice it. */
   get growing(): Growing | undefined {
-    return this.#entries.find(({ contender }) => contender.growing)?.contender.growing
+    return this.#entries
+      .flatMap(({ contender }) => contender.growing ?? [])
+      .find(({ of }) => !this.capped?.includes(of))
   }
 
   /** What is known about the properties that are open at present. */
@@ -72,6 +82,10 @@ export class Scheduler implements Scheduling {
 
   /** Has a long run shown growth beyond the depth of an unlimited search, which therefore has no end in sight? */
   get seemsEndless(): boolean {
+    return this.#isOutgrown && this.capped !== undefined && this.growing !== undefined
+  }
+
+  get #isOutgrown(): boolean {
     return this.#outgrownDepth >= (this.#standing?.search.levelEnds.length ?? 0)
   }
 
@@ -143,7 +157,7 @@ export class Scheduler implements Scheduling {
           if (each !== entry && (isAtStart() || !isDue(each))) continue
           each.begunAt ??= standing.work
           yield* each.contender.takeTurn(known)
-          this.#noteGrowth(each, search)
+          yield* this.#noteGrowth(each, search)
         }
       this.#decider = taking.find((each) => this.#replacesSearch(each, standing, known))
       if (this.#decider) return true
@@ -176,8 +190,13 @@ export class Scheduler implements Scheduling {
     return this.#entries.some(({ contender }) => contender.valuesRise)
   }
 
-  #noteGrowth({ contender }: Entry, search: Search): void {
-    if (this.seemsEndless || !isUnlimited(search, this.attempt.options)) return
+  *#noteGrowth({ contender }: Entry, search: Search): Proposals<void> {
+    const { options, thresholds } = this.attempt
+    if (!isUnlimited(search, options)) return
+    // Short checks do without this walk. Late pauses are rare, so it cannot wait until the time is up.
+    if (this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3)
+      this.capped ??= (yield* walk(this.attempt, ceilingPortions * thresholds.portion, 'seekCeiling')).capped
+    if (this.#isOutgrown) return
     const depth = Math.max(recordsOfSearch, search.levelEnds.length)
     if (contender.outgrows?.(depth)) this.#outgrownDepth = depth
   }

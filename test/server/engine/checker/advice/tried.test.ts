@@ -47,6 +47,7 @@ async function adviceOn(model: object, more: CheckOptions = {}) {
   const options = { states: 700, threads: 1, ...more }
   const report = await check(model as Protocol, options)
   assert.equal(report.verdict, 'unknown')
+  assert.equal(report.properties.fine.verdict, 'unknown')
   const tried = report.properties.fine.hints?.find((hint) => hint.kind === 'tried')
   if (tried) {
     const changed = new Function('model', 'synchronous', `return model${tried.code}`)(model, synchronous)

@@ -151,7 +151,7 @@ const cases: Record<string, Case> = {
     // With its strategies, the check would show that `stays` holds without the bound.
     report: () => checked(bounded, { reductions: 'none' }),
     says: [
-      /^Not reached in 5 states inside the bound\.\n.*`total ≤ 4`\.\nRaise that bound to 8\.$/,
+      /^Not reached in 5 states inside the bound\.\n.*`total ≤ 4`\.\nWiden that bound\.$/,
       /\nThe bound `total ≤ 4` cuts runs short.*\nReplace that bound with a guard/,
     ],
   },

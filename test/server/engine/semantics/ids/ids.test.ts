@@ -328,7 +328,8 @@ test('a loop that computes with ids is unknown, and the advice names them', asyn
     const model = node({ go: keep(make) }, 'unbounded', undefined, { role: { random: 'distinct' } })
     const report = await check(model, { states: 20 })
     assert.equal(unknownSummaries(report)[0].cause, 'Each new id of `p` makes new states.')
-    assert.match(report.limits[0].advice, /Each new id of p makes new states.* a `max`/)
+    assert.match(report.limits[0].advice, /Each new id of p makes new states/)
+    assert.match(unknownSummaries(report)[0].step, /^No smaller model is known/)
   }
 })
 
