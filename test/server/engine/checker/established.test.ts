@@ -103,16 +103,18 @@ longTest('long runs end an endless model that the search is too shallow to notic
 })
 
 longTest('a counter that a guard stops beyond the reach of the hunt does not end the check', async () => {
-  const overdue = { thresholds: { ...thresholds, first: 100, few: 100, many: 200, endlessSeconds: 0 } }
-  const nodes = { node: { machine: counter(5000) }, crowd: { machine: counter(1), count: 7 } }
-  const model = protocol({
-    name: 'Capped',
-    nodes,
-    properties: ({ always }) => ({
-      natural: always(({ node, crowd }) => [...node, ...crowd].every(({ context }) => context.epoch >= 0)),
-    }),
-  })
-  assert.equal((await checkWith(overdue, model as unknown as Protocol, { threads: 1 })).verdict, 'holds')
+  const idle = ['macroSteps', 'symmetry', 'messageSets', 'mishaps', 'rising']
+  const overdue = { thresholds: { ...thresholds, first: 10, few: 10, many: 20, large: 20, idle, endlessSeconds: 0 } }
+  const verdictUpTo = async (last: number) => {
+    const model = protocol({
+      name: 'Capped',
+      nodes: { node: { machine: counter(last) }, crowd: { machine: counter(1), count: 2 } },
+      properties: ({ always }) => ({ natural: always(({ node }) => node[0].context.epoch >= 0) }),
+    })
+    return (await checkWith(overdue, model as unknown as Protocol, { threads: 1 })).verdict
+  }
+  assert.equal(await verdictUpTo(5000), 'holds')
+  assert.equal(await verdictUpTo(Number.POSITIVE_INFINITY), 'unknown')
 })
 
 test('the counts are repeated while no search reports, and an error of the callback fails the check', async () => {

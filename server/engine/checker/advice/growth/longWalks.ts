@@ -70,7 +70,9 @@ export class LongWalks {
       yield
       // Measure whenever the steps have doubled.
       if (!Number.isInteger(Math.log2(visited.length / lengths.calm))) continue
-      if (measured().all.some(({ unit, largest }) => unit !== 'value' && largest > farthest.size)) break
+      const { all, risen } = measured()
+      if (risen.length > 0 && all.length === 0) break
+      if (all.some(({ unit, largest }) => unit !== 'value' && largest > farthest.size)) break
     }
     const growth = measured()
     if (!growth.found || this.#isExhausted) this.capped = growth.risen.map(({ of }) => of)

@@ -133,8 +133,8 @@ class Trials {
   #proposalFor(declared: Protocol, names: string[], deadline: number | undefined): Proposal {
     const { signal, memory } = this.attempt.options
     const protocol = prepared(only(declared, names), declared, [])
-    // Half of the time stays for the other trials.
-    const seconds = deadline && Math.max(1, deadline - now()) / 2000
+    // A quarter of the time stays for the other trials.
+    const seconds = deadline && (0.75 * Math.max(1, deadline - now())) / 1000
     const options = { signal, memory, seconds, only: names, threads: 1, storage: 'exact' } as const
     const own = { evidence: noEvidence(protocol), vacuity: new Vacuity(declared) }
     return { purpose: 'variant', declared, protocol, options, ...own }

@@ -4,7 +4,9 @@ import { test } from 'node:test'
 import { assign, createMachine, setup } from 'xstate'
 import { type Protocol, protocol, send, synchronous } from '../../../../../protocols/model/index.js'
 import { unknownSummaries } from '../../../../../server/common/wire/text/unknown/summary.js'
+import { SizeAdvisor } from '../../../../../server/engine/checker/advice/sizeAdvisor.js'
 import { type CheckOptions, check } from '../../../../../server/engine/checker/index.js'
+import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 
 const server = setup({
   types: { context: {} as { round: number; epoch: number } },
@@ -73,6 +75,20 @@ test('the timer that resends is named, and liveness gets a change that cuts no r
   const { cause, step } = await adviceOn(pings, { reductions: 'none' })
   assert.match(cause, /timer `resend` piles up messages/)
   assert.equal(step, 'Check it `.with({ timing: synchronous({ delta: 0 }) })`.')
+})
+
+test('a value that long runs have named stays the cause when messages provably pile up', async () => {
+  const growing = { of: 'term of peer', unit: 'value', largest: 9 } as const
+  const unordered = pings.with({ network: { order: 'unordered' } })
+  const runner = await SearchRunner.begin(unordered as never, { states: 100 }, undefined, false, performance.now())
+  try {
+    await runner.run()
+    const advisor = new SizeAdvisor(true, undefined, { work: 0, hasLeader: false, growing })
+    const { of, others } = advisor.conclude(runner.search, () => false).growing!
+    assert.deepEqual([of, others?.[0].endless?.with], ['term of peer', 'ping'])
+  } finally {
+    runner.close()
+  }
 })
 
 test('a bound is not proposed if its search does not end', async () => {
