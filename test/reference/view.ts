@@ -49,7 +49,7 @@ export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
   }
   const roles = Object.keys(protocol.nodes).map((role) => {
     const nodes = nodesOf(protocol).filter((node) => node.role === role)
-    return [role, nodes.map(({ id }) => view(id))]
+    return [role, nodes.map(({ id }) => Object.freeze(view(id)))]
   })
   const messages = state.network.map(({ from, to, event }) => ({
     from,
