@@ -95,9 +95,10 @@ export function inputsOf(protocol: Protocol, id: NodeId): readonly unknown[] {
 
 function describe(protocol: Protocol, id: NodeId, choice: number): Node {
   const role = nodesOf(protocol).find((node) => node.id === id)?.role as string
+  const { machine } = protocol.nodes[role]!
   return {
     id,
-    machine: protocol.nodes[role]!.machine.provide({ delays: namedDelays(protocol) } as never),
+    machine: machine.provide({ delays: namedDelays(protocol, machine) } as never),
     input: inputsOf(protocol, id)[choice],
     ids: idsOf(protocol),
     storage: storageOf(protocol, id),

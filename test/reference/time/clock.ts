@@ -1,5 +1,7 @@
 /** Time in timed models: ticks, the delays of timers, and the time that a message may take. */
-import { type Delay, nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { isDeepStrictEqual } from 'node:util'
+import type { AnyStateMachine } from 'xstate'
+import { type Delay, nodesOf, type Protocol, rangeOf } from '../../../protocols/model/index.js'
 
 /** Bounds of a timed model; `undefined` if the model is asynchronous. */
 const boundsOf = ({ timing }: Protocol) => (timing.kind === 'asynchronous' ? undefined : timing)
@@ -20,12 +22,24 @@ export function tickOf(protocol: Protocol): number {
   return tick
 }
 
-/** Stand-in for a named delay: a number that no machine uses, so that the number identifies the name. */
-const standIn = (index: number) => 1_000_000_000 + index
+/** XState takes only numbers as delays. So each declared delay has a stand-in: a number that no machine uses. */
+const standIns = new Map<number, Delay>()
 
-/** Implementations of the named delays for a machine: each returns its stand-in. */
-export const namedDelays = ({ delays }: Protocol): Record<string, () => number> =>
-  Object.fromEntries(Object.keys(delays).map((name, index) => [name, () => standIn(index)]))
+function standInFor(delay: Delay): number {
+  const [standIn] = [...standIns].find(([, known]) => isDeepStrictEqual(known, delay)) ?? [1e9 + standIns.size]
+  standIns.set(standIn, delay)
+  return standIn
+}
+
+/** Implementations of the protocol's delays, and of a machine's `randomDelay`s: each returns its stand-in. */
+export function namedDelays({ delays }: Protocol, machine: AnyStateMachine): Record<string, (args: unknown) => number> {
+  const random = Object.entries(machine.implementations.delays).flatMap(([name, delay]) => {
+    const range = rangeOf(delay)
+    return range ? [[name, (args: unknown) => standInFor(range(args))]] : []
+  })
+  const declared = Object.entries(delays).map(([name, delay]) => [name, () => standInFor(delay)])
+  return Object.fromEntries([...random, ...declared])
+}
 
 /** Ticks after which a timer fires. */
 export interface Due {
@@ -56,7 +70,7 @@ export function clockOf(protocol: Protocol, id: string): ((delay: number) => Due
   const drift = bounds.skew === undefined ? driftOf(protocol, id) : 0
   const tick = tickOf(protocol)
   return (delay) => {
-    const named: Delay = Object.values(protocol.delays).find((_, index) => standIn(index) === delay) ?? delay
+    const named: Delay = standIns.get(delay) ?? delay
     const [min, max] = typeof named === 'number' ? [named, named] : [named.min, named.max]
     const [earliest, latest] = [Math.floor(min / (1 + drift) / tick + 1e-9), Math.ceil(max / (1 - drift) / tick - 1e-9)]
     return { earliest, latest, exact: earliest === latest }
