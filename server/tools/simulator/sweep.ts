@@ -80,6 +80,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
       if (!asExpected) warnings.add(`With ${parameter} ${label}, “${name}” is ${judgement}; expected: ${expected}.`)
     protocols.add(point.protocol.name)
     world = (world ?? report.world).filter((phrase) => report.world.includes(phrase))
+    const notJudged = Object.keys(report.properties).filter((name) => report.properties[name].judgement === 'not judged')
     points.push({
       label,
       ...(typeof value === 'number' && { value }),
@@ -91,6 +92,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
           traitsOf(kind).isGoal ? [] : [[name, judgement === 'violated' ? count : 0]],
         ),
       ),
+      ...(notJudged.length > 0 && { notJudged }),
       ...(expectations.length > 0 && { expectations: Object.fromEntries(expectations) }),
     })
     if (signal?.aborted) break

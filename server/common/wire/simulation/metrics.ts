@@ -26,6 +26,18 @@ export interface Forms {
 type Unit = '1' | 'ms' | 'share' | 'bytes' | 'messages' | 'operations' | 'messages/s' | 'operations/s'
 
 export const metrics = {
+  // offered = taken + refused + without a receiver. Parts that are 0 are absent.
+  'requests offered': { count: '1' },
+  'requests taken': { count: '1' },
+  'requests refused': { count: '1' },
+  'requests without a receiver': { count: '1' },
+  /** Those of the taken requests that are still in a node's queue at the end. */
+  'requests queued': { count: '1' },
+  // invoked = answered + failed + abandoned + pending
+  'operations invoked': { count: '1' },
+  'operations failed': { count: '1', rate: 'operations' },
+  'operations abandoned': { count: '1' },
+  'operations pending': { count: '1' },
   'operations answered': { count: '1', rate: 'operations' },
   'operations per second': { count: 'operations/s' },
   latency: { histogram: 'ms' },
@@ -36,6 +48,8 @@ export const metrics = {
   'latency p99': { mean: 'ms', of: 'latency' },
   'latency p99.9': { mean: 'ms', of: 'latency' },
   'latency p99.99': { mean: 'ms', of: 'latency' },
+  /** Share of the measured time that is not `unavailable`. */
+  availability: { mean: 'share' },
   unavailable: { count: 'ms', histogram: 'ms' },
   'longest unavailable': { count: 'ms', histogram: 'ms' },
 

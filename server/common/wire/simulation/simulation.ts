@@ -210,7 +210,9 @@ export interface SimulationReport<P extends string = string> {
   readonly driven?: DrivenPrograms
   /** Parts of the machines that the runs went through. */
   readonly coverage: CoverageReport
-  /** Means of the measurements over all runs. */
+  /** When the system counts as unavailable, as a sentence. `undefined` if availability was not measured. */
+  readonly availabilityRule?: string
+  /** Means of the measurements over all runs. Latencies are those of all runs' operations together. */
   readonly metrics: { readonly [name: string]: Interval }
   /** Distributions over all runs together. */
   readonly histograms: readonly Histogram[]
@@ -270,6 +272,8 @@ export interface SweepPoint {
   readonly histograms: readonly Histogram[]
   /** Number of runs that violated each property or deadline, even if 0. Excludes `reachable` properties. */
   readonly violated: { readonly [property: string]: number }
+  /** Properties and deadlines whose 0 in `violated` means `not judged`. `undefined` if there are none. */
+  readonly notJudged?: readonly string[]
   /** The results for the properties that `expect` names. `undefined` if there are none. */
   readonly expectations?: {
     readonly [property: string]: Pick<SimulatedProperty, 'judgement' | 'expected' | 'asExpected' | 'text'>
