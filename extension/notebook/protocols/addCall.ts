@@ -5,15 +5,17 @@ import { addCell } from '../../viewers/results.js'
 import { readCells } from '../readCells.js'
 import { type LensFunction, lastRunOf, planCall } from './callPlan.js'
 
-/** Adds `await name(variable)` below the cells that already run the protocol, which `source` declares. */
+/** Adds `await name(variable, options)` below the cells that already run the protocol, which `source` declares. */
 export async function addCall(
   server: Server,
   source: NotebookCell,
   name: LensFunction,
   variable: string,
+  options?: string,
 ): Promise<NotebookCell | undefined> {
   const below = await readCells(server, source.notebook.getCells().slice(source.index + 1))
-  return addBelow(server, lastRunOf(variable, below)?.cell ?? source, name, `await ${name}(${variable})`)
+  const call = `await ${name}(${options ? `${variable}, ${options}` : variable})`
+  return addBelow(server, lastRunOf(variable, below)?.cell ?? source, name, call)
 }
 
 /** Adds a cell whose text begins with a call of the function `name`, and imports that function if necessary. */

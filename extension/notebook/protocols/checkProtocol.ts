@@ -14,7 +14,7 @@ export function registerCheckProtocol(server: Server, controller: NotebookContro
     const notebook = workspace.notebookDocuments.find((each) => cellsOf(each, [beside]).length > 0)
     if (!notebook) return
     const [source] = cellsOf(notebook, [beside])
-    const added = add && (await addCall(server, source, add.name, add.variable))
+    const added = add && (await addCall(server, source, add.name, add.variable, add.options))
     const run = added ? [added] : cellsOf(notebook, cells)
     if (run.length > 0) await revealResult(run[0], () => controller.run(notebook, run))
   })

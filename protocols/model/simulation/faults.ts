@@ -61,10 +61,11 @@ export interface Chaos<Role extends string = string> {
     readonly nodes?: readonly (Role | `${Role}${number}`)[]
     readonly atMost?: number
   }
-  /** Links are cut between groups of nodes. */
+  /** Links are cut between groups of `nodes`, by default of all. The shapes are those of a protocol's `partition`. */
   readonly partition?: {
     readonly every: Distribution
     readonly lasts: Distribution
+    readonly nodes?: readonly (Role | `${Role}${number}`)[]
     readonly shape?: PartitionShape | readonly PartitionShape[]
   }
   /** A link is cut in one direction. */

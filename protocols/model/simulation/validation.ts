@@ -214,7 +214,7 @@ const chaos = (targets: Names): Fields<Chaos> => {
   const lasts = every
   return {
     crash: object<Part<'crash'>>({ every, down: distribution, nodes: listOf(nameOf(targets)), atMost: whole(0) }),
-    partition: object<Part<'partition'>>({ every, lasts, shape: partitionShapes }),
+    partition: object<Part<'partition'>>({ every, lasts, nodes: listOf(nameOf(targets)), shape: partitionShapes }),
     oneWay: object<Part<'oneWay'>>({ every, lasts }),
     delay: object<Part<'delay'>>({ every, lasts, by: every }),
     slow: object<Part<'slow'>>({ every, lasts, factor: needed(above(' (10 takes ten times as long)')) }),

@@ -26,6 +26,7 @@ import {
 } from '../../runtime/language/machines/reading/declaredProtocol.js'
 import { isAt, type Place } from '../../runtime/language/machines/reading/place.js'
 import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
+import { optionsWithFaults } from './declaredChaos.js'
 import type { LastReport } from './lastReports.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
@@ -138,11 +139,13 @@ function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holds: boole
     const cells = calls.flatMap((call) =>
       call.protocol && placeKey(call.protocol) === placeKey(protocol) ? [call.source] : [],
     )
-    const add = cells.length === 0 && isPlain ? { name, variable: variable.name } : undefined
+    const options = isPlain && name === 'simulate' && optionsWithFaults(protocol, variable.name)
+    const add =
+      cells.length === 0 && isPlain ? { name, variable: variable.name, ...(options && { options }) } : undefined
     if (cells.length === 0 && !add) return []
     const given: CheckProtocol = { cells: [...new Set(cells)], beside: protocol.source, ...(add && { add }) }
     const tooltip = add
-      ? `await ${name}(${add.variable})`
+      ? `await ${name}(${add.variable}${options ? ', { chaos: … }' : ''})`
       : l10n.t(
           name === 'check' ? 'Run the cells that check this protocol' : 'Run the cells that simulate this protocol',
         )

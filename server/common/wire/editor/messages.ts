@@ -253,8 +253,8 @@ export interface CheckProtocol {
   readonly cells: readonly string[]
   /** URI of the document of the cell that declares the protocol. */
   readonly beside: string
-  /** The call for a new cell. Only if no cell checks or simulates the protocol. */
-  readonly add?: { readonly name: 'check' | 'simulate'; readonly variable: string }
+  /** The call for a new cell. Only if no cell checks or simulates the protocol. `options` is source text. */
+  readonly add?: { readonly name: 'check' | 'simulate'; readonly variable: string; readonly options?: string }
 }
 
 /** Command that opens the explorer of a protocol. Argument: a {@link ChosenProtocol}. */

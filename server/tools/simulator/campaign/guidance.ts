@@ -113,7 +113,12 @@ function possible(protocol: Protocol, { duration = 60_000 }: Options): Chaos {
       },
     }),
     ...(partition && {
-      partition: { every: now(6), lasts: now(12), ...(partition.shape && { shape: partition.shape }) },
+      partition: {
+        every: now(6),
+        lasts: now(12),
+        ...(partition.nodes && { nodes: partition.nodes }),
+        ...(partition.shape && { shape: partition.shape }),
+      },
     }),
     ...(byzantine && { lie: { every: now(30) } }),
     ...(network.loss && { loss: 0.05 }),

@@ -40,7 +40,7 @@ export class ChaosSource {
     if (partition) {
       const shapes = [partition.shape ?? 'halves'].flat()
       this.#repeat('partition', partition.every, (random) => {
-        const links = this.#split(random, shapes[random.below(shapes.length)])
+        const links = this.#split(random, shapes[random.below(shapes.length)], partition.nodes)
         this.#cut(links, samplerOf(partition.lasts)(random))
       })
     }
@@ -134,8 +134,10 @@ export class ChaosSource {
     return sends
   }
 
-  #split(random: Random, shape: PartitionShape): Link[] {
-    const ids = this.#nodes.map(({ id }) => id)
+  #split(random: Random, shape: PartitionShape, targets?: readonly string[]): Link[] {
+    const ids = this.#nodes.filter((node) => mayHit(targets, node)).map(({ id }) => id)
+    if (ids.length === 1 && shape === 'isolate')
+      return this.#nodes.flatMap(({ id }) => (id === ids[0] ? [] : bothWays(id, ids[0])))
     if (ids.length < 2) return []
     const order = random.shuffled(ids.length).map((place) => ids[place])
     if (shape === 'one-way') return [[order[0], order[1]]]

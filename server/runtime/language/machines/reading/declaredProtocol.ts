@@ -19,6 +19,8 @@ export interface DeclaredProtocol extends Code {
   readonly allProperties: boolean
   /** Values of the settings, such as `network`, `timing` and `within`. */
   readonly settings: ReadonlyMap<string, Code>
+  /** The code at a path such as `['network', 'loss']`; `undefined` if there is none, or it cannot be followed. */
+  readonly definitionOf: (path: readonly string[]) => Code | undefined
   /** False if some parts cannot be read. */
   readonly complete: boolean
 }

@@ -66,8 +66,25 @@ export function readProtocol(declared: Declared, at: Value): DeclaredProtocol | 
       ? readProperties(reader, properties)
       : { properties: base?.properties ?? [], allProperties: base?.allProperties ?? true }),
     settings,
+    definitionOf: (path) => readPath(reader, argumentOf(at, 0), path, base),
     complete: (members?.complete ?? false) && (base?.complete ?? true),
   }
+}
+
+/** As in `.with(...)`, a missing key has the value of the base, and `undefined` removes that value. */
+function readPath(
+  reader: Reader,
+  definition: Value | undefined,
+  path: readonly string[],
+  base?: DeclaredProtocol,
+): Code | undefined {
+  let value = definition
+  for (const key of path) {
+    value = reader.follower.part(value, key)
+    if (!value) return base?.definitionOf(path)
+    if (isNothing(reader.follower.follow(value).node)) return undefined
+  }
+  return reader.definition(value)
 }
 
 function readRole(declared: Declared, { name, value }: Member, base: DeclaredProtocol | undefined): DeclaredRole {
