@@ -156,12 +156,12 @@ export function leastValues(percentile: string): number {
   return Math.ceil(Number((100 / Math.min(percent, 100 - percent)).toPrecision(9)))
 }
 
-/** False for a percentile metric if individual runs have too few samples for that percentile. */
+/** False for a percentile metric if all runs together have too few samples for that percentile. */
 export function hasEnough(name: string, { metrics, histograms }: Pick<SweepPoint, 'metrics' | 'histograms'>): boolean {
   const { of } = formsOf(metricOf(name).metric)
   const percentile = /p[\d.]+$/.exec(name)?.[0]
   const values = histograms.find((histogram) => histogram.name === of)?.count
-  return !of || !percentile || !values || !metrics[name] || values / metrics[name].count >= leastValues(percentile)
+  return !of || !percentile || !values || !metrics[name] || values >= leastValues(percentile)
 }
 
 /** Histogram and percentile that a name such as `latency p95` stands for; `undefined` if it stands for none. */

@@ -52,7 +52,7 @@ export class PacedRuns {
     this.#setting = pure(() => new Setting(protocol, options))
     this.#machines = new RunCoverage(this.#setting.memory.model.nodes)
     this.#coverage = new Coverage(this.#machines.declared, options.runs ?? 1)
-    this.#tally = new Tally([], toMillis(this.#setting.duration))
+    this.#tally = new Tally([], this.#setting)
   }
 
   /** @param chosenAtStart see {@link RunData} */

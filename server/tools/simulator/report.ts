@@ -17,6 +17,7 @@ import { isImplied } from '../../engine/properties/index.js'
 import { machinesOf } from '../../engine/traces/index.js'
 import type { Causes } from './campaign/causes.js'
 import type { Hits, Tally } from './campaign/tally.js'
+import { availabilityRule } from './metrics/outages.js'
 import type { Setting } from './setting.js'
 import { worldOf } from './worldText.js'
 
@@ -36,7 +37,7 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
   const { shown, seconds, asked, coverage, threads } = parts
   const { protocol, options } = setting
   const { scenario } = options
-  const { listed, count, events, means, merged } = tally
+  const { listed, count, events, metrics, merged } = tally
   const kinds: (readonly [string, string])[] = [
     ...Object.entries<Property<never>>(protocol.properties).flatMap(([name, property]) =>
       isImplied(property) && !tally.violated.has(name) ? [] : [[name, property.kind] as const],
@@ -63,7 +64,10 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
     machines: machinesOf(protocol),
     ...{ count, asked, coverage },
     ...(tally.early > 0 && { endedEarly: tally.early }),
-    metrics: means.intervals(),
+    ...(metrics.availability && {
+      availabilityRule: options.available ? 'Unavailable: while `available` is false.' : availabilityRule,
+    }),
+    metrics,
     histograms: merged.all.map((histogram) => histogram.toJSON()),
     statistics: { events, seconds, eventsPerSecond: seconds > 0 ? Math.round(events / seconds) : 0, threads },
   }

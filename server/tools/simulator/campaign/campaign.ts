@@ -63,7 +63,7 @@ export class Campaign {
     this.#runs = runs
     this.#seed = seed
     this.#work = pure(() => new Work(protocol, options))
-    this.#tally = new Tally(soughtOf(this.#work.setting.protocol, options), toMillis(this.#work.setting.duration))
+    this.#tally = new Tally(soughtOf(this.#work.setting.protocol, options), this.#work.setting)
     this.#own = new LocalRunner(this.#work, () => this.#pause())
     this.#coverage = new Coverage(this.#work.coverage.declared, runs)
     this.#guidance = guided ? new Guidance(protocol, options) : undefined

@@ -2,10 +2,13 @@
 
 import type { Assumption } from '../../../common/wire/assumptions.js'
 import { getOrMake } from '../../../common/wire/collections.js'
-import { unitOfNumber } from '../../../common/wire/simulation/metrics.js'
+import { formsOf, metricOf, unitOfNumber } from '../../../common/wire/simulation/metrics.js'
 import type { Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { furthest, keyOfUse, type PlacedUse, type Reach } from '../../../engine/semantics/index.js'
+import { latenciesOf } from '../metrics/operations.js'
 import { Merged } from '../record/record.js'
+import { toMillis } from '../run/time.js'
+import type { Setting } from '../setting.js'
 import type { Result, Shrinking } from './work.js'
 
 /** Maximum number of runs that are listed. */
@@ -55,15 +58,19 @@ export class Tally {
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
 
-  /**
-   * @param goals names of the `reachable` properties whose times are measured @param duration of a run, in
-   * milliseconds
-   */
+  /** @param goals names of the `reachable` properties whose times are measured */
   constructor(
     goals: readonly string[],
-    readonly duration: number,
+    readonly setting: Setting,
   ) {
     this.merged = new Merged(goals)
+  }
+
+  /** Means over the runs, but latencies over all their operations: a mean of percentiles would hide rare outages. */
+  get metrics(): Record<string, Interval> {
+    const latency = this.merged.all.find(({ metric }) => metric === 'latency')
+    const all = Object.entries(this.means.intervals(latency && latenciesOf(latency).all))
+    return Object.fromEntries(all.filter(([name]) => latency || formsOf(metricOf(name).metric).of !== 'latency'))
   }
 
   add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach = {}, columns = [] }: Result): void {
@@ -75,10 +82,11 @@ export class Tally {
     this.events += summary.events
     if (summary.violations.length > 0) this.violating++
     if (this.listed.length < maxListed) this.listed.push(summary)
-    this.means.add(summary.metrics, measured)
+    // A run that has ended during the warm-up has counted nothing, which is not a count of 0.
+    this.means.add(summary.metrics, measured, summary.time >= toMillis(this.setting.warmUp))
     this.merged.add(histograms)
     this.merged.addRun(summary)
-    const isEarly = endedEarly(summary, this.duration)
+    const isEarly = endedEarly(summary, toMillis(this.setting.duration))
     if (isEarly) this.early++
     for (const property of summary.open ?? [])
       getOrMake(this.unjudged, property, () => ({ early: 0, whole: 0 }))[isEarly ? 'early' : 'whole']++
@@ -129,7 +137,7 @@ export class Means {
   readonly #all = new Map<string, Summed>()
 
   /** @param measured quantities, such as a latency, that a run may lack. Any other that it lacks counts as 0. */
-  add(run: { readonly [name: string]: number }, measured: readonly string[]): void {
+  add(run: { readonly [name: string]: number }, measured: readonly string[], hasCounts = true): void {
     for (const name of measured) this.#measured.add(name)
     for (const name of Object.keys(run)) {
       if (this.#all.has(name)) continue
@@ -137,9 +145,9 @@ export class Means {
       const [least, greatest] = count > 0 ? [0, 0] : [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
       this.#all.set(name, { count, mean: 0, spread: 0, least, greatest })
     }
-    this.#runs++
+    if (hasCounts) this.#runs++
     for (const [name, of] of this.#all) {
-      if (!(name in run) && this.#measured.has(name)) continue
+      if (!(name in run) && (!hasCounts || this.#measured.has(name))) continue
       of.count++
       const value = run[name] ?? 0
       const distance = value - of.mean
@@ -159,10 +167,14 @@ export class Means {
    * Means with their 95% confidence intervals. After one run, both ends equal the mean. Intervals are clamped at 0, and
    * for fractions at 1, unless a run exceeds that: user metrics can be negative, and a node that serves messages
    * concurrently can have a utilisation above 1.
+   *
+   * @param pooled estimates that replace means. The spread of the runs around them gives the interval (sectioning).
    */
-  intervals(): Record<string, Interval> {
+  intervals(pooled: Readonly<Record<string, number>> = {}): Record<string, Interval> {
     return Object.fromEntries(
-      [...this.#all].map(([name, { count, mean, spread, least, greatest }]) => {
+      [...this.#all].map(([name, { count, least, greatest, ...runs }]) => {
+        const mean = Object.hasOwn(pooled, name) ? pooled[name] : runs.mean
+        const spread = runs.spread + count * (mean - runs.mean) ** 2
         const half = count < 2 ? 0 : quantile(count - 1) * Math.sqrt(spread / (count - 1) / count)
         const low = least >= 0 ? Math.max(0, mean - half) : mean - half
         const high = unitOfNumber(name) === 'share' && greatest <= 1 ? Math.min(1, mean + half) : mean + half

@@ -167,7 +167,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     plan,
     summary,
     measured: numbers.measured,
-    warnings: skippedWarnings(model.nodes),
+    warnings: [...skippedWarnings(model.nodes), ...run.ledger.warnings],
     standIns: substitutionsOf(model).filter(isStandIn),
     reach: reachOf(model.nodes),
     columns: columnUsesOf(model.nodes),

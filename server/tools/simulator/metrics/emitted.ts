@@ -43,6 +43,7 @@ export class Emitted {
   }
 
   begin(now: number): void {
+    for (const count of [...this.#counted.values(), ...this.#observed.values()]) count.value = 0
     for (const gauge of this.#gauges.values()) gauge.forget(now)
   }
 

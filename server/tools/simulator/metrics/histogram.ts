@@ -144,7 +144,8 @@ export class HdrHistogram {
 
   /** Nearest-rank percentile for a `share` from 0 to 1, reported as the greatest value in its bucket. */
   percentile(share: number): number {
-    const rank = Math.max(1, Math.ceil(share * (this.count + this.never)))
+    // 99.9 / 100 is slightly more than 0.999, which must not raise the rank.
+    const rank = Math.max(1, Math.ceil(share * (this.count + this.never) - 1e-6))
     let cumulative = 0
     for (let bucket = 0; bucket < this.#content.counts.length; bucket++) {
       cumulative += this.#content.counts[bucket]

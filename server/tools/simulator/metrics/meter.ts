@@ -4,7 +4,6 @@ import { allMetrics, type Measured, type Metric, type NodeOfRole } from '../../.
 import { getOrMake } from '../../../common/wire/collections.js'
 import { hasSeries } from '../../../common/wire/simulation/metrics.js'
 import type { HeatOverTime } from '../../../common/wire/simulation/simulation.js'
-import type { Span } from '../../../common/wire/simulation/spans.js'
 import type { Flights } from '../run/flights.js'
 import { Counter, counters } from './counters.js'
 import { Emitted } from './emitted.js'
@@ -65,7 +64,7 @@ export class Meter {
   readonly #counters: typeof counters
   readonly links: LinkMeter | undefined
   readonly #heats: readonly Heat[]
-  readonly series = new SeriesSet()
+  readonly series: SeriesSet
   readonly #followed: readonly { readonly counter: number; readonly track: Track }[]
   readonly #inFlight: Track | undefined
   readonly #types: ReadonlyMap<string, number>
@@ -84,7 +83,8 @@ export class Meter {
     readonly clock: { readonly now: number },
     { nodes, services, counters: declared, warmUp, underWay, types, chosen = allMetrics, overTime }: Measurement,
   ) {
-    const series = this.series
+    const series = new SeriesSet(warmUp)
+    this.series = series
     this.warmUp = warmUp
     this.#types = types
     this.warm = warmUp === 0
@@ -97,8 +97,7 @@ export class Meter {
     const messages = new Messages(clock, underWay, this.counts, has('messages'), this.links)
     if (has('messages', 'bytes', 'links')) this.messages = messages
     if (has('messages')) this.deliveries = messages
-    const ids = nodes.map(({ id }) => id)
-    if (has('operations')) this.operations = new Operations(ids, series, warmUp)
+    if (has('operations')) this.operations = new Operations(clock, series, warmUp)
     if (has('emitted')) this.emitted = new Emitted(nodes, declared, series)
     if (has('queues')) this.queues = new Queues(nodes, services, series)
     if (has('states')) this.stays = new Stays(nodes, this.#roles, this.stateNames, overTime)
@@ -124,8 +123,8 @@ export class Meter {
   observed(observation: EventObject, node: number): void {
     const { now } = this.clock
     const { type } = observation
-    if (type === 'invoke' || type === 'respond') this.operations?.observe(observation, node, now, this.warm)
-    else if (type !== 'measure') this.emitted?.observed(type)
+    if (type === 'invoke' || type === 'respond') return
+    if (type !== 'measure') this.emitted?.observed(type)
     else this.emitted?.measured(observation as Measured, node, now, this.warm)
   }
 
@@ -144,7 +143,7 @@ export class Meter {
     this.queues?.begin(now)
     this.emitted?.begin(now)
     this.stays?.begin(now)
-    this.series.restart()
+    this.series.restart(now)
     this.links?.reset()
   }
 
@@ -184,18 +183,15 @@ export class Meter {
 
   /** Called at the end of the run. */
   end(now: number): void {
-    this.operations?.end(now)
+    this.operations?.end()
     this.stays?.end(now)
   }
 
-  get unavailable(): readonly Span[] {
-    return this.operations?.gaps ?? []
-  }
-
-  /** The final value of each metric. */
+  /** The final value of each metric; none if the run has ended during the warm-up. */
   numbers(now: number): Numbers {
     const time = Math.max(1, now - this.warmUp)
     const all = new Numbers()
+    if (!this.warm) return all
     for (const { counter, metric } of this.#counters) all.add(metric, this.counts[counter])
     if (this.messages?.counted) {
       const { sentByType, lostByType } = this.messages
@@ -217,7 +213,9 @@ export class Meter {
 
   /** Latencies of operations over time; if there are none, times that messages are in flight. */
   get heat(): HeatOverTime | undefined {
-    return this.#heats.map((each) => each.toJSON(this.series.times)).find(Boolean)
+    const { operations } = this
+    const heats = this.#heats.filter(({ of }) => of !== operations?.latency || operations.hasLatency)
+    return heats.map((each) => each.toJSON(this.series.times)).find(Boolean)
   }
 
   /** Histograms that have values. */

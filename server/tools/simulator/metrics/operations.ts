@@ -1,94 +1,115 @@
-/** Operations as clients see them: latencies, and periods without answers. */
-import type { EventObject } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { Span } from '../../../common/wire/simulation/spans.js'
-import { historyObservation } from '../../../engine/semantics/index.js'
+/** The figures of the ledger. A request or an operation counts if it ends after the warm-up, or never. */
+import { getOrMake, sumOf } from '../../../common/wire/collections.js'
 import { toMillis } from '../run/time.js'
 import { HdrHistogram } from './histogram.js'
-import { type Numbers, type SeriesSet, Track } from './series.js'
+import type { Operation } from './ledger.js'
+import { Outages } from './outages.js'
+import { Numbers, type SeriesSet, Track } from './series.js'
 
-/** Time without any answer after which the system counts as unavailable, if an operation is open. In microseconds. */
-const outageThresholdMicros = 1_000_000
+const requestOutcomes = ['taken', 'refused', 'without a receiver'] as const
+const outcomes = ['answered', 'failed', 'abandoned', 'pending'] as const
 
 export class Operations {
-  #answered = 0
+  readonly #requests = { taken: 0, refused: 0, 'without a receiver': 0 }
+  readonly #operations = { answered: 0, failed: 0, abandoned: 0, pending: 0 }
+  #queued = 0
+  #hasOperations = false
+  /** False if some answer could not be matched with its operation. */
+  hasLatency = true
   /** Number of answers since the last sample, and the sum of their latencies in milliseconds. */
   #recent = { count: 0, sum: 0 }
   readonly latency = new HdrHistogram('latency')
   /** Latencies by type of operation. They are reported only if there are several types. */
   readonly #byType = new Map<string, HdrHistogram>()
-  readonly gaps: Span[] = []
-  /** The open operation of each process that has one. */
-  readonly #open = new Map<string, { readonly type: string; readonly since: number }>()
-  /** Start of the current period in which an operation is open and nothing is answered. */
-  #silentSince = 0
+  readonly outages: Outages
   readonly #answers: Track
+  readonly #failures: Track
   readonly #latencies: Track
 
-  /** @param ids of the nodes @param warmUp length of the warm-up, in microseconds */
+  /** @param clock shows virtual time in microseconds @param warmUp its length, in microseconds */
   constructor(
-    readonly ids: readonly string[],
+    readonly clock: { readonly now: number },
     series: SeriesSet,
-    warmUp: number,
+    readonly warmUp: number,
   ) {
-    this.#answers = new Track(series, { metric: 'operations answered', from: warmUp })
+    this.outages = new Outages(toMillis(warmUp), this.latency)
+    this.#answers = new Track(series, { metric: 'operations answered' })
+    this.#failures = new Track(series, { metric: 'operations failed' })
     this.#latencies = new Track(series, { metric: 'latency of operations (mean)' })
   }
 
-  /** @param observation `invoke` or `respond` @param warm whether the warm-up is over */
-  observe(observation: EventObject, node: number, now: number, warm: boolean): void {
-    const event = historyObservation(observation, this.ids[node])!
-    if (event.type === 'invoke') {
-      if (this.#open.size === 0) this.#silentSince = now
-      this.#open.set(event.process, { type: typeOf(event.operation), since: now })
-      return
-    }
-    const asked = this.#open.get(event.process)
-    if (!asked) return
-    this.#open.delete(event.process)
-    this.#endSilence(now)
-    if (!warm) return
-    const latency = toMillis(now - asked.since)
-    this.#answered++
+  offered(): void {
+    this.#queued++
+  }
+
+  requestEnded(outcome: (typeof requestOutcomes)[number], arrival: number): void {
+    const { now } = this.clock
+    this.#queued--
+    if (now >= this.warmUp) this.#requests[outcome]++
+    if (outcome !== 'taken') this.outages.failed(toMillis(arrival), toMillis(now))
+    // Without operations, a request succeeds by being taken.
+    else if (!this.#hasOperations) this.outages.recovered(toMillis(now), toMillis(now))
+  }
+
+  invoked(operation: Operation): void {
+    this.#hasOperations = true
+    this.outages.invoked(operation)
+  }
+
+  ended(operation: Operation, outcome: (typeof outcomes)[number]): void {
+    const { type, arrival, givenUpAt } = operation
+    const end = outcome === 'abandoned' ? givenUpAt! : this.clock.now
+    if (outcome === 'answered') this.outages.answered(operation, toMillis(end))
+    else if (outcome !== 'pending') this.outages.failed(toMillis(arrival), toMillis(end))
+    if (end < this.warmUp) return
+    this.#operations[outcome]++
+    if (outcome !== 'answered') return
+    const latency = toMillis(end - arrival)
     this.#recent.count++
     this.#recent.sum += latency
-    getOrMake(this.#byType, asked.type, () => new HdrHistogram(['latency of <operation>', asked.type])).add(latency)
+    getOrMake(this.#byType, type, () => new HdrHistogram(['latency of <operation>', type])).add(latency)
     this.latency.add(latency)
   }
 
   sample(): void {
-    if (this.#answered === 0) return
+    const { answered, failed } = this.#operations
     const { count, sum } = this.#recent
-    this.#answers.sample(this.#answered)
-    this.#latencies.sample(count > 0 ? sum / count : null)
+    if (this.#hasOperations) this.#answers.sample(answered)
+    if (answered > 0) this.#latencies.sample(count > 0 ? sum / count : null)
+    if (failed > 0) this.#failures.sample(failed)
     this.#recent = { count: 0, sum: 0 }
   }
 
+  /** @param time length of the measured window, in microseconds */
   numbers(all: Numbers, time: number): void {
-    if (this.#answered === 0) return
-    all.add('operations answered', this.#answered)
-    all.add('operations per second', this.#answered / (time / 1e6))
-    all.add('latency mean', this.latency.mean)
-    for (const share of [50, 90, 99, 99.9, 99.99] as const)
-      all.add(`latency p${share}`, this.latency.percentile(share / 100))
+    const requests = { ...this.#requests, taken: this.#requests.taken + this.#queued, queued: this.#queued }
+    const offered = sumOf(requestOutcomes, (outcome) => requests[outcome])
+    if (offered > 0) all.add('requests offered', offered)
+    for (const part of [...requestOutcomes, 'queued'] as const)
+      if (requests[part] > 0) all.add(`requests ${part}`, requests[part])
+    if (!this.#hasOperations) return
+    const counts = this.#operations
+    const invoked = sumOf(outcomes, (outcome) => counts[outcome])
+    all.add('operations invoked', invoked)
+    for (const part of outcomes)
+      if (part === 'answered' || counts[part] > 0) all.add(`operations ${part}`, counts[part])
+    all.add('operations per second', counts.answered / (time / 1e6))
+    if (this.hasLatency && counts.answered > 0) latenciesOf(this.latency, all)
   }
 
   get histograms(): readonly HdrHistogram[] {
+    if (!this.hasLatency) return []
     return this.#byType.size > 1 ? [this.latency, ...this.#byType.values()] : [this.latency]
   }
 
-  end(now: number): void {
-    if (this.#open.size > 0) this.#endSilence(now)
-  }
-
-  #endSilence(now: number): void {
-    if (now - this.#silentSince > outageThresholdMicros)
-      this.gaps.push({ from: toMillis(this.#silentSince), to: toMillis(now) })
-    this.#silentSince = now
+  end(): void {
+    if (!this.hasLatency) this.#latencies.discard()
   }
 }
 
-function typeOf(operation: unknown): string {
-  if (typeof operation === 'object' && operation !== null && 'type' in operation) return String(operation.type)
-  return typeof operation === 'string' ? operation : 'operation'
+/** Adds the mean and the percentiles of latencies to `all`. */
+export function latenciesOf(latency: HdrHistogram, all = new Numbers()): Numbers {
+  all.add('latency mean', latency.mean)
+  for (const share of [50, 90, 99, 99.9, 99.99] as const) all.add(`latency p${share}`, latency.percentile(share / 100))
+  return all
 }

@@ -8,8 +8,6 @@ interface Followed {
   readonly metric: Filled<MetricWith<'rate' | 'gauge'>>
   /** Node that is measured; `undefined` if the series is not about a single node. */
   readonly node?: string | undefined
-  /** Time from which the metric is measured, in microseconds. Default: 0 */
-  readonly from?: number
 }
 
 export class SeriesSet {
@@ -21,6 +19,9 @@ export class SeriesSet {
   readonly begun: Track[] = []
   #last = 0
 
+  /** @param warmUp its length, in microseconds */
+  constructor(readonly warmUp: number) {}
+
   /** Starts a new sample. */
   at(now: number): void {
     this.seconds = (now - this.#last) / 1e6
@@ -29,7 +30,8 @@ export class SeriesSet {
   }
 
   /** Restarts all counts at 0. */
-  restart(): void {
+  restart(now: number): void {
+    this.#last = now
     for (const track of this.begun) track.restart()
   }
 
@@ -39,8 +41,8 @@ export class SeriesSet {
 }
 
 /**
- * A time series that begins with its first sample. Earlier values are 0 for a rate, but `null` for a gauge, and for the
- * time before the measurement.
+ * A time series that begins with its first sample. Earlier values are 0 for a rate, but `null` for a gauge. All values
+ * of the warm-up are `null`.
  */
 export class Track {
   readonly values: (number | null)[] = []
@@ -58,12 +60,18 @@ export class Track {
   /** @param value of a gauge: the current value; of a rate: the total count so far */
   sample(value: number | null): void {
     const { values, book } = this
+    const from = toMillis(book.warmUp)
     if (values.length === 0) {
       book.begun.push(this)
-      const from = toMillis(this.of.from ?? 0)
       for (const time of book.times.slice(0, -1)) values.push(this.#isRate && time > from ? 0 : null)
     }
-    values.push(this.#isRate ? this.#rate(value ?? 0) : value)
+    if (book.times.at(-1)! <= from) values.push(null)
+    else values.push(this.#isRate ? this.#rate(value ?? 0) : value)
+  }
+
+  /** Leaves the series out of the report. */
+  discard(): void {
+    if (this.values.length > 0) this.book.begun.splice(this.book.begun.indexOf(this), 1)
   }
 
   restart(): void {

@@ -1,9 +1,9 @@
 /** Turns a run into its summary and its full record. */
 
-import { sumOf } from '../../../common/wire/collections.js'
 import type { RecordedFault, RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { undecidedIn } from '../judging/judging.js'
 import { HdrHistogram } from '../metrics/histogram.js'
+import { lengthOf } from '../metrics/outages.js'
 import { bounded, Numbers } from '../metrics/series.js'
 import type { Run } from '../run/run.js'
 import { toMillis } from '../run/time.js'
@@ -36,12 +36,13 @@ export function summaryOf(run: Run, { all }: Numbers): RunSummary {
 }
 
 /** Adds the total time in which the system was unavailable, and the longest period. */
-function addUnavailability({ unavailable, meter, setting }: Run, all: Numbers): void {
-  if (setting.available === undefined && !meter?.chosen.has('operations')) return
-  const lengths = unavailable.map(({ from, to }) => to - from)
-  const total = sumOf(lengths, (length) => length)
-  all.add('unavailable', total)
-  all.add('longest unavailable', Math.max(0, ...lengths))
+function addUnavailability({ downtime, meter, setting, now }: Run, all: Numbers): void {
+  if (!downtime || !meter?.warm) return
+  const longest = downtime.spans.reduce((most, span) => Math.max(most, lengthOf(span)), 0)
+  all.add('unavailable', downtime.total)
+  all.add('longest unavailable', longest)
+  const isUsed = setting.available !== undefined || all.all['requests offered'] > 0 || all.all['operations invoked'] > 0
+  if (isUsed && now > setting.warmUp) all.add('availability', 1 - downtime.total / toMillis(now - setting.warmUp))
 }
 
 /** Full record of a run. */
@@ -58,7 +59,7 @@ export function recordOf(run: Run): RunRecord {
     ...(heat && { heat }),
     ...(meter?.links && { links: meter.links.toJSON() }),
     scenes: run.film?.scenes ?? [],
-    unavailable: run.unavailable,
+    unavailable: run.downtime?.spans ?? [],
     timeline: run.timeline as readonly RecordedFault[],
   }
 }
@@ -73,6 +74,8 @@ export class Merged {
   readonly #overRuns: readonly HdrHistogram[]
   readonly #arrivals: readonly HdrHistogram[]
   #runs = 0
+  /** False if a run has withheld its latencies, without which those of the others would be a biased sample. */
+  #hasLatency = true
 
   /** @param goals names of `reachable` properties. The time to each of them is reported, even if no run reached it */
   constructor(goals: readonly string[]) {
@@ -91,6 +94,7 @@ export class Merged {
   /** Adds the metrics that are reported as a distribution over the runs. */
   addRun({ metrics }: RunSummary): void {
     this.#runs++
+    if (metrics['operations answered'] > 0 && !('latency mean' in metrics)) this.#hasLatency = false
     for (const histogram of [...this.#overRuns, ...this.#arrivals]) {
       const value = metrics[histogram.name]
       if (value !== undefined) histogram.add(value)
@@ -98,7 +102,9 @@ export class Merged {
   }
 
   get all(): readonly HdrHistogram[] {
-    const all = [...this.#all.values()]
+    const all = [...this.#all.values()].filter(
+      ({ metric }) => this.#hasLatency || (metric !== 'latency' && metric[0] !== 'latency of <operation>'),
+    )
     if (this.#runs < 2) return all
     for (const arrival of this.#arrivals) arrival.never = this.#runs - arrival.count
     return [...all, ...this.#overRuns.filter(({ count }) => count > 0), ...this.#arrivals]

@@ -5,7 +5,6 @@
  */
 import type { EventObject } from 'xstate'
 import type { Fault, TimedFault } from '../../../../protocols/model/index.js'
-import type { Span } from '../../../common/wire/simulation/spans.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
 import { workDone } from '../../../common/wire/workDone.js'
 import type { FirstSteps } from '../../../engine/following/index.js'
@@ -17,7 +16,9 @@ import { Faults } from '../faults/faults.js'
 import { Timeline } from '../faults/timeline.js'
 import { isDecided, Judging, type Violation } from '../judging/judging.js'
 import { Counter } from '../metrics/counters.js'
+import { Ledger, type Ticket } from '../metrics/ledger.js'
 import type { Meter } from '../metrics/meter.js'
+import { type Downtime, downtimeOf } from '../metrics/outages.js'
 import { type Asked, EventLog, type Happening } from '../record/eventLog.js'
 import { type Film, filmOf } from '../record/film.js'
 import { type FineSampling, meterOf, Samples, type StateNames, stateNamesOf } from '../record/measuring.js'
@@ -29,7 +30,7 @@ import type { StepCache } from './memory.js'
 import { takePrefix } from './prefix.js'
 import { absentNodes, Presence } from './presence.js'
 import { drawnStart, type Start } from './start.js'
-import { toMicros } from './time.js'
+import { toMicros, toMillis } from './time.js'
 import { Traffic } from './traffic.js'
 import { Workloads } from './workloads.js'
 
@@ -62,6 +63,9 @@ export class Run {
   readonly state: Int32Array
   readonly log: EventLog
   readonly meter: Meter | undefined
+  readonly ledger: Ledger
+  /** When the system was not available to its users. Set at the end, if that is measured. */
+  downtime: Downtime | undefined
   readonly film: Film | undefined
   readonly traffic: Traffic
   readonly judging: Judging
@@ -121,6 +125,7 @@ export class Run {
     )
     this.timers.clocks.showIn(this)
     this.meter = detail && meterOf(this, detail === 'in full')
+    this.ledger = new Ledger(this, this.meter?.operations)
     this.film = detail && filmOf(this, detail === 'in full')
     this.#stateNames = stateNamesOf(this)
     this.#samples = new Samples(this, detail === 'in full', fine)
@@ -188,11 +193,6 @@ export class Run {
     return this.faults.timeline
   }
 
-  /** Periods in which the system was not available to its users. */
-  get unavailable(): readonly Span[] {
-    return this.setting.available === undefined ? (this.meter?.unavailable ?? []) : this.judging.gaps
-  }
-
   isUp(node: number): boolean {
     return this.memory.model.localStates.all[this.state[node]].up
   }
@@ -208,19 +208,19 @@ export class Run {
   }
 
   /** Sends a node an external event. See `OpenWorld.give` for the parameters and the result. */
-  give(node: number, event: EventObject, isAllowed?: () => boolean): boolean {
-    if (!this.isUp(node)) return this.#refused()
+  give(node: number, event: EventObject, isAllowed?: () => boolean, ticket?: Ticket): boolean {
+    if (!this.isUp(node)) return this.#refused(ticket)
     const input = this.memory.input(event)
-    if (this.isInPrefix || !this.traffic.stations[node].takesTime) return this.given(node, input)
-    this.traffic.give(node, input, isAllowed)
+    if (this.isInPrefix || !this.traffic.stations[node].takesTime) return this.given(node, input, ticket)
+    this.traffic.give(node, input, isAllowed, ticket)
     return true
   }
 
   /** Gives an input to a node's machine. @param input id in the step cache @returns whether the machine takes it */
-  given(node: number, input: number): boolean {
+  given(node: number, input: number, ticket?: Ticket, arrival = this.now): boolean {
     const found = this.memory.onInput(this.state[node], input)
     const step = found && this.choices.drawn(node, found)
-    if (!step || (step.silent && !step.handled)) return this.#refused()
+    if (!step || (step.silent && !step.handled)) return this.#refused(ticket)
     this.meter?.count(Counter.inputs)
     this.#inputsLeft.spend(node, this.memory.inputs[input])
     this.log.note(ActionKind.input, this.now, node, this.memory.inputHashes[input])
@@ -232,6 +232,7 @@ export class Run {
       event: this.memory.inputs[input],
       ...(asked && { asked }),
     })
+    this.ledger.taking(ticket, arrival)
     this.apply(node, step, ActionKind.input, node, input)
     return true
   }
@@ -248,10 +249,11 @@ export class Run {
     const { nodes, localStates } = this.memory.model
     while (nodes[node].breaksOff && !this.ended && !this.isInPrefix) {
       const { timers, nextHeld } = localStates.all[this.state[node]].timerList
-      if (nextHeld < 0) return
-      if (!(isHeldWrite(timers[nextHeld]) ? this.faults.survivesWrite(node) : this.faults.survivesSend(node))) return
+      if (nextHeld < 0) break
+      if (!(isHeldWrite(timers[nextHeld]) ? this.faults.survivesWrite(node) : this.faults.survivesSend(node))) break
       this.#fire(node, nextHeld)
     }
+    this.ledger.endStep(node)
   }
 
   #fire(node: number, timer: number): void {
@@ -270,6 +272,7 @@ export class Run {
   /** Removes the timers of a node, and puts the node into a state in which it is down. */
   takeDown(node: number, local: number): void {
     this.timers.clear(node)
+    this.ledger.crashed(node)
     this.#coverage?.crashed(this.memory, node, this.state[node], local)
     this.#moved(node, local)
   }
@@ -387,8 +390,13 @@ export class Run {
     }
     judging.endGap()
     this.film?.upTo(this.ended === 'cancelled' ? 'where it was stopped' : 'the end')
+    this.ledger.end()
     this.meter?.end(this.now)
     this.faults.end()
+    this.downtime =
+      setting.available === undefined
+        ? this.meter?.operations?.outages.end(toMillis(this.now), this.faults.bands)
+        : downtimeOf(judging.gaps, toMillis(setting.warmUp))
   }
 
   /** Could a heal, a restart, a Byzantine message or an input still change the state, although no event is left? */
@@ -404,7 +412,8 @@ export class Run {
     })
   }
 
-  #refused(): false {
+  #refused(ticket: Ticket | undefined): false {
+    this.ledger.refused(ticket)
     this.meter?.count(Counter.refused)
     return false
   }
@@ -414,6 +423,7 @@ export class Run {
     if (failure) this.judging.failures[node] = failure
     setting.watchers.causalities?.observed(node, observed, this.violate)
     if (memory.judge.judgesSteps) memory.views.put = [...memory.views.put, ...sent]
+    for (const event of observed) this.ledger.observed(event, node)
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])
     for (const event of observed) {
       this.meter?.observed(event, node)

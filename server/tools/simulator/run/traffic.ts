@@ -7,6 +7,7 @@ import { ActionKind, nowhere, type Step } from '../../../engine/semantics/index.
 import type { Choices } from '../chance/choices.js'
 import { type Sampler, samplerOf } from '../chance/sampling.js'
 import { Counter } from '../metrics/counters.js'
+import type { Ledger, Ticket } from '../metrics/ledger.js'
 import type { Meter } from '../metrics/meter.js'
 import type { EventLog } from '../record/eventLog.js'
 import type { Film, UnderWay } from '../record/film.js'
@@ -23,6 +24,7 @@ export interface ConnectedWorld extends SocketWorld {
   readonly choices: Choices
   readonly log: EventLog
   readonly meter: Meter | undefined
+  readonly ledger: Ledger
   readonly film: Film | undefined
   /** For each node: a callback for when the node emits the response to an operation. */
   readonly onAnswer: (((now: number) => void) | undefined)[]
@@ -31,7 +33,7 @@ export interface ConnectedWorld extends SocketWorld {
   isAbsent(node: number): boolean
   readonly presence: { obey(node: number, deliver: () => void): void }
   /** Gives an input to a node's machine. */
-  given(node: number, input: number): boolean
+  given(node: number, input: number, ticket?: Ticket, arrival?: number): boolean
   /** Virtual time at which a node's clock reaches its next whole millisecond. */
   nextReading(node: number): number
 }
@@ -65,6 +67,8 @@ export class Traffic {
   readonly #arrivedAt: number[] = []
   /** For each queued input, by its slot in `Flights`: a condition that must still hold when the machine receives it. */
   readonly #conditions: ((() => boolean) | undefined)[] = []
+  /** Likewise: its entry in the ledger, if it is a request. */
+  readonly #tickets: (Ticket | undefined)[] = []
   /** Draws the latency of messages that are sent before the network is stable. */
   readonly #early: Sampler
 
@@ -108,6 +112,7 @@ export class Traffic {
     const slot = flights.add(envelope, to, now)
     const { causalities } = this.run.setting.watchers
     causalities?.sent(slot, from)
+    this.run.ledger.sent(slot)
     meter?.messages?.sent(memory.typeOf[envelope], bytes, from, to)
     if (this.sockets?.carries(slot)) {
       this.#lanes!.add(slot, from * this.stations.length + to)
@@ -128,6 +133,7 @@ export class Traffic {
     if (again === lostOnTheWay) return
     const otherCopy = flights.add(envelope, to, now)
     causalities?.sent(otherCopy, from)
+    this.run.ledger.sent(otherCopy)
     flights.otherCopy[otherCopy] = slot
     flights.otherCopy[slot] = otherCopy
     meter?.count(Counter.duplicated)
@@ -143,6 +149,7 @@ export class Traffic {
     const slot = this.flights.add(notice, to, now)
     meter?.messages?.sent(memory.typeOf[notice], 0, from, to)
     this.run.setting.watchers.causalities?.sent(slot, from)
+    this.run.ledger.sent(slot)
     this.#lanes!.add(slot, from * this.stations.length + to)
     const latencies = this.sockets!.overlaps(slot) ? 1 + (maxLatenciesToLearn - 1) * this.#latency[from].unit() : 1
     this.#schedule(this.arrive, now + Math.round(latencies * (this.#plainArrival(from, to) - now)), slot)
@@ -189,9 +196,10 @@ export class Traffic {
   }
 
   /** Queues an input at a node that takes time to handle it. @param input id in the step cache */
-  give(node: number, input: number, isAllowed: (() => boolean) | undefined): void {
+  give(node: number, input: number, isAllowed: (() => boolean) | undefined, ticket: Ticket | undefined): void {
     const slot = this.flights.add(~input, node, this.run.now)
     this.#conditions[slot] = isAllowed
+    this.#tickets[slot] = ticket
     this.#queueUp(slot)
   }
 
@@ -209,10 +217,10 @@ export class Traffic {
     const envelope = flights.envelope[slot]
     if (envelope >= 0) {
       if (this.#isBlocked(slot)) this.#handled.add(slot)
-      this.#deliver(slot)
+      this.#deliver(slot, this.#arrivedAt[slot])
     } else {
       flights.remove(slot)
-      if (this.#conditions[slot]?.() ?? true) run.given(to, ~envelope)
+      if (this.#conditions[slot]?.() ?? true) run.given(to, ~envelope, this.#tickets[slot], this.#arrivedAt[slot])
     }
     // The node's new state decides which message it can handle next.
     if (takesPlace && this.#keeps) this.#serveNext(to)
@@ -252,7 +260,7 @@ export class Traffic {
   crashed(node: number): void {
     const station = this.stations[node]
     for (const slot of [...station.served, ...station.aside, ...station.waiting]) {
-      if (this.flights.envelope[slot] < 0) this.flights.remove(slot)
+      if (this.flights.envelope[slot] < 0) this.#dropInput(slot)
       else if (this.#crashLoses && !this.run.isAbsent(node)) {
         // The message arrives again when the node is down, so that its loss follows the crash, as in a check.
         this.flights.version[slot]++
@@ -328,12 +336,12 @@ export class Traffic {
       return
     }
     const type = this.#typeOf(slot)
+    this.#arrivedAt[slot] = run.now
     if (station.isBeside(type, flights.envelope[slot] < 0)) {
       station.aside.add(slot)
       this.#schedule(this.served, run.now + station.serviceTime(type, this.#service[to]), slot)
       return
     }
-    this.#arrivedAt[slot] = run.now
     if (station.served.size < station.concurrency && station.waiting.length === 0) this.#serve(slot, station)
     else if (station.waiting.length < station.capacity) station.waiting.push(slot)
     else {
@@ -344,6 +352,11 @@ export class Traffic {
     run.meter?.queues?.changed(to, station.waiting.length, station.served.size, run.now)
   }
 
+  #dropInput(slot: number): void {
+    this.flights.remove(slot)
+    this.run.ledger.refused(this.#tickets[slot])
+  }
+
   #turnAway(slot: number): void {
     const { flights, run } = this
     const to = flights.to[slot]
@@ -351,7 +364,7 @@ export class Traffic {
     run.meter?.count(Counter.turnedAway)
     run.meter?.queues?.turnedAway(to)
     if (envelope < 0) {
-      flights.remove(slot)
+      this.#dropInput(slot)
       run.onAnswer[to]?.(run.now)
       return
     }
@@ -420,7 +433,7 @@ export class Traffic {
     return Boolean(this.#lanes?.isBlocked(slot)) && !this.sockets?.mayOvertake(slot)
   }
 
-  #deliver(slot: number): void {
+  #deliver(slot: number, arrival = this.run.now): void {
     const { flights, run } = this
     const { memory, meter, log } = run
     const envelope = flights.envelope[slot]
@@ -449,6 +462,7 @@ export class Traffic {
     log.note(kind, run.now, to, memory.hashOf[envelope])
     this.#record(kind === ActionKind.deliver ? 'deliver' : 'duplicate', envelope, noticesAhead)
     if (memory.judge.judgesSteps && otherCopy === noCopy) memory.views.taken = [...memory.views.taken, envelope]
+    run.ledger.delivering(slot, arrival)
     run.apply(to, step, kind, envelope, 0)
   }
 

@@ -117,6 +117,7 @@ export class Workloads {
       // Always draw this number, so that later requests do not depend on which nodes are up.
       const chance = random.unit()
       if (up.length > 0) request(up[Math.floor(chance * up.length)])
+      else run.ledger.withoutReceiver(run.ledger.offer())
     }
     const times = arrivalTimes(workload.arrivals, toMicros(workload.from ?? 0), random)
     const next = () => {
@@ -178,7 +179,7 @@ export class Workloads {
       }
       if (run.requests && run.log.recorded) run.requests[place] = made as EventObject
       run.asked = run.log.recorded && { workload, key: request.key, chance: request.chance }
-      const isTaken = run.give(node, made as EventObject)
+      const isTaken = run.give(node, made as EventObject, undefined, run.ledger.offer())
       run.asked = undefined
       return isTaken
     }

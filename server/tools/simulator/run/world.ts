@@ -4,6 +4,7 @@
 import type { EventObject } from 'xstate'
 import type { Fault } from '../../../../protocols/model/index.js'
 import type { Random } from '../../../engine/search/index.js'
+import type { Ledger, Ticket } from '../metrics/ledger.js'
 import type { Setting } from '../setting.js'
 import type { Flights } from './flights.js'
 import type { StepCache } from './memory.js'
@@ -38,11 +39,13 @@ export interface FaultableWorld extends World {
 
 /** A run whose nodes accept external events. */
 export interface OpenWorld extends World {
+  readonly ledger: Ledger
   /**
    * Gives a node an event from outside.
    *
    * @param isAllowed condition that must still be true if the event reaches the machine later
+   * @param ticket the event's entry in the ledger, if it is a request
    * @returns whether the node takes the event, at once or into its queue
    */
-  give(node: number, event: EventObject, isAllowed?: () => boolean): boolean
+  give(node: number, event: EventObject, isAllowed?: () => boolean, ticket?: Ticket): boolean
 }
