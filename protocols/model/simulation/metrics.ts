@@ -13,8 +13,7 @@ import { type Args, type Expression, evaluated, type KitAction, madeBy, type Par
  * - `queues`: for nodes that need time to handle messages: length of the queue, waiting time, and share of the time
  *   that the node works (utilisation);
  * - `states`: time that nodes spend in each state;
- * - `operations`: latency of operations (the time from `invoke` to `respond`), and periods in which no operation was
- *   answered;
+ * - `operations`: outcomes of requests and operations, throughput, latency and availability;
  * - `emitted`: events that machines `emit`, and the values that they `measure`;
  * - `scenes`: parts of the run to play back, and the live view.
  */

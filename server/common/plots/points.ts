@@ -9,7 +9,7 @@ import { missing, PlotError, valueInRun } from './sources.js'
 const confidence = '95% confidence'
 
 /** One point of a sweep, one run, or one of several simulations. */
-export type Point = Pick<SweepPoint, 'label' | 'metrics' | 'violated' | 'runs' | 'histograms'>
+export type Point = Pick<SweepPoint, 'label' | 'metrics' | 'violated' | 'notJudged' | 'runs' | 'histograms'>
 
 /**
  * The data points of a report.
@@ -67,6 +67,7 @@ export function unitAt(points: readonly Point[], name: string): string {
 export function intervalOf(point: Point, name: string, all: readonly Point[]): Interval | undefined {
   const { metrics, violated, runs } = point
   if (name in metrics) return metrics[name]
+  if (point.notJudged?.includes(name)) return undefined
   if (all.some((each) => name in each.violated)) return shareOf(violated[name] ?? 0, runs)
   if (all.some((each) => name in each.metrics)) return undefined
   if (percentileUnit(all, name) !== undefined) return percentileAt(point, name)

@@ -12,7 +12,7 @@ export const availabilityRule =
 const stallNearFault = 3
 /** Elsewhere, it must be this many times as long as the median latency, and longer than `longMs`. */
 const stallElsewhere = 20
-/** Also how long an outage outlasts its last request, unless a fault goes on. */
+/** Also how long an outage outlasts its last failure, unless a fault goes on. */
 const longMs = 1000
 /** At least this many of the longest silences are kept. Of the others, only the failures count. */
 const maxSilences = 5000
@@ -96,6 +96,10 @@ export class Outages {
 
   /** Only the whole run tells which wait is usual, so stalls are found at its end. */
   end(now: number, bands: readonly FaultBand[]): Downtime {
+    // An open load that has ended says nothing about the time after it, but any other client is still waiting.
+    const first = this.#first
+    const isAwaited = first && first.givenUpAt === undefined && (!first.ticket || first.ticket.onEnd)
+    if (isAwaited || (first && this.latency.count === 0)) this.#arrivalBefore = this.#lastArrival = now
     this.recovered(now, now)
     const faults = bands.filter(({ fault }) => fault !== 'slow' && fault !== 'lie')
     const { count } = this.#lengths
@@ -109,7 +113,7 @@ export class Outages {
         length > elsewhere || (length > nearFault && faults.some(({ from, to }) => isNear(from) || isNear(to)))
       const outage = isStall ? silence : silence.failing
       if (!outage) return []
-      let until = silence.seen + longMs
+      let until = silence.seen + (silence.failing ? longMs : nearFault)
       if (until < outage.to) for (const { from, to } of faults) if (from <= until) until = Math.max(until, to)
       return { from: outage.from, to: Math.min(outage.to, until) }
     })
