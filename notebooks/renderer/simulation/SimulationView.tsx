@@ -21,6 +21,7 @@ import { useOwnId } from '../useOwnId.js'
 import { CausesTable } from './CausesTable.js'
 import { firstKeyOf, firstRunKey, propertyOf, tracesOf } from './causes.js'
 import { JudgementTable, judgementText } from './JudgementTable.js'
+import { KeyFigures } from './KeyFigures.js'
 import { simulationHeadline, toneOfJudged } from './simulationHeadline.js'
 
 export function SimulationView({ report }: { report: SimulationReport }) {
@@ -79,11 +80,13 @@ export function SimulationView({ report }: { report: SimulationReport }) {
           <Code text={lead.text} />
         </p>
       )}
+      {!traced && <KeyFigures report={report} />}
       <Violated report={report} traces={traces} {...shown} />
       <div id={traceId}>
         <OpenedTrace protocol={protocol} opened={opened} charted={charted} warnings={warnings} subjects={subjects} />
       </div>
       {!opened.trace && warnings}
+      {traced && <KeyFigures report={report} />}
       <div class="pn-results">
         <LazyPlots value={report} />
         {!opened.trace && (

@@ -17,12 +17,21 @@ export function SweepView({ report }: { report: SweepReport }) {
   const violated = judged.filter((property) => points.some((point) => point.violated[property] > 0))
   // The plot of the violations comes first, unless it is folded or there is nothing to compare.
   const isDrawn = !report.plotted && points.length > 1
+  const isAnyJudged = points.some(({ violated, notJudged = [] }) => Object.keys(violated).length > notJudged.length)
+  const open = [...new Set(points.flatMap(({ notJudged = [] }) => notJudged))].map((property) => {
+    const labels = points.filter(({ notJudged }) => notJudged?.includes(property)).map(({ label }) => label)
+    return `“${property}”${labels.length < points.length ? ` (${labels.join(', ')})` : ''}`
+  })
   const found = violated.length === 0 ? l10n.t('no violation') : !isDrawn && l10n.t('violated: {0}', listed(violated))
   return (
     <article class="pn-check pn-simulation">
       <Heading
         tone={undefined}
-        notes={[judged.length > 0 && found, l10n.t('{0} for each of {1}', l10n.count(runs, 'run'), values)]}
+        notes={[
+          isAnyJudged && found,
+          open.length > 0 && l10n.t('not judged: {0}', open.join(', ')),
+          l10n.t('{0} for each of {1}', l10n.count(runs, 'run'), values),
+        ]}
       >
         {l10n.t('{0} by {1}', name ?? protocol, parameter)}
       </Heading>

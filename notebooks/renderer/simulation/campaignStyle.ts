@@ -1,5 +1,9 @@
 /** Style sheet for reports of simulations. */
 export const campaignStyle = `
+.pn-key-figures { margin: 8px 0; }
+.pn-key-figures dl { display: flex; flex-wrap: wrap; gap: 6px 32px; margin: 0 0 6px; }
+.pn-key-figures dd { margin: 0; font-size: 16px; line-height: 22px; font-weight: 600; white-space: nowrap; }
+.pn .pn-key-figures :is(dt, small, p) { margin: 0; font-size: 12px; font-weight: 400; color: var(--pn-muted); }
 /* The buttons of the plots, which are loaded later, appear in one line with that of the details. */
 .pn-results { display: flex; flex-wrap: wrap; gap: 0 10px; align-items: center; }
 .pn-results > .pn-drawing { display: contents; }

@@ -1,5 +1,6 @@
 /** Measurements of a simulation as text: the most important numbers, or all of them. */
 import { amountText, rangeText } from '../plots/amounts.js'
+import { keyFigures, keyNotes } from '../plots/keyFigures.js'
 import { leastValues } from '../plots/points.js'
 import { formsOf, type Metric, metricOf, nameOf, titleOf, unitOfNumber } from '../wire/simulation/metrics.js'
 import type { Histogram, Interval, SimulationReport } from '../wire/simulation/simulation.js'
@@ -36,6 +37,26 @@ function rankOf(name: string): number {
   return formsOf(metric).own ? -1 : rank < 0 ? order.length : rank
 }
 
+/** The key figures, one in each line, and their notes. */
+export function keyLines(report: SimulationReport, { style, width }: Layout): string[] {
+  const figures = keyFigures(report)
+  const widest = Math.max(0, ...figures.map(({ label }) => columnsOf(label)))
+  return [
+    ...figures.map(({ label, value, margin = '' }) =>
+      `  ${toLeft(label, widest)}  ${style.bold(value)} ${margin}`.trimEnd(),
+    ),
+    ...keyNotes(report).flatMap((note) => wrap(note, width, '  ', '    ').map(style.dim)),
+  ]
+}
+
+/** True if {@link keyLines} states the metric. */
+function isKey(name: string, metrics: SimulationReport['metrics']): boolean {
+  const { metric } = metricOf(name)
+  if (metric === 'inputs refused') return metrics[name].mean === metrics['requests refused']?.mean
+  if (metric.startsWith('operations ')) return 'operations invoked' in metrics
+  return metric.startsWith('requests ') || metric === 'availability'
+}
+
 /** Metrics, then distributions. */
 export function measureLines(report: SimulationReport, { style, width, verbose }: Layout): string[][] {
   const { metrics, histograms } = report
@@ -47,7 +68,7 @@ export function measureLines(report: SimulationReport, { style, width, verbose }
     return !isDistributed && isInteresting(name, metrics[name], metrics)
   })
   if (verbose) return [metricLines(single, report, width), tableOf(distributions)]
-  const names = single.filter((name) => !isOfOneOfMany(name, metrics))
+  const names = single.filter((name) => !isOfOneOfMany(name, metrics) && !isKey(name, metrics))
   const ofRoles = distributions.filter(({ name }) => !isOfOneOfMany(name, metrics))
   const shownDistributions = byRank(ofRoles, ({ name }) => name).slice(0, mostDistributions)
   const shown = byRank(names, (name) => name).slice(0, mostShown - shownDistributions.length)

@@ -15,13 +15,13 @@ import { lengthText } from '../wire/trace/mergedTicks.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { columnsOf, tableLines, toLeft } from './columns.js'
 import { maxDrawnSteps } from './lanes.js'
-import { measureLines } from './measures.js'
+import { keyLines, measureLines } from './measures.js'
 import { warningLines } from './report.js'
 import { blocksText, indentAfter, type Layout, marks, plainLayout, type Style, wrap } from './style.js'
 import { traceText } from './trace.js'
 
 /**
- * Judgements of the properties, metrics, and traces of violations. The text does not end with a line break.
+ * Key figures, judgements, metrics, and traces of violations. The text does not end with a line break.
  *
  * @param isPlotted whether plots follow, which show the metrics
  */
@@ -31,6 +31,7 @@ export function simulationText(report: SimulationReport, layout: Layout = plainL
   const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
   const blocks = [
     [headline(report, style), ...dim(report.world.join(', '))],
+    keyLines(report, layout),
     judgementLines(report, layout),
     warningLines(report, layout),
     ...(isPlotted ? [] : measureLines(report, layout)),

@@ -16,7 +16,9 @@ const order: readonly (readonly Metric[])[] = [
   ['time to <property>'],
   ['operations per second'],
   ['latency p50', 'latency p99'],
-  ['unavailable', 'longest unavailable'],
+  ['operations failed', 'operations abandoned', 'requests refused', 'requests without a receiver'],
+  ['operations pending', 'requests queued'],
+  ['availability', 'unavailable', 'longest unavailable'],
   ['<measure> (mean)', '<gauge> of <node> (mean)'],
   ['time at a <role>', 'queue of a <role>'],
   ['busy at a <role>'],
@@ -35,11 +37,17 @@ export function sweepText(
   const runs = points[0]?.runs ?? 0
   const names = differing(points)
   const judged = new Set(points.flatMap((point) => Object.keys(point.violated)))
-  const violated = [...judged].filter((name) => points.some((point) => (point.violated[name] ?? 0) > 0))
+  const violated = [...judged].filter((name) =>
+    points.some((point) => point.violated[name] > 0 || point.notJudged?.includes(name)),
+  )
   const rows = [
     ...violated.map((name) => [
       `“${name}” violated`,
-      ...points.map((point) => `${number(point.violated[name] ?? 0)} of ${number(point.runs)}`),
+      ...points.map((point) =>
+        point.notJudged?.includes(name)
+          ? 'not judged'
+          : `${number(point.violated[name] ?? 0)} of ${number(point.runs)}`,
+      ),
     ]),
     ...names.slice(0, mostRows).map((name) => rowOf(name, points)),
   ]

@@ -11,6 +11,7 @@ const shown = [
   'notebooks/renderer',
   'server/common/debugger',
   'server/frontends/lsp',
+  'server/common/plots',
   'server/common/wire',
 ]
 

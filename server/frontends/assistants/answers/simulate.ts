@@ -1,5 +1,5 @@
 /** `simulate_protocol`: how well does a protocol work? */
-import { measureLines } from '../../../common/text/measures.js'
+import { keyLines, measureLines } from '../../../common/text/measures.js'
 import { plain } from '../../../common/text/style.js'
 import { foundText, simulatedText } from '../../../common/wire/simulation/simulatedText.js'
 import type { SimulatedProperty } from '../../../common/wire/simulation/simulation.js'
@@ -11,6 +11,8 @@ import { type Chosen, type Notebook, notebookFor, Refusal, withCell } from '../n
 import { meantProtocol, namedProtocols, withoutOtherRuns } from '../protocols.js'
 import type { ToolInputs } from '../tools.js'
 
+const unwrapped = { style: plain, width: Number.POSITIVE_INFINITY }
+
 export async function simulateProtocol(input: ToolInputs['simulate_protocol'], call: Call): Promise<object> {
   const given = notebookFor(input, call.workspace)
   const { notebook, asked } = withoutOtherRuns(simulating(given, input, call.options.parts))
@@ -21,7 +23,7 @@ export async function simulateProtocol(input: ToolInputs['simulate_protocol'], c
     ...(stopped && { stopped }),
     ...(errors && { errors }),
     simulations: result.simulations.map((report) => {
-      const { protocol, line, scenario, world } = report
+      const { protocol, line, scenario, world, warnings } = report
       const properties = Object.entries<SimulatedProperty>(report.properties)
       const violated = properties.flatMap(([property, { judgement, text, causes }]) => {
         const trace = causes[0]?.trace
@@ -39,7 +41,8 @@ export async function simulateProtocol(input: ToolInputs['simulate_protocol'], c
         ...(good.length > 0 && { notViolated: good }),
         ...(others.length > 0 && { others }),
         world: world.join(', '),
-        measures: measureLines(report, { style: plain, width: Number.POSITIVE_INFINITY })
+        ...(warnings && { warnings }),
+        measures: [keyLines(report, unwrapped), ...measureLines(report, unwrapped)]
           .flat()
           .map((line) => line.trim().replace(/ {2,}/g, '  ')),
       }

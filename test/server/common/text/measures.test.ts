@@ -32,7 +32,7 @@ const calls = (timeline: readonly { at: number; fault: 'crash'; node: string }[]
 
 const layout = { style: plain, width: 110 }
 /** The part between the verdicts and the final remarks. */
-const numbersIn = (text: string) => text.split('\n\n').slice(2, -1).join('\n')
+const numbersIn = (text: string) => text.split('\n\n').slice(3, -1).join('\n')
 
 test('ten numbers with their units, the nodes of a role together; all where they are asked for', async () => {
   const report = await calls()
