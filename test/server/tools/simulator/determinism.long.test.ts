@@ -104,7 +104,7 @@ test('each metric can be had alone, and none of them changes what happens', asyn
     ['events', /^(timers fired|inputs|inputs refused|crashes)$/],
     ['queues', /^(queue|busy|utilisation|time|turned away)( in queue of| of| at) (a server|server\d)$/],
     ['states', /^share of servers in /],
-    ['operations', /unavailable$/],
+    ['operations', /unavailable$|^availability$|^requests /],
   ]
   for (const metric of allMetrics) {
     const { run, histograms } = await simulate(raft, { ...options, metrics: [metric] })
