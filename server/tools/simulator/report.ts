@@ -17,6 +17,7 @@ import { isImplied } from '../../engine/properties/index.js'
 import { machinesOf } from '../../engine/traces/index.js'
 import type { Causes } from './campaign/causes.js'
 import type { Hits, Tally } from './campaign/tally.js'
+import { limitOf } from './judging/deadlines.js'
 import { availabilityRule } from './metrics/outages.js'
 import type { Setting } from './setting.js'
 import { worldOf } from './worldText.js'
@@ -47,7 +48,8 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
   const properties = Object.fromEntries(
     kinds.map(([name, kind]) => [name, propertyOf(setting, tally, parts, name, kind)]),
   )
-  const warnings = [...[...tally.warnings].sort(), ...ignoredBySimulation(options)]
+  const world = worldOf(setting, tally)
+  const warnings = [...world.warnings, ...[...tally.warnings].sort(), ...ignoredBySimulation(options)]
   return {
     type: 'simulation',
     version: 1,
@@ -55,7 +57,7 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
     ...(scenario && tellsOf(scenario.options, options) && { scenario: scenario.name }),
     seed: listed[0].seed,
     duration: setting.duration / 1000,
-    world: [...worldOf(setting), ...assuming([...tally.standIns.values()]).assumptions.toSorted()],
+    world: [...world.phrases, ...assuming([...tally.standIns.values()]).assumptions.toSorted()],
     ...(warnings.length > 0 && { warnings }),
     asExpected: Object.values(properties).every(({ asExpected }) => asExpected),
     properties,
@@ -84,7 +86,9 @@ function propertyOf(
   const hits = (traitsOf(kind).isGoal ? tally.reached : tally.violated).get(name)
   const unjudged = tally.unjudged.get(name) ?? { early: 0, whole: 0 }
   const judged = tally.count - unjudged.early - unjudged.whole
-  const judgement = judgementOf(kind, hits, judged > 0 && unjudged.whole === 0)
+  // Among many runs, some end just after an obligation has begun. The verdict is about the others.
+  const fits = (deadlineOf(setting, name) ?? Number.POSITIVE_INFINITY) <= setting.duration / 1000
+  const judgement = judgementOf(kind, hits, judged > 0 && (unjudged.whole === 0 || fits))
   const expected = (expect as Record<string, Judgement | undefined> | undefined)?.[name]
   const at = hits && momentOf(hits.first, name)
   const { said, ...compared } = causes.get(name) ?? { causes: [], compared: 0 }
@@ -136,8 +140,17 @@ function hitText({ first, count }: Hits, name: string, kind: string, all: number
   return all === 1 ? text : `${text} In ${number(count)} of ${plural(all, 'run')}.`
 }
 
+const deadlineOf = ({ options }: Setting, name: string): number | undefined =>
+  options.deadlines?.[name]?.time ?? limitOf(options.liveness, name)
+
 /** Text for a property that no run has violated or reached. */
-function textOf(setting: Setting, { count, unjudged, early }: Tally, name: string, kind: string, judgement: Judgement) {
+function textOf(
+  setting: Setting,
+  { count, unjudged, early, effects }: Tally,
+  name: string,
+  kind: string,
+  judgement: Judgement,
+) {
   const runs = count === 1 ? 'this run' : plural(count, 'run')
   if (traitsOf(kind).isGoal) return `Not reached in ${runs}. Only a check can show that it is never reached.`
   if (traitsOf(kind).demand === 'possible')
@@ -145,8 +158,14 @@ function textOf(setting: Setting, { count, unjudged, early }: Tally, name: strin
   const comesAbout = traitsOf(kind).demand === 'once'
   const { whole = 0, early: short = 0 } = unjudged.get(name) ?? {}
   if (judgement === 'not violated') {
-    const judged = count === 1 ? 'this run' : short > 0 ? plural(count - short, 'whole run') : runs
-    return `${comesAbout ? 'It became true' : 'No violation'} in ${judged}. Other runs may differ.`
+    const judged =
+      count === 1 ? 'this run' : short > 0 ? plural(count - short - whole, 'whole run') : plural(count - whole, 'run')
+    const open = effects.of(`open deadline ${name}`).runs
+    const rest =
+      open > 0
+        ? ` A deadline that was open at the end${count > 1 ? ` of ${plural(open, 'run')}` : ''} is not judged.`
+        : ''
+    return `${comesAbout ? 'It became true' : 'No violation'} in ${judged}. Other runs may differ.${rest}`
   }
   if (whole === 0) {
     return early === 1 && count === 1
@@ -156,5 +175,10 @@ function textOf(setting: Setting, { count, unjudged, early }: Tally, name: strin
   const duration = timeSpan(setting.duration / 1000)
   const came = comesAbout && count > whole + short ? ` It became true in ${count - whole - short} of ${runs}.` : ''
   const ends = count === 1 ? `this run ends after ${duration}` : `runs end after ${duration}`
-  return `Not judged: "${kind}" has no deadline, and ${ends}.${came} Set a deadline: liveness: seconds(10).`
+  const deadline = deadlineOf(setting, name)
+  if (deadline !== undefined)
+    return `Not judged: ${ends}, while a deadline of ${timeSpan(deadline)} is still open.${came} Use a shorter deadline or a longer duration.`
+  const advised = Math.min(10_000, setting.duration / 1000 / 2)
+  const code = advised >= 1000 ? `seconds(${Math.floor(advised / 1000)})` : advised
+  return `Not judged: "${kind}" has no deadline, and ${ends}.${came} Set a deadline: liveness: ${code}.`
 }

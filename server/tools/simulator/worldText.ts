@@ -6,14 +6,17 @@ import { groupBy } from '../../common/wire/collections.js'
 import { listed, number, percent, plural, rounded } from '../../common/wire/text/amounts.js'
 import { countOfRole } from '../../common/wire/text/names.js'
 import { actorAssumptions } from '../../engine/checker/index.js'
+import { Account } from './account.js'
+import type { Tally } from './campaign/tally.js'
 import type { Setting } from './setting.js'
 
 /** Describes the simulated environment, with one phrase for each aspect: nodes, network, load and faults. */
-export function worldOf(setting: Setting): string[] {
+export function worldOf(setting: Setting, tally: Tally): { phrases: string[]; warnings: string[] } {
+  const account = new Account(setting, tally)
   const { protocol, options } = setting
   const { network = {}, places = {}, chaos, nodes = {}, delays = {}, workload } = options
   const roles = Object.entries(protocol.nodes).map(([role, { count = 1 }]) => countOfRole(count, role))
-  return [
+  const phrases = [
     roles.join(', '),
     ...setting.firstSteps.slice(0, 1).map(({ steps }) => assumptionText({ kind: 'from', steps: steps.length })),
     ...(protocol.membership?.absent?.length ? [`${listed(protocol.membership.absent)} absent at first`] : []),
@@ -31,12 +34,20 @@ export function worldOf(setting: Setting): string[] {
     }),
     ...delayTexts(delays),
     ...actorAssumptions(protocol).map(assumptionText),
-    ...(workload === undefined ? [] : [workload].flat().map((each) => workloadText(each as Workload))),
-    ...timelineTexts(setting.entries),
-    ...(setting.recorded.length ? [`a recorded timeline of ${plural(setting.recorded.length, 'fault')}`] : []),
-    ...(chaos ? chaosTexts(chaos) : []),
+    ...([workload ?? []].flat() as Workload[]).flatMap((each, index) =>
+      account.told(`workload ${index}`, workloadText(account.asRun(each))),
+    ),
+    ...timelineTexts(setting.entries, account),
+    ...account.recorded(),
+    ...Object.entries(chaos ?? {}).flatMap(([kind, value]) =>
+      chaosTexts({ [kind]: value }).flatMap((text) =>
+        typeof value === 'number' ? text : account.told(`chaos ${kind}`, text + periodText(chaos ?? {})),
+      ),
+    ),
     ...(options.guided ? ['faults mutated from runs that reached new coverage'] : []),
+    ...account.leftOut(),
   ]
+  return { phrases, warnings: account.warnings }
 }
 
 /** Named delays: `timeout 500 ms, pause1 and pause2 0 ms`. */
@@ -78,9 +89,11 @@ const continuing: ReadonlySet<Entry['command']['kind']> = new Set(['partition', 
 const mostListedInputs = 3
 
 /** The entries of a timeline. Many inputs of one type share a phrase: `propose is given 30 times from 1 s to 4 s`. */
-function timelineTexts(entries: readonly Entry[]): string[] {
-  const inputs = entries.map(({ command, moment }) =>
-    command.kind === 'input' && moment.kind === 'at' ? { type: command.event.type, time: moment.time } : undefined,
+function timelineTexts(entries: readonly Entry[], account: Account): string[] {
+  const inputs = entries.map(({ command, moment }, index) =>
+    account.hasHappened(`entry ${index}`) && command.kind === 'input' && moment.kind === 'at'
+      ? { type: command.event.type, time: moment.time }
+      : undefined,
   )
   const byType = groupBy(
     inputs.filter((input) => input !== undefined),
@@ -89,7 +102,8 @@ function timelineTexts(entries: readonly Entry[]): string[] {
   return entries.flatMap((entry, index) => {
     const input = inputs[index]
     const alike = (input && byType.get(input.type)) ?? []
-    if (alike.length <= mostListedInputs) return entryText(entry)
+    const text = entryText(account.asDone(entry))
+    if (alike.length <= mostListedInputs) return account.told(`entry ${index}`, text)
     if (input !== alike[0]) return []
     const times = alike.map(({ time }) => time).sort((a, b) => a - b)
     const [first, last] = [timeText(times[0]), timeText(times[times.length - 1])]
@@ -106,7 +120,7 @@ function entryText({ moment, command, lasts }: Entry): string {
     return `${what} ${from} ${moment.time === 0 ? 'the start' : timeText(moment.time)}${long}`
   }
   return moment.kind === 'every'
-    ? `${what} every ${timeText(moment.period)}${long}`
+    ? `${what} every ${timeText(moment.period)}${long}${periodText(moment)}`
     : `${what}${long} when a condition becomes true`
 }
 
@@ -154,7 +168,7 @@ const whoText = (who: unknown): string => {
 /** Random faults: `a crash every 50 ms on average (exponential)`. */
 export const chaosTexts = (chaos: Chaos): string[] =>
   Object.entries(chaos).flatMap(([fault, value]) => {
-    if (fault === 'from' || fault === 'until' || fault === 'syncLoss') return []
+    if (value === undefined || fault === 'from' || fault === 'until' || fault === 'syncLoss') return []
     if (typeof value === 'number') return probability(value, chaosWords[fault] ?? fault)
     return [`${chaosWords[fault] ?? fault} every ${timeText((value as { every: Distribution }).every)}`]
   })
@@ -180,10 +194,13 @@ function workloadText(workload: Workload): string {
       workload.clients === undefined
         ? `each ${to} asks`
         : `${countOfRole(workload.clients, to)} ${workload.clients === 1 ? 'asks' : 'ask'}`
-    return `${who} again ${workload.think === undefined ? 'at once' : timeText(workload.think)} after the answer`
+    return `${who} again ${workload.think === undefined ? 'at once' : timeText(workload.think)} after the answer${periodText(workload)}`
   }
-  return `${arrivalsText(workload.arrivals)} to ${to}`
+  return `${arrivalsText(workload.arrivals)} to ${to}${periodText(workload)}`
 }
+
+const periodText = ({ from, until = Number.POSITIVE_INFINITY }: Pick<Workload, 'from' | 'until'>): string =>
+  (from ? ` from ${timeText(from)}` : '') + (Number.isFinite(until) ? ` until ${timeText(until)}` : '')
 
 function arrivalsText(arrivals: Arrivals): string {
   switch (arrivals.kind) {

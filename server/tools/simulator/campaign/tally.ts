@@ -6,6 +6,7 @@ import { formsOf, metricOf, unitOfNumber } from '../../../common/wire/simulation
 import type { Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { furthest, keyOfUse, type PlacedUse, type Reach } from '../../../engine/semantics/index.js'
 import { latenciesOf } from '../metrics/operations.js'
+import { Effects } from '../record/effects.js'
 import { Merged } from '../record/record.js'
 import { toMillis } from '../run/time.js'
 import type { Setting } from '../setting.js'
@@ -26,7 +27,7 @@ export interface Hits {
 }
 
 /**
- * Number of runs that left a property undecided: those that ended early, and complete ones in which it had no deadline.
+ * Number of runs that left a property undecided: those that ended early, and complete ones in which no deadline decided it.
  */
 export interface Unjudged {
   early: number
@@ -50,6 +51,7 @@ export class Tally {
   readonly violated = new Map<string, Hits>()
   readonly reached = new Map<string, Hits>()
   readonly unjudged = new Map<string, Unjudged>()
+  readonly effects = new Effects()
   readonly warnings = new Set<string>()
   /** By their JSON. */
   readonly standIns = new Map<string, Assumption>()
@@ -73,7 +75,18 @@ export class Tally {
     return Object.fromEntries(all.filter(([name]) => latency || formsOf(metricOf(name).metric).of !== 'latency'))
   }
 
-  add({ plan, summary, measured, histograms, warnings = [], standIns = [], reach = {}, columns = [] }: Result): void {
+  add({
+    plan,
+    summary,
+    measured,
+    histograms,
+    warnings = [],
+    standIns = [],
+    reach = {},
+    columns = [],
+    effects = [],
+  }: Result): void {
+    this.effects.addRun(effects)
     for (const use of columns) getOrMake(this.columns, keyOfUse(use), () => use)
     this.reach = furthest(this.reach, reach)
     for (const each of standIns) this.standIns.set(JSON.stringify(each), each)

@@ -1,4 +1,5 @@
 /** The work of one thread in a campaign: executes runs and shrinks violations. Both are generators that yield often. */
+
 import type { EventObject } from 'xstate'
 import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
 import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
@@ -7,6 +8,7 @@ import { substitutionsOf } from '../../../engine/confinement/index.js'
 import { columnUsesOf, type PlacedUse, type Reach, reachOf, skippedWarnings } from '../../../engine/semantics/index.js'
 import type { HdrHistogram } from '../metrics/histogram.js'
 import { closeUpOf, traceOfRun } from '../record/closeUp.js'
+import type { Effect, Subject } from '../record/effects.js'
 import { numbersOf, recordOf, summaryOf } from '../record/record.js'
 import { Run } from '../run/run.js'
 import { type Options, Setting } from '../setting.js'
@@ -32,6 +34,7 @@ export interface Result {
   readonly histograms: readonly HdrHistogram[]
   /** Coverage (states, transitions, ...) that no earlier run of the same thread has reached. */
   readonly fresh: Fresh
+  readonly effects?: readonly (readonly [Subject, Effect])[]
   /** Warnings about the actions that this run, or an earlier run of the same thread, has skipped. */
   readonly warnings?: readonly string[]
   /** Likewise for what has stood in for the application around the machines. */
@@ -168,6 +171,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     summary,
     measured: numbers.measured,
     warnings: [...skippedWarnings(model.nodes), ...run.ledger.warnings],
+    effects: [...run.effects.all],
     standIns: substitutionsOf(model).filter(isStandIn),
     reach: reachOf(model.nodes),
     columns: columnUsesOf(model.nodes),

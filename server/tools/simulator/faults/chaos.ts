@@ -6,6 +6,7 @@ import { mayHit, type Node } from '../../../engine/semantics/index.js'
 import { samplerOf } from '../chance/sampling.js'
 import { toMicros } from '../run/time.js'
 import type { FaultableWorld } from '../run/world.js'
+import type { Overlaps } from './overlaps.js'
 
 /** Nodes that may crash at random. */
 const mayCrash = ({ crash }: Chaos, all: readonly Node[]): number[] =>
@@ -29,6 +30,7 @@ export class ChaosSource {
   constructor(
     readonly run: FaultableWorld,
     readonly chaos: Chaos,
+    readonly overlaps: Overlaps,
   ) {
     this.#nodes = run.memory.model.nodes
   }
@@ -101,7 +103,7 @@ export class ChaosSource {
     const { id } = this.#nodes[node]
     const struck = (): void => {
       this.#overdue = undefined
-      if (lasts !== undefined) run.later(run.now + toMicros(lasts), () => run.inflict({ fault: 'restart', node: id }))
+      this.#hold({ fault: 'crash', node: id }, { fault: 'restart', node: id }, lasts)
     }
     const crash = (afterSends?: number): void => {
       if (!run.isUp(node)) return
@@ -155,9 +157,14 @@ export class ChaosSource {
   }
 
   #during(fault: Fault, end: Fault, lasts: number): void {
-    const { run } = this
-    run.inflict(fault)
-    run.later(run.now + toMicros(lasts), () => run.inflict(end))
+    this.run.inflict(fault)
+    this.#hold(fault, end, lasts)
+  }
+
+  #hold(fault: Fault, end: Fault, lasts: number | undefined): void {
+    const { run, overlaps } = this
+    overlaps.begin(fault, true)
+    if (lasts !== undefined) run.later(run.now + toMicros(lasts), () => overlaps.end(fault, end))
   }
 
   /** Repeats a fault at random intervals. Each kind of fault has its own random numbers. */
@@ -170,7 +177,9 @@ export class ChaosSource {
       const time = from + Math.max(1, toMicros(pause(random)))
       if (time > until || time > run.setting.duration) return
       run.later(time, () => {
+        const before = run.timeline.length
         act(random)
+        run.effects.note(`chaos ${kind}`, run.timeline.length > before)
         next(time)
       })
     }

@@ -43,7 +43,8 @@ export class Faults {
   }
 
   /** Applies a fault; see `FaultableWorld`. @throws OptionError if a node does not exist */
-  inflict(fault: Fault, struck?: () => void): void {
+  inflict(fault: Fault, struck?: () => void): boolean {
+    const before = this.timeline.length
     switch (fault.fault) {
       case 'crash':
         this.#crash(fault, struck)
@@ -60,14 +61,16 @@ export class Faults {
         break
       case 'poison':
         this.#poison(fault)
-        break
+        return fault.links.length > 0
       case 'mend':
       case 'cure':
         this.#mend(fault, [fault.id])
         break
-      case 'heal':
-        this.#mend(fault, this.run.traffic.links.ids)
-        break
+      case 'heal': {
+        const { ids } = this.run.traffic.links
+        this.#mend(fault, ids)
+        return ids.length > 0
+      }
       case 'slow':
         this.#slow(fault)
         break
@@ -76,13 +79,13 @@ export class Faults {
         break
       case 'input':
         this.#note(fault)
-        this.run.give(this.#number(fault.node), fault.event)
-        break
+        return this.run.give(this.#number(fault.node), fault.event)
       case 'lie':
         this.#addBand('lie', `${fault.node} lies to ${fault.to}`, [fault.node, fault.to])
         this.#note(fault)
         this.run.lie(this.#number(fault.node), this.#number(fault.to), fault.message)
     }
+    return this.timeline.length > before
   }
 
   /** Called before a node sends a message. @returns false if the node has crashed instead */

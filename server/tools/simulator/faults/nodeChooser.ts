@@ -7,6 +7,7 @@ import { stateNodes } from '../../../engine/confinement/index.js'
 import type { Random } from '../../../engine/search/index.js'
 import { OptionError } from '../optionError.js'
 import type { VisibleWorld } from '../run/world.js'
+import type { Setting } from '../setting.js'
 
 /** A node selector of a timeline, without its type parameters. */
 type Named = Who<string, never>
@@ -60,6 +61,16 @@ export class NodeChooser {
       .map(({ id }) => id)
     return this.#nodes.flatMap(({ id }, number) => (ids.includes(id) ? [number] : []))
   }
+}
+
+/** Could a selector ever name a node of this role? */
+export function mayName({ names, memory }: Setting, who: unknown, role: string): boolean {
+  if (typeof who !== 'string') return true
+  const isState = !names.some((own) => own.includes(who))
+  return memory.model.nodes.some(
+    (node, number) =>
+      node.role === role && (isState ? hasState(node.stepper.machine, who) : names[number].includes(who)),
+  )
 }
 
 /** Is a state of this name active? */

@@ -1,4 +1,5 @@
 /** Schedules the faults of a scenario: scripted, recorded and random ones. */
+
 import type { Command, Entry, Fault, Link } from '../../../../protocols/model/index.js'
 import { appendTo } from '../../../common/wire/collections.js'
 import { samplerOf } from '../chance/sampling.js'
@@ -7,6 +8,7 @@ import { toMicros } from '../run/time.js'
 import type { FaultableWorld, OpenWorld, VisibleWorld } from '../run/world.js'
 import { ChaosSource } from './chaos.js'
 import { NodeChooser } from './nodeChooser.js'
+import { Overlaps } from './overlaps.js'
 
 /** The part of `Run` that a timeline uses. */
 interface ScriptedWorld extends FaultableWorld, OpenWorld, VisibleWorld {
@@ -15,28 +17,31 @@ interface ScriptedWorld extends FaultableWorld, OpenWorld, VisibleWorld {
 
 export class Timeline {
   readonly #chooser: NodeChooser
+  readonly #overlaps: Overlaps
   #cuts = 0
 
   constructor(readonly run: ScriptedWorld) {
     this.#chooser = new NodeChooser(run, run.random('timeline'))
+    this.#overlaps = new Overlaps(run)
   }
 
   start(): void {
     const { run } = this
     const { setting } = run
-    for (const { at, ...fault } of setting.recorded) {
+    for (const [index, { at, ...fault }] of setting.recorded.entries()) {
+      const act = () => run.effects.note(`recorded ${index}`, this.#inflict(fault))
       // Such a crash may interrupt a node's first step, which ends before any event.
-      if (at === 0 && fault.fault === 'crash' && fault.afterSends !== undefined) run.inflict(fault)
-      else run.later(toMicros(at), () => run.inflict(fault))
+      if (at === 0 && fault.fault === 'crash' && fault.afterSends !== undefined) act()
+      else run.later(toMicros(at), act)
     }
-    for (const entry of setting.entries) this.#await(entry)
-    if (setting.options.chaos) new ChaosSource(run, setting.options.chaos).start()
+    for (const [index, entry] of setting.entries.entries()) this.#await(entry, index)
+    if (setting.options.chaos) new ChaosSource(run, setting.options.chaos, this.#overlaps).start()
   }
 
-  #await(entry: Entry): void {
+  #await(entry: Entry, index: number): void {
     const { run } = this
     const { moment } = entry
-    const act = () => this.#do(entry)
+    const act = () => run.effects.note(`entry ${index}`, this.#do(entry))
     switch (moment.kind) {
       case 'at':
         run.later(toMicros(moment.time), act)
@@ -71,18 +76,23 @@ export class Timeline {
     }
   }
 
-  #do({ command, lasts }: Entry): void {
+  /** @returns whether the entry had an effect */
+  #do({ command, lasts }: Entry): boolean {
     const { run } = this
-    const ends: Fault[] = []
-    for (const [fault, end] of this.#faults(command)) {
-      run.inflict(fault)
-      if (end) ends.push(end)
+    const faults = this.#faults(command)
+    const inForce = faults.filter(([fault]) => this.#inflict(fault))
+    if (lasts !== undefined && faults.some(([, repair]) => repair)) {
+      run.later(run.now + toMicros(samplerOf(lasts)(this.#chooser.random)), () => {
+        for (const [fault, repair] of faults) if (repair) this.#overlaps.end(fault, repair)
+      })
     }
-    if (lasts === undefined || ends.length === 0) return
-    const time = run.now + toMicros(samplerOf(lasts)(this.#chooser.random))
-    run.later(time, () => {
-      for (const end of ends) run.inflict(end)
-    })
+    return inForce.length > 0
+  }
+
+  #inflict(fault: Fault): boolean {
+    // A node that leaves at time 0 has started absent.
+    const isNew = this.run.inflict(fault) || (fault.fault === 'leave' && this.run.now === 0)
+    return this.#overlaps.begin(fault, isNew)
   }
 
   /** Faults of a command, each with the fault that ends it. */
@@ -109,7 +119,11 @@ export class Timeline {
           { fault: command.kind === 'join' ? 'leave' : 'join', node: id(node) },
         ])
       case 'partition': {
-        const groups = groupsOf(command.groups).map((group) => [...new Set(group.flatMap(choose))])
+        const named = groupsOf(command.groups).map((group) => group.map(choose))
+        const merged = named.map((group) => [...new Set(group.flat())])
+        // If `partition('seoul', 'dublin')` leaves nobody to be cut off from, each name is a side.
+        const isSides = !command.groups.some(Array.isArray) && merged[0].length === nodes.length
+        const groups = isSides ? named[0] : merged
         const rest = everybody.filter((node) => !groups.some((group) => group.includes(node)))
         const all = rest.length > 0 ? [...groups, rest] : groups
         return this.#cut(separated(all).map(([from, to]) => link(id(from), id(to))))

@@ -1,10 +1,12 @@
 /** Bounded liveness: conditions that must come true within a given time. */
+
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Deadline, Protocol, SimulationOptions } from '../../../../protocols/model/index.js'
 import { moment } from '../../../common/wire/text/amounts.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import type { Condition } from '../run/memory.js'
 import { toMicros, toMillis } from '../run/time.js'
+import { Obligation, type OpenDeadline } from './obligation.js'
 
 /** The part of `Run` that deadlines use. */
 export interface Moments {
@@ -32,7 +34,7 @@ interface Claim {
 }
 
 /** A deadline in a run. `kept` is the value that must not change; `undefined` until the deadline is reached. */
-type Waiting = Claim & { since: number; round: number; kept?: number | boolean }
+type Waiting = Claim & { readonly obligation: Obligation; round: number; kept?: number | boolean }
 
 /** Deadline of a liveness property; `undefined` if it has none. */
 export const limitOf = (liveness: SimulationOptions['liveness'], name: string): number | undefined =>
@@ -66,7 +68,7 @@ export class Deadlines {
 
   /** Starts the deadlines of a new run. */
   start(run: Moments): void {
-    this.#open = new Set(this.claims.map((claim) => ({ ...claim, since: -1, round: 0 })))
+    this.#open = new Set(this.claims.map((claim) => ({ ...claim, obligation: new Obligation(), round: 0 })))
     for (const waiting of this.#open) {
       const { mode, time } = waiting
       if (mode === 'for ever' || mode === 'one value') run.later(time, () => this.#check(waiting, run))
@@ -87,22 +89,32 @@ export class Deadlines {
         if (!is || (waiting.kept ?? is) !== is) this.#fail(waiting, run)
         else waiting.kept = is
       } else if (is) {
-        waiting.since = -1
+        waiting.obligation.meet(run.now)
         waiting.round++
         if (mode === 'once') this.#open.delete(waiting)
-      } else if (waiting.since < 0 && (mode === 'again' || (whenever !== undefined && holds(whenever)))) {
+      } else if (
+        waiting.obligation.since === undefined &&
+        (mode === 'again' || (whenever !== undefined && holds(whenever)))
+      ) {
         this.#wait(waiting, run)
       }
     }
   }
 
+  openAt(now: number): OpenDeadline[] {
+    return [...this.#open].flatMap(({ name, mode, time, obligation }) => {
+      if (mode === 'for ever' || mode === 'one value') return time > now ? [{ name, isInDoubt: true }] : []
+      return obligation.since === undefined ? [] : [{ name, isInDoubt: obligation.isInDoubt(now, time) }]
+    })
+  }
+
   #holds: (condition: number) => boolean | number = () => true
 
   #wait(waiting: Waiting, run: Moments): void {
-    waiting.since = run.now
+    waiting.obligation.since = run.now
     const round = ++waiting.round
     run.later(run.now + waiting.time, () => {
-      if (waiting.since >= 0 && waiting.round === round && this.#open.has(waiting)) this.#fail(waiting, run)
+      if (waiting.round === round && this.#open.has(waiting)) this.#fail(waiting, run)
     })
   }
 
@@ -115,7 +127,8 @@ export class Deadlines {
   }
 
   #fail(waiting: Waiting, run: Moments): void {
-    const { name, mode, time: limit, since, kept } = waiting
+    const { name, mode, time: limit, kept } = waiting
+    const { since = 0 } = waiting.obligation
     // The first instance of a `forEach` that misses its deadline decides the property.
     for (const each of this.#open) if (each.name === name) this.#open.delete(each)
     const time = (micros: number) => moment(toMillis(micros))

@@ -28,6 +28,8 @@ export class Judging {
   readonly #cameTrue = new Set<number>()
   /** Names of the `eventually` properties without a deadline that have come true. */
   readonly fulfilled = new Set<string>()
+  /** Names of the properties that an open obligation leaves undecided at the end. */
+  readonly inDoubt = new Set<string>()
   /** Periods in which the condition `available` did not hold. */
   readonly gaps: Span[] = []
   /** Each node's most recent failure, if any. */
@@ -133,6 +135,14 @@ export class Judging {
     }
   }
 
+  noteOpenDeadlines(): void {
+    const { setting, now, effects } = this.run
+    for (const { name, isInDoubt } of [...setting.deadlines.openAt(now), ...setting.watchers.openAt(now)]) {
+      effects.note(`open deadline ${name}`)
+      if (isInDoubt) this.inDoubt.add(name)
+    }
+  }
+
   /** Ends a period of unavailability: the system is available again, or the run is over. */
   endGap(): void {
     const { now } = this.run
@@ -225,7 +235,7 @@ export function undecidedIn({ now, isFinished, setting, judging, violations }: J
   return setting.claims.filter((name) => {
     if (judging.reached.has(name) || judging.fulfilled.has(name)) return false
     if (violations.some(({ property }) => property === name)) return false
-    return !isWhole || setting.unbounded.has(name) || setting.eventually.has(name)
+    return !isWhole || setting.unbounded.has(name) || setting.eventually.has(name) || judging.inDoubt.has(name)
   })
 }
 

@@ -1,4 +1,5 @@
 /** Properties that are judged by the observations of nodes: monitors, histories of operations, and causality. */
+
 import type { AnyStateMachine, EventObject } from 'xstate'
 import {
   idsByRole,
@@ -31,6 +32,7 @@ import {
 } from '../../../engine/semantics/index.js'
 import { toMicros, toMillis } from '../run/time.js'
 import { limitOf, type Moments } from './deadlines.js'
+import { Obligation, type OpenDeadline } from './obligation.js'
 
 /** Maximum number of monitor steps that are remembered. */
 const maxCachedSteps = 10_000
@@ -41,8 +43,7 @@ class RunningMonitor {
   #start: Placed
   #at: Placed
   #known = new Map<string, Placed>()
-  /** Start of the present stay in `pending` states. Each stay has its own object, by which its deadline knows it. */
-  stay: { readonly since: number } | undefined
+  obligation = new Obligation()
 
   /** @param limit how long the monitor may stay in `pending` states, in milliseconds */
   constructor(
@@ -59,7 +60,7 @@ class RunningMonitor {
 
   restart(): void {
     this.#at = this.#start
-    this.stay = undefined
+    this.obligation = new Obligation()
   }
 
   /** @param key identifies the observation and its sender */
@@ -157,19 +158,30 @@ export class Watchers {
     return this.#monitors.flatMap(({ name, pending }) => (pending ? [name] : []))
   }
 
+  openAt(now: number): OpenDeadline[] {
+    const monitors = this.#monitors.filter(({ name, pending }) => pending && !this.#decided.has(name))
+    return [
+      ...monitors.map(({ name, limit, obligation }) => ({
+        name,
+        isInDoubt: limit === undefined || obligation.isInDoubt(now, toMicros(limit)),
+      })),
+      ...this.#agreements.flatMap(({ name, limit }) => (toMicros(limit) >= now ? [{ name, isInDoubt: true }] : [])),
+    ]
+  }
+
   /** Sets a deadline for each monitor that has begun to wait. Call it at the start, and after each observation. */
   watchPending(run: Moments): void {
     for (const monitor of this.#monitors) {
-      const { name, limit } = monitor
+      const { name, limit, obligation } = monitor
       if (limit === undefined) continue
-      if (!monitor.pending) monitor.stay = undefined
-      else if (!monitor.stay) {
-        const stay = { since: toMillis(run.now) }
-        monitor.stay = stay
+      if (!monitor.pending) obligation.meet(run.now)
+      else if (obligation.since === undefined) {
+        const start = run.now
+        obligation.since = start
         run.later(run.now + toMicros(limit), () => {
-          if (monitor.stay !== stay || this.#decided.has(name)) return
+          if (obligation.since !== start || this.#decided.has(name)) return
           this.#decided.add(name)
-          const since = stay.since > 0 ? moment(stay.since) : 'the start'
+          const since = start > 0 ? moment(toMillis(start)) : 'the start'
           run.violate(name, `The monitor has waited since ${since}, and may wait for only ${moment(limit)}.`)
         })
       }

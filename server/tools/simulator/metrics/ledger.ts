@@ -13,6 +13,7 @@ export interface Ticket {
   readonly onEnd: ((outcome: 'refused' | 'answered' | 'failed') => void) | undefined
   /** The last operation that was invoked in the step that took the request. */
   operation?: Operation
+  isTaken?: true
   givenUpAt?: number
 }
 
@@ -110,6 +111,7 @@ export class Ledger {
   /** Begins a step on an input. */
   taking(ticket: Ticket | undefined, arrival: number): void {
     this.#ticket = ticket
+    if (ticket) ticket.isTaken = true
     this.#arrival = arrival
     if (ticket) this.figures?.requestEnded('taken', arrival)
   }

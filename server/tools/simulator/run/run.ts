@@ -3,6 +3,7 @@
  * numbers come from one seed, with a separate stream for each purpose, so that an additional draw for one purpose does
  * not change the others.
  */
+
 import type { EventObject } from 'xstate'
 import type { Fault, TimedFault } from '../../../../protocols/model/index.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
@@ -19,12 +20,14 @@ import { Counter } from '../metrics/counters.js'
 import { Ledger, type Ticket } from '../metrics/ledger.js'
 import type { Meter } from '../metrics/meter.js'
 import { type Downtime, downtimeOf } from '../metrics/outages.js'
+import { Effects } from '../record/effects.js'
 import { type Asked, EventLog, type Happening } from '../record/eventLog.js'
 import { type Film, filmOf } from '../record/film.js'
 import { type FineSampling, meterOf, Samples, type StateNames, stateNamesOf } from '../record/measuring.js'
 import type { Setting } from '../setting.js'
 import { Clocks, Timers } from './clocks.js'
 import { EventQueue } from './eventQueue.js'
+import { Inputs } from './inputs.js'
 import { InputsLeft } from './inputsLeft.js'
 import type { StepCache } from './memory.js'
 import { takePrefix } from './prefix.js'
@@ -72,8 +75,9 @@ export class Run {
   readonly faults: Faults
   readonly choices: Choices
   readonly presence = new Presence(this)
-  /** For each node: a callback for when the node emits the response to an operation. */
-  readonly onAnswer: (((now: number) => void) | undefined)[] = []
+  readonly effects = new Effects()
+  readonly workloads: Workloads = new Workloads(this)
+  readonly #inputs = new Inputs(this)
   memory: StepCache
   /** Request that a workload is giving to a node. Set only if the run is recorded. */
   asked: Asked | undefined
@@ -185,8 +189,10 @@ export class Run {
   }
 
   /** Applies a fault: a scripted, a random or a recorded one. */
-  inflict(fault: Fault, struck?: () => void): void {
-    this.faults.inflict(fault, struck)
+  inflict(fault: Fault, struck?: () => void): boolean {
+    const hasEffect = this.faults.inflict(fault, struck)
+    this.effects.note(`fault ${fault.fault}`, hasEffect)
+    return hasEffect
   }
 
   get timeline(): readonly TimedFault[] {
@@ -207,6 +213,11 @@ export class Run {
     return this.memory.views.of(this.state, new Int32Array(0))
   }
 
+  takes(node: number, event: EventObject): boolean {
+    const step = this.isUp(node) ? this.memory.onInput(this.state[node], this.memory.input(event)) : undefined
+    return step !== undefined && Boolean(step.outcomes || !step.silent || step.handled)
+  }
+
   /** Sends a node an external event. See `OpenWorld.give` for the parameters and the result. */
   give(node: number, event: EventObject, isAllowed?: () => boolean, ticket?: Ticket): boolean {
     if (!this.isUp(node)) return this.#refused(ticket)
@@ -222,6 +233,7 @@ export class Run {
     const step = found && this.choices.drawn(node, found)
     if (!step || (step.silent && !step.handled)) return this.#refused(ticket)
     this.meter?.count(Counter.inputs)
+    this.effects.note(`input ${this.memory.model.nodes[node].role} ${this.memory.inputs[input].type}`)
     this.#inputsLeft.spend(node, this.memory.inputs[input])
     this.log.note(ActionKind.input, this.now, node, this.memory.inputHashes[input])
     const { asked } = this
@@ -254,6 +266,8 @@ export class Run {
       this.#fire(node, nextHeld)
     }
     this.ledger.endStep(node)
+    this.workloads.clients.get(node)?.moved()
+    this.#inputs.moved(node)
   }
 
   #fire(node: number, timer: number): void {
@@ -275,6 +289,7 @@ export class Run {
     this.ledger.crashed(node)
     this.#coverage?.crashed(this.memory, node, this.state[node], local)
     this.#moved(node, local)
+    this.workloads.clients.get(node)?.moved()
   }
 
   /** Applies a change of the links: messages that wait try to arrive again. */
@@ -351,7 +366,8 @@ export class Run {
     }
     if (this.prefix) this.#takePrefix(this.prefix)
     new Timeline(this).start()
-    new Workloads(this).start()
+    this.#inputs.start()
+    this.workloads.start()
     judging.judgeConditions()
     for (const node of memory.model.nodes.keys()) this.#finishStep(node)
   }
@@ -390,6 +406,8 @@ export class Run {
     }
     judging.endGap()
     this.film?.upTo(this.ended === 'cancelled' ? 'where it was stopped' : 'the end')
+    judging.noteOpenDeadlines()
+    this.workloads.end()
     this.ledger.end()
     this.meter?.end(this.now)
     this.faults.end()
@@ -432,7 +450,7 @@ export class Run {
         setting.watchers.observe(event, memory.model.nodes[node].id, key, this.now, this.violate)
         setting.watchers.watchPending(this)
       }
-      if (event.type === 'respond') this.onAnswer[node]?.(this.now)
+      if (event.type === 'respond') this.workloads.clients.get(node)?.released()
     }
   }
 

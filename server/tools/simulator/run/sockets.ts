@@ -65,6 +65,7 @@ export class Sockets implements LinkQueues {
   /** @param node the lower of the two indices */
   disconnect(node: number, peer: number): void {
     const { run } = this
+    run.effects.note('fault break')
     run.log.note(ActionKind.disconnect, run.now, node, peer)
     run.log.recorded?.push({ at: run.now, type: 'disconnect', node, peer })
     this.#rules.disconnect(this, node, peer)

@@ -26,8 +26,7 @@ export interface ConnectedWorld extends SocketWorld {
   readonly meter: Meter | undefined
   readonly ledger: Ledger
   readonly film: Film | undefined
-  /** For each node: a callback for when the node emits the response to an operation. */
-  readonly onAnswer: (((now: number) => void) | undefined)[]
+  readonly workloads: { readonly clients: ReadonlyMap<number, { released(): void }> }
   /** Applies a step to its node and the network, and judges the result. */
   apply(node: number, step: Step, kind: number, a: number, b: number): void
   isAbsent(node: number): boolean
@@ -137,6 +136,7 @@ export class Traffic {
     flights.otherCopy[otherCopy] = slot
     flights.otherCopy[slot] = otherCopy
     meter?.count(Counter.duplicated)
+    this.run.effects.note('fault duplication')
     this.#lanes?.add(otherCopy, from * this.stations.length + to)
     this.#schedule(this.arrive, again, otherCopy)
   }
@@ -241,6 +241,7 @@ export class Traffic {
     const envelope = flights.envelope[slot]
     const otherCopy = flights.otherCopy[slot]
     this.#removeLost(slot)
+    run.effects.note('fault loss')
     run.log.note(ActionKind.lose, run.now, flights.to[slot], run.memory.hashOf[envelope])
     // If one of two copies is lost, the other one is an ordinary message, and nothing is recorded.
     if (otherCopy !== noCopy) flights.otherCopy[otherCopy] = noCopy
@@ -365,7 +366,7 @@ export class Traffic {
     run.meter?.queues?.turnedAway(to)
     if (envelope < 0) {
       this.#dropInput(slot)
-      run.onAnswer[to]?.(run.now)
+      run.workloads.clients.get(to)?.released()
       return
     }
     this.lose(slot)

@@ -1,10 +1,12 @@
 /**
  * The interfaces through which the parts of a run see it. A part that needs more declares its own next to its class.
  */
+
 import type { EventObject } from 'xstate'
 import type { Fault } from '../../../../protocols/model/index.js'
 import type { Random } from '../../../engine/search/index.js'
 import type { Ledger, Ticket } from '../metrics/ledger.js'
+import type { Effects } from '../record/effects.js'
 import type { Setting } from '../setting.js'
 import type { Flights } from './flights.js'
 import type { StepCache } from './memory.js'
@@ -14,6 +16,7 @@ export interface World {
   readonly now: number
   readonly setting: Setting
   readonly memory: StepCache
+  readonly effects: Effects
   /** Local states of the nodes. The last number is 1 if the network is stable, else 0. */
   readonly state: Int32Array
   /** Is the run taking the steps of `from`? They say what happens, so nothing is drawn, queued or judged. */
@@ -32,14 +35,17 @@ export interface VisibleWorld extends World {
 
 /** A run into which faults can be injected. */
 export interface FaultableWorld extends World {
+  readonly timeline: readonly Fault[]
   readonly traffic: { readonly flights: Pick<Flights, 'messages'> }
-  /** @param struck called when a crash has taken its node down */
-  inflict(fault: Fault, struck?: () => void): void
+  /** @param struck called when a crash has taken its node down @returns whether the fault had an effect */
+  inflict(fault: Fault, struck?: () => void): boolean
 }
 
 /** A run whose nodes accept external events. */
 export interface OpenWorld extends World {
   readonly ledger: Ledger
+  /** Is the node up, with a transition for this event? */
+  takes(node: number, event: EventObject): boolean
   /**
    * Gives a node an event from outside.
    *

@@ -1,0 +1,41 @@
+/** Counts what the parts of a scenario have done, so that the report can tell what happened. */
+import { getOrMake } from '../../../common/wire/collections.js'
+
+/** Entries, recorded faults and workloads go by their index, the others by name. */
+export type Subject =
+  | `${'entry' | 'recorded' | 'workload'} ${number}`
+  | `${'chaos' | 'fault' | 'input' | 'stalled client' | 'open deadline'} ${string}`
+
+export interface Effect {
+  /** How often it was due, and how often it then took effect. */
+  due: number
+  hits: number
+  /** Number of runs in which it took effect. */
+  runs: number
+}
+
+export class Effects {
+  readonly all = new Map<Subject, Effect>()
+
+  of(subject: Subject): Effect {
+    return getOrMake(this.all, subject, () => ({ due: 0, hits: 0, runs: 0 }))
+  }
+
+  /** Counts one occasion in a single run. */
+  note(subject: Subject, hasEffect = true): void {
+    const effect = this.of(subject)
+    effect.due++
+    if (!hasEffect) return
+    effect.hits++
+    effect.runs = 1
+  }
+
+  addRun(effects: readonly (readonly [Subject, Effect])[]): void {
+    for (const [subject, { due, hits, runs }] of effects) {
+      const sum = this.of(subject)
+      sum.due += due
+      sum.hits += hits
+      sum.runs += runs
+    }
+  }
+}

@@ -1,0 +1,114 @@
+/** A node as the client of closed workloads. Each workload has its own loop: think, ask, wait for the outcome. */
+import type { EventObject } from 'xstate'
+import type { Ticket } from '../metrics/ledger.js'
+import type { OpenWorld } from './world.js'
+
+/** Pause after a refused request. */
+const retryMicros = 100_000
+
+export interface PreparedRequest {
+  readonly event: EventObject
+  give(ticket: Ticket): void
+}
+
+/** A closed workload for one client. Times are in microseconds. */
+interface Load {
+  readonly from: number
+  readonly until: number
+  readonly patience: number | undefined
+  think(): number
+  request(): PreparedRequest
+}
+
+interface Wait {
+  readonly load: Load
+  readonly event: EventObject
+  readonly ticket: Ticket
+  /** `busy`: the machine has been unable to take another such request. `ready`: it takes them during an operation. */
+  machine?: 'busy' | 'ready'
+  isRefused?: true
+}
+
+export class Client {
+  readonly #waits = new Set<Wait>()
+  /** Requests that are due while the machine is busy with another workload, the oldest first. */
+  readonly #due = new Map<Load, PreparedRequest>()
+  #longestWait = 0
+
+  constructor(
+    readonly run: OpenWorld,
+    readonly node: number,
+  ) {}
+
+  think(load: Load): void {
+    const time = Math.max(this.run.now, load.from) + Math.max(1, load.think())
+    if (time > load.until) return
+    this.run.later(time, () => {
+      this.#due.set(load, load.request())
+      this.#askDue()
+    })
+  }
+
+  /** The node has responded or shed a request. That ends a wait which has no operation for the ledger to follow. */
+  released(): void {
+    const waits = [...this.#waits].filter(({ ticket }) => !ticket.operation)
+    if (waits.length > 0) this.#end(waits.find(({ isRefused }) => isRefused) ?? waits[0])
+  }
+
+  /** A machine that was busy or down, and takes requests again without having responded, has given up. */
+  moved(): void {
+    const { run, node } = this
+    for (const wait of this.#waits) {
+      if (wait.load.patience !== undefined || wait.isRefused || (wait.machine === 'ready' && run.isUp(node))) continue
+      if (!wait.ticket.isTaken) continue
+      if (!run.takes(node, wait.event)) wait.machine = 'busy'
+      else if (wait.machine === 'busy') this.#giveUp(wait)
+      else wait.machine = 'ready'
+    }
+    if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
+  }
+
+  /** Has a request without a timeout blocked a tenth of its workload's time, and far longer than any before it? */
+  get isStalled(): boolean {
+    return [...this.#waits].some(({ load: { from, until, patience }, ticket, isRefused }) => {
+      const waited = Math.min(this.run.now, until) - ticket.arrival
+      return patience === undefined && !isRefused && waited > Math.max((until - from) / 10, 2 * this.#longestWait)
+    })
+  }
+
+  #askDue(): void {
+    const { run, node } = this
+    for (const [load, request] of this.#due) {
+      const others = [...this.#waits].filter(({ isRefused }) => !isRefused)
+      if (others.some(({ ticket }) => !ticket.isTaken || !run.takes(node, request.event))) continue
+      this.#due.delete(load)
+      if (run.now <= load.until) this.#ask(load, request)
+    }
+  }
+
+  #ask(load: Load, { event, give }: PreparedRequest): void {
+    const { run } = this
+    const ticket = run.ledger.offer((outcome) => {
+      if (outcome !== 'refused') return this.#end(wait)
+      wait.isRefused = true
+      run.later(run.now + retryMicros, () => this.#end(wait))
+    })
+    const wait: Wait = { load, event, ticket }
+    this.#waits.add(wait)
+    give(ticket)
+    if (load.patience !== undefined && !wait.isRefused) run.later(run.now + load.patience, () => this.#giveUp(wait))
+  }
+
+  #giveUp(wait: Wait): void {
+    if (this.#waits.has(wait)) this.run.ledger.giveUp(wait.ticket)
+    this.#end(wait)
+  }
+
+  #end(wait: Wait): void {
+    const { run } = this
+    if (!this.#waits.delete(wait)) return
+    this.#longestWait = Math.max(this.#longestWait, run.now - wait.ticket.arrival)
+    this.think(wait.load)
+    if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
+  }
+}

@@ -1,0 +1,147 @@
+/** Gives the protocol's own inputs to random nodes of their role at random times, each as often as it allows. */
+import type { EventObject } from 'xstate'
+import { type Input, idsByRole, type Workload } from '../../../../protocols/model/index.js'
+import { truthOf } from '../../../../protocols/model/results.js'
+import { eventsFor } from '../../../../protocols/model/roles/anyNode.js'
+import { toJson } from '../../../common/wire/text/json.js'
+import { evaluate } from '../../../engine/confinement/index.js'
+import { type FirstSteps, keyOf } from '../../../engine/following/index.js'
+import { mayName } from '../faults/nodeChooser.js'
+import type { Setting } from '../setting.js'
+import type { OpenWorld, VisibleWorld } from './world.js'
+
+/** Mean time between two occurrences of an unbounded input. */
+const unboundedPeriodMicros = 1_000_000
+/** How many times per run a waiting input polls its `when` condition, or a guard that may read the clock. */
+const pollsPerRun = 200
+
+interface InputWorld extends OpenWorld, VisibleWorld {
+  readonly prefix: FirstSteps | undefined
+}
+
+/** A declared input in a run. */
+interface Source {
+  readonly role: string
+  readonly nodes: readonly number[]
+  readonly events: readonly EventObject[]
+  readonly isAllowed: () => boolean
+  /** Occurrences that wait for a transition. */
+  readonly waiting: Occurrence[]
+  isPolling?: boolean
+}
+
+/** The node that is tried first, and the order of the payloads. */
+interface Occurrence {
+  readonly first: number
+  readonly order: readonly number[]
+}
+
+export class Inputs {
+  readonly #sources: Source[] = []
+
+  constructor(readonly run: InputWorld) {}
+
+  start(): void {
+    const { run } = this
+    const { protocol, duration, options } = run.setting
+    const random = run.random('inputs')
+    const ids = idsByRole(protocol)
+    for (const [role, inputs] of Object.entries(protocol.inputs)) {
+      const nodes = run.memory.model.nodes.flatMap((node, number) => (node.role === role ? [number] : []))
+      for (const input of inputs.filter((each) => !isReplaced(run.setting, role, each))) {
+        const { event, max, when } = input
+        const isAllowed = () =>
+          !when || evaluate(`the condition of input ${event.type}`, () => truthOf(when(run.view as never)))
+        const events = eventsFor(event, ids)
+        const source: Source = { role, nodes, events, isAllowed, waiting: [] }
+        this.#sources.push(source)
+        const count =
+          max === 'unbounded' ? Math.ceil(duration / unboundedPeriodMicros) : max - this.#givenBefore(source)
+        // Such an input is a reaction, like a failure detector's. A random delay would dominate the workload's figures.
+        const isPrompt = options.workload && when && isFair(run.setting, input)
+        for (let i = 0; i < count; i++) {
+          const time = Math.floor(random.unit() * duration)
+          const first = random.below(nodes.length)
+          const order = events.length > 1 ? random.shuffled(events.length) : [0]
+          run.later(isPrompt && i === 0 ? 0 : time, () => this.#give(source, { first, order }))
+        }
+      }
+    }
+  }
+
+  /** Retries the inputs that wait for a transition, if the node has one after its step. */
+  moved(node: number): void {
+    const { run } = this
+    for (const source of this.#sources) {
+      if (source.waiting.length === 0 || source.role !== run.memory.model.nodes[node].role) continue
+      if (source.events.some((event) => run.takes(node, event))) run.later(run.now, () => this.#retry(source))
+    }
+  }
+
+  #retry(source: Source): void {
+    const occurrence = source.waiting.shift()
+    if (occurrence) this.#give(source, occurrence)
+  }
+
+  #give(source: Source, occurrence: Occurrence): void {
+    const { run } = this
+    const { nodes, events, isAllowed } = source
+    const again = () => this.#give(source, occurrence)
+    if (!isAllowed()) {
+      this.#poll(again)
+      return
+    }
+    for (const event of occurrence.order.map((drawn) => events[drawn])) {
+      for (const offset of nodes.keys()) {
+        const node = nodes[(occurrence.first + offset) % nodes.length]
+        const isStillPossible = () => {
+          const isPossible = isAllowed() && run.takes(node, event)
+          if (!isPossible) run.later(run.now, again)
+          return isPossible
+        }
+        if (run.takes(node, event) && run.give(node, event, isStillPossible)) return
+      }
+    }
+    source.waiting.push(occurrence)
+    if (source.isPolling || !run.memory.model.localStates.readsClocks) return
+    source.isPolling = true
+    this.#poll(() => {
+      source.isPolling = false
+      this.#retry(source)
+    })
+  }
+
+  #poll(call: () => void): void {
+    const { duration } = this.run.setting
+    const next = this.run.now + Math.ceil(duration / pollsPerRun)
+    if (next < duration) this.run.later(next, call)
+  }
+
+  /** How often has the prefix given this input? */
+  #givenBefore({ nodes, events }: Source): number {
+    const { prefix, memory } = this.run
+    if (!prefix) return 0
+    const keys = nodes.flatMap((node) => events.map((event) => keyOf(memory.model.nodes[node].id, toJson(event))))
+    return prefix.steps.filter(
+      ({ action }) => action.type === 'input' && keys.includes(keyOf(action.node, action.event)),
+    ).length
+  }
+}
+
+/** A workload replaces the inputs of the roles that it addresses, except fair ones that it cannot send. `[]` replaces all. */
+function isReplaced(setting: Setting, role: string, input: Input<EventObject>): boolean {
+  if (setting.options.workload === undefined) return false
+  const workloads = [setting.options.workload].flat() as Workload[]
+  const replaces = ({ to, event }: Workload) =>
+    mayName(setting, to, role) &&
+    (typeof event === 'function' || event.type === input.event.type || !isFair(setting, input))
+  return workloads.length === 0 || workloads.some(replaces)
+}
+
+function isFair({ protocol }: Setting, { event, fairness }: Input<EventObject>): boolean {
+  const declared = [protocol, ...Object.values(protocol.properties)].map((each) =>
+    'fairness' in each ? each.fairness?.inputs : undefined,
+  )
+  const levels = declared.map((inputs) => (typeof inputs === 'object' ? inputs[event.type] : inputs))
+  return [fairness, ...levels].some((level) => level === 'weak' || level === 'strong')
+}
