@@ -41,7 +41,9 @@ export function worldOf(setting: Setting, tally: Tally): { phrases: string[]; wa
     ...account.recorded(),
     ...Object.entries(chaos ?? {}).flatMap(([kind, value]) =>
       chaosTexts({ [kind]: value }).flatMap((text) =>
-        typeof value === 'number' ? text : account.told(`chaos ${kind}`, text + periodText(chaos ?? {})),
+        typeof value === 'number'
+          ? text + periodText(chaos ?? {})
+          : account.told(`chaos ${kind}`, text + periodText(chaos ?? {})),
       ),
     ),
     ...(options.guided ? ['faults mutated from runs that reached new coverage'] : []),

@@ -58,7 +58,7 @@ export class Inputs {
         const count =
           max === 'unbounded' ? Math.ceil(duration / unboundedPeriodMicros) : max - this.#givenBefore(source)
         // Such an input is a reaction, like a failure detector's. A random delay would dominate the workload's figures.
-        const isPrompt = options.workload && when && isFair(run.setting, input)
+        const isPrompt = options.workload && when
         for (let i = 0; i < count; i++) {
           const time = Math.floor(random.unit() * duration)
           const first = random.below(nodes.length)
@@ -128,14 +128,16 @@ export class Inputs {
   }
 }
 
-/** A workload replaces the inputs of the roles that it addresses, except fair ones that it cannot send. `[]` replaces all. */
+/**
+ * Beside workloads, only the fair inputs that they cannot send go on. The others need never come, and often stand for
+ * faults, which only the scenario injects. `workload: []` replaces all inputs.
+ */
 function isReplaced(setting: Setting, role: string, input: Input<EventObject>): boolean {
   if (setting.options.workload === undefined) return false
   const workloads = [setting.options.workload].flat() as Workload[]
   const replaces = ({ to, event }: Workload) =>
-    mayName(setting, to, role) &&
-    (typeof event === 'function' || event.type === input.event.type || !isFair(setting, input))
-  return workloads.length === 0 || workloads.some(replaces)
+    mayName(setting, to, role) && (typeof event === 'function' || event.type === input.event.type)
+  return workloads.length === 0 || !isFair(setting, input) || workloads.some(replaces)
 }
 
 function isFair({ protocol }: Setting, { event, fairness }: Input<EventObject>): boolean {

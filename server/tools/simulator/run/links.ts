@@ -12,6 +12,8 @@ import { toMicros } from './time.js'
 
 /** Behaviour of a link that stays the same for the whole run. */
 interface LinkKind {
+  /** The same link before `chaos.from` and after `chaos.until`; `undefined` if neither is set. */
+  readonly calm: LinkKind | undefined
   readonly rules: LinkOptions
   readonly latency: Sampler
   readonly jitter: Sampler | undefined
@@ -74,7 +76,7 @@ export class Links {
    * @param slowness factor by which the sender is slower; 1: the normal speed
    */
   arrival(from: number, to: number, bytes: number, now: number, slowness: number, random: Random): number {
-    const kind = this.#common ?? this.#between(from, to)
+    const kind = this.#kindAt(from, to, now)
     if (kind.loss > 0 && random.unit() < kind.loss) return lostOnTheWay
     let under = kind.latency(random)
     if (kind.jitter) under += kind.jitter(random)
@@ -84,14 +86,15 @@ export class Links {
     return this.#disturbedDelay(state ?? this.#state(from, to), kind, under * slowness, bytes, now, random)
   }
 
-  /** Options of a link, with the default latency and the probabilities that apply to every link. */
+  /** Options of a link, with the default latency and the probabilities that always apply to every link. */
   rulesOf(from: number, to: number): LinkOptions {
-    return (this.#common ?? this.#between(from, to)).rules
+    const kind = this.#common ?? this.#between(from, to)
+    return (kind.calm ?? kind).rules
   }
 
   /** Draws whether a second copy of a message arrives. */
-  duplicates(from: number, to: number, random: Random): boolean {
-    const kind = this.#common ?? this.#between(from, to)
+  duplicates(from: number, to: number, now: number, random: Random): boolean {
+    const kind = this.#kindAt(from, to, now)
     if (kind.duplication > 0 && random.unit() < kind.duplication) return true
     const poisons = this.#states.get(from * this.#nodes + to)?.poisons
     const isCopied = ({ toxic }: ActiveToxic) =>
@@ -222,9 +225,16 @@ export class Links {
     })
   }
 
-  #kind({ latency, jitter, bandwidth, ...own }: LinkOptions): LinkKind {
-    // These probabilities apply to every link, in addition to its own.
-    const everywhere = this.setting.options.chaos ?? {}
+  #kindAt(from: number, to: number, now: number): LinkKind {
+    const kind = this.#common ?? this.#between(from, to)
+    if (!kind.calm) return kind
+    const { from: start = 0, until = Number.POSITIVE_INFINITY } = this.setting.options.chaos ?? {}
+    return now < toMicros(start) || now > toMicros(until) ? kind.calm : kind
+  }
+
+  /** @param everywhere its probabilities apply to every link, in addition to the link's own */
+  #kind(own: LinkOptions, everywhere = this.setting.options.chaos ?? {}): LinkKind {
+    const { latency, jitter, bandwidth } = own
     const either = (a = 0, b = 0) => a + b - a * b
     const chances = {
       loss: either(own.loss, everywhere.loss),
@@ -232,6 +242,7 @@ export class Links {
       reordering: either(own.reordering, everywhere.reordering),
     }
     return {
+      calm: everywhere.from || everywhere.until !== undefined ? this.#kind(own, {}) : undefined,
       latency: samplerOf(latency ?? this.setting.latency),
       jitter: jitter === undefined ? undefined : samplerOf(jitter),
       perByte: bandwidth === undefined ? 0 : 1e6 / bandwidth,

@@ -126,7 +126,7 @@ export class Traffic {
     }
     this.#lanes?.add(slot, from * this.stations.length + to)
     this.#schedule(this.arrive, arrival, slot)
-    if (isInPrefix || !links.duplicates(from, to, random)) return
+    if (isInPrefix || !links.duplicates(from, to, this.run.now, random)) return
     refuseUndeclaredDuplicate(this.run.setting.protocol)
     const again = links.arrival(from, to, bytes, now, slowness, random)
     if (again === lostOnTheWay) return

@@ -186,7 +186,7 @@ function* withFewerFaults(
   effort: Effort,
 ): Generator<undefined, Recorded> {
   const { protocol, options } = first.setting
-  const { loss, duplication, reordering } = options.chaos ?? {}
+  const { loss, duplication, reordering, from, until } = options.chaos ?? {}
   const chances = { ...(loss && { loss }), ...(duplication && { duplication }), ...(reordering && { reordering }) }
   const timeline = first.timeline.filter((fault) => fault.at <= toMillis(first.at))
   if (effort.isOver || (timeline.length === 0 && Object.keys(chances).length === 0)) return first
@@ -194,7 +194,7 @@ function* withFewerFaults(
   const earlier = first.setting.triggers.size === 0 ? first.setting : undefined
   let best = first
   function* attempt(chaos: Chaos, faults: Options['timeline']): Generator<undefined, boolean> {
-    const fewer: Options = { ...options, chaos, timeline: faults }
+    const fewer: Options = { ...options, chaos: { ...chaos, from, until }, timeline: faults }
     // A violation that comes later than in the first run is no improvement.
     const found = yield* recorded(new Setting(protocol, fewer, earlier), seed, property, effort, first.at)
     if (!found) return false

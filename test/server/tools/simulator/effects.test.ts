@@ -1,0 +1,185 @@
+/** What is declared takes effect, or is named. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { type AnyStateMachine, createMachine } from 'xstate'
+import {
+  bursts,
+  invoke,
+  protocol,
+  reply,
+  respond,
+  type SimulationOptions,
+  send,
+  steady,
+  workload,
+} from '../../../../protocols/model/index.js'
+import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
+import { simulate } from '../../../../server/tools/simulator/simulate.js'
+
+const machineOf = (config: object): AnyStateMachine => createMachine(config)
+const begin = (type: string) => ({ target: 'waiting', actions: [invoke(type), send('server1', { type: 'get' })] })
+const clientWith = (after = {}) =>
+  machineOf({
+    initial: 'idle',
+    states: {
+      idle: { on: { read: begin('read'), write: begin('write') } },
+      waiting: { after, on: { got: { target: 'idle', actions: respond() } } },
+    },
+  })
+const server = machineOf({
+  initial: 'new',
+  on: { get: { actions: reply({ type: 'got' }) } },
+  states: { new: { on: { start: 'running' } }, running: { on: { finish: 'done' } }, done: {} },
+})
+const nodes = { client: { machine: clientWith() }, server: { machine: server } }
+const service = protocol({ name: 'Service', nodes })
+const job = protocol({
+  name: 'Job',
+  nodes,
+  inputs: { server: ['start', 'finish'].map((type) => ({ event: { type }, max: 1 })) },
+  fairness: { inputs: 'weak' },
+  properties: ({ eventually }) => ({ ends: eventually(({ server }) => server[0].matches('done')) }),
+})
+const reads = workload.closed({ to: 'client', event: { type: 'read' } })
+const lossy = { latency: 10, unreachable: 'lose' } as const
+
+/** A round trip takes 20 ms, so 100 fit into a run. */
+const run = (options: SimulationOptions, model: object = service): Promise<SimulationReport> =>
+  simulate(
+    model as never,
+    { duration: 2005, threads: 1, network: { latency: 10 }, workload: reads, ...options } as never,
+  )
+const answered = ({ run }: SimulationReport): number => run.metrics['operations answered']
+const bands = ({ run }: SimulationReport): string[] => run.faults.map(({ text, from, to }) => `${text} ${from}-${to}`)
+
+test('an open deadline is not judged, and the advised one fits into the run', async () => {
+  const ends = async (liveness?: number) => (await run({ workload: [], liveness }, job)).properties.ends
+  assert.match((await ends()).text, /liveness: seconds\(1\)/)
+  assert.equal((await ends(1000)).judgement, 'violated')
+  assert.equal((await ends(10_000)).judgement, 'not judged')
+})
+
+test('a wait that outlasts all earlier ones leaves a leadsTo undecided', async () => {
+  const live = protocol({
+    name: 'Live',
+    nodes,
+    properties: ({ leadsTo }) => ({
+      served: leadsTo(
+        ({ client }) => client[0].matches('waiting'),
+        ({ client }) => client[0].matches('idle'),
+      ),
+    }),
+  })
+  assert.match(
+    (await run({ liveness: 500 }, live)).properties.served.text,
+    /^No violation.* open at the end is not judged/,
+  )
+  const dead = await run({ liveness: 500, timeline: ({ at }) => [at(1800).crash('server1')] }, live)
+  assert.equal(dead.properties.served.judgement, 'not judged')
+})
+
+test('fair inputs wait for their transitions, also beside a workload', async () => {
+  for (const options of [{}, { workload: undefined }, { workload: undefined, nodes: { server: { service: 1 } } }]) {
+    const { ends } = (await run({ ...options, runs: 10, liveness: 2005 }, job)).properties
+    assert.deepEqual([ends.judgement, ends.judged], ['not violated', 10])
+  }
+})
+
+test('declared faults and inputs that no run had are named', async () => {
+  const faulty = protocol({
+    name: 'Faulty',
+    nodes,
+    network: { loss: 'unbounded' },
+    faults: { crash: { max: 1 } },
+    inputs: { server: [{ event: { type: 'start' }, max: 1 }] },
+  })
+  assert.equal(
+    (await run({}, faulty)).world.at(-1),
+    'declared but not simulated: crashes, message loss and input start of server',
+  )
+  const { world } = await run({ timeline: ({ at }) => [at(5).crash('server1')] }, faulty)
+  assert.equal(world.at(-1), 'declared but not simulated: input start of server')
+})
+
+test('each part of a scenario without an effect gets one warning, and is not described', async () => {
+  const idle = await run({
+    runs: 3,
+    workload: [
+      { ...reads, clients: 1 },
+      { ...reads, from: 3000 },
+    ],
+    chaos: { crash: { every: 5000 } },
+    timeline: ({ at, when }) => [
+      at(1).crash('done'),
+      at(3000).crash('server1'),
+      when(() => false).leave('server1'),
+      at(1).heal(),
+      at(1).restart(),
+      at(1).input('server1', { type: 'finish' }),
+    ],
+  })
+  assert.equal(idle.warnings?.filter((text) => text.includes('had no effect')).length, 8)
+  const crowd = await run({ workload: { ...reads, clients: 5 } })
+  assert.match(String(crowd.warnings), /5 clients, but "client" has only 1 node/)
+  assert.deepEqual(idle.world, crowd.world)
+})
+
+test('a partition of two places that hold all nodes separates them', async () => {
+  const places = { seoul: ['client'], dublin: ['server'] }
+  assert.equal(
+    answered(await run({ places, timeline: ({ at }) => [at(510).partition('seoul', 'dublin').for(600)] })),
+    70,
+  )
+})
+
+test('overlapping faults each hold as long as their entries say, and replay', async () => {
+  const report = await run({
+    timeline: ({ at }) => [
+      at(100).crash('server1').for(200),
+      at(200).crash('server1').for(300),
+      at(600).slow('server1', 2).for(400),
+      at(700).slow('server1', 5).for(100),
+    ],
+  })
+  assert.deepEqual(bands(report), [
+    'server1 is down 100-500',
+    'server1 is 2 times slower 600-700',
+    'server1 is 5 times slower 700-800',
+    'server1 is 2 times slower 800-1000',
+  ])
+  assert.equal(report.warnings, undefined)
+  assert.equal((await run({ timeline: report.run.timeline as never })).run.hash, report.run.hash)
+})
+
+test('a client asks again after a restart or after giving up, and is named if it waits for ever', async () => {
+  assert.equal(answered(await run({ network: lossy, timeline: ({ at }) => [at(1005).crash('client1').for(95)] })), 95)
+  const outage: SimulationOptions = { network: lossy, timeline: ({ at }) => [at(1005).crash('server1').for(50)] }
+  const impatient = protocol({
+    name: 'Impatient',
+    nodes: { ...nodes, client: { machine: clientWith({ 100: 'idle' }) } },
+  })
+  assert.equal(answered(await run(outage, impatient)), 95)
+  assert.match(String((await run(outage)).warnings), /client1 waited .*`patience`/)
+})
+
+test('closed workloads take turns, each within its own period', async () => {
+  const writes = workload.closed({ to: 'client', event: { type: 'write' }, from: 1010 })
+  const { histograms } = await run({ workload: [reads, writes] })
+  const counts = ['read', 'write'].map((type) => histograms.find(({ name }) => name === `latency of ${type}`)?.count)
+  assert.deepEqual(counts, [75, 25])
+})
+
+test('the spread of bursts does not lengthen their period', async () => {
+  const arrivals = bursts({ every: 300, size: 10, spread: 200 })
+  const report = await run({ workload: workload.open({ to: 'client', arrivals, event: { type: 'read' } }) })
+  assert.equal(report.run.metrics['requests offered'], 60)
+})
+
+test('random losses keep to the period of the chaos', async () => {
+  const impatient = protocol({
+    name: 'Impatient',
+    nodes: { ...nodes, client: { machine: clientWith({ 50: 'idle' }) } },
+  })
+  const load = workload.open({ to: 'client', arrivals: steady(10), event: { type: 'read' } })
+  assert.equal(answered(await run({ workload: load, chaos: { loss: 1, from: 450, until: 950 } }, impatient)), 14)
+})
