@@ -39,9 +39,10 @@ export class Account {
       return [hits < due && !isLoad ? `${text} (${number(hits)} of ${number(due)} times)` : text]
     }
     const missed = isLoad ? 'no node took any of its requests' : 'when it was due, it applied to no node or link'
-    if (early === count) this.#unreached.push(text)
+    if (due === 0 && early === count) this.#unreached.push(text)
     else this.#warnings.add(`“${text}” had no effect: ${due > 0 ? missed : 'it was never due before the run ended'}.`)
-    return []
+    // Requests that no node took were still offered.
+    return isLoad && due > 0 ? [text] : []
   }
 
   /** A workload with the number of clients that it really had. */
