@@ -54,7 +54,8 @@ export function keyNotes(report: SimulationReport): string[] {
     part('operations abandoned', (count) => l10n.t('{0} abandoned', count)),
     part('operations pending', (count) => l10n.t('{0} pending at the end', count)),
   ])
-  const isEachInvoked = offered === invoked && offered === total('requests taken') && !queued
+  // Operations that were open at the end of the warm-up have no request in the window.
+  const isEachInvoked = offered <= invoked && offered === total('requests taken') && !queued
   return [offered > 0 && !isEachInvoked && requests, invoked > 0 && operations, report.availabilityRule].flatMap(
     (note) => note || [],
   )

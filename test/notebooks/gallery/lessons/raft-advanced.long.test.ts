@@ -37,7 +37,7 @@ test('an overloaded leader commits one command per heartbeat', async () => {
     const committed = await advanced
       .edit('heartbeat: 50', `heartbeat: ${heartbeatMs}`)
       .edit('[10, 20, 30]', `[${1.5 * capacity}]`)
-      .edit('runs: 2,', `runs: ${runs},`)
+      .edit('runs: 4,', `runs: ${runs},`)
       .run<number>("load.points[0].metrics['operations per second'].mean")
     assert.ok(committed <= capacity && committed > 0.85 * capacity, `${committed} of ${capacity}`)
   }
