@@ -2,7 +2,7 @@
 
 import { useMemo } from 'preact/hooks'
 import { coverageOfRuns } from '../../../server/common/wire/chart/chartCoverage.js'
-import { simulatedText } from '../../../server/common/wire/simulation/simulatedText.js'
+import { notSimulated, simulatedText } from '../../../server/common/wire/simulation/simulatedText.js'
 import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { number } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
@@ -44,6 +44,7 @@ export function SimulationView({ report }: { report: SimulationReport }) {
   const subject = scenario ? `${protocol}, ${scenario}` : protocol
   const share =
     lead?.judgement === 'violated' && count > 1 && l10n.t('{0} of {1}', number(lead.count), l10n.count(count, 'run'))
+  const leftOut = !traced && report.world.find((phrase) => phrase.startsWith(notSimulated))
   const warnings = (
     <Warnings texts={[...warningsOf(report, lead ? (headline?.names ?? []) : []), ...(report.warnings ?? [])]} />
   )
@@ -71,7 +72,12 @@ export function SimulationView({ report }: { report: SimulationReport }) {
     <article class="pn-check pn-simulation">
       <Heading
         tone={headline?.tone}
-        notes={[lead?.asExpected && l10n.t('as expected'), headline && subject, share || simulatedText(report)]}
+        notes={[
+          lead?.asExpected && l10n.t('as expected'),
+          headline && subject,
+          share || simulatedText(report),
+          leftOut,
+        ]}
       >
         {headline?.text ?? subject}
       </Heading>

@@ -1,5 +1,6 @@
 /** Compares what was declared or scripted with what the runs did, and names each part that had no effect. */
 import type { Entry, Workload } from '../../../protocols/model/index.js'
+import { notSimulated } from '../../common/wire/simulation/simulatedText.js'
 import { listed, moment, number, plural } from '../../common/wire/text/amounts.js'
 import type { Tally } from './campaign/tally.js'
 import type { Subject } from './record/effects.js'
@@ -90,7 +91,7 @@ export class Account {
     const declared = [...this.#faultsLeftOut(), ...this.#inputsLeftOut()]
     return [
       ...(this.#unreached.length > 0 ? [`ended before: ${some(this.#unreached)}`] : []),
-      ...(declared.length > 0 ? [`declared but not simulated: ${listed(declared)}`] : []),
+      ...(declared.length > 0 ? [`${notSimulated}: ${listed(declared)}`] : []),
     ]
   }
 

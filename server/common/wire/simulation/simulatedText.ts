@@ -5,6 +5,9 @@ import { l10n } from '../text/l10n.js'
 import type { Cause } from './campaign.js'
 import type { SimulatedProperty, SimulationReport } from './simulation.js'
 
+/** Begins the phrase of a report's `world` that limits what its verdicts mean. */
+export const notSimulated = 'declared but not simulated'
+
 /** Returns the tone in which a judgement is shown. A property that was not judged is neither good nor bad. */
 export function toneOfRuns({ asExpected, judgement, expected }: SimulatedProperty): 'good' | 'bad' | 'open' {
   if (judgement === 'not judged' && expected !== judgement) return 'open'
