@@ -14,6 +14,7 @@ const parts: Record<string, () => unknown> = {
   bugs: () => import('./checks/bugs.js'),
   hunts: () => import('./checks/hunts.js'),
   everyday: () => import('./checks/everyday.js'),
+  counting: () => import('./counting/counting.js'),
   features: script('checks/features.js'),
   interrupts: script('interrupts.js'),
   driver: script('driver.js'),

@@ -9,6 +9,7 @@
  * @property {string} test its test that has to fail, by a wrong verdict and not by a changed count: part of the title
  */
 import { chance } from './planted/chance.mjs'
+import { directSteps } from './planted/directSteps.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
@@ -17,7 +18,7 @@ import { reductions } from './planted/reductions.mjs'
 import { semantics } from './planted/semantics.mjs'
 import { weather } from './planted/weather.mjs'
 
-const areas = { chance, forEach, handlers, liveness, proofs, reductions, semantics, weather }
+const areas = { chance, directSteps, forEach, handlers, liveness, proofs, reductions, semantics, weather }
 
 /** @type {Record<string, Fault>} by `AREA/NAME` */
 export const faults = Object.fromEntries(

@@ -11,7 +11,7 @@ import { checked, deniesRun, type Law, type Trial, unlessRefused } from './suppo
 import { aimedAt, missingFrom, watched } from './support/probes.js'
 
 /** A scenario with no more than the protocol declares. */
-function declaredWorld(spec: ProtocolSpec, seed: number): SimulationOptions {
+export function declaredWorld(spec: ProtocolSpec, seed: number): SimulationOptions {
   const { network, timing, faults, membership } = spec
   const random = new Random(seed)
   const nodes = nodesOf(protocolOf(spec))

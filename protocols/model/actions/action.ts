@@ -5,6 +5,7 @@
  */
 
 import type { ActionArgs, EventObject, MachineContext, ParameterizedObject } from 'xstate'
+import { hiddenField } from '../hiddenField.js'
 import { refusal } from '../refusal.js'
 import { runtimeOfEngine } from '../roles/runtimeKey.js'
 
@@ -64,7 +65,7 @@ export function madeBy<A extends object>(creator: string, action: A, message?: u
 /** Arguments of the call that created a library action, by name. */
 type Given = Readonly<Record<string, unknown>>
 
-const given = new WeakMap<object, Given>()
+const given = hiddenField<Given>()
 
 /** Records all that the functions in an action have from the author, so that no check has to read their closures. */
 export function closingOver<A extends object>(values: Given, action: A): A {

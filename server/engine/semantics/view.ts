@@ -1,6 +1,7 @@
 /** Global states as properties see them. */
 
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject, StateValue } from 'xstate'
+import { hiddenField } from '../../../protocols/model/hiddenField.js'
 import type { EnvelopeView, NodeView } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
 import { clockReads, lackingClocks, showClock } from '../confinement/values/nodeClock.js'
@@ -24,10 +25,10 @@ export type InnerNodeView = NodeView<AnyStateMachine> & {
 }
 
 /** Reads the clock of a node view. In a simulation the clock goes on while the local state stays the same. */
-const clocks = new WeakMap<object, () => number>()
+const clocks = hiddenField<() => number>()
 
 /** Is this a node view whose facts are plain data? Subclasses of {@link Views} may wrap it to record what is read. */
-export const isPlainView = (node: object): boolean => clocks.has(node)
+export const isPlainView = (node: object): boolean => clocks.get(node) !== undefined
 
 /** Property `clock` of node views. All of them share one getter, so that V8 gives them one hidden class. */
 const clock = {
@@ -179,7 +180,7 @@ export class Views {
       present: !isAbsent,
       byzantine: this.model.nodes[node].byzantine,
       value: chart?.value ?? {},
-      context,
+      context: this.shown(context),
       status: chart?.status ?? 'stopped',
       error: chart?.error,
       children: childViews(tree, questions),
@@ -192,6 +193,11 @@ export class Views {
     Object.defineProperty(facts, 'clock', clock)
     clocks.set(facts, () => this.clockOf(local))
     return Object.freeze(facts) as Omit<InnerNodeView, 'clock'> as InnerNodeView
+  }
+
+  /** A context or a message as properties see it. */
+  shown<T>(value: T): T {
+    return value
   }
 
   #can(local: number, event: EventObject): boolean {
@@ -232,7 +238,11 @@ export class Views {
   protected envelope(envelope: number): EnvelopeView {
     const { envelopes, nodes } = this.model
     const { from, to, sent } = envelopes.all[envelope]
-    this.#envelopeViews[envelope] ??= Object.freeze({ from: nodes[from].id, to: nodes[to].id, message: sent })
+    this.#envelopeViews[envelope] ??= Object.freeze({
+      from: nodes[from].id,
+      to: nodes[to].id,
+      message: this.shown(sent),
+    })
     return this.#envelopeViews[envelope]
   }
 }

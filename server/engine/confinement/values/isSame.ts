@@ -17,6 +17,19 @@ export function isSame(value: unknown, canonical: unknown, lasting?: LastingObje
   return true
 }
 
+/** Do two objects whose parts are canonical have the same canonical form? */
+export function hasSameFields(one: object, other: object): boolean {
+  if (one === other) return true
+  for (const name in one) if (!Object.is(one[name as never], other[name as never])) return false
+  const names = Object.keys(one)
+  const others = Object.keys(other)
+  if (names.length !== others.length || names.some((name, i) => name !== others[i])) return false
+  return isRecord(one) && isRecord(other)
+}
+
+/** Is the object nothing but its fields? */
+export const isRecord = (object: object): boolean => isPlainObject(object) && !isOpaque(object)
+
 function hasSameParts(value: object, canonical: object, lasting: LastingObjects | undefined): boolean {
   if (Array.isArray(value)) {
     if (!Array.isArray(canonical) || value.length !== canonical.length) return false

@@ -123,6 +123,27 @@ export class CanonicalValues {
     }
   }
 
+  /** Like {@link of}, for a part of an object that is not interned. @returns `undefined` if the part is not plain */
+  partOf(owner: object, part: unknown): Canonical | undefined {
+    if (typeof part === 'string') return this.#visit(part)
+    this.#above.push(owner)
+    try {
+      const canonical = this.#visit(part)
+      return canonical.levels < maxLevels ? canonical : undefined
+    } catch (error) {
+      if (error instanceof NotPlain) return undefined
+      throw error
+    } finally {
+      while (this.#above.length > 0) this.#above.pop()
+      while (this.#places.length > 0) this.#places.pop()
+    }
+  }
+
+  /** Makes a new plain object read-only. */
+  locked<T extends object>(object: T): T {
+    return this.trapsWrites ? trapped(object) : Object.freeze(object)
+  }
+
   #visit(value: unknown): Canonical {
     switch (typeof value) {
       case 'string':
@@ -292,7 +313,7 @@ export class CanonicalValues {
       if (name === '__proto__') Object.defineProperty(result, name, { value: parts[i], enumerable: true })
       else result[name] = parts[i]
     }
-    const locked = this.trapsWrites ? trapped(result) : Object.freeze(result)
+    const locked = this.locked(result)
     const watched = this.forgotten ? watchedKeys(locked, names, this.forgotten) : locked
     return this.#keep(hash, names.length, this.trapsWrites ? noteTrapped(watched, result) : watched)
   }

@@ -6,7 +6,12 @@
 import type { EventObject } from 'xstate'
 import { orderOf } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
+import type { Hashed } from '../../confinement/values/canonical.js'
+import { hasSameFields, isRecord } from '../../confinement/values/isSame.js'
+import { hasSymbolKeys } from '../../confinement/values/orders.js'
+import { Transients } from '../../confinement/values/transients.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
+import { HashIndex } from '../../interning/hashIndex.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'
 import { changeByDelivery, isCurrent } from './connectionQueue.js'
@@ -45,9 +50,14 @@ export const nowhere = -1
 /** Gives each distinct envelope an id. */
 export class Envelopes {
   readonly all: Envelope[] = []
+  readonly transients: Transients
   /** By the event, which names its sender, and by the receiver. */
   readonly #contents = new Map<unknown, (number | undefined)[]>()
   readonly #numbers = new Map<string, number>()
+  /** Takes the place of `#contents` if steps are direct. */
+  #index: HashIndex | undefined
+  /** For each sender: its latest envelope, if steps are direct. */
+  readonly #latest: (Envelope | undefined)[] = []
 
   /**
    * @param arrives can a message from one node reach another? If not, it vanishes.
@@ -62,34 +72,58 @@ export class Envelopes {
     readonly delta: number | undefined,
     readonly peers: readonly ReadonlySet<number>[],
     readonly overlaps: (from: number, to: number) => boolean,
-  ) {}
+  ) {
+    this.transients = new Transients(values)
+  }
+
+  /** See `LocalStates.stepDirectly`. */
+  stepDirectly(): void {
+    this.#index = new HashIndex()
+    for (const { event, to, content } of this.all) {
+      const { a, b } = this.values.of(event)
+      this.#index.idOf(a ^ to, b, content, () => false)
+    }
+  }
 
   /**
    * Returns the id of the envelope with this sender, receiver and message, adding it if it is new.
    * @throws NotPlainError if the message is not a plain value
    */
   intern(from: number, to: number, message: EventObject): number {
-    const { value } = this.values.of({ ...message, from: this.ids[from] }, `message "${message.type}"`)
+    if (this.#index) return this.#direct(this.#index, from, to, message)
+    const { value } = this.#received(from, message)
     const byReceiver = getOrMake(this.#contents, value, () => [])
-    let number = byReceiver[to]
-    if (number === undefined) {
-      number = this.all.length
-      const isNotice = message.type === 'disconnected' && this.peers[from].has(to)
-      this.all.push({
-        from,
-        to,
-        event: value as EventObject,
-        sent: this.values.of(message).value as EventObject,
-        order: orderOf(message),
-        isNotice,
-        isReplaced: isNotice && 'replaced' in message,
-        content: number,
-        left: undefined,
-        arrived: false,
-      })
-      byReceiver[to] = number
-    }
-    return number
+    return (byReceiver[to] ??= this.#add(from, to, value as EventObject, this.values.of(message).value as EventObject))
+  }
+
+  #received(from: number, message: EventObject): Hashed {
+    return this.values.of({ ...message, from: this.ids[from] }, `message "${message.type}"`)
+  }
+
+  /** Gives the same id as {@link intern}, but keeps the message out of the table of values. */
+  #direct(index: HashIndex, from: number, to: number, message: EventObject): number {
+    const { all, values, transients } = this
+    const isBare = !('from' in message) && !hasSymbolKeys(message)
+    const latest = this.#latest[from]
+    if (isBare && latest?.to === to && hasSameFields(message, latest.sent)) return latest.content
+    const sent =
+      isBare && isRecord(message) && !Object.hasOwn(message, '__proto__') ? transients.adopt({ ...message }) : undefined
+    const received = sent && transients.adopt(withSender(message, this.ids[from]))
+    const { value, a, b } = received ?? this.#received(from, message)
+    const event = value as EventObject
+    const id = index.idOf(a ^ to, b, all.length, (id) => all[id].to === to && hasSameFields(all[id].event, event))
+    if (id === all.length) this.#add(from, to, event, (sent ?? values.of(message)).value as EventObject)
+    this.#latest[from] = all[id]
+    return id
+  }
+
+  #add(from: number, to: number, event: EventObject, sent: EventObject): number {
+    const content = this.all.length
+    const isNotice = sent.type === 'disconnected' && this.peers[from].has(to)
+    const isReplaced = isNotice && 'replaced' in sent
+    const order = orderOf(sent)
+    this.all.push({ from, to, event, sent, order, isNotice, isReplaced, content, left: undefined, arrived: false })
+    return content
   }
 
   /** Id of the envelope with the given content, and with the remaining time and `arrived` flag of another envelope. */
@@ -144,6 +178,13 @@ export class Envelopes {
     const whole = `${content} ${left} ${arrived}`
     return getOrMake(this.#numbers, whole, () => this.all.push({ ...this.all[content], left, arrived }) - 1)
   }
+}
+
+/** A spread that adds a key would be several times slower. */
+function withSender(message: EventObject, from: string): object {
+  const event: EventObject & { from?: string } = Object.assign({}, message)
+  event.from = from
+  return event
 }
 
 /** Id of the empty mailbox. */

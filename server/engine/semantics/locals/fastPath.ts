@@ -11,6 +11,7 @@ import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { heedingRefusals } from '../../../../protocols/model/refusal.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { inAnyOrder, OrderMatters, OrderRemembered } from '../../confinement/values/orders.js'
+import { Transients } from '../../confinement/values/transients.js'
 import { isInterruption } from '../choices/outcomes.js'
 import { beginRun, retryRun } from '../choices/tape.js'
 import {
@@ -66,14 +67,17 @@ export class FastPath {
   static start = { steps: 50, credit: 32 }
   /** Remaining budget of recordings. Each cache hit earns one more. */
   #credit = FastPath.start.credit
-  /** The recorded code paths, indexed by node, then by `LocalShape.family`, then by event type or timer. */
+  /** The recorded code paths, indexed by owner, then by `LocalShape.family`, then by event type or timer. */
   readonly #forks: Map<Cause, Fork>[][] = []
+  readonly #transients: Transients
 
   constructor(
     readonly table: LocalStateTable,
     readonly runs: DoubleRuns,
     readonly maker: Maker,
-  ) {}
+  ) {
+    this.#transients = new Transients(table.values)
+  }
 
   /**
    * Replays a step of a node that is up; `undefined` if the caller must fall back to XState.
@@ -83,7 +87,7 @@ export class FastPath {
    */
   step(before: number, event: EventObject, cause: Cause, where: () => StepPlace): Step | undefined {
     const { node, shape } = this.table.all[before]
-    const examples = this.#forks[node]?.[shape.family]?.get(cause)?.examples
+    const examples = this.#forks[this.#ownerOf(node)]?.[shape.family]?.get(cause)?.examples
     if (!examples?.length || !this.runs.repeats || !this.table.values.arePlain) return undefined
     const run = () => this.#replay(examples, before, event)
     let isRepeated = false
@@ -141,9 +145,15 @@ export class FastPath {
   }
 
   #fork({ node, shape }: LocalState, cause: Cause): Fork {
-    this.#forks[node] ??= []
-    this.#forks[node][shape.family] ??= new Map()
-    return getOrMake(this.#forks[node][shape.family], cause, () => ({ examples: [], recordings: 0 }))
+    const forks = (this.#forks[this.#ownerOf(node)] ??= [])
+    forks[shape.family] ??= new Map()
+    return getOrMake(forks[shape.family], cause, () => ({ examples: [], recordings: 0 }))
+  }
+
+  /** Index in `#forks`. A simulation may have hundreds of nodes, so those of a role share their code paths. */
+  #ownerOf(node: number): number {
+    const { isDirect, nodes } = this.table
+    return isDirect && !nodes[node].storage && !nodes[node].breaksOff ? 0 : node + 1
   }
 
   /** Replays the first recorded code path whose guards all return what they did when it was recorded. */
@@ -179,14 +189,21 @@ export class FastPath {
     const { transitions, timers, handled } = effects
     const silent = next === before && isQuiet && !timers.put.some(({ from }) => from < 0)
     if (areQuiet && silent === effects.silent) return new Step(next, effects)
-    return new Step(next, maker.effects({ sent, observed, observations, transitions, timers, handled, silent }))
+    const own = { sent, observed, observations, transitions, timers, handled, silent, failure: undefined }
+    return new Step(next, table.isDirect ? own : maker.effects(own))
   }
 
   #localAfter(before: number, like: number, end: End): number {
     const { table } = this
     const { node, context, survivors } = table.all[before]
     const { storage } = table.nodes[node]
-    if (!storage) return table.withContext(like, node, table.values.of(end.context, 'context'))
+    if (!storage) {
+      const isDirect = table.allowsTransients(node)
+      const isAssigned = end.context !== context
+      if (isDirect && !isAssigned && table.all[like].shape === table.all[before].shape) return before
+      const transient = isDirect && isAssigned ? this.#transients.adopt(end.context) : undefined
+      return table.withContext(like, node, transient ?? table.values.of(end.context, 'context'))
+    }
     const { chart, timerList, shape } = table.all[like]
     const surviving = storage.after(survivors!, context, end.synced, end.context)
     return table.up(node, { ...chart, context: end.context } as AnyMachineSnapshot, timerList, surviving, shape.input)
@@ -194,4 +211,18 @@ export class FastPath {
 }
 
 const areEqual = (step: Step, other: Step | undefined): boolean =>
-  other?.next === step.next && other.effects === step.effects
+  other?.next === step.next && (other.effects === step.effects || haveEqualEffects(step, other))
+
+/** Compares effects that need not be interned. */
+const haveEqualEffects = (one: Step, other: Step): boolean =>
+  one.handled === other.handled &&
+  one.silent === other.silent &&
+  one.observations === other.observations &&
+  one.failure === other.failure &&
+  one.timers === other.timers &&
+  haveSameItems(one.transitions, other.transitions) &&
+  haveSameItems(one.sent, other.sent) &&
+  haveSameItems(one.observed, other.observed)
+
+const haveSameItems = (one: readonly unknown[], other: readonly unknown[]): boolean =>
+  one.length === other.length && one.every((item, i) => item === other[i])

@@ -39,6 +39,11 @@ function partsHeld(held: object, trapsWrites: boolean): object {
   return { context: trapsWrites ? trapped(context) : Object.freeze(context), tree }
 }
 
+function isFlat(value: object): boolean {
+  for (const key in value) if (isObject(value[key as never])) return false
+  return true
+}
+
 /** What these checks need from `StepMaker`. */
 interface Maker {
   /** Interns the result of a step. */
@@ -58,6 +63,8 @@ export class IdentityChecks {
   #synced: object | undefined
   /** True if the current step is known to give the same result on copies of its objects. */
   #isCopied = false
+  /** True if the current step is direct, and starts from no objects that it could compare. */
+  #isFlat = false
   #withLasting = 0
   readonly #hasLiars: boolean
 
@@ -88,8 +95,11 @@ export class IdentityChecks {
    */
   isSameWithCopies(before: number, event: EventObject, step: Step): boolean | undefined {
     const { node, context } = this.table.all[before]
+    if (this.table.nodes[node].traits) return undefined
+    this.#isFlat = this.table.allowsTransients(node) && isFlat(context) && isFlat(event)
+    if (this.#isFlat) return undefined
     const identities = this.#byNode[node]
-    if (this.table.nodes[node].traits || !identities.mayRepeat(context, event)) return undefined
+    if (!identities.mayRepeat(context, event)) return undefined
     const { copies } = identities
     const copy = copies.ofContext(context)
     const { stepper } = this.table.nodes[node]
@@ -120,8 +130,9 @@ export class IdentityChecks {
     const userCalls = this.#userCalls
     const isCopied = this.#isCopied
     this.#userCalls = undefined
-    this.#isCopied = false
-    if (!this.runs.checksIdentities) return
+    const hasNoObjects = this.#isFlat
+    this.#isCopied = this.#isFlat = false
+    if (hasNoObjects || !this.runs.checksIdentities) return
     const { all } = this.table
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
     if (this.#byNode[all[before].node].note(heldBy(all[before]), event, heldBy(all[step.next]), isCopied)) {

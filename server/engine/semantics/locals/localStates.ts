@@ -50,6 +50,7 @@ export class LocalStates {
   readonly table: LocalStateTable
   readonly all: readonly LocalState[]
   readonly #steps: Step[] = []
+  readonly #isRenewed: boolean
   readonly #maker: StepMaker
   /**
    * Cache of deliveries: maps a local state and an envelope to the step's index in `#steps` plus 1, or {@link ignored}.
@@ -85,6 +86,7 @@ export class LocalStates {
     /** Local states of the same protocol, whose prepared machines are reused. */
     earlier?: LocalStates,
   ) {
+    this.#isRenewed = earlier !== undefined
     this.readsClocks = earlier?.readsClocks ?? false
     this.nodes = earlier ? movedTo(values, earlier.nodes) : prepareNodes(protocol, coverage, values)
     this.runs = new DoubleRuns(values, envelopes, protocol.network.order === 'fifo', earlier?.computed)
@@ -101,6 +103,24 @@ export class LocalStates {
 
   set codePaths(codePaths: CodePathCache) {
     this.#maker.codePaths = codePaths
+  }
+
+  /**
+   * Prepares for a simulation, in which most steps may never recur. Contexts, messages and effects are then not
+   * interned, though the objects inside them are. Local states and envelopes get the same ids as otherwise.
+   */
+  stepDirectly(): void {
+    this.table.stepDirectly()
+    this.envelopes.stepDirectly()
+  }
+
+  /**
+   * Once tables have been full, a direct step to a new local state is cached only when it recurs.
+   *
+   * @param locals number of local states before the step
+   */
+  #isOneOff(step: Step, locals: number): boolean {
+    return this.table.isDirect && this.#isRenewed && step.next >= locals && step === this.#maker.replayed
   }
 
   /** True if outcomes of choices are computed only on demand, because only single runs are followed. */
@@ -260,11 +280,12 @@ export class LocalStates {
     if (known === ignored) return this.#maker.ignored[local] as Step
     if (known >= 0) return this.#steps[known - 1]
     const reads = clockReads()
+    const locals = this.all.length
     const step = this.#made(this.#maker.deliver, local, envelope)
     const dependsOnClock = this.dependsOnClock(reads)
     const { to, event } = this.envelopes.all[envelope]
     this.coverage.delivered(event.type, this.nodes[to].role, !step.isIgnored)
-    if (dependsOnClock) return step
+    if (dependsOnClock || this.#isOneOff(step, locals)) return step
     this.#onMessage.add(local, envelope, step === this.#maker.ignored[local] ? ignored : this.#steps.push(step))
     return step
   }
@@ -320,8 +341,9 @@ export class LocalStates {
     const known = this.#onTimers[local]?.[timer]
     if (known) return known
     const reads = clockReads()
+    const locals = this.all.length
     const step = this.#onTimer[local]?.[timer] ?? this.#made(this.#maker.fire, local, timer)
-    if (this.dependsOnClock(reads)) return step
+    if (this.dependsOnClock(reads) || this.#isOneOff(step, locals)) return step
     this.#onTimer[local] ??= []
     this.#onTimer[local][timer] = step
     return step

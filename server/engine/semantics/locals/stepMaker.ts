@@ -60,10 +60,13 @@ export class StepMaker {
   codePaths: CodePathCache | undefined
   /** Set in simulations: the time that the clock of a node shows now. */
   clocks: ((node: number) => number) | undefined
+  /** The latest step of a machine, if it took the fast path. */
+  replayed: Step | undefined
   readonly all: readonly LocalState[]
   readonly nodes: readonly Node[]
   readonly values: CanonicalValues
   readonly coverage: Coverage
+  readonly #nodeNumbers: ReadonlyMap<string, number>
   readonly #effects: AllEffects
   /** Effects of an event that a local state ignores. */
   readonly #ignoring: Effects
@@ -81,6 +84,7 @@ export class StepMaker {
     this.nodes = table.nodes
     this.values = table.values
     this.coverage = table.coverage
+    this.#nodeNumbers = new Map(envelopes.ids.map((id, node) => [id, node]))
     this.#effects = new AllEffects(table.values)
     this.#ignoring = this.#effects.of({ ...nothingElse, handled: false, silent: true })
     this.#identities = new IdentityChecks(table, envelopes, runs, {
@@ -103,7 +107,9 @@ export class StepMaker {
 
   /** Step of a node on a message. If the node is down, the message must be a `boot` or `retire` order. */
   deliver(local: number, envelope: number): Step {
-    const { event, order, isNotice } = this.envelopes.all[envelope]
+    const { event: given, to, order, isNotice } = this.envelopes.all[envelope]
+    const needsInterning = this.table.isDirect && !this.table.allowsTransients(to)
+    const event = needsInterning ? (this.values.of(given).value as EventObject) : given
     const step = order ? this.#obey(local, order) : this.#react(local, event, 'message')
     // A notice never waits to be handled, because it would block its connection.
     if (isNotice && step.silent) return this.#step(step.next, { ...step.effects, silent: false })
@@ -300,6 +306,7 @@ export class StepMaker {
     const where = () => this.where(node, local, occasionOf(before, event, source))
     this.#setClock(node, this.#clockOf(local))
     const followed = this.#fastPath.step(local, event, cause, where)
+    this.replayed = followed
     if (followed) return followed
     forgetRuns()
     // The cache tries one code path after another, and does not rewind the choices in between.
@@ -357,9 +364,8 @@ export class StepMaker {
 
   /** Interns the messages and observations of a step. */
   #outputs(node: number, step: Pick<End, 'sent' | 'observed'>): Pick<Effects, 'sent' | 'observed' | 'observations'> {
-    const sent: number[] = []
+    const sent = step.sent.map(({ to, event }) => this.#envelope(node, to, event))
     const observed: EventObject[] = []
-    for (let i = 0; i < step.sent.length; i++) sent.push(this.#envelope(node, step.sent[i].to, step.sent[i].event))
     for (let i = 0; i < step.observed.length; i++) {
       const event = step.observed[i]
       this.coverage.hasFailures ||= isFailedResponse(event)
@@ -371,7 +377,7 @@ export class StepMaker {
 
   /** @throws ProtocolError for a `boot` or `retire` message if the protocol declares no `membership`, and for a forged notice */
   #envelope(from: number, receiver: string, event: EventObject): number {
-    const to = this.envelopes.ids.indexOf(receiver)
+    const to = this.#nodeNumbers.get(receiver) ?? -1
     const envelope = this.envelopes.intern(from, to, event)
     if (this.envelopes.all[envelope].isNotice) {
       throw new ProtocolError(

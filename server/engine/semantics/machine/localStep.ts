@@ -143,10 +143,11 @@ export class LocalStepper {
     role?: NodeOptions,
   ) {
     const self: Self = asNode({
+      // Not after the spread: V8 would give each node's `self` a hidden class of its own.
+      durable: undefined,
       ...standIn(node.id, 'a machine changes only by events, and ends in a final state'),
       // XState reads the system from `self` when a machine spawns an actor.
       system: undefined,
-      durable: undefined,
       owned: (fresh) => inPlace?.ownedContext(fresh) ?? fresh,
       _parent: undefined,
       getSnapshot: () => {

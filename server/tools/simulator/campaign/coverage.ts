@@ -133,6 +133,7 @@ type LocalState = StepCache['model']['localStates']['all'][number]
  * local states are new.
  */
 interface KnownStep {
+  readonly step: Step
   readonly before: LocalState['shape']
   readonly next: LocalState['shape']
   /** Name of the event or, for a timer, its index among the timers pending before the step. */
@@ -146,8 +147,9 @@ export class RunCoverage {
   /** The step cache to which the ids below belong. Ids change when the cache is renewed. */
   #memory: StepCache | undefined
   #steps = new Set<Step>()
-  #knownSteps = new Map<Step['effects'], KnownStep>()
-  #locals = new Set<number>()
+  /** By the list of transitions, which all direct steps on one code path share; without any, by the effects. */
+  #knownSteps = new Map<object, KnownStep>()
+  #locals: boolean[] = []
   /** For each `LocalShape`: hash of a local state without its context. */
   #places = new Map<LocalState['shape'], TextHash>()
   readonly #stateNumbers = new Map<AnyStateNode, number>()
@@ -199,14 +201,16 @@ export class RunCoverage {
     if (memory === this.#memory && this.#steps.has(step)) return
     this.#useMemory(memory)
     const cause = kind === ActionKind.timer ? b : eventOf(memory, before, kind, a, b)
-    const known = this.#knownSteps.get(step.effects)
+    const key = step.transitions.length > 0 ? step.transitions : step.effects
+    const known = this.#knownSteps.get(key)
     const from = all[before].shape
     const to = all[step.next].shape
-    if (known?.before === from && known.next === to && known.cause === cause && all[before].up) {
+    const isSameMove = known?.before === from && known.next === to && known.cause === cause && all[before].up
+    if (isSameMove && haveSameOutputTypes(memory, step, known.step)) {
       this.#local(step.next)
       return
     }
-    this.#knownSteps.set(step.effects, { before: from, next: to, cause })
+    this.#knownSteps.set(key, { step, before: from, next: to, cause })
     this.#stepped(memory, node, step, placeOf(memory, before), eventOf(memory, before, kind, a, b))
   }
 
@@ -248,7 +252,7 @@ export class RunCoverage {
     this.#memory = memory
     this.#steps = new Set()
     this.#knownSteps = new Map()
-    this.#locals = new Set()
+    this.#locals = []
     this.#places = new Map()
   }
 
@@ -260,12 +264,12 @@ export class RunCoverage {
   }
 
   #local(local: number): void {
-    if (this.#locals.has(local) || this.#known.localStates.size >= maxLocalStates) return
-    this.#locals.add(local)
+    if (this.#locals[local] || this.#known.localStates.size >= maxLocalStates) return
+    this.#locals[local] = true
     const memory = this.#memory!
-    const { context, shape } = memory.model.localStates.all[local]
+    const { shape } = memory.model.localStates.all[local]
     const place = this.#places.get(shape) ?? this.#placeHash(memory, local)
-    const { a, b } = memory.model.values.of(context)
+    const { a, b } = memory.model.localStates.table.hashedContext(local)
     this.#add('localStates', wholeNumber(imul(place.a ^ a, 0x01000193), imul(place.b ^ b, 0x85ebca6b)))
   }
 
@@ -282,6 +286,17 @@ export class RunCoverage {
   #add(what: keyof Fresh, number: number): void {
     if (this.#known[what].add(number)) this.#fresh[what].push(number)
   }
+}
+
+function haveSameOutputTypes({ model }: StepCache, { effects: one }: Step, { effects: other }: Step): boolean {
+  if (one === other) return true
+  const { all } = model.envelopes
+  return (
+    one.sent.length === other.sent.length &&
+    one.observed.length === other.observed.length &&
+    one.sent.every((envelope, i) => all[envelope].sent.type === all[other.sent[i]].sent.type) &&
+    one.observed.every(({ type }, i) => type === other.observed[i].type)
+  )
 }
 
 function numberIn(names: string[], name: string): number {

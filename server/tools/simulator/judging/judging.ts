@@ -168,7 +168,8 @@ export class Judging {
       coded.kind === ActionKind.input
         ? ({ type: 'input', node: memory.model.nodes[coded.a].id, event: memory.inputs[coded.b] } as const)
         : actionOf(memory.model, coded, this.#previous[coded.a])
-    for (const name of memory.judge.step(was, is, code, action)) this.#decided(name)
+    const shown = 'message' in action ? { ...action, message: memory.views.shown(action.message) } : action
+    for (const name of memory.judge.step(was, is, code, shown)) this.#decided(name)
   }
 
   /** Judges the implicit property "no unhandled error", if a step has failed. */

@@ -39,6 +39,8 @@ const maxParts = 5_000_000
 const doubleRunSteps = 500
 
 export class StepCache {
+  /** Tests turn direct steps off, to compare the results. */
+  static stepsDirectly = true
   readonly model: Model
   readonly judge: Judge
   readonly views: RunViews
@@ -72,6 +74,7 @@ export class StepCache {
     earlier?: StepCache,
   ) {
     this.model = new Model(protocol, earlier?.model)
+    if (StepCache.stepsDirectly) this.model.localStates.stepDirectly()
     this.model.localStates.isSampled = true
     this.model.localStates.runs.twice = doubleRunSteps
     this.model.localStates.codePaths = earlier?.model.localStates.codePaths ?? new CodePathCache()
@@ -108,7 +111,7 @@ export class StepCache {
   register(envelope: number): void {
     const { sent, from, to } = this.model.envelopes.all[envelope]
     const type = numberIn(this.types, sent.type)
-    const { sortedKey: key } = this.model.values.of(sent)
+    const key = this.model.envelopes.transients.sortedKeyOf(sent)
     this.typeOf[envelope] = type
     this.bytesOf[envelope] = this.bytes ? this.bytes(sent) : key.length
     this.hashOf[envelope] = hashOfText(`${from}>${to} ${key}`)
@@ -154,6 +157,11 @@ export class RunViews extends Views {
   put: Iterable<number> = []
   /** Network vector that stands for the messages before the step. Any other vector stands for the current messages. */
   readonly before = new Int32Array(0)
+
+  /** Equal values are one object for a property, as in a check, also after a direct step. */
+  override shown<T>(value: T): T {
+    return this.model.values.of(value).value as T
+  }
 
   protected override clockOf(local: number): number {
     // Time passes without a step, so the value of the predicate must not be remembered.
