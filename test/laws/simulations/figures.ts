@@ -1,0 +1,191 @@
+/** The laws that compare the figures of a report with the recount. */
+import assert from 'node:assert/strict'
+import { sweep } from '../../../server/tools/simulator/sweep.js'
+import { type Case, clientQueue, duration } from './cases.js'
+import { arrivalsOf, endedAs, latenciesOf, never, sum } from './recount.js'
+import { scenarioOf, serviceOf } from './service.js'
+import { assertFigure, rounding, type Seen, type Trial, trialOf, warns } from './trial.js'
+
+const count = <T>(all: readonly T[], matches: (each: T) => boolean): number => all.filter(matches).length
+
+export async function nothingVanishes(drawn: Case): Promise<Seen> {
+  const trial = await trialOf(drawn)
+  const { figure } = trial
+  const requests = ['taken', 'refused', 'without a receiver'].map((part) => `requests ${part}`)
+  const operations = ['answered', 'failed', 'abandoned', 'pending'].map((part) => `operations ${part}`)
+  assertFigure('requests offered', figure('requests offered'), sum(requests.map(figure)))
+  assertFigure('operations invoked', figure('operations invoked'), sum(operations.map(figure)))
+  assertRequests(trial)
+  assertOperations(trial)
+  return Object.fromEntries([...requests, ...operations].map((name) => [name, figure(name) > 0]))
+}
+
+function assertRequests({ drawn, log, rows, figure }: Trial): void {
+  const { warmUp, loads, clientTime = 0 } = drawn
+  const due = count(loads.flatMap(arrivalsOf), (at) => at >= warmUp)
+  const received = count(log.offers, ({ at, load }) => at >= warmUp && loads[load].kind === 'open')
+  assertFigure('requests without a receiver', figure('requests without a receiver'), due - received)
+  const queued = figure('requests queued')
+  assertFigure('requests taken', figure('requests taken'), queued + count(rows, ({ invoked }) => invoked >= warmUp))
+  // The log does not say when a queued request is refused, which matters at the ends of the window.
+  const longestWait = (clientQueue + 1) * clientTime
+  const untaken = log.offers.filter(({ id }) => !rows.some((row) => row.id === id))
+  const since = (time: number): number => count(untaken, ({ at }) => at >= time)
+  assertFigure('requests queued', queued, 0, since(duration - longestWait + rounding))
+  assertFigure(
+    'requests refused',
+    figure('requests refused'),
+    since(warmUp) - queued,
+    since(warmUp - longestWait) - queued,
+  )
+}
+
+function assertOperations({ drawn, rows, figure }: Trial): void {
+  const { warmUp } = drawn
+  const compare = (part: string, low: number, high = low): void =>
+    assertFigure(`operations ${part}`, figure(`operations ${part}`), low, high)
+  for (const outcome of ['answered', 'failed'] as const) compare(outcome, endedAs(outcome, rows, drawn).length)
+  if (warmUp === 0) compare('invoked', rows.length)
+  const open = rows.filter(({ outcome }) => !outcome)
+  compare(
+    'abandoned',
+    count(open, (row) => row.mayAbandon >= warmUp && row.mustAbandon < never),
+    count(open, (row) => row.mustAbandon >= warmUp && row.mayAbandon < never),
+  )
+  compare(
+    'pending',
+    count(open, (row) => row.mayAbandon === never),
+    count(open, (row) => row.mustAbandon === never),
+  )
+}
+
+export async function onlySuccessAnswers(drawn: Case): Promise<Seen> {
+  const trial = await trialOf(drawn)
+  const { figure, rows } = trial
+  const answers = endedAs('answered', rows, drawn).length
+  assertFigure('operations per second', figure('operations per second'), (1000 * answers) / (duration - drawn.warmUp))
+  const hasLatency = assertLatency(trial)
+  assertAvailability(trial)
+  return {
+    mixed: hasLatency && figure('operations failed') > 0,
+    queued: hasLatency && drawn.clientTime !== undefined,
+    anonymous: hasLatency && drawn.style === 'anonymous',
+    available: figure('availability') === 1,
+  }
+}
+
+/** @returns whether the report shows a latency */
+function assertLatency({ drawn, report, runs }: Trial): boolean {
+  const { metrics, histograms } = report
+  const answered = endedAs('answered', runs.flat(), drawn)
+  const all = latenciesOf(answered)
+  if (all.length === 0 || (drawn.style === 'anonymous' && warns(report, /No latency/))) {
+    assert.deepEqual(
+      Object.keys(metrics).filter((name) => name.startsWith('latency')),
+      [],
+    )
+    return false
+  }
+  assertFigure('latency mean', metrics['latency mean']?.mean, sum(all) / all.length)
+  for (const percent of [50, 90, 99]) {
+    const exact = all[Math.ceil((percent * all.length) / 100) - 1]
+    // A bucket of a histogram is at most 1/128 of its values wide.
+    assertFigure(`latency p${percent}`, metrics[`latency p${percent}`]?.mean, exact, exact * (1 + 1 / 128))
+  }
+  for (const { name, count, mean } of histograms.filter(({ name }) => name.startsWith('latency of'))) {
+    const own = latenciesOf(answered.filter(({ load }) => name === `latency of load${load}`))
+    assertFigure(`count of ${name}`, count, own.length)
+    assertFigure(name, mean, sum(own) / own.length)
+  }
+  return true
+}
+
+/** Holds whichever waits count as far longer than usual. */
+function assertAvailability({ drawn, report, rows, log, figure }: Trial): void {
+  if (figure('requests offered') === 0) return
+  const { unavailable } = report.run
+  const downIn = (start: number, end: number): number =>
+    sum(unavailable.map(({ from, to }) => Math.max(0, Math.min(to, end) - Math.max(from, start))))
+  const total = downIn(drawn.warmUp, duration)
+  assert.ok(report.availabilityRule)
+  assertFigure('unavailable', figure('unavailable'), total)
+  assertFigure('availability', report.run.metrics.availability, 1 - total / (duration - drawn.warmUp))
+  const answers = rows.filter(({ outcome }) => outcome === 'answered').map(({ end }) => end)
+  for (const { from, to } of unavailable)
+    assert.ok(!answers.some((at) => from < at && at < to), `There is an answer in the outage from ${from} to ${to}.`)
+  for (const { arrival, end } of endedAs('failed', rows, drawn)) {
+    const from = Math.max(arrival, drawn.warmUp, ...answers.filter((at) => at <= end))
+    assertFigure(`unavailable from ${from} to the failure at ${end}`, downIn(from, end), end - from)
+  }
+  const isCalm = drawn.timeline.length === 0 && drawn.loads.every(({ to }) => to !== 'leader')
+  const wellServed = count(
+    rows,
+    (row) => row.outcome !== 'failed' && row.mayAbandon === never && Math.min(row.end, duration) - row.arrival < 500,
+  )
+  if (isCalm && wellServed === log.offers.length) assertFigure('unavailable', total, 0)
+}
+
+/** For one closed workload that lasts the whole run, and clients that time out. */
+export async function littlesLaw(drawn: Case): Promise<Seen> {
+  const { rows, log, figure } = await trialOf(drawn)
+  const [load] = drawn.loads
+  assert.ok(load.kind === 'closed')
+  const clients = load.to === 'client' ? drawn.clients : 1
+  const [answered, failed, abandoned] = ['answered', 'failed', 'abandoned'].map((part) => figure(`operations ${part}`))
+  const waiting =
+    answered * figure('latency mean') + sum(latenciesOf(endedAs('failed', rows, drawn))) + abandoned * drawn.timeout
+  const thinking = (answered + failed + abandoned) * load.think
+  const window = duration - drawn.warmUp
+  // Each end of the window cuts one round of each client.
+  const error = (clients * (drawn.timeout + load.think)) / window
+  assertFigure('clients', (waiting + thinking) / window, clients - error, clients + error)
+  assert.equal(rows.length, log.offers.length, 'A client was asked while it was waiting.')
+  return { answered: answered > 0, failed: failed > 0, abandoned: abandoned > 0 }
+}
+
+export async function oneWindow(drawn: Case): Promise<Seen> {
+  const trial = await trialOf(drawn)
+  const { report, runs } = trial
+  const hasLatency = assertLatency(trial)
+  for (const outcome of ['answered', 'failed'] as const) {
+    const name = `operations ${outcome}`
+    assertFigure(name, report.metrics[name]?.mean ?? 0, endedAs(outcome, runs.flat(), drawn).length / runs.length)
+  }
+  assertCounters(trial)
+  assertPlots(trial)
+  const { points } = await sweep(serviceOf(drawn), {
+    ...scenarioOf(drawn),
+    parameter: 'variant',
+    values: { only: {} },
+  } as never)
+  assert.deepEqual(points[0].metrics, report.metrics)
+  assert.deepEqual(points[0].histograms, report.histograms)
+  return { pooled: hasLatency && runs.length > 1, warmedUp: hasLatency && drawn.warmUp > 0 }
+}
+
+function assertCounters({ drawn, log, figure }: Trial): void {
+  const events = log.events.filter(({ at }) => at >= drawn.warmUp)
+  const types = { crashes: 'crash', inputs: 'input', 'timers fired': 'timer', 'messages lost': 'lose' }
+  for (const [name, type] of Object.entries(types))
+    assertFigure(
+      name,
+      figure(name),
+      count(events, (each) => each.type === type),
+    )
+  const jobs = count(events, (each) => each.type === 'deliver' && each.message.type === 'job')
+  for (const name of ['served', 'done sent']) assertFigure(name, figure(name), jobs)
+}
+
+/** The area under a plotted rate is its count. */
+function assertPlots({ drawn, report, figure }: Trial): void {
+  const { times, series } = report.run
+  const seconds = times.map((time, index) => (time - Math.max(drawn.warmUp, times[index - 1] ?? 0)) / 1000)
+  for (const { name, kind, values } of series) {
+    assert.ok(
+      values.every((value, index) => seconds[index] > 0 || value === null),
+      `"${name}" plots the warm-up.`,
+    )
+    if (kind !== 'rate' || !(name in report.run.metrics)) continue
+    assertFigure(`area under ${name}`, sum(values.map((value, index) => (value ?? 0) * seconds[index])), figure(name))
+  }
+}

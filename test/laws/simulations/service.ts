@@ -1,0 +1,128 @@
+/** Builds the protocol and the scenario of a case. Each request has an id, which all of its messages carry. */
+import { type AnyEventObject, type AnyStateMachine, assign, setup } from 'xstate'
+import {
+  exponential,
+  invoke,
+  measure,
+  type Protocol,
+  protocol,
+  type Request,
+  reply,
+  respond,
+  send,
+  steady,
+  traceDriven,
+  workload,
+} from '../../../protocols/model/index.js'
+import type { Options } from '../../../server/tools/simulator/setting.js'
+import { type Case, clientQueue, duration, overlaps } from './cases.js'
+
+interface Args {
+  readonly context: { readonly job?: object; readonly id?: string }
+  readonly event: AnyEventObject
+}
+
+const jobOf = ({ event }: Args) => ({ type: 'job', id: event.id, isRejected: event.isRejected })
+const idOf = ({ event }: Args): string => event.id
+const kindOf = ({ event }: Args): string => `load${event.load}`
+const failed = ({ event }: Args): boolean => event.isRejected
+
+function overlappingWork({ style }: Case): object {
+  const of = style === 'named' ? { process: idOf } : {}
+  return {
+    on: {
+      ask: { actions: [invoke(kindOf, of), send('server1', jobOf)] },
+      done: { actions: respond(undefined, { ...of, failed }) },
+    },
+  }
+}
+
+function serialWork({ style, onTimeout }: Case): object {
+  const ask = { target: 'waiting', reenter: true, actions: [assign({ job: jobOf, id: idOf }), invoke(kindOf)] }
+  const after = {
+    wait: {},
+    fail: { timeout: { target: 'idle', actions: respond(undefined, { failed: true }) } },
+    'give up': { timeout: 'idle' },
+    retry: { timeout: { target: 'waiting', reenter: true } },
+  }
+  const done = {
+    guard: ({ context, event }: Args) => event.id === context.id,
+    target: 'idle',
+    actions: respond(undefined, { failed }),
+  }
+  return {
+    initial: 'idle',
+    states: {
+      idle: { on: { ask } },
+      waiting: {
+        entry: send('server1', ({ context }) => context.job),
+        after: after[onTimeout],
+        on: { done, ...(style === 'impatient' && { ask }) },
+      },
+    },
+  }
+}
+
+const clientOf = (drawn: Case): AnyStateMachine =>
+  setup({ delays: { timeout: drawn.timeout, election: drawn.election } }).createMachine({
+    context: {},
+    type: 'parallel',
+    states: {
+      work: overlaps(drawn) ? overlappingWork(drawn) : serialWork(drawn),
+      office: {
+        initial: 'follower',
+        states: { follower: { after: { election: 'leading' } }, leading: { tags: 'leader' } },
+      },
+    },
+  })
+
+const server = setup({}).createMachine({
+  on: {
+    job: {
+      actions: [
+        measure('counter', 'served'),
+        reply(({ event }) => ({ type: 'done', id: event.id, isRejected: event.isRejected })),
+      ],
+    },
+    compact: { actions: measure('counter', 'compactions') },
+  },
+})
+
+export const serviceOf = (drawn: Case): Protocol =>
+  protocol({
+    name: 'A random service',
+    nodes: {
+      client: { machine: clientOf(drawn), count: drawn.clients },
+      server: { machine: server },
+    },
+    ...(drawn.capacity && { capacity: { server: { queue: drawn.capacity } } }),
+    inputs: { server: [{ event: { type: 'compact' }, max: 2 }] },
+    ...(drawn.declaresFaults && { faults: { crash: { max: 1 } }, network: { loss: { max: 1 } } }),
+  }) as unknown as Protocol
+
+export function scenarioOf(drawn: Case): Options {
+  const { latency, jitter, loss, unreachable, serverTime, clientTime, warmUp, seed, runs } = drawn
+  const eventOf = (load: number) => (request: Request) => {
+    const id = `${load}/${request.to}/${request.number}`
+    return { type: 'ask', id, load, isRejected: request.chance < drawn.rejects }
+  }
+  return {
+    ...{ duration, warmUp, seed, runs },
+    network: { latency, loss, unreachable, ...(jitter && { jitter: exponential(jitter) }) },
+    nodes: {
+      ...(serverTime && { server: { service: exponential(serverTime) } }),
+      ...(clientTime && { client: { service: clientTime, queue: clientQueue } }),
+    },
+    workload: drawn.loads.map((load, index) => {
+      const common = { to: load.to, from: load.from, until: load.until, event: eventOf(index) }
+      if (load.kind === 'closed') return workload.closed({ ...common, think: load.think, patience: load.patience })
+      const arrivals = typeof load.arrivals === 'number' ? steady(load.arrivals) : traceDriven(load.arrivals)
+      return workload.open({ ...common, arrivals })
+    }),
+    timeline: (script) =>
+      drawn.timeline.map(({ command, who, at, lasts }) => {
+        const entry = script.at(at)[command](who)
+        return lasts ? entry.for(lasts) : entry
+      }),
+  }
+}
