@@ -125,7 +125,10 @@ export class Ledger {
 
   endStep(node: number): void {
     this.#steps[node]++
-    if (this.#ticket && !this.#ticket.operation) this.#hasIdleRequest = true
+    if (this.#ticket && !this.#ticket.operation) {
+      this.#hasIdleRequest = true
+      this.figures?.takenWithoutOperation()
+    }
     this.#cause = this.#ticket = this.#arrival = undefined
     while (this.#afterStep.length > 0) this.#afterStep.shift()!()
   }
@@ -181,7 +184,7 @@ export class Ledger {
       if (this.#hasForgotten) this.#withholdLatency(tooManyOpen)
       return
     }
-    const operation = this.#answeredIn(process)
+    const operation = this.#answeredIn(process, outcome)
     if (operation !== process.latest && !this.#overlapping.has(operation.node)) {
       this.#overlapping.add(operation.node)
       process.mayOverlap = true
@@ -193,7 +196,7 @@ export class Ledger {
   }
 
   /** The operation to which a response belongs. */
-  #answeredIn({ open, latest, mayOverlap }: Process): Operation {
+  #answeredIn({ open, latest, mayOverlap }: Process, outcome: 'answered' | 'failed'): Operation {
     const awaited = open.has(latest!) && (!mayOverlap || open.size === 1) ? latest : undefined
     if (awaited && (open.size === 1 || awaited.state !== this.#stateOf(awaited.node))) {
       // A client that leaves its waiting state waits for no earlier operation.
@@ -202,6 +205,9 @@ export class Ledger {
     }
     if (this.#cause && open.has(this.#cause)) return this.#cause
     if (awaited) return awaited
+    // A timeout that ends the waiting state is that of the last operation, unless earlier ones are known to go on.
+    const timesOut = outcome === 'failed' && latest!.state !== this.#stateOf(latest!.node)
+    if (timesOut && open.has(latest!) && !this.#overlapping.has(latest!.node)) return latest!
     const [oldest] = open
     this.#withholdLatency(overlapping(this.run.memory.model.nodes[oldest.node].role))
     return oldest

@@ -47,8 +47,12 @@ export class Operations {
     this.#queued--
     if (now >= this.warmUp) this.#requests[outcome]++
     if (outcome !== 'taken') this.outages.failed(toMillis(arrival), toMillis(now))
-    // Without operations, a request succeeds by being taken.
-    else if (!this.#hasOperations) this.outages.recovered(toMillis(now), toMillis(now))
+  }
+
+  /** Without operations, a request succeeds by being taken. */
+  takenWithoutOperation(): void {
+    const now = toMillis(this.clock.now)
+    if (!this.#hasOperations) this.outages.recovered(now, now)
   }
 
   invoked(operation: Operation): void {
