@@ -103,7 +103,7 @@ export class Operations {
 
   get histograms(): readonly HdrHistogram[] {
     if (!this.hasLatency) return []
-    return this.#byType.size > 1 ? [this.latency, ...this.#byType.values()] : [this.latency]
+    return [this.latency, ...this.#byType.values()]
   }
 
   end(): void {

@@ -45,6 +45,12 @@ function addUnavailability({ downtime, meter, setting, now }: Run, all: Numbers)
   if (isUsed && now > setting.warmUp) all.add('availability', 1 - downtime.total / toMillis(now - setting.warmUp))
 }
 
+/** If all operations have one type, its latencies only repeat `latency`. */
+function withoutSoleType(all: readonly HdrHistogram[]): readonly HdrHistogram[] {
+  const others = all.filter(({ metric }) => metric[0] !== 'latency of <operation>')
+  return others.length === all.length - 1 ? others : all
+}
+
 /** Full record of a run. */
 export function recordOf(run: Run): RunRecord {
   const { meter } = run
@@ -53,7 +59,7 @@ export function recordOf(run: Run): RunRecord {
     ...summaryOf(run, numbersOf(run)),
     lastEventAt: toMillis(run.log.lastTime),
     ...bounded({ times: meter?.series.times ?? [], series: meter?.series.all ?? [] }),
-    histograms: meter?.histograms.map((histogram) => histogram.toJSON()) ?? [],
+    histograms: withoutSoleType(meter?.histograms ?? []).map((histogram) => histogram.toJSON()),
     faults: run.faults.bands,
     states: meter?.stays?.spans ?? [],
     ...(heat && { heat }),
@@ -102,7 +108,7 @@ export class Merged {
   }
 
   get all(): readonly HdrHistogram[] {
-    const all = [...this.#all.values()].filter(
+    const all = withoutSoleType([...this.#all.values()]).filter(
       ({ metric }) => this.#hasLatency || (metric !== 'latency' && metric[0] !== 'latency of <operation>'),
     )
     if (this.#runs < 2) return all
