@@ -1,5 +1,6 @@
 /**
- * Small faults of the engines, each of which can give a wrong verdict. `npm run test:faults` plants them one at a time.
+ * Small faults of the engines, each of which can give a wrong verdict or figure. `npm run test:faults` plants them one
+ * at a time.
  *
  * @typedef {object} Fault
  * @property {string} file a TypeScript source, from the root of the repository
@@ -16,9 +17,10 @@ import { liveness } from './planted/liveness.mjs'
 import { proofs } from './planted/proofs.mjs'
 import { reductions } from './planted/reductions.mjs'
 import { semantics } from './planted/semantics.mjs'
+import { simulations } from './planted/simulations.mjs'
 import { weather } from './planted/weather.mjs'
 
-const areas = { chance, directSteps, forEach, handlers, liveness, proofs, reductions, semantics, weather }
+const areas = { chance, directSteps, forEach, handlers, liveness, proofs, reductions, semantics, simulations, weather }
 
 /** @type {Record<string, Fault>} by `AREA/NAME` */
 export const faults = Object.fromEntries(

@@ -1,5 +1,6 @@
 /** The laws that compare the figures of a report with the recount. */
 import assert from 'node:assert/strict'
+import type { Happening } from '../../../server/tools/simulator/record/eventLog.js'
 import { sweep } from '../../../server/tools/simulator/sweep.js'
 import { type Case, clientQueue, duration } from './cases.js'
 import { arrivalsOf, endedAs, latenciesOf, never, sum } from './recount.js'
@@ -7,6 +8,15 @@ import { scenarioOf, serviceOf } from './service.js'
 import { assertFigure, rounding, type Seen, type Trial, trialOf, warns } from './trial.js'
 
 const count = <T>(all: readonly T[], matches: (each: T) => boolean): number => all.filter(matches).length
+
+const isJob = (event: Happening): boolean => event.type === 'deliver' && event.message.type === 'job'
+
+/**
+ * Does the report say that it cannot match answers with operations? It may only where a process has several without
+ * an outcome, and does not name them. An impatient client that retries on a timer looks like one with a backlog.
+ */
+const cannotTell = ({ drawn: { style, onTimeout }, report }: Trial): boolean =>
+  (style === 'anonymous' || (style === 'impatient' && onTimeout === 'retry')) && warns(report, /No latency/)
 
 export async function nothingVanishes(drawn: Case): Promise<Seen> {
   const trial = await trialOf(drawn)
@@ -40,12 +50,15 @@ function assertRequests({ drawn, log, rows, figure }: Trial): void {
   )
 }
 
-function assertOperations({ drawn, rows, figure }: Trial): void {
+function assertOperations(trial: Trial): void {
+  const { drawn, rows, figure } = trial
   const { warmUp } = drawn
   const compare = (part: string, low: number, high = low): void =>
     assertFigure(`operations ${part}`, figure(`operations ${part}`), low, high)
   for (const outcome of ['answered', 'failed'] as const) compare(outcome, endedAs(outcome, rows, drawn).length)
   if (warmUp === 0) compare('invoked', rows.length)
+  // Then it is also unknown which operations are left.
+  if (cannotTell(trial)) return
   const open = rows.filter(({ outcome }) => !outcome)
   compare(
     'abandoned',
@@ -75,11 +88,12 @@ export async function onlySuccessAnswers(drawn: Case): Promise<Seen> {
 }
 
 /** @returns whether the report shows a latency */
-function assertLatency({ drawn, report, runs }: Trial): boolean {
+function assertLatency(trial: Trial): boolean {
+  const { drawn, report, runs } = trial
   const { metrics, histograms } = report
   const answered = endedAs('answered', runs.flat(), drawn)
   const all = latenciesOf(answered)
-  if (all.length === 0 || (drawn.style === 'anonymous' && warns(report, /No latency/))) {
+  if (all.length === 0 || cannotTell(trial)) {
     assert.deepEqual(
       Object.keys(metrics).filter((name) => name.startsWith('latency')),
       [],
@@ -172,20 +186,26 @@ function assertCounters({ drawn, log, figure }: Trial): void {
       figure(name),
       count(events, (each) => each.type === type),
     )
-  const jobs = count(events, (each) => each.type === 'deliver' && each.message.type === 'job')
+  const jobs = count(events, isJob)
   for (const name of ['served', 'done sent']) assertFigure(name, figure(name), jobs)
 }
 
-/** The area under a plotted rate is its count. */
-function assertPlots({ drawn, report, figure }: Trial): void {
+/** Each value of a plotted rate covers the events from the sample before, up to but excluding its own time. */
+function assertPlots({ drawn, report, log, rows }: Trial): void {
   const { times, series } = report.run
-  const seconds = times.map((time, index) => (time - Math.max(drawn.warmUp, times[index - 1] ?? 0)) / 1000)
-  for (const { name, kind, values } of series) {
-    assert.ok(
-      values.every((value, index) => seconds[index] > 0 || value === null),
-      `"${name}" plots the warm-up.`,
-    )
-    if (kind !== 'rate' || !(name in report.run.metrics)) continue
-    assertFigure(`area under ${name}`, sum(values.map((value, index) => (value ?? 0) * seconds[index])), figure(name))
+  const moments: Record<string, readonly number[] | undefined> = {
+    'operations answered': endedAs('answered', rows, drawn).map(({ end }) => end),
+    'operations failed': endedAs('failed', rows, drawn).map(({ end }) => end),
+    served: log.events.filter(isJob).map(({ at }) => at),
+  }
+  for (const { name, values } of series) {
+    for (const [index, to] of times.entries()) {
+      const from = Math.max(drawn.warmUp, times[index - 1] ?? 0)
+      if (to <= from) assert.equal(values[index], null, `"${name}" plots the warm-up.`)
+      else if (moments[name]) {
+        const events = count(moments[name], (at) => at >= from && at < to)
+        assertFigure(`${name} at ${to}`, values[index] ?? undefined, (1000 * events) / (to - from))
+      }
+    }
   }
 }

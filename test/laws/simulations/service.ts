@@ -97,6 +97,7 @@ export const serviceOf = (drawn: Case): Protocol =>
     },
     ...(drawn.capacity && { capacity: { server: { queue: drawn.capacity } } }),
     inputs: { server: [{ event: { type: 'compact' }, max: 2 }] },
+    fairness: { inputs: 'weak' },
     ...(drawn.declaresFaults && { faults: { crash: { max: 1 } }, network: { loss: { max: 1 } } }),
   }) as unknown as Protocol
 

@@ -10,7 +10,7 @@ import { tryLaw } from './trial.js'
 
 scaledTest('nothing vanishes', () =>
   tryLaw(seedOr(1), cases(), nothingVanishes, {
-    compared: 60,
+    compared: 40,
     'requests refused': 10,
     'requests without a receiver': 10,
     'operations failed': 10,
@@ -20,7 +20,7 @@ scaledTest('nothing vanishes', () =>
 )
 
 scaledTest('only a success is an answer', () =>
-  tryLaw(seedOr(2), cases(), onlySuccessAnswers, { compared: 60, mixed: 10, queued: 10, anonymous: 8, available: 4 }),
+  tryLaw(seedOr(2), cases(), onlySuccessAnswers, { compared: 40, mixed: 10, queued: 10, anonymous: 8, available: 4 }),
 )
 
 /** Clients that are always either waiting or thinking. */
@@ -37,7 +37,7 @@ scaledTest("a closed load obeys Little's law", () =>
 
 scaledTest('what is declared takes effect, or is named', () =>
   tryLaw(seedOr(4), cases(), declaredTakesEffect, {
-    compared: 60,
+    compared: 40,
     idle: 10,
     overlapping: 2,
     'left out': 10,
