@@ -1,5 +1,5 @@
 /** Follows each request and operation from its arrival to its outcome, which it passes to `Operations` and forgets. */
-import type { EventObject } from 'xstate'
+import type { EventObject, StateValue } from 'xstate'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { stateText } from '../../../common/wire/text/values.js'
 import { historyObservation } from '../../../engine/semantics/index.js'
@@ -24,10 +24,11 @@ export interface Operation {
   readonly ticket: Ticket | undefined
   readonly node: number
   /** The node's state after the invocation, and its number of steps before. */
-  readonly state: string
+  readonly state: StateValue
   readonly steps: number
   /** When its client stopped waiting for it, or crashed. It is abandoned, unless it is answered after all. */
   givenUpAt: number | undefined
+  crashedAt?: number
 }
 
 interface Process {
@@ -54,6 +55,8 @@ export class Ledger {
   readonly #causes: (Operation | undefined)[] = []
   /** Number of steps of each node. */
   readonly #steps: Float64Array
+  /** State of each node after its last step, while a process has several open operations. */
+  readonly #states: (StateValue | undefined)[] = []
   /** Of the current step: the operation that led to it, its request, and when its event reached the node. */
   #cause: Operation | undefined
   #ticket: Ticket | undefined
@@ -95,7 +98,11 @@ export class Ledger {
 
   /** A node has crashed or left. */
   crashed(node: number): void {
-    for (const operation of this.#open) if (operation.node === node) operation.givenUpAt ??= this.run.now
+    for (const operation of this.#open) {
+      if (operation.node !== node) continue
+      operation.givenUpAt ??= this.run.now
+      operation.crashedAt ??= this.run.now
+    }
   }
 
   sent(slot: number): void {
@@ -125,6 +132,7 @@ export class Ledger {
 
   endStep(node: number): void {
     this.#steps[node]++
+    if (this.#open.size > this.#processes.size) this.#states[node] = this.#valueOf(node)
     if (this.#ticket && !this.#ticket.operation) {
       this.#hasIdleRequest = true
       this.figures?.takenWithoutOperation()
@@ -160,7 +168,7 @@ export class Ledger {
       ticket,
       node,
       steps,
-      state: this.#stateOf(node),
+      state: this.#valueOf(node),
       givenUpAt: ticket?.givenUpAt,
     }
     if (ticket) ticket.operation = operation
@@ -188,7 +196,10 @@ export class Ledger {
     if (operation !== process.latest && !this.#overlapping.has(operation.node)) {
       this.#overlapping.add(operation.node)
       process.mayOverlap = true
-      for (const each of process.open) each.givenUpAt = each.ticket?.givenUpAt
+      for (const each of process.open) {
+        const times = [each.crashedAt, each.ticket?.givenUpAt].filter((time) => time !== undefined)
+        each.givenUpAt = times.length > 0 ? Math.min(...times) : undefined
+      }
     }
     this.#close(operation, outcome)
     const { ticket } = operation
@@ -198,7 +209,7 @@ export class Ledger {
   /** The operation to which a response belongs. */
   #answeredIn({ open, latest, mayOverlap }: Process, outcome: 'answered' | 'failed'): Operation {
     const awaited = open.has(latest!) && (!mayOverlap || open.size === 1) ? latest : undefined
-    if (awaited && (open.size === 1 || awaited.state !== this.#stateOf(awaited.node))) {
+    if (awaited && (open.size === 1 || this.#stopsWaitingFor(awaited))) {
       // A client that leaves its waiting state waits for no earlier operation.
       for (const operation of open) if (operation !== awaited) this.#close(operation)
       return awaited
@@ -206,7 +217,7 @@ export class Ledger {
     if (this.#cause && open.has(this.#cause)) return this.#cause
     if (awaited) return awaited
     // A timeout that ends the waiting state is that of the last operation, unless earlier ones are known to go on.
-    const timesOut = outcome === 'failed' && latest!.state !== this.#stateOf(latest!.node)
+    const timesOut = outcome === 'failed' && this.#stopsWaitingFor(latest!)
     if (timesOut && open.has(latest!) && !this.#overlapping.has(latest!.node)) return latest!
     const [oldest] = open
     this.#withholdLatency(overlapping(this.run.memory.model.nodes[oldest.node].role))
@@ -227,9 +238,14 @@ export class Ledger {
     this.warnings.add(warning)
   }
 
-  #stateOf(node: number): string {
-    const { chart } = this.run.memory.model.localStates.all[this.run.state[node]]
-    return chart ? stateText(chart.value) : ''
+  /** Does this step leave the state of the invocation? An earlier change may be that of an unrelated region. */
+  #stopsWaitingFor({ node, state }: Operation): boolean {
+    const current = stateText(this.#valueOf(node))
+    return current !== stateText(state) && current !== stateText(this.#states[node] ?? state)
+  }
+
+  #valueOf(node: number): StateValue {
+    return this.run.memory.model.localStates.all[this.run.state[node]].chart?.value ?? ''
   }
 }
 

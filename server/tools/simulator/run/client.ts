@@ -51,7 +51,7 @@ export class Client {
 
   /** The node has responded or shed a request. That ends a wait which has no operation for the ledger to follow. */
   released(): void {
-    const waits = [...this.#waits].filter(({ ticket }) => !ticket.operation)
+    const waits = [...this.#waits].filter(({ ticket, isRefused }) => isRefused || (ticket.isTaken && !ticket.operation))
     if (waits.length > 0) this.#end(waits.find(({ isRefused }) => isRefused) ?? waits[0])
   }
 
