@@ -1,8 +1,8 @@
 /** The law that each fault, workload, input and entry of a timeline takes effect, or is named. */
 import assert from 'node:assert/strict'
-import { type Case, clientQueue, duration, overlaps } from './cases.js'
-import { arrivalsOf, isUp, never, nodesOf } from './recount.js'
-import { assertFigure, rounding, type Seen, type Trial, trialOf } from './trial.js'
+import { type Case, clientQueue, duration } from './cases.js'
+import { arrivalsOf, endOfPatience, isUp, never, nodesOf, type Row } from './recount.js'
+import { assertFigure, rounding, type Seen, type Trial, trialOf, warns } from './trial.js'
 
 /** An entry of the timeline, with the nodes that it has to hit. */
 interface Strike {
@@ -22,6 +22,7 @@ export async function declaredTakesEffect(drawn: Case): Promise<Seen> {
   assertNamed(trial, strikes)
   assertOpenLoads(trial)
   assertClosedLoads(trial)
+  assertStallsNamed(trial)
   const crashes = strikes.filter(({ command, nodes }) => command === 'crash' && nodes.length > 0)
   return {
     'left out': assertDeclarations(trial),
@@ -111,11 +112,32 @@ function assertOpenLoads({ drawn, log }: Trial): void {
   }
 }
 
+/** Only a serial client shows that it has given up, by taking requests again. The others always take them. */
+function endOfWait({ drawn, log }: Trial, row: Row): number {
+  if (drawn.style === 'serial') return Math.min(row.end, row.mayAbandon)
+  const crash = log.events.find((each) => each.type === 'crash' && each.node === row.node && each.at >= row.invoked)
+  return Math.min(row.end, crash?.at ?? never, endOfPatience(drawn.loads[row.load], row.arrival))
+}
+
+/** A workload that a lost answer stops for most of the run is named, unless other waits were about as long. */
+function assertStallsNamed(trial: Trial): void {
+  const { drawn, log, rows, report } = trial
+  if (drawn.timeline.length > 0 || warns(report, /No latency/)) return
+  const longest = Math.max(0, ...rows.map((row) => endOfWait(trial, row) - row.arrival).filter(Number.isFinite))
+  for (const row of rows) {
+    const { kind, until = duration } = drawn.loads[row.load]
+    const isLong = Math.min(until, duration) - row.arrival > Math.max(duration / 2, 2 * longest)
+    if (kind === 'closed' && isLong && endOfWait(trial, row) === never)
+      assert.ok(warns(report, new RegExp(`${log.nodes[row.node]}.*patience`)), `No warning of the wait for ${row.id}.`)
+  }
+}
+
 /** Pause of a closed workload after a refused request. */
 const retryMs = 100
 
 /** A client that is up, and waits for nothing, soon asks again. */
-function assertClosedLoads({ drawn, log, rows }: Trial): void {
+function assertClosedLoads(trial: Trial): void {
+  const { drawn, log, rows } = trial
   const restarts = log.events.filter((each) => each.type === 'restart')
   for (const [index, load] of drawn.loads.entries()) {
     if (load.kind === 'open') continue
@@ -124,11 +146,7 @@ function assertClosedLoads({ drawn, log, rows }: Trial): void {
     for (const node of nodesOf(log, load.to, 0)) {
       const times = log.offers.filter((each) => each.load === index && each.node === node).map(({ at }) => at)
       assert.ok(times.every((time) => time >= from && time <= until))
-      // An impatient client takes requests in any state, so nothing shows that it has timed out.
-      const isUnseen = drawn.style === 'impatient' && drawn.onTimeout === 'give up'
-      const waits = rows
-        .filter((row) => row.node === node)
-        .map((row) => [row.arrival, Math.min(row.end, overlaps(drawn) || isUnseen ? row.mustAbandon : row.mayAbandon)])
+      const waits = rows.filter((row) => row.node === node).map((row) => [row.arrival, endOfWait(trial, row)])
       const starts = [from, ...times, ...waits.map(([, end]) => end), ...restarts.map(({ at }) => at)]
       for (const start of starts.filter((time) => time >= from && time + pause < Math.min(until, duration))) {
         const isDuring = (time: number): boolean => time > start && time <= start + pause

@@ -58,7 +58,7 @@ export function rowsOf(drawn: Case, { events, offers }: Log): Row[] {
   return rows
 }
 
-function endOfPatience(load: Load, arrival: number): number {
+export function endOfPatience(load: Load, arrival: number): number {
   const end = load.kind === 'closed' && load.patience ? arrival + load.patience : never
   return end <= duration ? end : never
 }

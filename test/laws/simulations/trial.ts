@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { type Simulation, simulate } from '../../../server/tools/simulator/simulate.js'
-import { effort } from '../../effort.js'
+import { effort, isLong } from '../../effort.js'
 import { Counts, type Minimums } from '../../seeded.js'
 import type { Case } from './cases.js'
 import { type Log, logOf } from './logs.js'
@@ -45,7 +45,7 @@ export function tryLaw<T>(
     for (const [name, isSeen] of Object.entries(await law(value))) counts.add(name, Number(isSeen))
     counts.add('compared')
   })
-  return counts.draw(property, { seed, unbiased: true, includeErrorInReport: true })
+  return counts.draw(property, { seed, unbiased: true, includeErrorInReport: true, endOnFailure: !isLong })
 }
 
 export const rounding = 1e-6
