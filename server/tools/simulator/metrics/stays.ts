@@ -18,6 +18,7 @@ export class Stays {
   readonly #role: Int32Array
   /** Microseconds in a state, by role and state. */
   readonly #spent: number[][]
+  #measuredFrom = 0
   /** Spans of time that nodes were in their states, for drawing. */
   readonly spans: StateSpan[] = []
 
@@ -50,7 +51,7 @@ export class Stays {
   }
 
   begin(now: number): void {
-    this.#since.fill(now)
+    this.#measuredFrom = now
     for (const times of this.#spent) times.fill(0)
   }
 
@@ -72,7 +73,7 @@ export class Stays {
     this.#since[node] = now
     if (state < 0) return
     const spent = this.#spent[this.#role[node]]
-    spent[state] = (spent[state] ?? 0) + (now - since)
+    spent[state] = (spent[state] ?? 0) + (now - Math.max(since, this.#measuredFrom))
     if (this.overTime && node < maxNodes && this.spans.length < maxSpans && now > since) {
       this.spans.push({ node: this.nodes[node].id, state: this.names[state], from: toMillis(since), to: toMillis(now) })
     }

@@ -155,6 +155,13 @@ test('all figures begin after the warm-up', async () => {
     ])
 })
 
+test('a stay that outlasts the warm-up is drawn whole, and measured from its end', async () => {
+  const client = machineOf({ initial: 'cold', states: { cold: { after: { 600: 'warm' } }, warm: {} } })
+  const report = await run(client, { duration: 1000, warmUp: 500 })
+  assertFigures(report, { 'share of clients in cold': 0.2 })
+  assert.deepEqual(report.run.states[0], { node: 'client1', state: 'cold', from: 0, to: 600 })
+})
+
 test('latency includes the queue and the service time of the node that takes the request', async () => {
   const client = machineOf({ on: { ask: { actions: [invoke('get'), respond()] } } })
   const report = await run(client, {
