@@ -1,6 +1,7 @@
 /** Cases in which a law of simulations has found a fault. */
 import { test } from '../../effort.js'
 import type { Case, Load } from './cases.js'
+import { declaredTakesEffect } from './effects.js'
 import { nothingVanishes, onlySuccessAnswers } from './figures.js'
 
 const plain: Case = {
@@ -73,3 +74,6 @@ test('an operation that a crash has abandoned stays so when later ones overlap',
     loads: [open(100, 300, 305)],
     timeline: [{ command: 'crash', who: 'client1', at: 100.5, lasts: 50 }],
   }))
+
+test('a workload is named if all of its requests are queued and then refused', () =>
+  declaredTakesEffect({ ...plain, clientTime: 1, loads: [open(100), open(200)], timeline: [cut(50.5)] }))

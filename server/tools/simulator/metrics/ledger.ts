@@ -14,6 +14,7 @@ export interface Ticket {
   /** The last operation that was invoked in the step that took the request. */
   operation?: Operation
   isTaken?: true
+  onTaken?: () => void
   givenUpAt?: number
 }
 
@@ -119,6 +120,7 @@ export class Ledger {
   taking(ticket: Ticket | undefined, arrival: number): void {
     this.#ticket = ticket
     if (ticket) ticket.isTaken = true
+    ticket?.onTaken?.()
     this.#arrival = arrival
     if (ticket) this.figures?.requestEnded('taken', arrival)
   }

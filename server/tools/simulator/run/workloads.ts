@@ -116,7 +116,10 @@ export class Workloads {
         event: made as EventObject,
         give(ticket) {
           run.asked = run.log.recorded && { workload, key: request.key, chance: request.chance }
-          run.effects.note(subject, run.give(node, made as EventObject, undefined, ticket))
+          // A queued request may still be refused.
+          run.effects.note(subject, false)
+          ticket.onTaken = () => run.effects.note(subject)
+          run.give(node, made as EventObject, undefined, ticket)
           run.asked = undefined
         },
       }
