@@ -1,4 +1,6 @@
 /** Fits texts into the available width. */
+
+import { bisect } from '../../server/common/wire/collections.js'
 import { isWide } from '../../server/common/wire/text/wideCharacters.js'
 
 /** Returns the width of a text in CSS pixels, in the font of the diagram's labels. */
@@ -17,12 +19,7 @@ export const measureCodeAt =
 /** The text, or its beginning with an ellipsis. Empty if there is no room for either. */
 export function fitting(text: string, width: number, measure: Measure): string {
   if (measure(text) <= width) return text
-  let [short, long] = [0, text.length]
-  while (short < long - 1) {
-    const middle = (short + long) >> 1
-    if (measure(`${text.slice(0, middle)}…`) <= width) short = middle
-    else long = middle
-  }
+  const short = bisect(1, text.length, (length) => measure(`${text.slice(0, length)}…`) > width) - 1
   return short > 0 ? `${text.slice(0, short)}…` : ''
 }
 

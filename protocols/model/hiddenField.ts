@@ -1,29 +1,30 @@
-/** Lets a subclass add its private fields to an existing object. */
-class Existing {
+/** A constructor that returns its argument, so that a subclass adds its private fields to that object. */
+class Given {
   constructor(object: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: this is how the subclass gets the object as `this`
+    // biome-ignore lint/correctness/noConstructorReturn: that is its purpose
     return object
   }
 }
 
-interface HiddenField<T> {
-  get(object: object): T | undefined
-  /** @param object must not be frozen yet */
-  set(object: object, value: T): void
-}
+/**
+ * Like a WeakMap, but each value is a private field of its key, which no other code can see. A WeakMap with millions of
+ * short-lived keys slows down the garbage collector.
+ */
+export function hiddenField<Value>(): Pick<Map<object, Value>, 'get'> & { set(key: object, value: Value): void } {
+  // An engine may refuse new private fields on frozen objects.
+  const ofFrozen = new WeakMap<object, Value>()
+  class Field extends Given {
+    #value: Value | undefined
 
-/** Like a `WeakMap`, for objects that each step makes anew. In V8, a `WeakMap` takes a microsecond for each of them. */
-export function hiddenField<T>(): HiddenField<T> {
-  return class Field extends Existing {
-    #value: T | undefined
-
-    static get(object: object): T | undefined {
-      return #value in object ? object.#value : undefined
+    static get(key: object): Value | undefined {
+      return #value in key ? key.#value : ofFrozen.get(key)
     }
 
-    static set(object: object, value: T): void {
-      const field = #value in object ? object : new Field(object)
-      field.#value = value
+    static set(key: object, value: Value): void {
+      if (#value in key) key.#value = value
+      else if (Object.isExtensible(key)) new Field(key).#value = value
+      else ofFrozen.set(key, value)
     }
   }
+  return Field
 }

@@ -4,6 +4,7 @@ import type { Covered } from '../../../server/common/wire/simulation/campaign.js
 import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { number } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { TableHead } from '../TableHead.js'
 
 const width = 320
 const height = 60
@@ -19,14 +20,7 @@ export function CoverageView({ report }: { readonly report: SimulationReport }) 
       </h4>
       <div class="pn-scroll">
         <table>
-          <thead>
-            <tr>
-              <th scope="col">{l10n.t('Role')}</th>
-              <th scope="col">{l10n.t('States')}</th>
-              <th scope="col">{l10n.t('Transitions')}</th>
-              <th scope="col">{l10n.t('Never reached')}</th>
-            </tr>
-          </thead>
+          <TableHead titles={[l10n.t('Role'), l10n.t('States'), l10n.t('Transitions'), l10n.t('Never reached')]} />
           <tbody>
             {roles.map(({ role, states, transitions }) => (
               <tr>

@@ -2,6 +2,7 @@
 
 import { rounded } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { TableHead } from '../TableHead.js'
 import type { Table } from './tables.js'
 
 /** Largest number of rows on the page. The CSV file contains all. */
@@ -12,13 +13,7 @@ export function PlotTable({ table: { head, rows }, title }: { table: Table; titl
     <section class="pn-plottable" tabindex={0} aria-label={l10n.t('Data of {0}', title)}>
       <table>
         <caption class="pn-hidden">{title}</caption>
-        <thead>
-          <tr>
-            {head.map((text) => (
-              <th scope="col">{text}</th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead titles={head} />
         <tbody>
           {rows.slice(0, maxRows).map((row) => (
             <tr>

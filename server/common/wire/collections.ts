@@ -86,3 +86,30 @@ export function bisect(low: number, high: number, passes: (index: number) => boo
   }
   return low
 }
+
+/** For sorted lists, this is the inclusion of multisets. */
+export function isSubsequence<T extends string | number>(part: readonly T[], whole: readonly T[]): boolean {
+  let found = 0
+  for (const item of whole) if (found < part.length && part[found] === item) found++
+  return found === part.length
+}
+
+/** Aligns two lists by a longest common subsequence. Yields, for each row, which list has an item in it. */
+export function* aligned(left: readonly string[], right: readonly string[]): Generator<'left' | 'right' | 'both'> {
+  const width = right.length + 1
+  const lengths = new Uint16Array((left.length + 1) * width)
+  const longestFrom = (i: number, j: number) => lengths[i * width + j]
+  for (let i = left.length - 1; i >= 0; i--) {
+    for (let j = right.length - 1; j >= 0; j--) {
+      lengths[i * width + j] =
+        left[i] === right[j] ? 1 + longestFrom(i + 1, j + 1) : Math.max(longestFrom(i + 1, j), longestFrom(i, j + 1))
+    }
+  }
+  for (let i = 0, j = 0; i < left.length || j < right.length; ) {
+    const skipsLeft = j === right.length || (i < left.length && longestFrom(i + 1, j) >= longestFrom(i, j + 1))
+    const side = left[i] === right[j] ? 'both' : skipsLeft ? 'left' : 'right'
+    if (side !== 'right') i++
+    if (side !== 'left') j++
+    yield side
+  }
+}

@@ -2,14 +2,16 @@
 
 import { plural } from '../../common/wire/text/amounts.js'
 import { evaluate, Slices } from '../../engine/confinement/index.js'
-import { StateTable, TupleTree } from '../../engine/interning/index.js'
 import { propertyOf, StatePredicate } from '../../engine/properties/index.js'
+import { pairOf, pathTo, TableStore } from '../../engine/search/index.js'
 import {
   actionOf,
   anyStep,
   type CodedAction,
   copyInto,
+  copyOf,
   isFault,
+  isSameState,
   type Model,
   type StateVectors,
   Successors,
@@ -31,10 +33,7 @@ export class Reach {
   start = 0
   /** Were all reachable states searched? */
   complete = false
-  readonly #successors: Successors
-  readonly #configurations: TupleTree
-  readonly #networks: TupleTree
-  readonly #states = new StateTable()
+  readonly #states: TableStore
   /** `undefined` if the protocol has no `within`, or if the first state does not satisfy it. */
   readonly #within: StatePredicate | undefined
   /** Number of successors that `within` or a budget of timers cut off. */
@@ -52,14 +51,12 @@ export class Reach {
     readonly faults: boolean,
     readonly most: number,
   ) {
-    this.#successors = new Successors(model)
-    this.#configurations = new TupleTree(model.width)
-    this.#networks = new TupleTree(model.nodes.length)
+    this.#states = new TableStore(new Successors(model))
     const { within } = model.protocol
     const bounds = within && new StatePredicate('within', new Views(model), within as (state: never) => boolean)
     for (const [index, start] of starts.entries()) {
-      const configuration = this.#configurations.intern(start.locals)
-      this.#states.add(configuration, this.#networks.intern(start.network), -1)
+      const configuration = this.#states.select({ configuration: start.locals, network: start.network })
+      this.#states.addSelected(-1)
       if (bounds?.at(configuration, start.locals, start.network)) this.#within = bounds
       if (this.path || !goal.isAt({ ...start, configuration }, undefined)) continue
       this.path = []
@@ -101,56 +98,43 @@ export class Reach {
   }
 
   #expand(state: number): void {
-    const { model, configuration: locals, network } = this.#successors
+    const { successors } = this.#states
+    const { model, configuration: locals, network } = successors
     const { goal } = this
-    this.#load(state)
+    this.#states.load(state)
     this.#outside += model.timerBudgets.overdrawn(locals).length
-    const before = {
-      configuration: this.#states.configuration(state),
-      locals: locals.slice(),
-      network: network.slice(),
-    }
-    this.#successors.expand({
+    const before = this.#states.numbered(copyOf(successors))
+    let last: CodedAction | undefined
+    successors.expand({
       successor: (kind, a, b) => {
         if (!this.faults && isFault(kind)) return true
-        const configuration = this.#configurations.intern(locals)
+        const configuration = this.#states.select(successors)
         if (this.#within && !this.#within.at(configuration, locals, network)) {
           this.#outside++
           return true
         }
-        const isNew = this.#states.add(configuration, this.#networks.intern(network), state)
+        const isNew = this.#states.addSelected(state)
         if (!isNew && !goal.ofSteps) return true
         const moved = goal.ofSteps ? { before, action: actionOf(model, { kind, a, b }, before.locals[a]) } : undefined
         if (!goal.isAt({ configuration, locals, network }, moved)) return true
-        this.path = [...this.#pathTo(state), { kind, a, b }]
+        last = { kind, a, b }
         return false
       },
     })
-  }
-
-  #load(state: number): void {
-    this.#configurations.read(this.#states.configuration(state), this.#successors.configuration)
-    this.#networks.read(this.#states.network(state), this.#successors.network)
+    if (last) this.path = [...this.#pathTo(state), last]
   }
 
   /** The path to a state. Only states are stored, so the action between two states is computed again. */
   #pathTo(state: number): CodedAction[] {
-    const path: CodedAction[] = []
-    const successors = new Successors(this.#successors.model)
-    // Follow predecessors back to a start state. The start states have the lowest ids.
-    this.start = state
-    while (this.start >= this.starts.length) {
-      const after = this.start
-      const before = this.#states.predecessor(after)
-      this.start = before
-      this.#configurations.read(this.#states.configuration(before), successors.configuration)
-      this.#networks.read(this.#states.network(before), successors.network)
-      const { configuration, network } = successors
-      const arrives = () =>
-        this.#states.find(this.#configurations.intern(configuration), this.#networks.intern(network)) === after
-      path.unshift(anyStep(successors, successors, ({ kind }) => (this.faults || !isFault(kind)) && arrives())!.action)
-    }
-    return path
+    const { successors } = this.#states
+    const ids = pathTo(this.#states, state)
+    // The start states have the lowest ids.
+    this.start = ids[0]
+    const states = ids.map((id) => pairOf(this.#states, id))
+    return states.slice(1).map((after, at) => {
+      const arrives = ({ kind }: CodedAction) => (this.faults || !isFault(kind)) && isSameState(successors, after)
+      return anyStep(successors, states[at], arrives)!.action
+    })
   }
 }
 

@@ -18,7 +18,7 @@ import { drivenRun, type Place } from './drivenRun.js'
 import { type DriveOptions, defaultDurationMs, drivenOptions, followsModel } from './options.js'
 import { Following } from './pace/following.js'
 import { Keeper } from './processes/keeper.js'
-import { drivenReport } from './report.js'
+import { answered, drivenReport } from './report.js'
 import { traceOf } from './trace.js'
 import { addDifference, causeOf } from './violations.js'
 import { Visible } from './visible.js'
@@ -179,9 +179,8 @@ async function judged(
 function withAnswers(report: SimulationReport, answers: ReadonlyMap<string, Answer>, traces: number): SimulationReport {
   const { [followsModel]: _, ...others } = report.properties as { readonly [name: string]: SimulatedProperty }
   const properties = Object.entries(others).map(([name, property]): [string, SimulatedProperty] => {
-    const { judgement, text } = answers.get(name) ?? { judgement: 'not judged', text: 'The run was stopped early.' }
-    const asExpected = judgement === (property.expected ?? 'not violated')
-    return [name, { ...property, kind: 'program', judgement, text, asExpected }]
+    const answer = answers.get(name) ?? { judgement: 'not judged', text: 'The run was stopped early.' }
+    return [name, answered(property, answer)]
   })
   return {
     ...report,

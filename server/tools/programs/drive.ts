@@ -18,7 +18,7 @@ import { type EmbeddingOptions, type Options, PacedRuns, type Run, type Simulati
 import { drivenAlong, isReport, optionsAlong } from './alongTraces.js'
 import { Comparison } from './comparison.js'
 import { type Answer, answerOf, startingLike, withoutBug } from './counterexample.js'
-import { drivenRun, type Place } from './drivenRun.js'
+import { drivenRun } from './drivenRun.js'
 import { NeedsN0 } from './maelstrom.js'
 import { type DriveOptions, drivenOptions, followsModel } from './options.js'
 import { Following } from './pace/following.js'
@@ -58,16 +58,9 @@ export async function drive<R extends Machines, P extends string, T extends stri
   const all = given as unknown as DriveOptions
   const merged = isReport(follow) ? optionsAlong(chosen, follow, all) : drivenOptions(chosen, all)
   try {
-    const { memory, firstNode } = given
-    const hasN0 = firstNode === 'n0'
     const report = isReport(follow)
       ? await drivenAlong(chosen, merged, program, { follow, progress })
-      : await driven(follow ? startingLike(chosen, follow) : chosen, merged, program, {
-          follow,
-          progress,
-          memory,
-          hasN0,
-        })
+      : await driven(follow ? startingLike(chosen, follow) : chosen, merged, { ...all, follow, progress })
     return printable(report) as unknown as Simulation<P | T | typeof followsModel>
   } catch (error) {
     if (error instanceof NeedsN0) return drive(protocol, { ...options, firstNode: 'n0' })
@@ -78,28 +71,19 @@ export async function drive<R extends Machines, P extends string, T extends stri
 async function driven(
   protocol: Protocol,
   options: Options,
-  commands: Place['commands'],
-  {
-    follow,
-    progress,
-    memory,
-    hasN0,
-  }: { readonly follow: Trace | undefined; readonly memory: number | undefined; readonly hasN0: boolean } & Pick<
-    EmbeddingOptions,
-    'progress'
-  >,
+  given: DriveOptions & Pick<EmbeddingOptions, 'progress'> & { readonly follow: Trace | undefined },
 ): Promise<SimulationReport> {
+  const { program: commands, follow, progress, memory, firstNode } = given
   const { runs = 1, seed = 1, failFast, signal } = options
   const roles = Object.keys(commands).filter((role) => commands[role])
-  const visible = new Visible(protocol, options, roles, hasN0)
+  const visible = new Visible(protocol, options, roles, firstNode === 'n0')
   const comparison = new Comparison(protocol, (role) => visible.isProgram(role))
   const paced = new PacedRuns(visible.protocol, visible.options)
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-drive-'))
   const keeper = new Keeper(folder)
   const traces: Trace[] = []
-  const shrinker = new Shrinker(visible, { keeper, folder, commands, signal, memory }, (run) =>
-    judge(run, visible, comparison),
-  )
+  const shared = { keeper, folder, commands, signal, memory }
+  const shrinker = new Shrinker(visible, shared, (run) => judge(run, visible, comparison))
   let isRepeatable = true
   const following = follow && new Following(follow, visible, options.duration as number)
   let answer: Answer | undefined
@@ -107,15 +91,7 @@ async function driven(
   try {
     for (let number = 0; number < runs; number++) {
       const pace = following ?? realTime(paced)
-      const place = {
-        keeper,
-        folder: join(folder, `run${number + 1}`),
-        commands,
-        signal,
-        progress: report,
-        pace,
-        memory,
-      }
+      const place = { ...shared, folder: join(folder, `run${number + 1}`), progress: report, pace }
       const { run, timeWaits } = await drivenRun(paced, visible, seed + number, place)
       isRepeatable &&= timeWaits
       if (following) answer = await judgeFollowing(run, visible, comparison, following)

@@ -50,7 +50,7 @@ export function drivenReport(
   }
 }
 
-function answered(property: SimulatedProperty, { judgement, text }: Answer): SimulatedProperty {
+export function answered(property: SimulatedProperty, { judgement, text }: Answer): SimulatedProperty {
   const { expected } = property
   const asExpected = expected ? judgement === expected : judgement === 'not violated'
   return { ...property, kind: 'program', judgement, text, asExpected }

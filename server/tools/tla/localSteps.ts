@@ -8,7 +8,7 @@ import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import { number } from '../../common/wire/text/amounts.js'
 import { ForgottenOrders, OrderMatters, pure } from '../../engine/confinement/index.js'
-import { StateTable, TupleTree } from '../../engine/interning/index.js'
+import { pairOf, TableStore } from '../../engine/search/index.js'
 import {
   ActionKind,
   isProgress,
@@ -90,9 +90,7 @@ export function localStepsOf(
 /** Visits all states. */
 function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostStates: number): LocalSteps {
   const successors = new Successors(model)
-  const configurations = new TupleTree(model.width)
-  const networks = new TupleTree(model.nodes.length)
-  const states = new StateTable()
+  const states = new TableStore(successors)
   const steps = new Map<number, StepsFrom>()
   const decisions = new Map([...predicates].map(([name, predicate]) => [name, new Decisions(model, name, predicate)]))
   const within = decisions.get('within')
@@ -101,7 +99,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
     const { configuration, network } = successors
     mostMessages = Math.max(mostMessages, successors.inFlight())
     if (within?.at(configuration, network) === false) return
-    if (!states.add(configurations.intern(configuration), networks.intern(network), -1)) return
+    if (!states.add(successors)) return
     for (const decision of decisions.values()) decision.at(configuration, network)
     if (states.size > mostStates) throw tooMany(model.protocol, mostStates)
   }
@@ -114,11 +112,8 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
     return states.size === size ? [] : [{ locals: first.map(({ next }) => next), sent: first.flatMap(sentBy) }]
   })
   if (initial.length === 0) throw outside(model.protocol)
-  const before = new Int32Array(model.width)
   for (let state = 0; state < states.size; state++) {
-    configurations.read(states.configuration(state), successors.configuration)
-    networks.read(states.network(state), successors.network)
-    before.set(successors.configuration)
+    const before = pairOf(states, state).configuration
     const from = (node: number) => getOrMake(steps, before[node], () => new StepsFrom())
     for (let node = 0; node < model.nodes.length; node++) noteWaiting(model, from(node), successors, node)
     successors.expand({

@@ -3,6 +3,7 @@ import { childRows } from '../../../../server/common/wire/text/children.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { nodeText, valueText } from '../../../../server/common/wire/text/values.js'
 import type { NodeState } from '../../../../server/common/wire/trace/trace.js'
+import { TableHead } from '../../TableHead.js'
 import { contextOf, type TraceState } from '../reading/states.js'
 
 export function Differences({ left, right }: { left: TraceState; right: TraceState }) {
@@ -18,14 +19,7 @@ export function Differences({ left, right }: { left: TraceState; right: TraceSta
     return <p class="pn-beforehand pn-muted">{l10n.t('The nodes have the same states in both traces here.')}</p>
   return (
     <table class="pn-differences">
-      <thead>
-        <tr>
-          <th scope="col">{l10n.t('Node')}</th>
-          <th scope="col">{l10n.t('What differs')}</th>
-          <th scope="col">{l10n.t('Left')}</th>
-          <th scope="col">{l10n.t('Right')}</th>
-        </tr>
-      </thead>
+      <TableHead titles={[l10n.t('Node'), l10n.t('What differs'), l10n.t('Left'), l10n.t('Right')]} />
       <tbody>
         {rows.map(({ id, key, one, another }) => (
           <tr>

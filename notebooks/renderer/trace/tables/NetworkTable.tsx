@@ -5,6 +5,7 @@ import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { eventText } from '../../../../server/common/wire/text/values.js'
 import { numberOf } from '../../../../server/common/wire/trace/stepNumbers.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { TableHead } from '../../TableHead.js'
 import { type Links, linksText } from '../geometry/partitions.js'
 import { inFlightAt, type Journey } from '../reading/journeys.js'
 
@@ -33,14 +34,7 @@ export function NetworkTable({ trace, journeys, blocked, selected, onSelect }: P
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
         <section class="pn-scroll pn-tall" tabIndex={0} aria-label={l10n.t('Messages')}>
           <table>
-            <thead>
-              <tr>
-                <th scope="col">{l10n.t('Message')}</th>
-                <th scope="col">{l10n.t('From → to')}</th>
-                <th scope="col">{l10n.t('Sent in')}</th>
-                <th scope="col">{l10n.t('In this step')}</th>
-              </tr>
-            </thead>
+            <TableHead titles={[l10n.t('Message'), l10n.t('From → to'), l10n.t('Sent in'), l10n.t('In this step')]} />
             <tbody>
               {shown.map((journey) => (
                 <Row trace={trace} journey={journey} selected={selected} onSelect={onSelect} />

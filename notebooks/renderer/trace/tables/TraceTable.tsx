@@ -8,6 +8,7 @@ import { happeningText } from '../../../../server/common/wire/trace/happening.js
 import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { lengthSentence, loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
+import { TableHead } from '../../TableHead.js'
 import { sentText } from '../reading/stepTexts.js'
 
 /** Number of steps on a page. A trace can have thousands of steps, and only one page is in the document. */
@@ -47,14 +48,9 @@ export function TraceTable({ trace }: { trace: Trace }) {
           </p>
         )}
         <table aria-rowcount={steps.length + 1}>
-          <thead>
-            <tr>
-              <th scope="col">{l10n.t('Step')}</th>
-              <th scope="col">{l10n.t('What happens')}</th>
-              <th scope="col">{l10n.t('What changes')}</th>
-              <th scope="col">{l10n.t('Messages sent')}</th>
-            </tr>
-          </thead>
+          <TableHead
+            titles={[l10n.t('Step'), l10n.t('What happens'), l10n.t('What changes'), l10n.t('Messages sent')]}
+          />
           <tbody>
             {page === 0 && (
               <tr>

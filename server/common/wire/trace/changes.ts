@@ -1,5 +1,6 @@
 /** Differences between two values, for readers. */
 
+import { aligned } from '../collections.js'
 import type { Change, JsonValue, NodeState } from './trace.js'
 
 /**
@@ -96,35 +97,16 @@ function listChange(
   while (end < Math.min(left.length, right.length) - start && left.at(-1 - end) === right.at(-1 - end)) end++
   const [gone, come] = [left, right].map((items) => items.slice(start, items.length - end))
   if (Math.max(gone.length, come.length) > mostDiffedItems) return undefined
-  const stays = commonItems(gone, come)
-  const taken = was.slice(start, was.length - end).filter((_, index) => !stays.left.has(index))
-  const put = is.slice(start, is.length - end).filter((_, index) => !stays.right.has(index))
+  const rows = [...aligned(gone, come)]
+  const onlyOn = (side: 'left' | 'right', items: readonly JsonValue[]) =>
+    rows.filter((row) => row === side || row === 'both').flatMap((row, at) => (row === side ? [items[start + at]] : []))
+  const taken = onlyOn('left', was)
+  const put = onlyOn('right', is)
   const places = Math.max(left.length, right.length)
   let different = 0
   for (let place = start; place < places; place++) if (left[place] !== right[place]) different++
   const isShorter = put.length === 0 || taken.length + put.length < different
   return isShorter ? { path, before, after, taken, put } : undefined
-}
-
-/** Returns the indices of a longest common subsequence of two lists. */
-function commonItems(left: readonly string[], right: readonly string[]) {
-  const width = right.length + 1
-  const most = new Uint16Array((left.length + 1) * width)
-  for (let i = left.length - 1; i >= 0; i--) {
-    for (let j = right.length - 1; j >= 0; j--) {
-      const [below, beside] = [most[(i + 1) * width + j], most[i * width + j + 1]]
-      most[i * width + j] = left[i] === right[j] ? 1 + most[(i + 1) * width + j + 1] : Math.max(below, beside)
-    }
-  }
-  const stays = { left: new Set<number>(), right: new Set<number>() }
-  for (let i = 0, j = 0; i < left.length && j < right.length; ) {
-    if (left[i] === right[j]) {
-      stays.left.add(i++)
-      stays.right.add(j++)
-    } else if (most[(i + 1) * width + j] >= most[i * width + j + 1]) i++
-    else j++
-  }
-  return stays
 }
 
 /** The key of the node's own context that a change is in; `undefined` for any other change. */

@@ -4,7 +4,7 @@
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks'
 import { withCleanup } from '../../../../protocols/model/cleanups.js'
-import { hiddenField } from '../../code/hiddenField.js'
+import { hiddenField } from '../../../../protocols/model/hiddenField.js'
 import { enterPatches } from '../patches.js'
 
 export class Scheduled {

@@ -1,5 +1,5 @@
 /** Compares global states without the numbers of their calls. */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake, isSubsequence } from '../../../common/wire/collections.js'
 import { CanonicalValues } from '../../confinement/values/values.js'
 import type { MovableNumbers } from '../displacement/movableNumbers.js'
 import type { Parts, VectorPair } from '../displacement/movedParts.js'
@@ -37,7 +37,7 @@ export class CallFreeStates {
       const calls = this.countCalls(state)
       const messages = this.#messagesOf(state)
       const earlier = getOrMake(visits, this.#configurationKey(state), () => [])
-      if (earlier.some((visit) => visit.calls < calls && isPartOf(visit.messages, messages))) return true
+      if (earlier.some((visit) => visit.calls < calls && isSubsequence(visit.messages, messages))) return true
       earlier.push({ calls, messages })
     }
     return false
@@ -76,11 +76,4 @@ export class CallFreeStates {
   #keyOf(value: unknown): string {
     return this.#values.of(this.#numbers.moved(value, (number) => -number)).name
   }
-}
-
-/** Does one sorted list have all items of another, at least as often? */
-function isPartOf(part: readonly string[], whole: readonly string[]): boolean {
-  let found = 0
-  for (const item of whole) if (item === part[found]) found++
-  return found === part.length
 }

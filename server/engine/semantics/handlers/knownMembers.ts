@@ -3,9 +3,9 @@
  * the handler might catch the `TypeError`. Code that only looks for it gets `undefined`, and the report says so.
  */
 import { types } from 'node:util'
+import { hiddenField } from '../../../../protocols/model/hiddenField.js'
 import { isRefused, stalling } from '../../../../protocols/model/refusal.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
-import { hiddenField } from '../../code/hiddenField.js'
 import { isObject, isPlainObject, itemsOf } from '../../code/objects.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import { sourcesOfNode } from '../../confinement/values/running.js'

@@ -1,6 +1,6 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { bug } from '../../../../protocols/model/refusal.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake, groupBy, isSubsequence } from '../../../common/wire/collections.js'
 import type { Sequential } from './sequential.js'
 
 /** State of a history that violates its consistency model. Later operations cannot repair it. */
@@ -252,14 +252,8 @@ function uncovered(all: readonly Possibility[]): readonly Possibility[] {
     .sort(byText)
 }
 
-const covers = (larger: Possibility, smaller: Possibility): boolean => contains(larger.abandoned, smaller.abandoned)
-
-/** Does the multiset `larger` contain the multiset `smaller`? Both are sorted. */
-function contains(larger: readonly number[], smaller: readonly number[]): boolean {
-  let at = 0
-  for (const item of larger) if (at < smaller.length && smaller[at] === item) at++
-  return at === smaller.length
-}
+const covers = (larger: Possibility, smaller: Possibility): boolean =>
+  isSubsequence(smaller.abandoned, larger.abandoned)
 
 /** The error for a response without an invocation. */
 export const nothingOpen = (process: string): ProtocolError =>

@@ -1,6 +1,5 @@
 /** Asks the checker for a shorter run that violates the same property, with no more faults and inputs. */
 
-import type { EventObject } from 'xstate'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { actionTraits } from '../../../common/wire/actionKinds.js'
 import type { CheckReport } from '../../../common/wire/report.js'
@@ -11,8 +10,8 @@ import { check } from '../../../engine/checker/index.js'
 import { ImpureError } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import { hasTooManyOutcomes } from '../../../engine/semantics/index.js'
-import { connectionsFor, countSpent, type Happening } from '../record/eventLog.js'
-import { same } from '../shrinking/same.js'
+import { countSpent, type Happening } from '../record/eventLog.js'
+import { limitsOfRun } from '../shrinking/schedule.js'
 import type { SmallTrace } from '../shrinking/shrinking.js'
 
 /**
@@ -101,41 +100,18 @@ const lengthOf = ({ steps }: Trace): number =>
 function boundedBy(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
   const count = (type: Happening['type']) => countSpent(actions, type)
   const nodes = nodesOf(protocol)
-  const inputs: Record<string, { event: EventObject; max: number }[]> = {}
-  for (const action of actions) {
-    if (action.type !== 'input') continue
-    const { role } = nodes[action.node]
-    inputs[role] ??= []
-    const known = inputs[role].find(({ event }) => same(event, action.event))
-    if (known) known.max++
-    else inputs[role].push({ event: action.event, max: 1 })
-  }
   const crashed = [...new Set(actions.flatMap((action) => (action.type === 'crash' ? [nodes[action.node].id] : [])))]
-  const { loss: _, duplication, ...network } = protocol.network
   const { crash, partition, byzantine, ...faults } = protocol.faults
   const isTimed = protocol.timing.kind !== 'asynchronous'
   const cuts = isTimed ? actions.filter((action) => action.type === 'partition' && action.blocked.length > 0).length : 0
   return {
     ...protocol,
-    within: undefined,
-    timers: undefined,
-    capacity: undefined,
-    inputs,
-    network: {
-      ...network,
-      connections: connectionsFor(protocol, actions),
-      ...(count('lose') > 0 && { loss: { max: count('lose') } }),
-      ...((duplication || count('duplicate') > 0) && { duplication: { max: count('duplicate') } }),
-    },
+    ...limitsOfRun(protocol, property, actions, 'counted'),
     faults: {
       ...faults,
       ...(crashed.length > 0 && { crash: { ...crash, max: count('crash'), maxDown: undefined, nodes: crashed } }),
       ...(cuts > 0 && { partition: { shape: ['halves', 'isolate', 'one-way'], ...partition, max: cuts } }),
       ...(byzantine && { byzantine: { ...byzantine, max: count('lie') } }),
     },
-    ...(count('join') + count('leave') > 0 && {
-      membership: { ...protocol.membership, join: { max: count('join') }, leave: { max: count('leave') } },
-    }),
-    properties: { [property]: protocol.properties[property] } as unknown as Protocol['properties'],
   }
 }

@@ -65,9 +65,8 @@ export class Emitted {
   }
 
   #count(counts: Map<string, Count>, metric: '<counter>' | 'observed <event>', name: string, more: number): void {
-    const count = counts.get(name)
-    if (count) count.value += more
-    else counts.set(name, { value: more, track: new Track(this.series, { metric: [metric, name] }) })
+    getOrMake(counts, name, () => ({ value: 0, track: new Track(this.series, { metric: [metric, name] }) })).value +=
+      more
   }
 }
 

@@ -38,16 +38,11 @@ export class Stays {
     this.#spent = roles.map(() => [])
   }
 
-  /** Called when a node enters a state. @param state id of the state's name */
+  /** Called when a node enters a state. @param state id of the state's name; -1 while the node is absent */
   entered(node: number, state: number, now: number): void {
     if (this.#place[node] === state) return
     this.#endStay(node, now)
     this.#place[node] = state
-  }
-
-  /** Called when a node leaves the system. It is in no state until it joins. */
-  absent(node: number, now: number): void {
-    this.entered(node, -1, now)
   }
 
   begin(now: number): void {

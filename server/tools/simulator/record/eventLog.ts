@@ -1,6 +1,5 @@
 /** Log of a run: always a hash of all actions, and the actions themselves if they are recorded. */
 import type { EventObject } from 'xstate'
-import type { Network, Protocol } from '../../../../protocols/model/index.js'
 import { imul, mix } from '../../../engine/interning/index.js'
 
 /** A recorded action of a run. It refers to nodes by index, and contains no ids of the step cache. */
@@ -79,12 +78,6 @@ export class EventLog {
     return digits(this.#a ^ this.count) + digits(this.#b)
   }
 }
-
-/** The protocol's connections, if it has any, with the budget that the actions need. */
-export const connectionsFor = (
-  { network: { connections } }: Protocol,
-  actions: readonly Happening[],
-): Network['connections'] => connections && { ...connections, breaks: { max: countSpent(actions, 'disconnect') } }
 
 /** The budget that the actions of a type need. A loss to a crash needs none. */
 export const countSpent = (actions: readonly Happening[], type: Happening['type']): number =>

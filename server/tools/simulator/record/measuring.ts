@@ -103,8 +103,7 @@ export class StateNames {
     const { meter, run } = this
     const { shape, chart, isAbsent } = run.memory.model.localStates.all[local]
     const name = chart ? (this.#numbers[shape.number] ??= meter.numberOf(stateText(chart.value) || 'running')) : -1
-    if (isAbsent) meter.stays?.absent(node, run.now)
-    else meter.stays?.entered(node, name < 0 ? meter.numberOf('down') : name, run.now)
+    meter.stays?.entered(node, isAbsent ? -1 : name < 0 ? meter.numberOf('down') : name, run.now)
     this.film?.moved(node, name < 0 ? meter.numberOf(isAbsent ? 'absent' : 'down') : name)
   }
 

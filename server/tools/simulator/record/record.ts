@@ -1,5 +1,6 @@
 /** Turns a run into its summary and its full record. */
 
+import { getOrMake } from '../../../common/wire/collections.js'
 import type { RecordedFault, RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { undecidedIn } from '../judging/judging.js'
 import { HdrHistogram } from '../metrics/histogram.js'
@@ -91,9 +92,7 @@ export class Merged {
 
   add(histograms: readonly HdrHistogram[]): void {
     for (const histogram of histograms) {
-      const known = this.#all.get(histogram.name)
-      if (known) known.merge(histogram)
-      else this.#all.set(histogram.name, histogram.copy())
+      getOrMake(this.#all, histogram.name, () => new HdrHistogram(histogram.metric, histogram.node)).merge(histogram)
     }
   }
 

@@ -4,7 +4,7 @@
  */
 
 import type { EventObject } from 'xstate'
-import { asynchronous, type Property, type Protocol } from '../../../../protocols/model/index.js'
+import { asynchronous, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { asSimulated } from '../../../engine/confinement/index.js'
 import { TupleTree } from '../../../engine/interning/index.js'
 import { codeOf, Judge } from '../../../engine/properties/index.js'
@@ -24,7 +24,7 @@ import {
   withMidStep,
   withOutcome,
 } from '../../../engine/semantics/index.js'
-import { connectionsFor, countSpent, type Happening } from '../record/eventLog.js'
+import { countSpent, type Happening } from '../record/eventLog.js'
 import { type Start, startingWith } from '../run/start.js'
 import type { Setting } from '../setting.js'
 import { same } from './same.js'
@@ -48,21 +48,37 @@ interface Applied {
  * also a run of this one.
  */
 export function relaxed(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
-  const count = (type: Happening['type']) => countSpent(actions, type)
-  const roles = Object.entries(protocol.nodes).flatMap(([role, { count = 1 }]) => new Array<string>(count).fill(role))
-  const inputs: Record<string, { event: EventObject; max: 'unbounded' }[]> = {}
-  for (const action of actions) {
-    if (action.type !== 'input') continue
-    inputs[roles[action.node]] ??= []
-    const known = inputs[roles[action.node]]
-    if (!known.some(({ event }) => same(event, action.event))) known.push({ event: action.event, max: 'unbounded' })
-  }
+  const limits = limitsOfRun(protocol, property, actions, 'unbounded')
   const { partition: _, crash, clockSkew: __, ...faults } = protocol.faults
-  const { loss: _loss, duplication, ...network } = protocol.network
-  const properties = protocol.properties as Record<string, Property<never>>
+  const crashes = countSpent(actions, 'crash')
   return {
     ...asSimulated(withMidStep(protocol, midStepOf(protocol))),
+    ...limits,
     timing: asynchronous,
+    network: { loss: { max: 0 }, ...limits.network },
+    faults: { ...faults, crash: { max: crashes, ...(crash?.losesMessages && { losesMessages: true }) } },
+  }
+}
+
+/** The fields that restrict a protocol to one property, and to the inputs, network faults and membership of a run. */
+export function limitsOfRun(
+  protocol: Protocol,
+  property: string,
+  actions: readonly Happening[],
+  repeats: 'counted' | 'unbounded',
+): Partial<Protocol> & Pick<Protocol, 'network'> {
+  const count = (type: Happening['type']) => countSpent(actions, type)
+  const nodes = nodesOf(protocol)
+  const inputs: Record<string, { event: EventObject; max: number | 'unbounded' }[]> = {}
+  for (const action of actions) {
+    if (action.type !== 'input') continue
+    const ofRole = (inputs[nodes[action.node].role] ??= [])
+    const known = ofRole.find(({ event }) => same(event, action.event))
+    if (!known) ofRole.push({ event: action.event, max: repeats === 'counted' ? 1 : repeats })
+    else if (known.max !== 'unbounded') known.max++
+  }
+  const { loss: _, duplication, connections, ...network } = protocol.network
+  return {
     within: undefined,
     timers: undefined,
     // A rejected message counts as lost, and the event that notified the machine counts as an input.
@@ -70,17 +86,14 @@ export function relaxed(protocol: Protocol, property: string, actions: readonly 
     inputs,
     network: {
       ...network,
-      connections: connectionsFor(protocol, actions),
-      loss: { max: count('lose') },
+      connections: connections && { ...connections, breaks: { max: count('disconnect') } },
+      ...(count('lose') > 0 && { loss: { max: count('lose') } }),
       ...((duplication || count('duplicate') > 0) && { duplication: { max: count('duplicate') } }),
     },
-    faults: { ...faults, crash: { max: count('crash'), ...(crash?.losesMessages && { losesMessages: true }) } },
     ...(count('join') + count('leave') > 0 && {
       membership: { ...protocol.membership, join: { max: count('join') }, leave: { max: count('leave') } },
     }),
-    properties: (property in properties
-      ? { [property]: properties[property] }
-      : {}) as unknown as Protocol['properties'],
+    properties: property in protocol.properties ? { [property]: protocol.properties[property] } : {},
   }
 }
 

@@ -1,4 +1,4 @@
-import { chainTo } from '../../../../common/wire/collections.js'
+import { chainTo, firstResult } from '../../../../common/wire/collections.js'
 import type { Finding } from '../../../properties/index.js'
 import {
   ActionKind,
@@ -69,14 +69,6 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
     return verdict && { ...path, decides: verdict === 'decides' }
   }
 
-  function take(before: Path, action: CodedAction): Path | undefined {
-    for (const each of longer(before, [action])) {
-      const path = judged(each)
-      if (path) return path
-    }
-    return undefined
-  }
-
   /** Takes the last steps of some paths in order, skipping those that are not possible. @returns the path up to a finding */
   function attempt(steps: readonly Path[]): Path | undefined {
     // A walk has whole rounds that it does not need. Without one, all later messages have other terms.
@@ -88,7 +80,7 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
       const action = isKept
         ? undefined
         : (counterparts?.of(step.action!, step.before!.state, path.state) ?? step.action)
-      const next = action ? take(path, action) : step
+      const next = action ? firstResult(longer(path, [action]), judged) : step
       if (next && action) counterparts?.pair(step.sent, next.sent)
       path = next ?? path
     }
