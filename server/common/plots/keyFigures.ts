@@ -14,6 +14,9 @@ export interface KeyFigure {
   readonly margin?: string
 }
 
+/** Some operations are under way at the end of any run. A larger share is a backlog, or was lost. */
+const usuallyPending = 0.05
+
 /** Throughput, latency, failures and availability, as far as they were measured. */
 export function keyFigures(report: SimulationReport): KeyFigure[] {
   const { availability, 'operations per second': rate } = report.metrics
@@ -21,6 +24,7 @@ export function keyFigures(report: SimulationReport): KeyFigure[] {
   // Reports of earlier versions lack this count, and their throughput and latency include failures.
   const invoked = total('operations invoked')
   const abandoned = total('operations abandoned')
+  const pending = total('operations pending') / invoked
   const notTaken = total('requests refused') + total('requests without a receiver')
   const share = (label: string, value: number): KeyFigure => ({ label, value: shareText(value) })
   return [
@@ -30,6 +34,7 @@ export function keyFigures(report: SimulationReport): KeyFigure[] {
       share(l10n.t('failed'), total('operations failed') / invoked),
     ],
     abandoned > 0 && share(l10n.t('abandoned'), abandoned / invoked),
+    pending > usuallyPending && share(l10n.t('still pending'), pending),
     notTaken > 0 && share(l10n.t('requests not taken'), notTaken / total('requests offered')),
     availability && share(l10n.t('availability'), availability.mean),
   ].flatMap((figures) => figures || [])

@@ -67,7 +67,7 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
     ...{ count, asked, coverage },
     ...(tally.early > 0 && { endedEarly: tally.early }),
     ...(metrics.availability && {
-      availabilityRule: options.available ? 'Unavailable: while `available` is false.' : availabilityRule,
+      availabilityRule: options.available ? 'An outage lasts while `available` is false.' : availabilityRule,
     }),
     metrics,
     histograms: merged.all.map((histogram) => histogram.toJSON()),

@@ -46,6 +46,7 @@ export function worldOf(setting: Setting, tally: Tally): { phrases: string[]; wa
           : account.told(`chaos ${kind}`, text + periodText(chaos ?? {})),
       ),
     ),
+    ...(options.warmUp ? [`measured after ${timeText(options.warmUp)}`] : []),
     ...(options.guided ? ['faults mutated from runs that reached new coverage'] : []),
     ...account.leftOut(),
   ]

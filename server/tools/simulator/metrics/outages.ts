@@ -6,7 +6,7 @@ import { HdrHistogram } from './histogram.js'
 import type { Operation } from './ledger.js'
 
 export const availabilityRule =
-  'Unavailable: while nothing is answered, and requests fail, are refused, reach nobody, or wait far longer than usual.'
+  'An outage begins with a request that fails, is not taken, or waits far longer than usual. The next success ends it.'
 
 /** Near a fault, a silence is a stall if it is this many times as long as the 90th percentile of all silences. */
 const stallNearFault = 3

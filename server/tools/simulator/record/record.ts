@@ -7,7 +7,7 @@ import { HdrHistogram } from '../metrics/histogram.js'
 import { lengthOf } from '../metrics/outages.js'
 import { bounded, Numbers } from '../metrics/series.js'
 import type { Run } from '../run/run.js'
-import { toMillis } from '../run/time.js'
+import { toMicros, toMillis } from '../run/time.js'
 
 /** The final value of each metric of a run; empty if nothing is measured. */
 export function numbersOf(run: Run): Numbers {
@@ -43,7 +43,10 @@ function addUnavailability({ downtime, meter, setting, now }: Run, all: Numbers)
   all.add('unavailable', downtime.total)
   all.add('longest unavailable', longest)
   const isUsed = setting.available !== undefined || all.all['requests offered'] > 0 || all.all['operations invoked'] > 0
-  if (isUsed && now > setting.warmUp) all.add('availability', 1 - downtime.total / toMillis(now - setting.warmUp))
+  const window = now - setting.warmUp
+  const uptime = window - toMicros(downtime.total)
+  // A closed workload first asks after one microsecond, in which nobody was served.
+  if (isUsed && window > 0) all.add('availability', uptime > 1 ? uptime / window : 0)
 }
 
 /** If all operations have one type, its latencies only repeat `latency`. */

@@ -108,3 +108,22 @@ test('a sweep says what it did not judge', async () => {
   })
   assert.match(sweepText(swept), /“stops” violated +not judged +not judged/)
 })
+
+test('a large share of pending operations has a figure of its own', () => {
+  const lossy = withMetrics({ 'operations invoked': 100, 'operations answered': 60, 'operations pending': 40 })
+  assert.equal(figuresOf(lossy)['still pending'], '40%')
+})
+
+test('a system that answers nothing has no availability at all', async () => {
+  const machine = setup({}).createMachine({
+    initial: 'idle',
+    states: { idle: { on: { ask: { target: 'waiting', actions: invoke({ type: 'read' }) } } }, waiting: {} },
+  })
+  const dead = await simulate(protocol({ name: 'Dead', nodes: { client: { machine } } }), load)
+  assert.equal(figuresOf(dead).availability, '0%')
+})
+
+test('a report names its warm-up', async () => {
+  const warm = await simulate(flaky, { ...load, warmUp: 2000 })
+  assert.match(simulationText(warm, { style: plain, width: 400 }), /measured after 2 s/)
+})
