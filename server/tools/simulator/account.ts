@@ -18,11 +18,7 @@ export class Account {
 
   get warnings(): string[] {
     const stalled = this.setting.names.map(([id]) => id).filter((id) => this.hasHappened(`stalled client ${id}`))
-    if (stalled.length === 0) return [...this.#warnings]
-    return [
-      ...this.#warnings,
-      `The load fell, because ${some(stalled)} waited for a response until the end. Set \`patience\` in the closed workload, so that a client asks again.`,
-    ]
+    return [...this.#warnings, ...(stalled.length > 0 ? [loadFell(some(stalled))] : [])]
   }
 
   hasHappened(subject: Subject): boolean {
@@ -121,6 +117,13 @@ export class Account {
     })
   }
 }
+
+const loadFell = (clients: string): string =>
+  `The load fell, because ${clients} waited for a response until the end. Set \`patience\` in the closed workload, so that a client asks again.`
+
+/** A warning without the names that differ between the points of a sweep. */
+export const forSweep = (warning: string): string =>
+  warning.startsWith('The load fell') ? loadFell('some clients') : warning
 
 const maxNamed = 5
 

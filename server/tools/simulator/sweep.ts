@@ -4,6 +4,8 @@ import { type Machines, type Protocol, ProtocolError, type SimulationOptions } f
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import { metricOf } from '../../common/wire/simulation/metrics.js'
 import type { SimulationReport, SweepPoint, SweepReport } from '../../common/wire/simulation/simulation.js'
+import { forSweep } from './account.js'
+import { withoutPartialCounts } from './metrics/operations.js'
 import { type Options, overridden } from './setting.js'
 import { campaignOf, type EmbeddingOptions } from './simulate.js'
 import { validateSweep } from './validation.js'
@@ -74,13 +76,15 @@ export async function sweep<R extends Machines, P extends string, const V>(
     })
     for (const name of counted) allCounted.add(name)
     for (const [name, { kind }] of Object.entries(report.properties)) if (kind === 'noUnhandledError') implied.add(name)
-    for (const warning of report.warnings ?? []) warnings.add(warning)
+    for (const warning of report.warnings ?? []) warnings.add(forSweep(warning))
     const expectations = expectationsOf(report)
     for (const [name, { asExpected, judgement, expected }] of expectations)
       if (!asExpected) warnings.add(`With ${parameter} ${label}, “${name}” is ${judgement}; expected: ${expected}.`)
     protocols.add(point.protocol.name)
     world = (world ?? report.world).filter((phrase) => report.world.includes(phrase))
-    const notJudged = Object.keys(report.properties).filter((name) => report.properties[name].judgement === 'not judged')
+    const notJudged = Object.keys(report.properties).filter(
+      (name) => report.properties[name].judgement === 'not judged',
+    )
     points.push({
       label,
       ...(typeof value === 'number' && { value }),
@@ -135,7 +139,8 @@ function completed(point: SweepPoint, counted: ReadonlySet<string>): SweepPoint 
   const lacking = Object.keys(metrics).length > 0 ? [...counted].filter((name) => !(name in metrics)) : []
   if (lacking.length === 0) return point
   const none = { mean: 0, low: 0, high: 0, count: runs }
-  return { ...point, metrics: { ...metrics, ...Object.fromEntries(lacking.map((name) => [name, none])) } }
+  const zeros = Object.fromEntries(lacking.map((name) => [name, none]))
+  return { ...point, metrics: withoutPartialCounts({ ...metrics, ...zeros }) }
 }
 
 /**

@@ -48,8 +48,8 @@ export const simulations = {
   },
   idleEntryIsTold: {
     file: 'server/tools/simulator/faults/timeline.ts',
-    replace: 'return inForce.length > 0',
-    by: 'return true',
+    replace: "fault.fault !== 'input') hit()",
+    by: 'false || true) hit()',
     trap,
     test: 'what is declared',
   },

@@ -24,7 +24,6 @@ export async function nothingVanishes(drawn: Case): Promise<Seen> {
   const requests = ['taken', 'refused', 'without a receiver'].map((part) => `requests ${part}`)
   const operations = ['answered', 'failed', 'abandoned', 'pending'].map((part) => `operations ${part}`)
   assertFigure('requests offered', figure('requests offered'), sum(requests.map(figure)))
-  assertFigure('operations invoked', figure('operations invoked'), sum(operations.map(figure)))
   assertRequests(trial)
   assertOperations(trial)
   return Object.fromEntries([...requests, ...operations].map((name) => [name, figure(name) > 0]))
@@ -57,9 +56,15 @@ function assertOperations(trial: Trial): void {
     assertFigure(`operations ${part}`, figure(`operations ${part}`), low, high)
   for (const outcome of ['answered', 'failed'] as const) compare(outcome, endedAs(outcome, rows, drawn).length)
   if (warmUp === 0) compare('invoked', rows.length)
-  // Then it is also unknown which operations are left.
-  if (cannotTell(trial)) return
   const open = rows.filter(({ outcome }) => !outcome)
+  const ended = figure('operations answered') + figure('operations failed')
+  const left = figure('operations abandoned') + figure('operations pending')
+  if (cannotTell(trial) && left === 0) {
+    // It may be unknown which operations are left, but they still count as invoked.
+    compare('invoked', ended + count(open, (row) => row.mayAbandon >= warmUp), ended + open.length)
+    return
+  }
+  compare('invoked', ended + left)
   compare(
     'abandoned',
     count(open, (row) => row.mayAbandon >= warmUp && row.mustAbandon < never),

@@ -5,7 +5,7 @@ import { getOrMake } from '../../../common/wire/collections.js'
 import { formsOf, metricOf, unitOfNumber } from '../../../common/wire/simulation/metrics.js'
 import type { Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { furthest, keyOfUse, type PlacedUse, type Reach } from '../../../engine/semantics/index.js'
-import { latenciesOf } from '../metrics/operations.js'
+import { latenciesOf, withoutPartialCounts } from '../metrics/operations.js'
 import { Effects } from '../record/effects.js'
 import { Merged } from '../record/record.js'
 import { toMillis } from '../run/time.js'
@@ -71,7 +71,7 @@ export class Tally {
   /** Means over the runs, but latencies over all their operations: a mean of percentiles would hide rare outages. */
   get metrics(): Record<string, Interval> {
     const latency = this.merged.all.find(({ metric }) => metric === 'latency')
-    const all = Object.entries(this.means.intervals(latency && latenciesOf(latency).all))
+    const all = Object.entries(withoutPartialCounts(this.means.intervals(latency && latenciesOf(latency).all)))
     return Object.fromEntries(all.filter(([name]) => latency || formsOf(metricOf(name).metric).of !== 'latency'))
   }
 

@@ -79,7 +79,7 @@ export class Faults {
         break
       case 'input':
         this.#note(fault)
-        return this.run.give(this.#number(fault.node), fault.event)
+        return this.run.give(this.#number(fault.node), fault.event, { onTaken: struck })
       case 'lie':
         this.#addBand('lie', `${fault.node} lies to ${fault.to}`, [fault.node, fault.to])
         this.#note(fault)

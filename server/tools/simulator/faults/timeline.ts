@@ -2,7 +2,7 @@
 
 import type { Command, Entry, Fault, Link } from '../../../../protocols/model/index.js'
 import { appendTo } from '../../../common/wire/collections.js'
-import { samplerOf } from '../chance/sampling.js'
+import { samplerOf, spanOf } from '../chance/sampling.js'
 import type { Judging } from '../judging/judging.js'
 import { toMicros } from '../run/time.js'
 import type { FaultableWorld, OpenWorld, VisibleWorld } from '../run/world.js'
@@ -29,7 +29,7 @@ export class Timeline {
     const { run } = this
     const { setting } = run
     for (const [index, { at, ...fault }] of setting.recorded.entries()) {
-      const act = () => run.effects.note(`recorded ${index}`, this.#inflict(fault))
+      const act = () => this.#inflict(fault, run.effects.due(`recorded ${index}`))
       // Such a crash may interrupt a node's first step, which ends before any event.
       if (at === 0 && fault.fault === 'crash' && fault.afterSends !== undefined) act()
       else run.later(toMicros(at), act)
@@ -41,7 +41,7 @@ export class Timeline {
   #await(entry: Entry, index: number): void {
     const { run } = this
     const { moment } = entry
-    const act = () => run.effects.note(`entry ${index}`, this.#do(entry))
+    const act = () => this.#do(entry, run.effects.due(`entry ${index}`))
     switch (moment.kind) {
       case 'at':
         run.later(toMicros(moment.time), act)
@@ -49,14 +49,14 @@ export class Timeline {
       case 'every': {
         const period = samplerOf(moment.period)
         const next = (from: number) => {
-          const time = from + toMicros(period(this.#chooser.random))
-          if (time > toMicros(moment.until) || time === from) return
+          const time = from + Math.max(1, toMicros(period(this.#chooser.random)))
+          if (time > toMicros(moment.until)) return
           run.later(time, () => {
             act()
             next(time)
           })
         }
-        next(toMicros(moment.from))
+        if (spanOf(moment.period)?.most !== 0) next(toMicros(moment.from))
         return
       }
       case 'when': {
@@ -76,23 +76,23 @@ export class Timeline {
     }
   }
 
-  /** @returns whether the entry had an effect */
-  #do({ command, lasts }: Entry): boolean {
+  /** @param hit called when the entry has an effect */
+  #do({ command, lasts }: Entry, hit: () => void): void {
     const { run } = this
     const faults = this.#faults(command)
-    const inForce = faults.filter(([fault]) => this.#inflict(fault))
+    for (const [fault] of faults) this.#inflict(fault, hit)
     if (lasts !== undefined && faults.some(([, repair]) => repair)) {
       run.later(run.now + toMicros(samplerOf(lasts)(this.#chooser.random)), () => {
         for (const [fault, repair] of faults) if (repair) this.#overlaps.end(fault, repair)
       })
     }
-    return inForce.length > 0
   }
 
-  #inflict(fault: Fault): boolean {
+  #inflict(fault: Fault, hit: () => void): void {
     // A node that leaves at time 0 has started absent.
-    const isNew = this.run.inflict(fault) || (fault.fault === 'leave' && this.run.now === 0)
-    return this.#overlaps.begin(fault, isNew)
+    const isNew = this.run.inflict(fault, hit) || (fault.fault === 'leave' && this.run.now === 0)
+    // A queued input may still be refused.
+    if (this.#overlaps.begin(fault, isNew) && fault.fault !== 'input') hit()
   }
 
   /** Faults of a command, each with the fault that ends it. */

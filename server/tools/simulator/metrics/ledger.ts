@@ -14,7 +14,6 @@ export interface Ticket {
   /** The last operation that was invoked in the step that took the request. */
   operation?: Operation
   isTaken?: true
-  onTaken?: () => void
   givenUpAt?: number
 }
 
@@ -110,6 +109,11 @@ export class Ledger {
     this.#causes[slot] = this.#cause
   }
 
+  /** The request that has led to a message. */
+  requestBehind(slot: number): Ticket | undefined {
+    return this.#causes[slot]?.ticket
+  }
+
   /** Begins a step on a message. */
   delivering(slot: number, arrival: number): void {
     this.#cause = this.#causes[slot]
@@ -120,7 +124,6 @@ export class Ledger {
   taking(ticket: Ticket | undefined, arrival: number): void {
     this.#ticket = ticket
     if (ticket) ticket.isTaken = true
-    ticket?.onTaken?.()
     this.#arrival = arrival
     if (ticket) this.figures?.requestEnded('taken', arrival)
   }
@@ -222,6 +225,9 @@ export class Ledger {
     const timesOut = outcome === 'failed' && this.#stopsWaitingFor(latest!)
     if (timesOut && open.has(latest!) && !this.#overlapping.has(latest!.node)) return latest!
     const [oldest] = open
+    const mayBeAbandoned =
+      (oldest.crashedAt ?? oldest.ticket?.givenUpAt) !== undefined || this.#stopsWaitingFor(latest!)
+    if (this.figures && mayBeAbandoned) this.figures.mayHaveAbandoned = true
     this.#withholdLatency(overlapping(this.run.memory.model.nodes[oldest.node].role))
     return oldest
   }

@@ -16,6 +16,8 @@ export class Operations {
   #hasOperations = false
   /** False if some answer could not be matched with its operation. */
   hasLatency = true
+  /** If so, and answers are not matched, it is unknown how many operations are abandoned and how many pending. */
+  mayHaveAbandoned = false
   /** Number of answers since the last sample, and the sum of their latencies in milliseconds. */
   #recent = { count: 0, sum: 0 }
   readonly latency = new HdrHistogram('latency')
@@ -65,6 +67,7 @@ export class Operations {
     const end = outcome === 'abandoned' ? givenUpAt! : this.clock.now
     if (outcome === 'answered') this.outages.answered(operation, toMillis(end))
     else if (outcome !== 'pending') this.outages.failed(toMillis(arrival), toMillis(end))
+    if (outcome === 'abandoned') this.mayHaveAbandoned = true
     if (end < this.warmUp) return
     this.#operations[outcome]++
     if (outcome !== 'answered') return
@@ -95,8 +98,8 @@ export class Operations {
     const counts = this.#operations
     const invoked = sumOf(outcomes, (outcome) => counts[outcome])
     all.add('operations invoked', invoked)
-    for (const part of outcomes)
-      if (part === 'answered' || counts[part] > 0) all.add(`operations ${part}`, counts[part])
+    const known = this.hasLatency || !this.mayHaveAbandoned ? outcomes : (['answered', 'failed'] as const)
+    for (const part of known) if (part === 'answered' || counts[part] > 0) all.add(`operations ${part}`, counts[part])
     all.add('operations per second', counts.answered / (time / 1e6))
     if (this.hasLatency && counts.answered > 0) latenciesOf(this.latency, all)
   }
@@ -109,6 +112,13 @@ export class Operations {
   end(): void {
     if (!this.hasLatency) this.#latencies.discard()
   }
+}
+
+/** Leaves out the abandoned and pending operations if some run has withheld them, so that the outcomes do not add up. */
+export function withoutPartialCounts<T extends { readonly mean: number }>(all: Record<string, T>): Record<string, T> {
+  const mean = (part: string): number => all[`operations ${part}`]?.mean ?? 0
+  const { 'operations abandoned': _abandoned, 'operations pending': _pending, ...others } = all
+  return mean('invoked') - sumOf(outcomes, mean) > 1e-6 ? others : all
 }
 
 /** Adds the mean and the percentiles of latencies to `all`. */

@@ -23,11 +23,20 @@ export class Effects {
 
   /** Counts one occasion in a single run. */
   note(subject: Subject, hasEffect = true): void {
+    const hit = this.due(subject)
+    if (hasEffect) hit()
+  }
+
+  /** Counts an occasion whose effect may come later. @returns a function to call then, once or more */
+  due(subject: Subject): () => void {
     const effect = this.of(subject)
     effect.due++
-    if (!hasEffect) return
-    effect.hits++
-    effect.runs = 1
+    let isHit = false
+    return () => {
+      if (!isHit) effect.hits++
+      isHit = true
+      effect.runs = 1
+    }
   }
 
   addRun(effects: readonly (readonly [Subject, Effect])[]): void {

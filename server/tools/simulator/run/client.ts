@@ -34,6 +34,7 @@ export class Client {
   /** Requests that are due while the machine is busy with another workload, the oldest first. */
   readonly #due = new Map<Load, PreparedRequest>()
   #longestWait = 0
+  lastWait = 0
 
   constructor(
     readonly run: OpenWorld,
@@ -68,11 +69,12 @@ export class Client {
     if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
   }
 
-  /** Has a request without a timeout blocked a tenth of its workload's time, and far longer than any before it? */
-  get isStalled(): boolean {
-    return [...this.#waits].some(({ load: { from, until, patience }, ticket, isRefused }) => {
+  /** Has a request without a timeout blocked a tenth of its workload's time, far longer than usual, and in no queue? */
+  isStalled(queued: ReadonlySet<Ticket | undefined>, usualWait: number): boolean {
+    return [...this.#waits].some(({ load: { from, until, patience }, ticket }) => {
+      if (patience !== undefined || !ticket.isTaken || queued.has(ticket)) return false
       const waited = Math.min(this.run.now, until) - ticket.arrival
-      return patience === undefined && !isRefused && waited > Math.max((until - from) / 10, 2 * this.#longestWait)
+      return waited > Math.max((until - from) / 10, 2 * this.#longestWait, 2 * usualWait)
     })
   }
 
@@ -107,7 +109,8 @@ export class Client {
   #end(wait: Wait): void {
     const { run } = this
     if (!this.#waits.delete(wait)) return
-    this.#longestWait = Math.max(this.#longestWait, run.now - wait.ticket.arrival)
+    this.lastWait = run.now - wait.ticket.arrival
+    this.#longestWait = Math.max(this.#longestWait, this.lastWait)
     this.think(wait.load)
     if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
   }

@@ -25,6 +25,7 @@ interface Source {
   readonly nodes: readonly number[]
   readonly events: readonly EventObject[]
   readonly isAllowed: () => boolean
+  readonly isFair: boolean
   /** Occurrences that wait for a transition. */
   readonly waiting: Occurrence[]
   isPolling?: boolean
@@ -53,7 +54,7 @@ export class Inputs {
         const isAllowed = () =>
           !when || evaluate(`the condition of input ${event.type}`, () => truthOf(when(run.view as never)))
         const events = eventsFor(event, ids)
-        const source: Source = { role, nodes, events, isAllowed, waiting: [] }
+        const source: Source = { role, nodes, events, isAllowed, isFair: isFair(run.setting, input), waiting: [] }
         this.#sources.push(source)
         const count =
           max === 'unbounded' ? Math.ceil(duration / unboundedPeriodMicros) : max - this.#givenBefore(source)
@@ -91,6 +92,8 @@ export class Inputs {
       this.#poll(again)
       return
     }
+    // A full queue would drop an immediate retry, too.
+    const onDropped = () => source.isFair && this.#poll(again)
     for (const event of occurrence.order.map((drawn) => events[drawn])) {
       for (const offset of nodes.keys()) {
         const node = nodes[(occurrence.first + offset) % nodes.length]
@@ -99,7 +102,7 @@ export class Inputs {
           if (!isPossible) run.later(run.now, again)
           return isPossible
         }
-        if (run.takes(node, event) && run.give(node, event, isStillPossible)) return
+        if (run.takes(node, event) && run.give(node, event, { isAllowed: isStillPossible, onDropped })) return
       }
     }
     source.waiting.push(occurrence)

@@ -36,6 +36,7 @@ import { drawnStart, type Start } from './start.js'
 import { toMicros, toMillis } from './time.js'
 import { Traffic } from './traffic.js'
 import { Workloads } from './workloads.js'
+import type { Giver } from './world.js'
 
 /** Optional data that a run collects besides its log. */
 export interface RunData {
@@ -219,16 +220,16 @@ export class Run {
   }
 
   /** Sends a node an external event. See `OpenWorld.give` for the parameters and the result. */
-  give(node: number, event: EventObject, isAllowed?: () => boolean, ticket?: Ticket): boolean {
+  give(node: number, event: EventObject, giver?: Giver, ticket?: Ticket): boolean {
     if (!this.isUp(node)) return this.#refused(ticket)
     const input = this.memory.input(event)
-    if (this.isInPrefix || !this.traffic.stations[node].takesTime) return this.given(node, input, ticket)
-    this.traffic.give(node, input, isAllowed, ticket)
+    if (this.isInPrefix || !this.traffic.stations[node].takesTime) return this.given(node, input, giver, ticket)
+    this.traffic.give(node, input, giver, ticket)
     return true
   }
 
   /** Gives an input to a node's machine. @param input id in the step cache @returns whether the machine takes it */
-  given(node: number, input: number, ticket?: Ticket, arrival = this.now): boolean {
+  given(node: number, input: number, giver?: Giver, ticket?: Ticket, arrival = this.now): boolean {
     const found = this.memory.onInput(this.state[node], input)
     const step = found && this.choices.drawn(node, found)
     if (!step || (step.silent && !step.handled)) return this.#refused(ticket)
@@ -244,6 +245,7 @@ export class Run {
       event: this.memory.inputs[input],
       ...(asked && { asked }),
     })
+    giver?.onTaken?.()
     this.ledger.taking(ticket, arrival)
     this.apply(node, step, ActionKind.input, node, input)
     return true

@@ -18,6 +18,7 @@ import type { StepCache } from './memory.js'
 import { Sockets, type SocketWorld } from './sockets.js'
 import { Station } from './stations.js'
 import { toMicros } from './time.js'
+import type { Giver } from './world.js'
 
 /** The part of `Run` that traffic uses. */
 export interface ConnectedWorld extends SocketWorld {
@@ -32,7 +33,7 @@ export interface ConnectedWorld extends SocketWorld {
   isAbsent(node: number): boolean
   readonly presence: { obey(node: number, deliver: () => void): void }
   /** Gives an input to a node's machine. */
-  given(node: number, input: number, ticket?: Ticket, arrival?: number): boolean
+  given(node: number, input: number, giver?: Giver, ticket?: Ticket, arrival?: number): boolean
   /** Virtual time at which a node's clock reaches its next whole millisecond. */
   nextReading(node: number): number
 }
@@ -64,8 +65,8 @@ export class Traffic {
   readonly #service: readonly Random[]
   /** Time at which each message or input reached its node, by its slot in `Flights`. */
   readonly #arrivedAt: number[] = []
-  /** For each queued input, by its slot in `Flights`: a condition that must still hold when the machine receives it. */
-  readonly #conditions: ((() => boolean) | undefined)[] = []
+  /** For each queued input, by its slot in `Flights`: who follows it. */
+  readonly #givers: (Giver | undefined)[] = []
   /** Likewise: its entry in the ledger, if it is a request. */
   readonly #tickets: (Ticket | undefined)[] = []
   /** Draws the latency of messages that are sent before the network is stable. */
@@ -196,9 +197,9 @@ export class Traffic {
   }
 
   /** Queues an input at a node that takes time to handle it. @param input id in the step cache */
-  give(node: number, input: number, isAllowed: (() => boolean) | undefined, ticket: Ticket | undefined): void {
+  give(node: number, input: number, giver: Giver | undefined, ticket: Ticket | undefined): void {
     const slot = this.flights.add(~input, node, this.run.now)
-    this.#conditions[slot] = isAllowed
+    this.#givers[slot] = giver
     this.#tickets[slot] = ticket
     this.#queueUp(slot)
   }
@@ -220,10 +221,17 @@ export class Traffic {
       this.#deliver(slot, this.#arrivedAt[slot])
     } else {
       flights.remove(slot)
-      if (this.#conditions[slot]?.() ?? true) run.given(to, ~envelope, this.#tickets[slot], this.#arrivedAt[slot])
+      const giver = this.#givers[slot]
+      if (giver?.isAllowed?.() ?? true) run.given(to, ~envelope, giver, this.#tickets[slot], this.#arrivedAt[slot])
     }
     // The node's new state decides which message it can handle next.
     if (takesPlace && this.#keeps) this.#serveNext(to)
+  }
+
+  /** Slots of the messages that nodes are serving, or have in their queues. */
+  get queued(): number[] {
+    const slots = this.stations.flatMap(({ served, aside, waiting }) => [...served, ...aside, ...waiting])
+    return slots.filter((slot) => this.flights.envelope[slot] >= 0)
   }
 
   /** Counts a loss that was not drawn against the protocol's budget. */
@@ -355,6 +363,7 @@ export class Traffic {
 
   #dropInput(slot: number): void {
     this.flights.remove(slot)
+    this.#givers[slot]?.onDropped?.()
     this.run.ledger.refused(this.#tickets[slot])
   }
 

@@ -19,6 +19,7 @@ interface ServedWorld extends OpenWorld, VisibleWorld {
   /** Request that a workload is giving to a node. Set only if the run is recorded. */
   asked: Asked | undefined
   readonly log: EventLog
+  readonly traffic: { readonly queued: readonly number[] }
   /** See `requests` in `RunData`. */
   readonly requests: EventObject[] | undefined
 }
@@ -42,9 +43,12 @@ export class Workloads {
   }
 
   end(): void {
-    const { effects, memory } = this.run
-    for (const [node, { isStalled }] of this.clients)
-      if (isStalled) effects.note(`stalled client ${memory.model.nodes[node].id}`)
+    const { effects, memory, ledger, traffic } = this.run
+    const queued = new Set(traffic.queued.map((slot) => ledger.requestBehind(slot)))
+    // A queue inside a machine or on a link shows only in the waits of the other clients.
+    const usualWait = Math.max(...[...this.clients.values()].map(({ lastWait }) => lastWait))
+    for (const [node, client] of this.clients)
+      if (client.isStalled(queued, usualWait)) effects.note(`stalled client ${memory.model.nodes[node].id}`)
   }
 
   #open(workload: OpenWorkload, place: number, random: Random): void {
@@ -116,10 +120,7 @@ export class Workloads {
         event: made as EventObject,
         give(ticket) {
           run.asked = run.log.recorded && { workload, key: request.key, chance: request.chance }
-          // A queued request may still be refused.
-          run.effects.note(subject, false)
-          ticket.onTaken = () => run.effects.note(subject)
-          run.give(node, made as EventObject, undefined, ticket)
+          run.give(node, made as EventObject, { onTaken: run.effects.due(subject) }, ticket)
           run.asked = undefined
         },
       }

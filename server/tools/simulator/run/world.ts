@@ -37,8 +37,17 @@ export interface VisibleWorld extends World {
 export interface FaultableWorld extends World {
   readonly timeline: readonly Fault[]
   readonly traffic: { readonly flights: Pick<Flights, 'messages'> }
-  /** @param struck called when a crash has taken its node down @returns whether the fault had an effect */
+  /** @param struck called when a crash or an input has reached its node @returns whether the fault had an effect */
   inflict(fault: Fault, struck?: () => void): boolean
+}
+
+/** Follows an input, which may have to wait in its node's queue. */
+export interface Giver {
+  /** Must still be true when the input leaves the queue. */
+  readonly isAllowed?: () => boolean
+  readonly onTaken?: (() => void) | undefined
+  /** Called if the queue sheds the input, or loses it in a crash. */
+  readonly onDropped?: () => void
 }
 
 /** A run whose nodes accept external events. */
@@ -49,9 +58,8 @@ export interface OpenWorld extends World {
   /**
    * Gives a node an event from outside.
    *
-   * @param isAllowed condition that must still be true if the event reaches the machine later
    * @param ticket the event's entry in the ledger, if it is a request
    * @returns whether the node takes the event, at once or into its queue
    */
-  give(node: number, event: EventObject, isAllowed?: () => boolean, ticket?: Ticket): boolean
+  give(node: number, event: EventObject, giver?: Giver, ticket?: Ticket): boolean
 }

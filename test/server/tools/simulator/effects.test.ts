@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { type AnyStateMachine, createMachine } from 'xstate'
 import {
   bursts,
+  exponential,
   invoke,
   protocol,
   reply,
@@ -15,6 +16,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
+import { sweep } from '../../../../server/tools/simulator/sweep.js'
 
 const machineOf = (config: object): AnyStateMachine => createMachine(config)
 const begin = (type: string) => ({ target: 'waiting', actions: [invoke(type), send('server1', { type: 'get' })] })
@@ -160,6 +162,73 @@ test('a client asks again after a restart or after giving up, and is named if it
   })
   assert.equal(answered(await run(outage, impatient)), 95)
   assert.match(String((await run(outage)).warnings), /client1 waited .*`patience`/)
+})
+
+const crowdOf = (machine: AnyStateMachine) =>
+  protocol({
+    name: 'Crowd',
+    nodes: { client: { ...nodes.client, count: 12 }, server: { machine } },
+    network: { unhandled: 'keep' },
+  })
+
+test('a client that waits in a long queue is not named', async () => {
+  for (const service of [300, 3000])
+    assert.equal((await run({ nodes: { server: { service } } }, crowdOf(server))).warnings, undefined)
+  const pausing = machineOf({
+    initial: 'free',
+    states: {
+      free: { on: { get: { target: 'busy', actions: reply({ type: 'got' }) } } },
+      busy: { after: { 300: 'free' } },
+    },
+  })
+  assert.equal((await run({}, crowdOf(pausing))).warnings, undefined)
+})
+
+test('a sweep says once that the load fell', async () => {
+  const { warnings } = await sweep(crowdOf(server), {
+    ...{ duration: 1000, runs: 1, threads: 1, network: { loss: 1 } },
+    parameter: 'clients',
+    values: [1, 2],
+    at: (clients: number) => ({ options: { workload: { ...reads, clients } } }),
+  } as never)
+  assert.equal(warnings?.filter((text) => text.includes('load fell')).length, 1)
+})
+
+test('a fair input that a queue drops is given again', async () => {
+  const prompt = protocol({
+    name: 'Prompt',
+    nodes,
+    inputs: { server: [{ event: { type: 'start' }, max: 1, when: () => true }] },
+    fairness: { inputs: 'weak' },
+    properties: ({ eventually }) => ({ starts: eventually(({ server }) => server[0].matches('running')) }),
+  })
+  const drops: SimulationOptions[] = [
+    { timeline: ({ at }) => [at(2).crash('server1').for(50)] },
+    { timeline: ({ at }) => [at(0).input('server1', { type: 'finish' })] },
+  ]
+  for (const drop of drops) {
+    const { properties } = await run({ ...drop, nodes: { server: { service: 5, queue: 0 } }, liveness: 1000 }, prompt)
+    assert.equal(properties.starts.judgement, 'not violated')
+  }
+})
+
+test('a scripted input has an effect only if the machine takes it from the queue', async () => {
+  const { warnings } = await run({
+    nodes: { server: { service: 1 } },
+    timeline: ({ at }) => [at(1).input('server1', { type: 'finish' }), at(5).input('server1', { type: 'start' })],
+  })
+  assert.equal(warnings?.length, 1)
+  assert.match(String(warnings), /finish.*had no effect/)
+})
+
+test('a repeated entry goes on after a period of 0, and is named if it has no other', async () => {
+  // A fifth of these periods are rounded to 0.
+  const report = await run({
+    duration: 1,
+    timeline: ({ every }) => [every(exponential(0.002)).clockJump('server1', 1)],
+  })
+  assert.ok(report.run.timeline.length > 300)
+  assert.match(String((await run({ timeline: ({ every }) => [every(0).crash('server1')] })).warnings), /never due/)
 })
 
 test('closed workloads take turns, each within its own period', async () => {

@@ -75,6 +75,22 @@ test('answers that cannot be told apart are counted, but have no latency', async
   assert.match(String(report.warnings), /overlap.*`process`/)
   const shown = [...report.histograms, ...report.run.series, report.run.heat]
   assert.ok(!shown.some((each) => each?.name.startsWith('latency')))
+
+  // An answer after the crash may belong to an abandoned operation, or to a later one.
+  const crash: SimulationOptions = { workload: open(), timeline: ({ at }) => [at(5010).crash('client1').for(5)] }
+  const unknown = { 'operations invoked': 500, 'operations abandoned': undefined, 'operations pending': undefined }
+  assertFigures(await run(pipelined(), crash, ticking), unknown)
+  const { points } = await sweep(serviceOf(pipelined(), ticking), {
+    ...load,
+    runs: 1,
+    parameter: 'crashes',
+    values: [0, 1],
+    at: (crashes: number) => ({ options: crashes ? crash : { workload: open() } }),
+  } as never)
+  assert.deepEqual(
+    points.map(({ metrics }) => metrics['operations pending']?.mean),
+    [401, undefined],
+  )
 })
 
 test('a failure is neither throughput nor latency, and ends no outage', async () => {
