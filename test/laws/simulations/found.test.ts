@@ -3,6 +3,7 @@ import { test } from '../../effort.js'
 import type { Case, Load } from './cases.js'
 import { declaredTakesEffect } from './effects.js'
 import { nothingVanishes, onlySuccessAnswers } from './figures.js'
+import { openIsNotJudged } from './obligations.js'
 
 const plain: Case = {
   clients: 1,
@@ -77,3 +78,6 @@ test('an operation that a crash has abandoned stays so when later ones overlap',
 
 test('a workload is named if all of its requests are queued and then refused', () =>
   declaredTakesEffect({ ...plain, clientTime: 1, loads: [open(100), open(200)], timeline: [cut(50.5)] }))
+
+test('an input comes if its condition becomes true just before the end', () =>
+  openIsNotJudged({ stages: ['input', 'when'], kind: 'eventually', liveness: 500, seed: 140, runs: 3 }))

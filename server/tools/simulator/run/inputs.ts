@@ -39,6 +39,8 @@ interface Occurrence {
 
 export class Inputs {
   readonly #sources: Source[] = []
+  /** Retries for which the run has no poll left, each with its `when` condition. */
+  readonly #late = new Map<() => void, () => boolean>()
 
   constructor(readonly run: InputWorld) {}
 
@@ -70,9 +72,10 @@ export class Inputs {
     }
   }
 
-  /** Retries the inputs that wait for a transition, if the node has one after its step. */
+  /** Retries the inputs that wait for a transition or have no poll left, if a node's step has enabled them. */
   moved(node: number): void {
     const { run } = this
+    for (const [again, isAllowed] of this.#late) if (isAllowed() && this.#late.delete(again)) run.later(run.now, again)
     for (const source of this.#sources) {
       if (source.waiting.length === 0 || source.role !== run.memory.model.nodes[node].role) continue
       if (source.events.some((event) => run.takes(node, event))) run.later(run.now, () => this.#retry(source))
@@ -89,11 +92,11 @@ export class Inputs {
     const { nodes, events, isAllowed } = source
     const again = () => this.#give(source, occurrence)
     if (!isAllowed()) {
-      this.#poll(again)
+      this.#poll(again, isAllowed)
       return
     }
     // A full queue would drop an immediate retry, too.
-    const onDropped = () => source.isFair && this.#poll(again)
+    const onDropped = () => source.isFair && this.#poll(again, isAllowed)
     for (const event of occurrence.order.map((drawn) => events[drawn])) {
       for (const offset of nodes.keys()) {
         const node = nodes[(occurrence.first + offset) % nodes.length]
@@ -114,10 +117,11 @@ export class Inputs {
     })
   }
 
-  #poll(call: () => void): void {
+  #poll(call: () => void, isAllowed?: () => boolean): void {
     const { duration } = this.run.setting
     const next = this.run.now + Math.ceil(duration / pollsPerRun)
     if (next < duration) this.run.later(next, call)
+    else if (isAllowed) this.#late.set(call, isAllowed)
   }
 
   /** How often has the prefix given this input? */
