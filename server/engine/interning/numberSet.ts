@@ -30,6 +30,6 @@ export class NumberSet {
   #grow(): void {
     const old = this.#slots
     this.#slots = new Float64Array(old.length * 2)
-    for (const stored of old) if (stored !== 0) this.#slots[this.#slotOf(stored - 1)] = stored
+    for (let i = 0; i < old.length; i++) if (old[i] !== 0) this.#slots[this.#slotOf(old[i] - 1)] = old[i]
   }
 }

@@ -100,12 +100,10 @@ export class Model {
       event: this.values.of(given(event), `input "${event.type}"`).value as EventObject,
     }))
     const ids = nodesOf(protocol).map(({ id }) => id)
-    const deaf = nodesOf(protocol).flatMap((node, number) =>
-      mayHit(protocol.faults.byzantine?.nodes ?? [], node) ? [number] : [],
-    )
+    const isDeaf = nodesOf(protocol).map((node) => mayHit(protocol.faults.byzantine?.nodes ?? [], node))
     this.clock = clockOf(protocol)
     this.topology = new Topology(protocol)
-    const arrives = (from: number, to: number) => !deaf.includes(to) && this.topology.has(from, to)
+    const arrives = (from: number, to: number) => !isDeaf[to] && this.topology.has(from, to)
     const overlaps = overlapsOf(protocol)
     this.envelopes = new Envelopes(this.values, ids, arrives, this.clock?.delta, connectedPeers(protocol), overlaps)
     this.connections = protocol.network.connections && new Connections(protocol, this.envelopes)

@@ -56,6 +56,19 @@ export class Transients {
     return this.#read(fresh as Fields, hash) && { value: this.values.locked(fresh), a: hash.a, b: hash.b }
   }
 
+  /** Adopts a copy of a message without `from`, and one with it. The fields are read only once. */
+  adoptMessage(message: object, from: string): (Hashed & { readonly sent: object }) | undefined {
+    // No spreads: V8 gives each result a hidden class of its own when it is frozen or extended.
+    const sent = Object.assign({}, message) as Fields
+    const hash = new Hash(kinds.object)
+    const layout = this.#read(sent, hash)
+    if (!layout) return undefined
+    const received = Object.assign({}, sent)
+    received.from = from
+    hash.join(layout.with('from').name, this.values.partOf(received, from)!)
+    return { value: this.values.locked(received), a: hash.a, b: hash.b, sent: this.values.locked(sent) }
+  }
+
   /** Makes the parts of an object canonical, and notes them in its layout and in the hash. */
   #read(fields: Fields, hash: Hash): Layout | undefined {
     let layout = this.#empty

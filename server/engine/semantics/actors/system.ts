@@ -100,7 +100,9 @@ export class NodeSystem {
     const peers = new Map<NodeId, object>([[self.id, self]])
     // Created on demand, because each node uses only a few of its peers.
     const peer = (id: NodeId) => {
-      if (!peers.has(id) && this.ids.includes(id)) peers.set(id, Object.freeze(asNode(standIn(id))))
+      const known = peers.get(id)
+      if (known) return known
+      if (this.ids.includes(id)) peers.set(id, Object.freeze(asNode(standIn(id))))
       return peers.get(id)
     }
     const inModel = (id: string) => peer(id) ?? children.registered.get(id)

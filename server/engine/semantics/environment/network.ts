@@ -106,13 +106,12 @@ export class Envelopes {
     const isBare = !('from' in message) && !hasSymbolKeys(message)
     const latest = this.#latest[from]
     if (isBare && latest?.to === to && hasSameFields(message, latest.sent)) return latest.content
-    const sent =
-      isBare && isRecord(message) && !Object.hasOwn(message, '__proto__') ? transients.adopt({ ...message }) : undefined
-    const received = sent && transients.adopt(withSender(message, this.ids[from]))
+    const isPlain = isBare && isRecord(message) && !Object.hasOwn(message, '__proto__')
+    const received = isPlain ? transients.adoptMessage(message, this.ids[from]) : undefined
     const { value, a, b } = received ?? this.#received(from, message)
     const event = value as EventObject
     const id = index.idOf(a ^ to, b, all.length, (id) => all[id].to === to && hasSameFields(all[id].event, event))
-    if (id === all.length) this.#add(from, to, event, (sent ?? values.of(message)).value as EventObject)
+    if (id === all.length) this.#add(from, to, event, (received?.sent ?? values.of(message).value) as EventObject)
     this.#latest[from] = all[id]
     return id
   }
@@ -178,13 +177,6 @@ export class Envelopes {
     const whole = `${content} ${left} ${arrived}`
     return getOrMake(this.#numbers, whole, () => this.all.push({ ...this.all[content], left, arrived }) - 1)
   }
-}
-
-/** A spread that adds a key would be several times slower. */
-function withSender(message: EventObject, from: string): object {
-  const event: EventObject & { from?: string } = Object.assign({}, message)
-  event.from = from
-  return event
 }
 
 /** Id of the empty mailbox. */

@@ -144,6 +144,10 @@ export class StepCache {
 /** FNV-1a hash with a final mixing step. */
 export const hashOfText = (text: string): number => mix(textHashes(text).a)
 
+/** Appends to `RunViews.taken` or `put`. These are nearly always empty, and then nothing is copied. */
+export const joined = (list: readonly number[], more: readonly number[]): readonly number[] =>
+  list.length === 0 ? more : [...list, ...more]
+
 /**
  * Views of a run's state. The messages are those in `flights`; the last id of the state tells whether the network is
  * stable.
@@ -153,8 +157,8 @@ export class RunViews extends Views {
   /** For each node: time that its clock showed, if the state is a past one. */
   clocks: readonly number[] | undefined
   /** Envelopes that a step took out of the network and put into it, while the step is judged. */
-  taken: number[] = []
-  put: Iterable<number> = []
+  taken: readonly number[] = []
+  put: readonly number[] = []
   /** Network vector that stands for the messages before the step. Any other vector stands for the current messages. */
   readonly before = new Int32Array(0)
 

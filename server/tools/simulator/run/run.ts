@@ -29,7 +29,7 @@ import { Clocks, Timers } from './clocks.js'
 import { EventQueue } from './eventQueue.js'
 import { Inputs } from './inputs.js'
 import { InputsLeft } from './inputsLeft.js'
-import type { StepCache } from './memory.js'
+import { joined, type StepCache } from './memory.js'
 import { takePrefix } from './prefix.js'
 import { absentNodes, Presence } from './presence.js'
 import { drawnStart, type Start } from './start.js'
@@ -442,7 +442,7 @@ export class Run {
     const { memory, setting } = this
     if (failure) this.judging.failures[node] = failure
     setting.watchers.causalities?.observed(node, observed, this.violate)
-    if (memory.judge.judgesSteps) memory.views.put = [...memory.views.put, ...sent]
+    if (memory.judge.judgesSteps) memory.views.put = joined(memory.views.put, sent)
     for (const event of observed) this.ledger.observed(event, node)
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])
     for (const event of observed) {

@@ -14,7 +14,7 @@ import type { Film, UnderWay } from '../record/film.js'
 import type { Setting } from '../setting.js'
 import { Flights, Lanes, noCopy } from './flights.js'
 import { Links, lostOnTheWay } from './links.js'
-import type { StepCache } from './memory.js'
+import { joined, type StepCache } from './memory.js'
 import { Sockets, type SocketWorld } from './sockets.js'
 import { Station } from './stations.js'
 import { toMicros } from './time.js'
@@ -471,7 +471,7 @@ export class Traffic {
     run.film?.message(0, memory.typeOf[envelope], memory.model.envelopes.all[envelope].from, to, slot)
     log.note(kind, run.now, to, memory.hashOf[envelope])
     this.#record(kind === ActionKind.deliver ? 'deliver' : 'duplicate', envelope, noticesAhead)
-    if (memory.judge.judgesSteps && otherCopy === noCopy) memory.views.taken = [...memory.views.taken, envelope]
+    if (memory.judge.judgesSteps && otherCopy === noCopy) memory.views.taken = joined(memory.views.taken, [envelope])
     run.ledger.delivering(slot, arrival)
     run.apply(to, step, kind, envelope, 0)
   }
