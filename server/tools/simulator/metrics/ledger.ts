@@ -3,41 +3,15 @@ import type { EventObject, StateValue } from 'xstate'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { stateText } from '../../../common/wire/text/values.js'
 import { historyObservation } from '../../../engine/semantics/index.js'
-import type { World } from '../run/world.js'
+import type { StepCache } from '../run/memory.js'
+import type { Operation, Process, Ticket } from './entries.js'
 import type { Operations } from './operations.js'
 
-/** A request of a workload. Times in this file are in microseconds. */
-export interface Ticket {
-  readonly arrival: number
-  /** Called if the request is refused, or after the step that ends its operation. */
-  readonly onEnd: ((outcome: 'refused' | 'answered' | 'failed') => void) | undefined
-  /** The last operation that was invoked in the step that took the request. */
-  operation?: Operation
-  isTaken?: true
-  givenUpAt?: number
-}
-
-export interface Operation {
-  readonly type: string
-  readonly arrival: number
-  readonly process: Process
-  readonly ticket: Ticket | undefined
-  readonly node: number
-  /** The node's state after the invocation, and its number of steps before. */
-  readonly state: StateValue
-  readonly steps: number
-  /** When its client stopped waiting for it, or crashed. It is abandoned, unless it is answered after all. */
-  givenUpAt: number | undefined
-  crashedAt?: number
-}
-
-interface Process {
-  readonly name: string
-  /** Operations without an outcome, the oldest first. */
-  readonly open: Set<Operation>
-  latest?: Operation
-  /** True if the process has invoked twice, with no step in between in which it could have given up. */
-  mayOverlap?: true
+/** What the ledger reads of a run. Times are in microseconds. */
+interface ObservedRun {
+  readonly now: number
+  readonly memory: StepCache
+  readonly state: Int32Array
 }
 
 /** Number of open operations that are remembered, besides one for each message that was in flight at once. */
@@ -67,7 +41,7 @@ export class Ledger {
 
   /** @param figures `undefined` if operations are not measured */
   constructor(
-    readonly run: World,
+    readonly run: ObservedRun,
     readonly figures: Operations | undefined,
   ) {
     this.#steps = new Float64Array(run.state.length)

@@ -1,8 +1,8 @@
 /** The figures of the ledger. A request or an operation counts if it ends after the warm-up, or never. */
 import { getOrMake, sumOf } from '../../../common/wire/collections.js'
 import { toMillis } from '../run/time.js'
+import type { Operation } from './entries.js'
 import { HdrHistogram } from './histogram.js'
-import type { Operation } from './ledger.js'
 import { Outages } from './outages.js'
 import { Numbers, type SeriesSet, Track } from './series.js'
 

@@ -2,8 +2,8 @@
 import { sumOf } from '../../../common/wire/collections.js'
 import type { FaultBand, Span } from '../../../common/wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
+import type { Operation } from './entries.js'
 import { HdrHistogram } from './histogram.js'
-import type { Operation } from './ledger.js'
 
 export const availabilityRule =
   'An outage begins with a request that fails, is not taken, or waits far longer than usual. The next success ends it.'

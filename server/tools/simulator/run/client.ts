@@ -1,6 +1,6 @@
 /** A node as the client of closed workloads. Each workload has its own loop: think, ask, wait for the outcome. */
 import type { EventObject } from 'xstate'
-import type { Ticket } from '../metrics/ledger.js'
+import type { Ticket } from '../metrics/entries.js'
 import type { OpenWorld } from './world.js'
 
 /** Pause after a refused request. */
