@@ -126,6 +126,12 @@ export class HdrHistogram {
       this.#addToBucket(bucket, counts[bucket], greatest[bucket])
   }
 
+  copy(): HdrHistogram {
+    const copy = new HdrHistogram(this.metric, this.node)
+    copy.merge(this)
+    return copy
+  }
+
   get mean(): number {
     const { count, origin, sum } = this.#content
     return count > 0 ? origin + sum / count : 0
