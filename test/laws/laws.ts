@@ -8,6 +8,7 @@ import { bounds } from './bounds.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
 import { doubts } from './doubts.js'
+import { drawnStarts } from './drawnStarts.js'
 import { fairness } from './fairness.js'
 import { from } from './from.js'
 import { goodWeather } from './goodWeather.js'
@@ -47,6 +48,7 @@ export const laws = {
   idleTime: { law: idleTime, perSeed: 15 },
   goodWeather: { law: goodWeather, perSeed: 8 },
   mishapScope: { law: mishapScope, perSeed: 20 },
+  drawnStarts: { law: drawnStarts, perSeed: 4 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

@@ -40,6 +40,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   bounds: ['searches', { 0: 6, [seedOfHandlers]: 2 }],
   idleTime: ['laws', { 0: 3, [seedOfHandlers]: 1 }],
   goodWeather: ['runs', { 5: 2, [seedOfHandlers]: 1 }],
+  drawnStarts: ['runs', { 0: 3 }],
   mishapScope: ['searches', { 0: 6, [seedOfConnections]: 3, [seedOfSyncs]: 3, [seedOfHandlers]: 2 }],
   macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3, [seedOfHandlers]: 3 }],
 }
