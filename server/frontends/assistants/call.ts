@@ -88,7 +88,7 @@ export async function runCells(
   const collected = new CollectedResult(notebook.path, { error() {}, typeError() {} })
   for (const { line, message } of notebook.warnings)
     collected.addError({ file: notebook.path, line: line + 1, name: 'InputError', message }, 2)
-  const heartbeat = new Heartbeat((_place, time) => report(`running for ${time} s`))
+  const heartbeat = new Heartbeat(10_000, (_place, time) => report(`running for ${time} s`))
   const run = new CellsRun(
     notebook.cells,
     { ...options, signal, timeoutSeconds: seconds },

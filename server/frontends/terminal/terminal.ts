@@ -109,6 +109,8 @@ export class Terminal {
   #progressLines = 0
   /** Latest progress; `undefined` if there was none since the last output or the last call of {@link running}. */
   #latest: string | undefined
+  /** What the running check has established. It stays on the screen while the kernel is too busy to report. */
+  #established = ''
 
   /**
    * @param colours false if the user wants no colours
@@ -192,22 +194,27 @@ export class Terminal {
   progress(progress: Progress): void {
     this.#release()
     const text = printable(`${progress.protocol}: ${progressText(progress)}`)
-    const established = 'established' in progress ? printable(establishedLines(progress).join(' ')) : ''
-    this.#latest = established ? `${text}. ${established}` : text
-    if (this.#errors.isTTY) this.#showProgress(text, established)
+    this.#established = 'established' in progress ? printable(establishedLines(progress).join(' ')) : ''
+    this.#latest = this.#established ? `${text}. ${this.#established}` : text
+    if (this.#errors.isTTY) this.#showProgress(text)
   }
 
-  #showProgress(text: string, below = ''): void {
+  #showProgress(text: string): void {
     // A line that the terminal wraps would not be erased in full.
     const width = (this.#errors.columns || Number.POSITIVE_INFINITY) - 1
     const lines = [this.#errorStyle.dim(cut(text, width))]
-    if (below) lines.push(...wrap(below, width, '  ').map((line) => cut(line, width)))
+    if (this.#established) lines.push(...wrap(this.#established, width, '  ').map((line) => cut(line, width)))
     this.#errors.write(this.#eraseProgress + lines.join('\n'))
     this.#progressLines = lines.length
   }
 
   get #eraseProgress(): string {
     return eraseLine + (lineUp + eraseLine).repeat(Math.max(0, this.#progressLines - 1))
+  }
+
+  /** A screen overwrites its line of progress, but a log keeps each one. */
+  get heartbeatMs(): number {
+    return this.#errors.isTTY ? 2000 : 10_000
   }
 
   /**
@@ -293,6 +300,7 @@ export class Terminal {
     this.#release()
     if (this.#progressLines > 0) this.#errors.write(this.#eraseProgress)
     this.#progressLines = 0
+    this.#established = ''
     to.write(text)
   }
 }

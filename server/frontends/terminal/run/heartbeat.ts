@@ -1,6 +1,4 @@
-/** Reports a running cell after ten seconds without any other output, so that a long run is never silent. */
-
-const intervalMs = 10_000
+/** Reports a running cell whenever there has been no other output for a while, so that a long run is never silent. */
 
 export class Heartbeat {
   /** Start time of each running cell, by its `file:line`, oldest first. */
@@ -8,7 +6,7 @@ export class Heartbeat {
   readonly #timer: NodeJS.Timeout
 
   /** @param beat called with the cell that runs longest, and its running time in seconds */
-  constructor(beat: (place: string, seconds: number) => void) {
+  constructor(intervalMs: number, beat: (place: string, seconds: number) => void) {
     this.#timer = setInterval(() => {
       for (const [place, since] of this.#cells) {
         beat(place, Math.round((performance.now() - since) / 1000))

@@ -39,7 +39,7 @@ export async function runNotebooks(
   const hasTypes = command.type === 'run' && command.types !== 'ignore'
   const turns = new InTurn()
   let count = 0
-  const heartbeat = new Heartbeat((place, seconds) =>
+  const heartbeat = new Heartbeat(screen.heartbeatMs, (place, seconds) =>
     screen.running(place, seconds, files.length > 1 ? `${count} of ${files.length} notebooks are done` : undefined),
   )
   const notebooks: (RanNotebook | undefined)[] = []

@@ -117,6 +117,22 @@ longTest('a counter that a guard stops beyond the reach of the hunt does not end
   assert.equal(await verdictUpTo(Number.POSITIVE_INFINITY), 'unknown')
 })
 
+longTest('nor does a counter that rises with each of a limited number of restarts', async () => {
+  const idle = ['macroSteps', 'symmetry', 'messageSets', 'mishaps', 'rising']
+  const overdue = { thresholds: { ...thresholds, first: 10, few: 10, many: 20, large: 20, idle, endlessSeconds: 0 } }
+  const machine = setup({ types: { context: {} as { epoch: number } } }).createMachine({
+    context: { epoch: 0 },
+    after: { 10: { actions: assign({ epoch: ({ context }) => context.epoch + 1 }) } },
+  })
+  const model = protocol({
+    name: 'Incarnations',
+    nodes: { node: { machine, durable: ['epoch'] } },
+    faults: { crash: { max: 250 } },
+    properties: ({ always }) => ({ natural: always(({ node }) => node[0].context.epoch >= 0) }),
+  })
+  assert.equal((await checkWith(overdue, model as unknown as Protocol, { threads: 1 })).verdict, 'holds')
+})
+
 test('the counts are repeated while no search reports, and an error of the callback fails the check', async () => {
   const counts: number[] = []
   const listen = ({ distinct }: CheckProgress) => {
@@ -143,12 +159,14 @@ test('a cell, a terminal and a log show the sentence, and a terminal erases all 
     const terminal = new Terminal(output, output, false)
     terminal.progress(progress)
     terminal.running('a.md:1', 10)
+    terminal.running('a.md:1', 12)
     terminal.total('done')
     return written
   })
   assert.ok(log[0].endsWith(`${sentence}\n`))
   assert.ok(screen[0].replace(/\s+/g, ' ').endsWith(sentence))
-  assert.deepEqual([screen[0].split('\n').length, screen[1].split('\x1b[A').length], [3, 3])
+  assert.match(screen[1], /running for 12 s\n.*at most 1 mishap/s)
+  assert.deepEqual([screen[0].split('\n').length, screen[2].split('\x1b[A').length], [3, 3])
 })
 
 test('a suspicion is shown with its run', async () => {

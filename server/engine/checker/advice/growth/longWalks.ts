@@ -32,12 +32,13 @@ interface Visit extends VectorPair {
 export class LongWalks {
   readonly growing: Growing[] = []
   /** Names of the values that {@link seekCeiling} has seen stop growing. */
-  capped: readonly string[] = []
+  readonly capped: string[] = []
   readonly #successors: Successors
   readonly #random = new Random(1)
   #generated = 0
   /** Has the latest walk run out of new states? */
   #isExhausted = false
+  #takesFaults = false
 
   /** @param maxWork of each walk */
   constructor(
@@ -56,8 +57,17 @@ export class LongWalks {
     this.#notePile(yield* this.#walk(lengths.hasty, ({ inFlight }) => inFlight, true))
   }
 
-  /** Walks on until nothing grows any more, be it for a guard, a budget or a modulus. */
+  /** A value that rises only after faults, such as an incarnation number, needs a second walk. */
   *seekCeiling(): Iterable<void> {
+    for (this.#takesFaults of [false, true]) {
+      const growth = yield* this.#walkToCeiling()
+      if (growth.found && !this.#isExhausted) return
+      this.capped.push(...growth.risen.map(({ of }) => of))
+    }
+  }
+
+  /** Walks on until nothing grows any more, be it for a guard, a budget or a modulus. */
+  *#walkToCeiling(): Generator<void, Growth> {
     const deadline = now() + farthest.ms
     const visited: Int32Array[] = []
     const measured = (): Growth => {
@@ -74,8 +84,7 @@ export class LongWalks {
       if (risen.length > 0 && all.length === 0) break
       if (all.some(({ unit, largest }) => unit !== 'value' && largest > farthest.size)) break
     }
-    const growth = measured()
-    if (!growth.found || this.#isExhausted) this.capped = growth.risen.map(({ of }) => of)
+    return measured()
   }
 
   /** Messages come first. But an epoch rises only if a timer is early now and then. */
@@ -85,7 +94,7 @@ export class LongWalks {
   }
 
   /**
-   * A run without faults that repeats no state. It backs out of dead ends.
+   * A run that repeats no state. It backs out of dead ends.
    *
    * @param merit of a step, to which chance adds up to 1
    * @returns no states if it has found no run of that length
@@ -129,7 +138,7 @@ export class LongWalks {
     copyInto(this.#successors, from)
     return mapSteps(this.#successors, ({ kind, a, b }, step) => {
       this.#generated++
-      if (isFault(kind)) return []
+      if (isFault(kind) && !this.#takesFaults) return []
       const hasSent = kind === ActionKind.timer && step?.sent.length
       const sender = hasSent ? this.model.localStates.all[from.configuration[a]].timers[indexIn(b)].name : undefined
       return { ...this.#visit(), isByDelivery: isDelivery(kind), sender }
