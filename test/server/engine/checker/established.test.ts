@@ -165,7 +165,7 @@ test('a cell, a terminal and a log show the sentence, and a terminal erases all 
   })
   assert.ok(log[0].endsWith(`${sentence}\n`))
   assert.ok(screen[0].replace(/\s+/g, ' ').endsWith(sentence))
-  assert.match(screen[1], /running for 12 s\n.*at most 1 mishap/s)
+  assert.match(screen[1], /running for 12 s\n.*at most 1\s+mishap/s)
   assert.deepEqual([screen[0].split('\n').length, screen[2].split('\x1b[A').length], [3, 3])
 })
 
