@@ -25,8 +25,8 @@ export class Account {
     return this.tally.effects.of(subject).hits > 0
   }
 
-  /** The phrase for a part of the scenario; none if it had no effect. */
-  told(subject: Subject, text: string): string[] {
+  /** The phrase for a part of the scenario; none if it had no effect. @param missed why not, if it was due */
+  told(subject: Subject, text: string, missed = 'when it was due, it applied to no node or link'): string[] {
     const { effects, count, early } = this.tally
     const { due, hits, runs } = effects.of(subject)
     const isLoad = subject.startsWith('workload')
@@ -35,7 +35,6 @@ export class Account {
       // The figures tell what became of a workload's requests.
       return [hits < due && !isLoad ? `${text} (${number(hits)} of ${number(due)} times)` : text]
     }
-    const missed = isLoad ? 'no node took any of its requests' : 'when it was due, it applied to no node or link'
     if (due === 0 && early === count) this.#unreached.push(text)
     else this.#warnings.add(`“${text}” had no effect: ${due > 0 ? missed : 'it was never due before the run ended'}.`)
     // Requests that no node took were still offered.
@@ -109,12 +108,10 @@ export class Account {
   }
 
   #inputsLeftOut(): string[] {
-    return Object.entries(this.setting.protocol.inputs).flatMap(([role, inputs]) => {
-      const types = new Set(inputs.flatMap(({ event, max }) => (max === 0 ? [] : [event.type])))
-      return [...types].flatMap((type) =>
-        this.hasHappened(`input ${role} ${type}`) ? [] : [`input ${type} of ${role}`],
-      )
-    })
+    const declared = Object.entries(this.setting.protocol.inputs).flatMap(([role, inputs]) =>
+      inputs.flatMap(({ event, max }) => (max === 0 ? [] : [`input ${event.type} of ${role}` as const])),
+    )
+    return [...new Set(declared)].filter((input) => !this.hasHappened(input))
   }
 }
 

@@ -14,7 +14,7 @@ import type { Setting } from './setting.js'
 export function worldOf(setting: Setting, tally: Tally): { phrases: string[]; warnings: string[] } {
   const account = new Account(setting, tally)
   const { protocol, options } = setting
-  const { network = {}, places = {}, chaos, nodes = {}, delays = {}, workload } = options
+  const { network = {}, places = {}, chaos = {}, nodes = {}, delays = {}, workload } = options
   const roles = Object.entries(protocol.nodes).map(([role, { count = 1 }]) => countOfRole(count, role))
   const phrases = [
     roles.join(', '),
@@ -35,16 +35,14 @@ export function worldOf(setting: Setting, tally: Tally): { phrases: string[]; wa
     ...delayTexts(delays),
     ...actorAssumptions(protocol).map(assumptionText),
     ...([workload ?? []].flat() as Workload[]).flatMap((each, index) =>
-      account.told(`workload ${index}`, workloadText(account.asRun(each))),
+      account.told(`workload ${index}`, workloadText(account.asRun(each), setting), 'no node took any of its requests'),
     ),
     ...timelineTexts(setting.entries, account),
     ...account.recorded(),
-    ...Object.entries(chaos ?? {}).flatMap(([kind, value]) =>
-      chaosTexts({ [kind]: value }).flatMap((text) =>
-        typeof value === 'number'
-          ? text + periodText(chaos ?? {})
-          : account.told(`chaos ${kind}`, text + periodText(chaos ?? {})),
-      ),
+    ...Object.entries(chaos).flatMap(([kind, value]) =>
+      chaosTexts({ [kind]: value })
+        .map((text) => text + periodText(chaos))
+        .flatMap((text) => (typeof value === 'number' ? text : account.told(`chaos ${kind}`, text))),
     ),
     ...(options.warmUp ? [`measured after ${timeText(options.warmUp)}`] : []),
     ...(options.guided ? ['faults mutated from runs that reached new coverage'] : []),
@@ -91,33 +89,38 @@ const continuing: ReadonlySet<Entry['command']['kind']> = new Set(['partition', 
 /** Maximum number of inputs of one type that are listed one by one. */
 const mostListedInputs = 3
 
-/** The entries of a timeline. Many inputs of one type share a phrase: `propose is given 30 times from 1 s to 4 s`. */
+/**
+ * The entries of a timeline. Inputs of one type share a phrase if they are many or simultaneous. Like a workload, they
+ * have an effect if one is taken: `propose is given 30 times from 1 s to 4 s (20 never taken)`.
+ */
 function timelineTexts(entries: readonly Entry[], account: Account): string[] {
-  const inputs = entries.map(({ command, moment }, index) =>
-    account.hasHappened(`entry ${index}`) && command.kind === 'input' && moment.kind === 'at'
-      ? { type: command.event.type, time: moment.time }
-      : undefined,
-  )
-  const byType = groupBy(
-    inputs.filter((input) => input !== undefined),
-    ({ type }) => type,
-  )
-  return entries.flatMap((entry, index) => {
-    const input = inputs[index]
-    const alike = (input && byType.get(input.type)) ?? []
-    const text = entryText(account.asDone(entry))
-    if (alike.length <= mostListedInputs) return account.told(`entry ${index}`, text)
-    if (input !== alike[0]) return []
+  const inputs = entries.flatMap(({ command, moment }, index) => {
+    const { due, hits } = account.tally.effects.of(`entry ${index}`)
+    if (due === 0 || command.kind !== 'input' || moment.kind !== 'at') return []
+    return { index, type: command.event.type, time: moment.time, isTaken: hits > 0 }
+  })
+  const shared = new Map<number, string[]>()
+  for (const [type, alike] of groupBy(inputs, ({ type }) => type)) {
     const times = alike.map(({ time }) => time).sort((a, b) => a - b)
-    const [first, last] = [timeText(times[0]), timeText(times[times.length - 1])]
-    return `${input.type} is given ${alike.length} times ${first === last ? `at ${first}` : `from ${first} to ${last}`}`
+    const taken = alike.filter(({ isTaken }) => isTaken).length
+    const isSimultaneous = new Set(times).size < times.length
+    if (taken === 0 || (alike.length <= mostListedInputs && (taken === alike.length || !isSimultaneous))) continue
+    const [first, last] = [times[0], times[times.length - 1]].map(timeText)
+    const period = first === last ? `at ${first}` : `from ${first} to ${last}`
+    const text = `${type} is given ${alike.length} times ${period}${taken < alike.length ? ` (${alike.length - taken} never taken)` : ''}`
+    for (const input of alike) shared.set(input.index, input === alike[0] ? [text] : [])
+  }
+  return entries.flatMap((entry, index) => {
+    const text = entryText(account.asDone(entry))
+    const missed = entry.command.kind === 'input' ? 'no node took the event' : undefined
+    return shared.get(index) ?? account.told(`entry ${index}`, text, missed)
   })
 }
 
 /** An entry of a timeline: `worker1 crashes at 40 s`, `server1 ↛ server4 from 1 s`. */
 function entryText({ moment, command, lasts }: Entry): string {
   const what = commandText(command)
-  const long = lasts === undefined ? '' : ` for ${timeText(lasts)}`
+  const long = lengthText(lasts)
   if (moment.kind === 'at') {
     const from = lasts === undefined && continuing.has(command.kind) ? 'from' : 'at'
     return `${what} ${from} ${moment.time === 0 ? 'the start' : timeText(moment.time)}${long}`
@@ -134,9 +137,8 @@ function commandText(command: Entry['command']): string {
     case 'restart':
       return command.who === undefined ? 'all crashed nodes restart' : acting(command.who, 'restarts', 'restart')
     case 'join':
-      return acting(command.who, 'joins', 'join')
     case 'leave':
-      return acting(command.who, 'leaves', 'leave')
+      return acting(command.who, `${command.kind}s`, command.kind)
     case 'partition':
       return command.groups.length === 1 ? `${whoText(command.groups[0])} cut off` : 'a partition'
     case 'cut':
@@ -149,10 +151,11 @@ function commandText(command: Entry['command']): string {
       return `clock of ${whoText(command.who)} jumps`
     case 'input':
       return `${acting(command.who, 'is given', 'are given')} ${command.event.type}`
-    case 'poison':
-      return command.from === undefined && command.to === undefined
-        ? `${command.toxic.type} on all links`
-        : `${command.toxic.type} on ${whoText(command.from ?? others)} → ${whoText(command.to ?? others)}`
+    case 'poison': {
+      const { toxic, from, to } = command
+      const links = from || to ? `${whoText(from ?? others)} → ${whoText(to ?? others)}` : 'all links'
+      return `${toxic.type === 'latency' ? `added latency ${timeText(toxic.latency)}` : toxic.type} on ${links}`
+    }
   }
 }
 
@@ -168,12 +171,14 @@ const whoText = (who: unknown): string => {
   return typeof who === 'object' && who !== null && 'anyOf' in who ? `any ${whoText(who.anyOf)}` : 'chosen nodes'
 }
 
-/** Random faults: `a crash every 50 ms on average (exponential)`. */
+/** Random faults: `a crash every 50 ms on average (exponential) for 20 ms`. */
 export const chaosTexts = (chaos: Chaos): string[] =>
   Object.entries(chaos).flatMap(([fault, value]) => {
     if (value === undefined || fault === 'from' || fault === 'until' || fault === 'syncLoss') return []
     if (typeof value === 'number') return probability(value, chaosWords[fault] ?? fault)
-    return [`${chaosWords[fault] ?? fault} every ${timeText((value as { every: Distribution }).every)}`]
+    const { every, down, lasts = down, by } = value as Record<string, Distribution>
+    const amount = by === undefined ? '' : ` ${fault === 'delay' ? 'with added latency' : 'by'} ${timeText(by)}`
+    return [`${chaosWords[fault] ?? fault}${amount} every ${timeText(every)}${lengthText(lasts)}`]
   })
 
 const probability = (share: number | undefined, what: string): string[] =>
@@ -190,17 +195,17 @@ const chaosWords: Readonly<Record<string, string>> = {
   },
 }
 
-function workloadText(workload: Workload): string {
-  const to = typeof workload.to === 'string' ? workload.to : 'chosen nodes'
-  if (workload.kind === 'closed') {
-    const who =
-      workload.clients === undefined
-        ? `each ${to} asks`
-        : `${countOfRole(workload.clients, to)} ${workload.clients === 1 ? 'asks' : 'ask'}`
-    return `${who} again ${workload.think === undefined ? 'at once' : timeText(workload.think)} after the answer${periodText(workload)}`
-  }
-  return `${arrivalsText(workload.arrivals)} to ${to}${periodText(workload)}`
+function workloadText(workload: Workload, { names }: Setting): string {
+  if (workload.kind === 'open')
+    return `${arrivalsText(workload.arrivals)} to ${whoText(workload.to)}${periodText(workload)}`
+  const { to, clients, think } = workload
+  const isNode = names.some(([id]) => id === to)
+  const who = isNode ? to : clients === undefined ? `each ${whoText(to)}` : countOfRole(clients, whoText(to))
+  const pause = think === undefined ? 'right' : timeText(think)
+  return `${who} ${(clients ?? 1) === 1 ? 'asks' : 'ask'} again ${pause} after the answer${periodText(workload)}`
 }
+
+const lengthText = (lasts?: Distribution): string => (lasts === undefined ? '' : ` for ${timeText(lasts)}`)
 
 const periodText = ({ from, until = Number.POSITIVE_INFINITY }: Pick<Workload, 'from' | 'until'>): string =>
   (from ? ` from ${timeText(from)}` : '') + (Number.isFinite(until) ? ` until ${timeText(until)}` : '')
@@ -212,7 +217,7 @@ function arrivalsText(arrivals: Arrivals): string {
     case 'constant':
       return perSecondText(arrivals.perSecond)
     case 'bursts':
-      return `bursts of ${distributionText(arrivals.size)} requests`
+      return `bursts of ${distributionText(arrivals.size)} requests every ${timeText(arrivals.every)}`
     case 'diurnal':
       return `${arrivals.low} to ${arrivals.high} requests/s (diurnal)`
     case 'trace':
@@ -245,19 +250,15 @@ function distributionText(distribution: Distribution, unit = ''): string {
   }
 }
 
-function timeText(distribution: Distribution): string {
-  const [scaled, unit] = inSeconds(distribution) ?? [distribution, 'ms']
-  return distributionText(scaled, ` ${unit}`)
-}
-
-/** The distribution in seconds, if its values are one second or more; else `undefined`. */
-function inSeconds(distribution: Distribution): [Distribution, 's'] | undefined {
-  const given = typeof distribution === 'number' ? { kind: 'constant' as const, value: distribution } : distribution
-  if (given.kind === 'constant' && given.value >= 1000) return [given.value / 1000, 's']
-  if (given.kind === 'exponential' && given.mean >= 1000) return [{ ...given, mean: given.mean / 1000 }, 's']
-  if (given.kind === 'uniform' && given.min >= 1000)
-    return [{ ...given, min: given.min / 1000, max: given.max / 1000 }, 's']
-  return undefined
+/** A distribution of times, in seconds if its values are one second or more. */
+function timeText(time: Distribution): string {
+  if (typeof time === 'number') return time >= 1000 ? `${shown(time / 1000)} s` : `${shown(time)} ms`
+  if (time.kind === 'constant') return timeText(time.value)
+  if (time.kind === 'exponential' && time.mean >= 1000)
+    return distributionText({ ...time, mean: time.mean / 1000 }, ' s')
+  if (time.kind === 'uniform' && time.min >= 1000)
+    return distributionText({ ...time, min: time.min / 1000, max: time.max / 1000 }, ' s')
+  return distributionText(time, ' ms')
 }
 
 /** Formats an option's value without floating-point noise. */

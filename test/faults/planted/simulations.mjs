@@ -76,7 +76,7 @@ export const simulations = {
   },
   earlyInputIsDropped: {
     file: 'server/tools/simulator/run/inputs.ts',
-    replace: 'source.waiting.push(occurrence)',
+    replace: '    source.waiting.push(occurrence)',
     by: '',
     trap,
     test: 'an open obligation',

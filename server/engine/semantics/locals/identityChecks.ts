@@ -39,7 +39,7 @@ function partsHeld(held: object, trapsWrites: boolean): object {
   return { context: trapsWrites ? trapped(context) : Object.freeze(context), tree }
 }
 
-function isFlat(value: object): boolean {
+export function isFlat(value: object): boolean {
   for (const key in value) if (isObject(value[key as never])) return false
   return true
 }

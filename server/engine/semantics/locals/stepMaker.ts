@@ -34,7 +34,7 @@ import { isFailedResponse } from '../observers/recordedHistory.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import { FastPath } from './fastPath.js'
-import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
+import { IdentityChecks, isFlat, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
 import { AllEffects, type Effects, failureOf, nothingElse, Step } from './steps.js'
@@ -108,7 +108,8 @@ export class StepMaker {
   /** Step of a node on a message. If the node is down, the message must be a `boot` or `retire` order. */
   deliver(local: number, envelope: number): Step {
     const { event: given, to, order, isNotice } = this.envelopes.all[envelope]
-    const needsInterning = this.table.isDirect && !this.table.allowsTransients(to)
+    // A context with objects may hold an equal event, and the identity checks notice only interned ones.
+    const needsInterning = this.table.isDirect && !(this.table.allowsTransients(to) && isFlat(this.all[local].context))
     const event = needsInterning ? (this.values.of(given).value as EventObject) : given
     const step = order ? this.#obey(local, order) : this.#react(local, event, 'message')
     // A notice never waits to be handled, because it would block its connection.

@@ -34,7 +34,7 @@ interface Claim {
 }
 
 /** A deadline in a run. `kept` is the value that must not change; `undefined` until the deadline is reached. */
-type Waiting = Claim & { readonly obligation: Obligation; round: number; kept?: number | boolean }
+type Waiting = Claim & { readonly obligation: Obligation; kept?: number | boolean }
 
 /** Deadline of a liveness property; `undefined` if it has none. */
 export const limitOf = (liveness: SimulationOptions['liveness'], name: string): number | undefined =>
@@ -68,7 +68,8 @@ export class Deadlines {
 
   /** Starts the deadlines of a new run. */
   start(run: Moments): void {
-    this.#open = new Set(this.claims.map((claim) => ({ ...claim, obligation: new Obligation(), round: 0 })))
+    const met = new Map(this.claims.map(({ name }) => [name, { longest: -1 }]))
+    this.#open = new Set(this.claims.map((claim) => ({ ...claim, obligation: new Obligation(met.get(claim.name)) })))
     for (const waiting of this.#open) {
       const { mode, time } = waiting
       if (mode === 'for ever' || mode === 'one value') run.later(time, () => this.#check(waiting, run))
@@ -90,7 +91,6 @@ export class Deadlines {
         else waiting.kept = is
       } else if (is) {
         waiting.obligation.meet(run.now)
-        waiting.round++
         if (mode === 'once') this.#open.delete(waiting)
       } else if (
         waiting.obligation.since === undefined &&
@@ -111,10 +111,9 @@ export class Deadlines {
   #holds: (condition: number) => boolean | number = () => true
 
   #wait(waiting: Waiting, run: Moments): void {
-    waiting.obligation.since = run.now
-    const round = ++waiting.round
+    const since = (waiting.obligation.since = run.now)
     run.later(run.now + waiting.time, () => {
-      if (waiting.round === round && this.#open.has(waiting)) this.#fail(waiting, run)
+      if (waiting.obligation.since === since && this.#open.has(waiting)) this.#fail(waiting, run)
     })
   }
 
@@ -135,7 +134,7 @@ export class Deadlines {
     const text = {
       'for ever': `It had to stay true from ${time(limit)} on, but it was false.`,
       'one value': `It had to keep one value from ${time(limit)} on, but it ${kept === undefined ? 'had none' : 'changed'}.`,
-      other: `It did not become true ${since > 0 ? `between ${time(since)} and ${time(since + limit)}` : `within ${time(limit)} of the start`}.`,
+      other: `The goal was not met ${since > 0 ? `between ${time(since)} and ${time(since + limit)}` : `within ${time(limit)} of the start`}.`,
     }
     run.violate(name, text[mode === 'for ever' || mode === 'one value' ? mode : 'other'])
   }

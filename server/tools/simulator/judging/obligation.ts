@@ -2,10 +2,12 @@
 export class Obligation {
   /** Start of the current wait; `undefined` if there is none. */
   since: number | undefined
-  #longestMet = -1
+
+  /** @param met the waits that succeeded, which the instances of a `forEach` share */
+  constructor(readonly met = { longest: -1 }) {}
 
   meet(now: number): void {
-    if (this.since !== undefined) this.#longestMet = Math.max(this.#longestMet, now - this.since)
+    if (this.since !== undefined) this.met.longest = Math.max(this.met.longest, now - this.since)
     this.since = undefined
   }
 
@@ -14,7 +16,7 @@ export class Obligation {
    * only left out if the run has seen one as long succeed, and could have seen the deadline pass.
    */
   isInDoubt(now: number, deadline: number): boolean {
-    return this.since !== undefined && (deadline > now || now - this.since > this.#longestMet)
+    return this.since !== undefined && (deadline > now || now - this.since > this.met.longest)
   }
 }
 

@@ -73,6 +73,8 @@ export class Client {
   isStalled(queued: ReadonlySet<Ticket | undefined>, usualWait: number): boolean {
     return [...this.#waits].some(({ load: { from, until, patience }, ticket }) => {
       if (patience !== undefined || !ticket.isTaken || queued.has(ticket)) return false
+      // Without any operation or answer, the workload has only started its nodes.
+      if (!ticket.operation && usualWait === 0) return false
       const waited = Math.min(this.run.now, until) - ticket.arrival
       return waited > Math.max((until - from) / 10, 2 * this.#longestWait, 2 * usualWait)
     })

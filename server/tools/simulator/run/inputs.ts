@@ -12,7 +12,7 @@ import type { OpenWorld, VisibleWorld } from './world.js'
 
 /** Mean time between two occurrences of an unbounded input. */
 const unboundedPeriodMicros = 1_000_000
-/** How many times per run a waiting input polls its `when` condition, or a guard that may read the clock. */
+/** How many times per run an input is retried: after a drop, for a clock, or for its `when` if it is not fair. */
 const pollsPerRun = 200
 
 interface InputWorld extends OpenWorld, VisibleWorld {
@@ -25,9 +25,11 @@ interface Source {
   readonly nodes: readonly number[]
   readonly events: readonly EventObject[]
   readonly isAllowed: () => boolean
-  readonly isFair: boolean
+  readonly input: Input<EventObject>
   /** Occurrences that wait for a transition. */
   readonly waiting: Occurrence[]
+  /** Occurrences that come as soon as `when` holds. */
+  readonly blocked: Occurrence[]
   isPolling?: boolean
 }
 
@@ -39,8 +41,6 @@ interface Occurrence {
 
 export class Inputs {
   readonly #sources: Source[] = []
-  /** Retries for which the run has no poll left, each with its `when` condition. */
-  readonly #late = new Map<() => void, () => boolean>()
 
   constructor(readonly run: InputWorld) {}
 
@@ -56,7 +56,7 @@ export class Inputs {
         const isAllowed = () =>
           !when || evaluate(`the condition of input ${event.type}`, () => truthOf(when(run.view as never)))
         const events = eventsFor(event, ids)
-        const source: Source = { role, nodes, events, isAllowed, isFair: isFair(run.setting, input), waiting: [] }
+        const source: Source = { role, nodes, events, isAllowed, input, waiting: [], blocked: [] }
         this.#sources.push(source)
         const count =
           max === 'unbounded' ? Math.ceil(duration / unboundedPeriodMicros) : max - this.#givenBefore(source)
@@ -72,10 +72,16 @@ export class Inputs {
     }
   }
 
-  /** Retries the inputs that wait for a transition or have no poll left, if a node's step has enabled them. */
+  /** Called between any two events, so that no state in which a `when` holds is missed. @returns whether one held */
+  giveUnblocked(): boolean {
+    const source = this.#sources.find(({ blocked, isAllowed }) => blocked.length > 0 && isAllowed())
+    if (source) this.#give(source, source.blocked.shift()!)
+    return source !== undefined
+  }
+
+  /** Retries the inputs that wait for a transition, if a node's step has enabled them. */
   moved(node: number): void {
     const { run } = this
-    for (const [again, isAllowed] of this.#late) if (isAllowed() && this.#late.delete(again)) run.later(run.now, again)
     for (const source of this.#sources) {
       if (source.waiting.length === 0 || source.role !== run.memory.model.nodes[node].role) continue
       if (source.events.some((event) => run.takes(node, event))) run.later(run.now, () => this.#retry(source))
@@ -89,14 +95,15 @@ export class Inputs {
 
   #give(source: Source, occurrence: Occurrence): void {
     const { run } = this
-    const { nodes, events, isAllowed } = source
+    const { nodes, events, isAllowed, input } = source
     const again = () => this.#give(source, occurrence)
     if (!isAllowed()) {
-      this.#poll(again, isAllowed)
+      if (isFair(run.setting, input) || !this.#poll(again)) source.blocked.push(occurrence)
+      this.#watchClocks(source)
       return
     }
     // A full queue would drop an immediate retry, too.
-    const onDropped = () => source.isFair && this.#poll(again, isAllowed)
+    const onDropped = () => isFair(run.setting, input) && (this.#poll(again) || source.waiting.push(occurrence))
     for (const event of occurrence.order.map((drawn) => events[drawn])) {
       for (const offset of nodes.keys()) {
         const node = nodes[(occurrence.first + offset) % nodes.length]
@@ -109,19 +116,26 @@ export class Inputs {
       }
     }
     source.waiting.push(occurrence)
-    if (source.isPolling || !run.memory.model.localStates.readsClocks) return
-    source.isPolling = true
-    this.#poll(() => {
+    this.#watchClocks(source)
+  }
+
+  /** A condition or a guard that reads a clock may become true without any event. */
+  #watchClocks(source: Source): void {
+    const { readsClocks } = this.run.memory.model.localStates
+    if (source.blocked.length === 0 && !(readsClocks && source.waiting.length > 0)) return
+    source.isPolling ||= this.#poll(() => {
       source.isPolling = false
       this.#retry(source)
+      this.#watchClocks(source)
     })
   }
 
-  #poll(call: () => void, isAllowed?: () => boolean): void {
+  /** @returns whether the run lasts until the call */
+  #poll(call: () => void): boolean {
     const { duration } = this.run.setting
     const next = this.run.now + Math.ceil(duration / pollsPerRun)
     if (next < duration) this.run.later(next, call)
-    else if (isAllowed) this.#late.set(call, isAllowed)
+    return next < duration
   }
 
   /** How often has the prefix given this input? */

@@ -164,6 +164,7 @@ export class Run {
     for (let left = events; left > 0; left--) {
       if (this.ended) return true
       past?.add()
+      if (this.#inputs.giveUnblocked()) continue
       const next = queue.next
       if (next > duration) {
         this.#end(next === Number.POSITIVE_INFINITY ? 'nothing left' : 'duration')
@@ -235,7 +236,7 @@ export class Run {
     const step = found && this.choices.drawn(node, found)
     if (!step || (step.silent && !step.handled)) return this.#refused(ticket)
     this.meter?.count(Counter.inputs)
-    this.effects.note(`input ${this.memory.model.nodes[node].role} ${this.memory.inputs[input].type}`)
+    this.effects.note(`input ${this.memory.inputs[input].type} of ${this.memory.model.nodes[node].role}`)
     this.#inputsLeft.spend(node, this.memory.inputs[input])
     this.log.note(ActionKind.input, this.now, node, this.memory.inputHashes[input])
     const { asked } = this

@@ -211,7 +211,7 @@ test('violations of simulations have reasons, also missed deadlines', async () =
   assert.match(reasonFor('p')!, /^server\d is `leader`\.$/)
   assert.match(
     reasonFor('soon')!,
-    /^It did not become true within 500 ms of the start\. At the end, server\d is `\w+`, not `leader`\.$/,
+    /^The goal was not met within 500 ms of the start\. At the end, server\d is `\w+`, not `leader`\.$/,
   )
 })
 

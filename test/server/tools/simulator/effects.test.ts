@@ -1,7 +1,7 @@
 /** What is declared takes effect, or is named. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type AnyStateMachine, createMachine } from 'xstate'
+import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import {
   bursts,
   exponential,
@@ -251,4 +251,90 @@ test('random losses keep to the period of the chaos', async () => {
   })
   const load = workload.open({ to: 'client', arrivals: steady(10), event: { type: 'read' } })
   assert.equal(answered(await run({ workload: load, chaos: { loss: 1, from: 450, until: 950 } }, impatient)), 14)
+})
+
+test('simultaneous inputs have an effect if one is taken', async () => {
+  const offer = (...ids: string[]) => run({ timeline: ({ at }) => ids.map((id) => at(5).input(id, { type: 'start' })) })
+  const { warnings, world } = await offer('client1', 'server1')
+  assert.deepEqual([warnings, world.at(-1)], [undefined, 'start is given 2 times at 5 ms (1 never taken)'])
+  assert.match(String((await offer('client1')).warnings), /no node took the event/)
+})
+
+test('a closed workload that only starts its nodes does not stall', async () => {
+  const { warnings } = await run({ workload: workload.closed({ to: 'server', event: { type: 'start' } }) })
+  assert.equal(warnings, undefined)
+})
+
+test('the first wait of one node is compared with the waits of the others', async () => {
+  const live = protocol({
+    name: 'Live',
+    nodes: { ...nodes, client: { ...nodes.client, count: 2 } },
+    properties: ({ forEach, leadsTo }) => ({
+      served: forEach('client', (i) =>
+        leadsTo(
+          ({ client }) => client[i].matches('waiting'),
+          ({ client }) => client[i].matches('idle'),
+        ),
+      ),
+    }),
+  })
+  const loads = [
+    { ...reads, to: 'client1' },
+    { ...reads, to: 'client2', from: 2000 },
+  ]
+  assert.equal((await run({ workload: loads, liveness: 500 }, live)).properties.served.judgement, 'not violated')
+})
+
+test('a fair input comes however briefly its condition holds', async () => {
+  const door = machineOf({
+    initial: 'shut',
+    states: { shut: { after: { 503: 'open' } }, open: { after: { 0: 'locked' } }, locked: {} },
+  })
+  const brief = protocol({
+    name: 'Brief',
+    nodes: { ...nodes, door: { machine: door } },
+    inputs: { server: [{ event: { type: 'start' }, max: 1, when: ({ door }) => door[0].matches('open') }] },
+    fairness: { inputs: 'strong' },
+    properties: ({ reachable }) => ({ starts: reachable(({ server }) => server[0].matches('running')) }),
+  })
+  assert.equal((await run({}, brief)).properties.starts.at, 503)
+})
+
+test('the description has the periods and amounts of loads and faults', async () => {
+  const arrivals = bursts({ every: 300, size: 2 })
+  const { world } = await run({
+    workload: [
+      { ...reads, to: 'client1', until: 100 },
+      workload.open({ to: 'client', arrivals, event: { type: 'read' } }),
+    ],
+    timeline: ({ at }) => [at(5).poison({ type: 'latency', latency: 30 })],
+    chaos: { crash: { every: 900, down: 50 }, delay: { every: 700, by: 40, lasts: 60 } },
+  })
+  assert.deepEqual(world.slice(2), [
+    'client1 asks again right after the answer until 100 ms',
+    'bursts of 2 requests every 300 ms to client',
+    'added latency 30 ms on all links from 5 ms',
+    'a crash every 900 ms for 50 ms',
+    'slow links with added latency 40 ms every 700 ms for 60 ms',
+  ])
+})
+
+test('a message that is compared by identity late in a run is refused', async () => {
+  const comparing = createMachine({
+    context: { count: 0, last: {}, isRepeated: false },
+    on: {
+      get: {
+        actions: [
+          reply({ type: 'got' }),
+          assign(({ context: { count, last }, event }) => ({
+            count: count + 1,
+            last: event,
+            isRepeated: count > 2000 && last === event,
+          })),
+        ],
+      },
+    },
+  })
+  const late = protocol({ name: 'Late', nodes: { ...nodes, server: { machine: comparing } } })
+  await assert.rejects(run({ duration: 50_000 }, late), /by identity/)
 })

@@ -120,7 +120,7 @@ test('the world says how many clients ask, and gives long latencies in seconds',
   assert.deepEqual(world, [
     '2 bakers',
     'latency 50 ms (median; 1% over 1 s)',
-    '2 bakers ask again at once after the answer',
+    '2 bakers ask again right after the answer',
   ])
 })
 
