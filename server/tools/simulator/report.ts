@@ -146,7 +146,7 @@ const deadlineOf = ({ options }: Setting, name: string): number | undefined =>
 /** Text for a property that no run has violated or reached. */
 function textOf(
   setting: Setting,
-  { count, unjudged, early, effects }: Tally,
+  { count, unjudged, effects }: Tally,
   name: string,
   kind: string,
   judgement: Judgement,
@@ -168,9 +168,7 @@ function textOf(
     return `${comesAbout ? 'It became true' : 'No violation'} in ${judged}. Other runs may differ.${rest}`
   }
   if (whole === 0) {
-    return early === 1 && count === 1
-      ? 'Not judged: the run ended early, and had no violation until then.'
-      : 'Not judged: all runs ended early, and had no violation until then.'
+    return `Not judged: ${count === 1 ? 'the run' : 'all runs'} ended early, and had no violation until then.`
   }
   const duration = timeSpan(setting.duration / 1000)
   const came = comesAbout && count > whole + short ? ` It became true in ${count - whole - short} of ${runs}.` : ''

@@ -15,8 +15,12 @@ const period = { from: perhaps(time(50, 800)), until: perhaps(time(1200, 2200)) 
 const openLoad = fc.record({
   kind: fc.constant('open'),
   to: fc.constantFrom('client', 'client1', 'leader'),
-  /** Requests per second, or their times. */
-  arrivals: fc.oneof(fc.constantFrom(10, 20, 40), fc.array(between(1, duration), { minLength: 25, maxLength: 40 })),
+  /** Requests per second, their times, or the rate of a Poisson process. */
+  arrivals: fc.oneof(
+    fc.constantFrom(10, 20, 40),
+    fc.array(between(1, duration), { minLength: 25, maxLength: 40 }),
+    fc.record({ poisson: between(10, 40) }),
+  ),
   ...period,
 })
 
@@ -30,11 +34,31 @@ export const closedLoad = fc.record({
 
 const entry = fc.record({
   command: fc.constantFrom('crash', 'partition'),
-  who: fc.constantFrom('server1', 'client1', 'leader'),
+  who: fc.constantFrom('server1', 'client1', 'leader', 'east'),
   // No node becomes a leader at such a time.
   at: time(0, 2200).map((at) => at + 0.5),
   lasts: fc.option(time(50, 800), { nil: undefined }),
 })
+
+/** With `every`, `at` is the start of the first period. With `when`, it is the delay after client1 first leads. */
+export type Entry = Drawn<typeof entry> & { readonly moment?: 'every' | 'when' | 'chaos'; readonly period?: number }
+
+/** Each kind of moment has its own fraction of a millisecond, so that no two entries strike at once. */
+const entryOn = (moment: Entry['moment'], fraction: number): fc.Arbitrary<Entry> =>
+  fc
+    .tuple(entry, time(0, 800), time(300, 1500))
+    .map(([drawn, at, period]) => ({ ...drawn, moment, at: at + fraction, period }))
+
+const chaos = fc
+  .tuple(entryOn('chaos', 0.75), fc.constantFrom('server1', 'client1'), time(50, 800))
+  .map(([drawn, who, lasts]): Entry => ({ ...drawn, who, lasts: lasts + 1 }))
+
+const anyEntry: fc.Arbitrary<Entry> = fc.oneof(
+  { arbitrary: entry, weight: 3 },
+  entryOn('every', 0.25),
+  entryOn('when', 0.125),
+  chaos,
+)
 
 const parts = {
   clients: between(1, 3),
@@ -58,7 +82,7 @@ const parts = {
   loss: fc.constantFrom(0, 0, 0.15),
   unreachable: fc.constantFrom('wait', 'lose'),
   loads: fc.array(fc.oneof(openLoad, closedLoad), { minLength: 1, maxLength: 3 }),
-  timeline: fc.uniqueArray(entry, { maxLength: 4, selector: ({ at }) => at }),
+  timeline: fc.uniqueArray(anyEntry, { maxLength: 4, selector: ({ moment, at }) => moment ?? at }),
   warmUp: fc.constantFrom(0, 0, 500, 733),
   seed: between(1, 1000),
   runs: between(1, 1),

@@ -1,10 +1,11 @@
 /** The law that each fault, workload, input and entry of a timeline takes effect, or is named. */
 import assert from 'node:assert/strict'
-import { type Case, clientQueue, duration } from './cases.js'
+import { type Case, clientQueue, duration, type Entry } from './cases.js'
+import type { Log } from './logs.js'
 import { arrivalsOf, endOfPatience, isUp, never, nodesOf, type Row } from './recount.js'
 import { assertFigure, rounding, type Seen, type Trial, trialOf, warns } from './trial.js'
 
-/** An entry of the timeline, with the nodes that it has to hit. */
+/** One occasion of an entry or of chaos, with the nodes that it has to hit. */
 interface Strike {
   readonly command: 'crash' | 'partition'
   readonly nodes: readonly number[]
@@ -12,21 +13,41 @@ interface Strike {
   readonly to: number
 }
 
+function timesOf({ moment, at, period = 0 }: Entry, { events }: Log): number[] {
+  if (!moment) return [at]
+  if (moment !== 'when') return Array.from({ length: duration / period }, (_, index) => at + (index + 1) * period)
+  const elected = events.find((each) => each.type === 'timer' && each.node === 0 && each.timer.includes('election'))
+  return elected ? [elected.at + at] : []
+}
+
+/** The occasions on which an entry hits some node. */
+function strikesOf(entry: Entry, log: Log): Strike[] {
+  const { command, who, moment, lasts = never } = entry
+  return timesOf(entry, log).flatMap((from) => {
+    const nodes = nodesOf(log, who, from)
+    // Chaos crashes no node while one is down.
+    const isSpared =
+      moment === 'chaos' && command === 'crash' && log.nodes.some((_, node) => !isUp(log, node, from - rounding))
+    return from > duration || nodes.length === 0 || isSpared ? [] : { command, nodes, from, to: from + lasts }
+  })
+}
+
 export async function declaredTakesEffect(drawn: Case): Promise<Seen> {
   const trial = await trialOf(drawn)
-  const strikes = drawn.timeline.map(({ command, who, at, lasts = never }): Strike => {
-    const nodes = at > duration ? [] : nodesOf(trial.log, who, at)
-    return { command, nodes, from: at, to: at + lasts }
-  })
+  const byEntry = drawn.timeline.map((entry) => strikesOf(entry, trial.log))
+  const strikes = byEntry.flat()
   assertFaultsHold(trial, strikes)
-  assertNamed(trial, strikes)
+  assertNamed(trial, byEntry)
   assertOpenLoads(trial)
   assertClosedLoads(trial)
   assertStallsNamed(trial)
-  const crashes = strikes.filter(({ command, nodes }) => command === 'crash' && nodes.length > 0)
+  const crashes = strikes.filter(({ command }) => command === 'crash')
+  const struck = drawn.timeline.filter((_, index) => byEntry[index].length > 0)
   return {
     'left out': assertDeclarations(trial),
-    idle: strikes.some(({ nodes }) => nodes.length === 0),
+    idle: struck.length < byEntry.length,
+    ...Object.fromEntries(struck.map(({ moment = 'at' }) => [moment, true])),
+    place: struck.some(({ who }) => who === 'east'),
     overlapping: crashes.some((a) =>
       crashes.some((b) => a.nodes[0] === b.nodes[0] && a.from < b.from && b.from < a.to),
     ),
@@ -68,18 +89,18 @@ function assertFaultsHold({ log, report }: Trial, strikes: readonly Strike[]): v
   }
 }
 
-function assertNamed({ drawn, report, rows }: Trial, strikes: readonly Strike[]): void {
+function assertNamed({ drawn, report, rows }: Trial, byEntry: readonly Strike[][]): void {
   const idle = (report.warnings ?? []).filter((text) => text.includes('had no effect'))
   const told = report.world.filter((text) => !text.includes('not simulated'))
   const said = [...report.world, ...idle].join('\n')
   for (const [command, pattern] of Object.entries({ crash: /crash/, partition: /partition|cut off/ })) {
-    const own = strikes.filter((each) => each.command === command)
-    const hits = own.filter(({ nodes }) => nodes.length > 0).length
+    const own = byEntry.filter((_, index) => drawn.timeline[index].command === command)
+    const hits = own.filter((strikes) => strikes.length > 0).length
     assert.equal(told.filter((text) => pattern.test(text)).length, hits, said)
     assert.equal(idle.filter((text) => pattern.test(text)).length, own.length - hits, said)
   }
   const hasIdleLoad = drawn.loads.some((_, index) => !rows.some(({ load }) => load === index))
-  assert.equal(idle.length > strikes.filter(({ nodes }) => nodes.length === 0).length, hasIdleLoad, said)
+  assert.equal(idle.length > byEntry.filter((strikes) => strikes.length === 0).length, hasIdleLoad, said)
 }
 
 /** @returns whether something declared was left out */
@@ -99,7 +120,13 @@ function assertDeclarations({ drawn, report, log: { events } }: Trial): boolean 
 
 function assertOpenLoads({ drawn, log }: Trial): void {
   for (const [index, load] of drawn.loads.entries()) {
-    const due = arrivalsOf(load)
+    const due = arrivalsOf(load, index, log)
+    if (load.kind === 'open' && typeof load.arrivals === 'object' && 'poisson' in load.arrivals) {
+      const { from = 0, until = duration } = load
+      const mean = (load.arrivals.poisson * (Math.min(until, duration) - from)) / 1000
+      assertFigure('Poisson arrivals', due.length, mean - 6 * Math.sqrt(mean), mean + 6 * Math.sqrt(mean))
+      assert.ok(due.every((time) => time >= from && time <= until))
+    }
     const receivers = (time: number): number[] => nodesOf(log, load.to, time).filter((node) => isUp(log, node, time))
     for (const time of due) {
       const offers = log.offers.filter((each) => each.load === index && each.at === time)

@@ -31,7 +31,10 @@ export async function nothingVanishes(drawn: Case): Promise<Seen> {
 
 function assertRequests({ drawn, log, rows, figure }: Trial): void {
   const { warmUp, loads, clientTime = 0 } = drawn
-  const due = count(loads.flatMap(arrivalsOf), (at) => at >= warmUp)
+  const due = count(
+    loads.flatMap((load, index) => arrivalsOf(load, index, log)),
+    (at) => at >= warmUp,
+  )
   const received = count(log.offers, ({ at, load }) => at >= warmUp && loads[load].kind === 'open')
   assertFigure('requests without a receiver', figure('requests without a receiver'), due - received)
   const queued = figure('requests queued')

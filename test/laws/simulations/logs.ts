@@ -21,6 +21,8 @@ export interface Log {
   readonly nodes: readonly string[]
   readonly events: readonly Happening[]
   readonly offers: readonly Offer[]
+  /** When a workload, given by its index, had a request due, with or without a receiver. */
+  dueTimes(load: number): number[]
 }
 
 export function logOf(protocol: Protocol, options: Options, { seed, hash }: RunSummary): Log {
@@ -34,11 +36,16 @@ export function logOf(protocol: Protocol, options: Options, { seed, hash }: RunS
     }
   }
   const run = new WatchedRun(new Setting(protocol, options), seed, options.stop, { recorded })
-  run.advance(Number.POSITIVE_INFINITY)
+  const due = [options.workload ?? []].flat().map((): number[] => [])
+  while (!run.advance(1)) {
+    for (const [load, times] of due.entries())
+      if (run.effects.of(`workload ${load}`).due > times.length) times.push(run.now / 1000)
+  }
   assert.equal(run.log.hash, hash, 'Measuring has changed the run.')
   return {
     nodes: run.memory.model.nodes.map(({ id }) => id),
     events: recorded.map((event) => ({ ...event, at: event.at / 1000 })),
     offers,
+    dueTimes: (load) => due[load],
   }
 }

@@ -63,10 +63,11 @@ export function endOfPatience(load: Load, arrival: number): number {
   return end <= duration ? end : never
 }
 
-/** The times at which an open workload has to make its requests. */
-export function arrivalsOf(load: Load): number[] {
+/** The times at which an open workload has to make its requests. Only the log knows random ones. */
+export function arrivalsOf(load: Load, index: number, log: Log): number[] {
   if (load.kind === 'closed') return []
   const { arrivals, from = 0, until = never } = load
+  if (typeof arrivals === 'object' && 'poisson' in arrivals) return log.dueTimes(index)
   const times =
     typeof arrivals === 'number'
       ? Array.from({ length: (arrivals * duration) / 1000 }, (_, index) => ((index + 1) * 1000) / arrivals)
@@ -83,7 +84,8 @@ export function isUp({ events }: Log, node: number, time: number): boolean {
 
 /** The nodes that a name stands for just before a time. */
 export function nodesOf({ nodes, events }: Log, who: string, time: number): number[] {
-  if (who !== 'leader') return [...nodes.keys()].filter((node) => nodes[node].startsWith(who))
+  if (who !== 'leader')
+    return [...nodes.keys()].filter((node) => nodes[node].startsWith(who === 'east' ? 'client' : who))
   const leaders = new Set<number>()
   for (const each of events.filter(({ at }) => at < time)) {
     if (each.type === 'timer' && each.timer.includes('election')) leaders.add(each.node)

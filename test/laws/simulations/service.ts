@@ -1,10 +1,13 @@
 /** Builds the protocol and the scenario of a case. Each request has an id, which all of its messages carry. */
 import { type AnyEventObject, type AnyStateMachine, assign, setup } from 'xstate'
 import {
+  type Arrivals,
+  type Chaos,
   exponential,
   invoke,
   measure,
   type Protocol,
+  poisson,
   protocol,
   type Request,
   reply,
@@ -15,7 +18,7 @@ import {
   workload,
 } from '../../../protocols/model/index.js'
 import type { Options } from '../../../server/tools/simulator/setting.js'
-import { type Case, clientQueue, duration, overlaps } from './cases.js'
+import { type Case, clientQueue, duration, type Entry, type Load, overlaps } from './cases.js'
 
 interface Args {
   readonly context: { readonly job?: object; readonly id?: string }
@@ -101,6 +104,16 @@ export const serviceOf = (drawn: Case): Protocol =>
     ...(drawn.declaresFaults && { faults: { crash: { max: 1 } }, network: { loss: { max: 1 } } }),
   }) as unknown as Protocol
 
+function processOf({ arrivals }: Extract<Load, { kind: 'open' }>): Arrivals {
+  if (typeof arrivals === 'number') return steady(arrivals)
+  return 'poisson' in arrivals ? poisson(arrivals.poisson) : traceDriven(arrivals)
+}
+
+const chaosOf = ({ command, who, at: from, period: every = 0, lasts = 0 }: Entry): Chaos =>
+  command === 'crash'
+    ? { from, crash: { every, down: lasts, nodes: [who] } }
+    : { from, partition: { every, lasts, nodes: [who], shape: 'isolate' } }
+
 export function scenarioOf(drawn: Case): Options {
   const { latency, jitter, loss, unreachable, serverTime, clientTime, warmUp, seed, runs } = drawn
   const eventOf = (load: number) => (request: Request) => {
@@ -117,12 +130,19 @@ export function scenarioOf(drawn: Case): Options {
     workload: drawn.loads.map((load, index) => {
       const common = { to: load.to, from: load.from, until: load.until, event: eventOf(index) }
       if (load.kind === 'closed') return workload.closed({ ...common, think: load.think, patience: load.patience })
-      const arrivals = typeof load.arrivals === 'number' ? steady(load.arrivals) : traceDriven(load.arrivals)
-      return workload.open({ ...common, arrivals })
+      return workload.open({ ...common, arrivals: processOf(load) })
     }),
+    places: { east: ['client'], west: ['server'] },
+    chaos: drawn.timeline.filter(({ moment }) => moment === 'chaos').map(chaosOf)[0],
     timeline: (script) =>
-      drawn.timeline.map(({ command, who, at, lasts }) => {
-        const entry = script.at(at)[command](who)
+      drawn.timeline.flatMap(({ command, who, at, lasts, moment = 'at', period = 0 }) => {
+        if (moment === 'chaos') return []
+        const moments = {
+          at: script.at(at),
+          every: script.every(period, { from: at }),
+          when: script.when(({ client }) => client[0].hasTag('leader'), { after: at, times: 1 }),
+        }
+        const entry = moments[moment][command](who)
         return lasts ? entry.for(lasts) : entry
       }),
   }

@@ -39,6 +39,10 @@ scaledTest('what is declared takes effect, or is named', () =>
   tryLaw(seedOr(4), cases(), declaredTakesEffect, {
     compared: 40,
     idle: 10,
+    every: 4,
+    when: 4,
+    chaos: 4,
+    place: 4,
     overlapping: 2,
     'left out': 10,
     'shared client': 5,

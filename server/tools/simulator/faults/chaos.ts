@@ -111,15 +111,8 @@ export class ChaosSource {
       const waits = afterSends !== undefined
       // The interrupted step may add a write.
       const left = localStates.crashes(run.state[node]).length + (waits && nodes[node].storage ? 1 : 0)
-      run.inflict(
-        {
-          fault: 'crash',
-          node: id,
-          ...(loses && left > 1 && { survives: which % left }),
-          ...(waits && { afterSends }),
-        },
-        struck,
-      )
+      const loss = loses && left > 1 && { survives: which % left }
+      run.inflict({ fault: 'crash', node: id, ...loss, ...(waits && { afterSends }) }, struck)
     }
     this.#overdue = crash
     crash(afterSends)

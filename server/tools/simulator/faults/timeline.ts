@@ -1,7 +1,6 @@
 /** Schedules the faults of a scenario: scripted, recorded and random ones. */
 
 import type { Command, Entry, Fault, Link } from '../../../../protocols/model/index.js'
-import { appendTo } from '../../../common/wire/collections.js'
 import { samplerOf, spanOf } from '../chance/sampling.js'
 import type { Judging } from '../judging/judging.js'
 import { toMicros } from '../run/time.js'
@@ -99,24 +98,21 @@ export class Timeline {
   #faults(command: Command<string, never>): (readonly [Fault, Fault?])[] {
     const { nodes } = this.run.memory.model
     const id = (node: number) => nodes[node].id
+    const link = (from: number, to: number): Link => [id(from), id(to)]
     const everybody = nodes.map((_, node) => node)
     const choose = (who: Who) => this.#chooser.nodes(who)
     const chooseOrAll = (who: Who | undefined) => (who === undefined ? everybody : choose(who))
     const linksOf = (from: readonly number[], to: readonly number[]) =>
-      from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [link(id(a), id(b))])))
+      from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [link(a, b)])))
     switch (command.kind) {
-      case 'crash':
-        return choose(command.who).map((node) => [
-          { fault: 'crash', node: id(node) },
-          { fault: 'restart', node: id(node) },
-        ])
       case 'restart':
         return chooseOrAll(command.who).map((node) => [{ fault: 'restart', node: id(node) }])
+      case 'crash':
       case 'join':
       case 'leave':
         return choose(command.who).map((node) => [
           { fault: command.kind, node: id(node) },
-          { fault: command.kind === 'join' ? 'leave' : 'join', node: id(node) },
+          { fault: repairs[command.kind], node: id(node) },
         ])
       case 'partition': {
         const named = groupsOf(command.groups).map((group) => group.map(choose))
@@ -125,8 +121,7 @@ export class Timeline {
         const isSides = !command.groups.some(Array.isArray) && merged[0].length === nodes.length
         const groups = isSides ? named[0] : merged
         const rest = everybody.filter((node) => !groups.some((group) => group.includes(node)))
-        const all = rest.length > 0 ? [...groups, rest] : groups
-        return this.#cut(separated(all).map(([from, to]) => link(id(from), id(to))))
+        return this.#cut(separated([...groups, rest]).map(([from, to]) => link(from, to)))
       }
       case 'cut': {
         const to = chooseOrAll(command.to)
@@ -161,7 +156,7 @@ export class Timeline {
   }
 }
 
-const link = (from: string, to: string): Link => [from, to]
+const repairs = { crash: 'restart', join: 'leave', leave: 'join' } as const
 
 type Who = Parameters<NodeChooser['nodes']>[0]
 
@@ -174,14 +169,10 @@ function groupsOf(groups: readonly unknown[]): (readonly Who[])[] {
 
 /** Pairs of nodes that are in no common group. */
 function separated(groups: readonly (readonly number[])[]): (readonly [number, number])[] {
-  const groupsOfNode = new Map<number, number[]>()
-  for (const [index, group] of groups.entries()) {
-    for (const node of group) appendTo(groupsOfNode, node, index)
-  }
-  const isTogether = (a: number, b: number) =>
-    groupsOfNode.get(a)?.some((group) => groupsOfNode.get(b)?.includes(group)) ?? false
+  const sets = groups.map((group) => new Set(group))
+  const isTogether = (a: number, b: number) => sets.some((set) => set.has(a) && set.has(b))
   // Each node counts in its first group only, so that no pair comes twice.
-  const parts = groups.map((group, index) => group.filter((node) => groupsOfNode.get(node)?.[0] === index))
+  const parts = groups.map((group, index) => group.filter((node) => sets.findIndex((set) => set.has(node)) === index))
   return parts.flatMap((a) =>
     parts.flatMap((b) =>
       a === b ? [] : a.flatMap((x) => b.flatMap((y) => (isTogether(x, y) ? [] : [[x, y] as const]))),
