@@ -79,26 +79,16 @@ function measuredBars(
   const wanted = typeof what === 'string' ? [what] : what
   const { label, by, all } = barsOf(points, wanted)
   const unit = oneUnit(new Map(all.map(({ metric }) => [metric, unitAt(points, metric)])))
-  const curveOf = (name: string, at: readonly (readonly [Point, Bar])[]): Curve => ({
-    ...{ name, drawn: 'bars', x: at.map((_, place) => place) },
-    ...drawnIntervals(at.map(([point, { metric }]) => intervalOf(point, metric, points))),
-  })
+  const curveOf = (name: string, ofPoints: readonly Point[], ofBars: readonly Bar[]): Curve => {
+    const intervals = ofPoints.flatMap((point) => ofBars.map(({ metric }) => intervalOf(point, metric, points)))
+    return { name, drawn: 'bars', x: [...intervals.keys()], ...drawnIntervals(intervals) }
+  }
   const parameter = first.type === 'sweep' ? first.parameter : undefined
   // Put the points on the x axis for a sweep, or when one metric is compared across several simulations.
   const isByPoint = parameter !== undefined || (all.length === 1 && points.length > 1)
   const curves = isByPoint
-    ? all.map((bar) =>
-        curveOf(
-          bar.name,
-          points.map((point) => [point, bar]),
-        ),
-      )
-    : points.map((point) =>
-        curveOf(
-          point.label || label || 'value',
-          all.map((bar) => [point, bar]),
-        ),
-      )
+    ? all.map((bar) => curveOf(bar.name, points, [bar]))
+    : points.map((point) => curveOf(point.label || label || 'value', [point], all))
   const names = isByPoint ? points.map((point) => point.label) : all.map(({ name }) => name)
   const across = parameter ?? (isByPoint ? undefined : by)
   return {
@@ -132,12 +122,10 @@ function ownBars(options: BarsOptions): CurvePlot {
     }),
   )
   const least = Math.min(0, ...curves.flatMap((curve) => curve.y.map((value) => value ?? 0)))
-  const across = sideOf(x ?? '')
-  const up = sideOf(y)
   return {
     ...{ type: 'plot', version: 1, kind: 'curves', title, source: '', bands: [], curves },
-    x: namesAxis(across.label ?? '', names, across),
-    y: axis(up.label ?? '', up.unit ?? '', { ...(least === 0 && { from: 0 }), ...up }),
+    x: namesAxis('', names, sideOf(x ?? '')),
+    y: axis('', '', { ...(least === 0 && { from: 0 }), ...sideOf(y) }),
   }
 }
 

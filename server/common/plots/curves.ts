@@ -3,7 +3,7 @@
 import { sumOf } from '../wire/collections.js'
 import type { Curve, CurvePlot } from '../wire/simulation/plot.js'
 import { number } from '../wire/text/amounts.js'
-import { type AxisOptions, axis, sideOf } from './axes.js'
+import { axis, sideOf } from './axes.js'
 import type { CurvesOptions } from './options.js'
 import { PlotError } from './sources.js'
 
@@ -22,10 +22,6 @@ const mostPoints = 50_000
  */
 export function curves(options: CurvesOptions): CurvePlot {
   const { title, x, y, curves } = options
-  const side = (given: string | AxisOptions) => {
-    const options = sideOf(given)
-    return axis(options.label ?? '', options.unit ?? '', options)
-  }
   const count = sumOf(Object.values(curves), (given) => ('points' in given ? given.points : given).length)
   if (count > mostPoints) {
     throw new PlotError(
@@ -34,8 +30,8 @@ export function curves(options: CurvesOptions): CurvePlot {
   }
   return {
     ...{ type: 'plot', version: 1, kind: 'curves', title, source: '', bands: [] },
-    x: side(x),
-    y: side(y),
+    x: axis('', '', sideOf(x)),
+    y: axis('', '', sideOf(y)),
     curves: Object.entries(curves).map(([name, given]): Curve => {
       const { points, drawn = 'line', reference } = 'points' in given ? given : { points: given }
       const wrong = points.find((point) => !point.every((value) => typeof value === 'number' && !Number.isNaN(value)))

@@ -5,7 +5,7 @@ import type { Curve, CurvePlot, HeatPlot } from '../wire/simulation/plot.js'
 import type { Histogram, SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
 import { capital, outOf } from '../wire/text/amounts.js'
 import { axis, type PlotOptions, timeAxis } from './axes.js'
-import { found, missing, type Named, namedReports, oneUnit, PlotError, sourceText, valueInRun } from './sources.js'
+import { missing, type Named, namedReports, oneUnit, PlotError, sourceText, valueInRun } from './sources.js'
 
 type Measured = SimulationReport | SweepReport | Named<SimulationReport>
 
@@ -104,7 +104,9 @@ function distributionsOf(word: 'cdf' | 'percentiles', given: Measured, what: str
   const all = reports.flatMap(([name, report]): Distribution[] => {
     if (report.type === 'sweep') {
       return report.points.map(({ label, histograms }) => {
-        const histogram = found('histogram', wanted[0], histograms)
+        const names = histograms.map((each) => each.name)
+        const histogram = histograms[names.indexOf(wanted[0])]
+        if (!histogram) throw missing('histogram', wanted[0], names)
         return { ...ofHistogram(histogram), name: `${report.parameter} ${label}${arrivals(histogram)}` }
       })
     }

@@ -1,5 +1,6 @@
 /** The functions with which a cell plots. Only these validate their options, so the renderer needs no validators. */
 import type { Plot } from '../wire/simulation/plot.js'
+import { isObject } from '../wire/text/values.js'
 import { bars } from './bars.js'
 import { scaling, scatter, sweepCurves } from './comparisons.js'
 import { curves } from './curves.js'
@@ -42,8 +43,4 @@ export const plot = {
 } as const
 
 /** Is this value a plot? */
-export const isPlot = (value: unknown): value is Plot =>
-  typeof value === 'object' &&
-  value !== null &&
-  (value as Partial<Plot>).type === 'plot' &&
-  (value as Partial<Plot>).version === 1
+export const isPlot = (value: unknown): value is Plot => isObject(value) && value.type === 'plot' && value.version === 1

@@ -68,17 +68,6 @@ export const valueInRun = (
   name: string,
 ): number | undefined => run.metrics[name] ?? (metrics[name]?.count === count ? 0 : undefined)
 
-/** Item with the given name. @throws PlotError that lists the existing names */
-export function found<T extends { readonly name: string }>(kind: string, name: string, all: readonly T[]): T {
-  const one = all.find((each) => each.name === name)
-  if (one) return one
-  throw missing(
-    kind,
-    name,
-    all.map((each) => each.name),
-  )
-}
-
 export function missing(kind: string, name: string, all: readonly string[]): PlotError {
   if (all.length === 0) return new PlotError(`There is no ${kind} '${name}': nothing of that kind was measured.`)
   const near = nearest(name, all)

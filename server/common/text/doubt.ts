@@ -11,7 +11,7 @@ import {
 } from '../wire/doubt.js'
 import { duration, number, outOf, plural } from '../wire/text/amounts.js'
 import { blocksText, type Layout, plainLayout, wrap } from './style.js'
-import { traceText } from './trace.js'
+import { indent, indentedTrace } from './trace.js'
 
 /** Number of mutants that are listed, by outcome. */
 const mostListed: { readonly [Kind in DoubtKind]?: number } = { narrow: 4, survived: 10, undecided: 3 }
@@ -56,11 +56,7 @@ export function doubtText(report: DoubtReport, layout: Layout = plainLayout): st
         ...report.warnings,
         `${plural(statistics.checks, 'check')}, ${number(statistics.distinct)} distinct states in total, ${duration(statistics.seconds)}`,
       ].flatMap((line) => wrap(line, width, '  ', '    ').map(style.dim)),
-      worst?.trace
-        ? [`With ${worst.name}:`, ...traceText(worst.trace, { ...layout, width: width - 2 }).split('\n')].map(
-            (line) => line && `  ${line}`,
-          )
-        : [],
+      worst?.trace ? [...indent(`With ${worst.name}:`), ...indentedTrace(worst.trace, layout)] : [],
     ],
     style,
   )

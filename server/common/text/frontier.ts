@@ -12,7 +12,7 @@ import { duration, number, plural } from '../wire/text/amounts.js'
 import { columnsOf, toLeft, toRight } from './columns.js'
 import { limitLine, warningLines } from './report.js'
 import { blocksText, type Layout, plainLayout, wrap } from './style.js'
-import { traceText } from './trace.js'
+import { indentedTrace } from './trace.js'
 
 /** The verdict on each property with its smallest budgets; then their runs. The text does not end with a line break. */
 export function frontierText(report: FrontierReport, layout: Layout = plainLayout): string {
@@ -52,9 +52,7 @@ export function frontierText(report: FrontierReport, layout: Layout = plainLayou
     ...properties.flatMap(([name, { minimal }]) =>
       minimal.map((one) => [
         ...wrap(`${name}, with ${one.name}: ${one.text}`, width, '  ', '    '),
-        ...traceText(one.trace, { ...layout, width: width - 2 })
-          .split('\n')
-          .map((line) => (line ? `  ${line}` : line)),
+        ...indentedTrace(one.trace, layout),
       ]),
     ),
   ]

@@ -18,7 +18,7 @@ import { verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { columnsOf, toLeft } from './columns.js'
 import { blocksText, indentAfter, type Layout, marks, plainLayout, wrap } from './style.js'
-import { traceTextBelowVerdict } from './trace.js'
+import { indent, traceTextBelowVerdict } from './trace.js'
 
 /**
  * Verdicts, statistics, limits and what was never reached; then the traces. The text does not end with a line break.
@@ -93,8 +93,6 @@ const proofLines = (name: string, property: ProvedProperty, { style, width }: La
   ...wrap(argumentText(property), width, '  '),
   ...property.proof.reasons.flatMap((reason) => wrap(proofReasonText(reason), width, '  - ', '    ')),
 ]
-
-const indent = (text: string): string[] => text.split('\n').map((line) => (line ? `  ${line}` : line))
 
 function headline(report: CheckReport, { style, width }: Layout): string[] {
   const { protocol, verdict, asExpected } = report

@@ -18,7 +18,7 @@ import { maxDrawnSteps } from './lanes.js'
 import { keyLines, measureLines } from './measures.js'
 import { warningLines } from './report.js'
 import { blocksText, indentAfter, type Layout, marks, plainLayout, type Style, wrap } from './style.js'
-import { traceText } from './trace.js'
+import { indentedTrace } from './trace.js'
 
 /**
  * Key figures, judgements, metrics, and traces of violations. The text does not end with a line break.
@@ -66,10 +66,6 @@ const isDrawable = ({ steps }: Trace): boolean => steps.length <= maxDrawnSteps
 function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layout: Layout): string[][] {
   const { style, width } = layout
   const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
-  const runLines = (trace: Trace) =>
-    traceText(trace, { ...layout, width: width - 2 })
-      .split('\n')
-      .map((line) => (line ? `  ${line}` : line))
   const several =
     causes.length > 1
       ? [`  ${style.bold(`${name}: ${plural(causes.length, 'cause')} in ${plural(compared, 'run')}`)}`]
@@ -79,12 +75,12 @@ function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layo
     const shorter = cause.checker && dim(cause.checker.text)
     const title = index === 0 ? several : []
     if (!cause.trace || index >= mostShown) return [[...title, ...head, ...(shorter ?? [])]]
-    const run = [...runLines(cause.trace), ...head]
+    const run = [...indentedTrace(cause.trace, layout), ...head]
     if (!cause.checker?.trace) return [[...title, ...run, ...(shorter ?? [])]]
     const { text, trace } = cause.checker
     const isShorterFirst = isDrawable(trace) && !isDrawable(cause.trace)
     const lead = isShorterFirst ? `The simulated run, further below, has ${lengthText(cause.trace)}. ${text}` : text
-    const shorterRun = [...dim(lead), ...runLines(trace)]
+    const shorterRun = [...dim(lead), ...indentedTrace(trace, layout)]
     const [first, second] = isShorterFirst ? [shorterRun, run] : [run, shorterRun]
     return [[...title, ...first], second]
   })

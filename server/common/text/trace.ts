@@ -1,6 +1,6 @@
 /** A counterexample or witness as text: a picture with a lane for each node, and the steps in words. */
 
-import { appendTo } from '../wire/collections.js'
+import { groupBy } from '../wire/collections.js'
 import { moment, plural } from '../wire/text/amounts.js'
 import { changesText, eventText, nodeChangesTexts } from '../wire/text/values.js'
 import { failedCallText } from '../wire/trace/awaits.js'
@@ -8,7 +8,7 @@ import { lengthText, type ShownStep } from '../wire/trace/mergedTicks.js'
 import { pictureAfter } from '../wire/trace/presentState.js'
 import { idleText, remarksOf } from '../wire/trace/reason.js'
 import { skippedIn } from '../wire/trace/skippedActions.js'
-import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import { loopTexts, shortestText } from '../wire/trace/traceTexts.js'
 import { columnsOf, cut, toLeft } from './columns.js'
 import { explanationLines } from './explanation.js'
@@ -32,6 +32,12 @@ const lastSteps = 40
  */
 export const traceText = (trace: Trace, layout: Layout, isWhole = false): string =>
   textOf(trace, trace.reason, layout, isWhole)
+
+/** The lines of {@link traceText}, indented as a part of a report. */
+export const indentedTrace = (trace: Trace, layout: Layout): string[] =>
+  indent(traceText(trace, { ...layout, width: layout.width - 2 }))
+
+export const indent = (text: string): string[] => text.split('\n').map((line) => line && `  ${line}`)
 
 /** Like {@link traceText}, but omits a counterexample's reason, which the verdict above already gives. */
 export const traceTextBelowVerdict = (trace: Trace, layout: Layout): string =>
@@ -143,8 +149,9 @@ function stepLines(step: TraceStep, number: string, { style, width }: Layout): s
   if (step.watcher && step.watcherChanges) {
     changes.push(`${step.watcher.role}: ${changesText(step.watcherChanges, shortText)}`)
   }
-  const sent = [...sentBy(step.sent)]
-    .map(([label, to]) => `sends ${label} to ${to.join(', ')}`)
+  // A broadcast takes one line.
+  const sent = [...groupBy(step.sent, ({ event }) => cut(eventText(event), valueWidth))]
+    .map(([label, messages]) => `sends ${label} to ${messages.map(({ to }) => to).join(', ')}`)
     // Skip lines that a real program's step already has in its text.
     .filter((line) => !step.text.endsWith(line))
   const skipped = skippedIn(step).map(({ text }) => `effect (not run): ${cut(text, valueWidth)}`)
@@ -155,14 +162,4 @@ function stepLines(step: TraceStep, number: string, { style, width }: Layout): s
       .flatMap((line) => wrap(line, width, hang, `${hang}  `))
       .map(style.dim),
   ]
-}
-
-/** Receivers by message, so that a broadcast takes one line. */
-function sentBy(messages: readonly TraceMessage[]): Map<string, string[]> {
-  const receivers = new Map<string, string[]>()
-  for (const { to, event } of messages) {
-    const label = cut(eventText(event), valueWidth)
-    appendTo(receivers, label, to)
-  }
-  return receivers
 }
