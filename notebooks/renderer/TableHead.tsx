@@ -1,4 +1,5 @@
-export function TableHead({ titles }: { titles: readonly string[] }) {
+import type { ComponentChildren } from 'preact'
+export function TableHead({ titles }: { titles: readonly ComponentChildren[] }) {
   return (
     <thead>
       <tr>

@@ -54,11 +54,8 @@ export function activate(context: RendererContext = {}): Renderer {
     if (command.type !== 'showStep' || !command.moment) return
     for (const { showStep } of outputs.values()) showStep(command.moment)
   })
-  const hostOf = (origin: unknown): Host => {
-    const { postMessage, layoutChart } = context
-    if (postMessage) return extension.hostOf(postMessage, origin)
-    return { ...(layoutChart && { layoutChart }) }
-  }
+  const hostOf = (origin: unknown): Host =>
+    context.postMessage ? extension.hostOf(context.postMessage, origin) : { layoutChart: context.layoutChart }
   return {
     renderOutputItem(item, element) {
       const { translations, ...origin } = (item.metadata ?? {}) as { translations?: Translations; cell?: string }

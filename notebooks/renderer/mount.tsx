@@ -12,10 +12,9 @@ import type { DisplayedValue } from '../../server/common/wire/value/display.js'
 import { BesideView } from './beside/BesideView.js'
 import { MachineView } from './chart/MachineView.js'
 import type { FurtherReport } from './further/entry.js'
-import { LazyView } from './further/LazyView.js'
 import { type Host, HostContext } from './host.js'
-import { LazyLivePlots, LazyPlots } from './plots/LazyPlots.js'
-
+import { Lazy } from './Lazy.js'
+import { LazyPlots } from './plots/LazyPlots.js'
 import { CheckView } from './report/CheckView.js'
 import { Linked } from './report/Code.js'
 import { AgeNote, ageStyle } from './report/frame/AgeNote.js'
@@ -85,7 +84,7 @@ interface Shown extends Reports {
   readonly value: DisplayedValue
 }
 
-const onDemand = (report: FurtherReport) => <LazyView report={report} />
+const onDemand = (report: FurtherReport) => <Lazy load={() => import('./further/entry.js')} value={report} />
 
 const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Element } = {
   check: (report) => <CheckView report={report} />,
@@ -105,7 +104,7 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
     </pre>
   ),
   value: onDemand,
-  live: (value) => <LazyLivePlots value={value} />,
+  live: (value) => <LazyPlots value={value} />,
 }
 
 /** Chooses a view by the `type` of the output, so that one renderer serves all MIME types of the extension. */

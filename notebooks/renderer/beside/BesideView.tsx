@@ -10,10 +10,7 @@ import { useOpenTrace } from '../trace/useOpenTrace.js'
 
 export function BesideView({ value: { protocol, property, found, isRunning } }: { value: TraceBeside }) {
   const outer = useHost()
-  const host = useMemo(() => {
-    const { openBeside: _, ...rest } = outer
-    return rest
-  }, [outer])
+  const host = useMemo(() => ({ ...outer, openBeside: undefined }), [outer])
   if (!found) {
     return (
       <p class="pn-beside pn-muted" role="status">

@@ -146,9 +146,12 @@ function Arrow({ arrow: { kind, keys, points }, taken, coverage }: ArrowProps) {
   )
 }
 
-type Attributes = Record<string, unknown>
+interface PartProps {
+  readonly classes: string
+  readonly attributes: Record<string, unknown>
+}
 
-function State({ state, classes, attributes }: { state: ChartState; classes: string; attributes: Attributes }) {
+function State({ state, classes, attributes }: PartProps & { state: ChartState }) {
   const { x, y, width, height, name, note, type, depth } = state
   const box = { x: x + 1, y: y + 1, width: width - 2, height: height - 2 }
   const round = type === 'history' || type === 'final' ? Math.min(height / 2, 15) : 6
@@ -172,17 +175,7 @@ function State({ state, classes, attributes }: { state: ChartState; classes: str
   )
 }
 
-function Line({
-  line,
-  centred,
-  classes,
-  attributes,
-}: {
-  line: ChartLine
-  centred: boolean
-  classes: string
-  attributes: Attributes
-}) {
+function Line({ line, centred, classes, attributes }: PartProps & { line: ChartLine; centred: boolean }) {
   const { x, y, text, note, full } = line
   return (
     <g class={`pns-line${classes}`} {...attributes}>

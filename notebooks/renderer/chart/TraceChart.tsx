@@ -6,10 +6,9 @@ import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { nodeText } from '../../../server/common/wire/text/values.js'
 import type { NodeId } from '../../../server/common/wire/trace/trace.js'
 import type { Reading } from '../trace/reading/reading.js'
-import { type Charted, useCoverage } from './charted.js'
-import { MachineChart } from './MachineChart.js'
+import type { Charted } from './charted.js'
 import { NodeChoice } from './NodeChoice.js'
-import { useMarkedParts } from './useMarkedParts.js'
+import { RoleChart } from './Statecharts.js'
 
 interface Props {
   readonly charted: Charted
@@ -29,29 +28,18 @@ export function TraceChart({ charted, reading: { trace, states, palette }, selec
   const role = trace.nodes.find((node) => node.id === id)?.role ?? ''
   const machine = charted.machines[role]
   const state = states[selected].nodes[id]
-  const coverage = useCoverage(charted, role)
   const active = useMemo(() => state && activeStates(state), [state])
   const taken = useMemo(
     () => (step && machine && actorOf(step) === id ? takenIn(step, machine) : undefined),
     [step, machine, id],
   )
-  const marked = useMarkedParts(charted.protocol, role)
   if (!machine) return null
   return (
     <div class="pn-tracechart">
       <NodeChoice nodes={trace.nodes.map((node) => node.id)} chosen={chosen} acting={acting} onChoose={choose}>
         {state && !state.up && l10n.t(', which is {0}', nodeText(state))}
       </NodeChoice>
-      <MachineChart
-        name={role}
-        machine={machine}
-        of={{ protocol: charted.protocol, role }}
-        active={active}
-        palette={palette}
-        taken={taken}
-        marked={marked}
-        coverage={coverage}
-      />
+      <RoleChart charted={charted} role={role} active={active} palette={palette} taken={taken} />
     </div>
   )
 }

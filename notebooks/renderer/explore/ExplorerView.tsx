@@ -5,6 +5,7 @@ import type { Exploration } from '../../../server/common/wire/exploring/explorin
 import { listed } from '../../../server/common/wire/text/headline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { useHost } from '../host.js'
+import { Lazy } from '../Lazy.js'
 import { Details } from '../report/frame/Details.js'
 import { Heading } from '../report/frame/Heading.js'
 import { ToneIcon } from '../report/ToneIcon.js'
@@ -13,7 +14,6 @@ import { stateSubjects } from '../trace/tables/stepSubjects.js'
 import { BookmarkForm } from './BookmarkForm.js'
 import { Bookmarks, Branches } from './branches/Branches.js'
 import { InitialStates } from './InitialStates.js'
-import { LazyMap } from './LazyMap.js'
 import { PropertyList } from './PropertyList.js'
 import { ReachBar } from './ReachBar.js'
 import { useWalk, type WalkInView } from './useWalk.js'
@@ -73,7 +73,7 @@ export function ExplorerView({ first }: { first: Exploration }) {
             <PropertyList exploration={exploration} onFind={idle ? reach : undefined} />
           ),
           [l10n.t('Branches')]: <Branches walk={walk} />,
-          [l10n.t('Map of the states')]: <LazyMap walk={walk} />,
+          [l10n.t('Map of the states')]: <Lazy class="pn-map" load={() => import('./map/entry.js')} value={walk} />,
         }}
       />
     </article>

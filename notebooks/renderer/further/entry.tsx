@@ -1,7 +1,6 @@
-/** Entry of the file with the views that a first counterexample does not need. LazyView.tsx loads it. */
-import { type JSX, render } from 'preact'
+/** Entry of the file with the views that a first counterexample does not need. */
+import type { JSX } from 'preact'
 import type { Reports } from '../../../server/common/wire/output.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { DisplayedValue } from '../../../server/common/wire/value/display.js'
 import { DoubtView } from '../doubt/DoubtView.js'
 import { doubtStyle } from '../doubt/doubtStyle.js'
@@ -9,7 +8,7 @@ import { ExplorerView } from '../explore/ExplorerView.js'
 import { exploreStyle } from '../explore/exploreStyle.js'
 import { FrontierView } from '../frontier/FrontierView.js'
 import { frontierStyle } from '../frontier/frontierStyle.js'
-import { type Host, HostContext } from '../host.js'
+import { drawingOf } from '../Lazy.js'
 import { LogView } from '../log/LogView.js'
 import { ProtocolView } from '../protocol/ProtocolView.js'
 import { protocolStyle } from '../protocol/protocolStyle.js'
@@ -36,16 +35,6 @@ const views = {
 
 export type FurtherReport = Shown[keyof typeof views]
 
-/** Draws a report. @returns a function that removes it */
-function drawReport(element: HTMLElement, host: Host, report: FurtherReport): () => void {
-  render(
-    <HostContext.Provider value={host}>
-      <style>{exploreStyle + campaignStyle + doubtStyle + frontierStyle + protocolStyle + valueStyle}</style>
-      {views[report.type](report as never)}
-    </HostContext.Provider>,
-    element,
-  )
-  return () => render(null, element)
-}
+const style = exploreStyle + campaignStyle + doubtStyle + frontierStyle + protocolStyle + valueStyle
 
-export const drawing = { drawReport, translate: l10n.use } as const
+export const drawing = drawingOf(style, (report: FurtherReport) => views[report.type](report as never))

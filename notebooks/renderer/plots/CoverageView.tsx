@@ -35,9 +35,9 @@ export function CoverageView({ report }: { readonly report: SimulationReport }) 
       </div>
       {curve.steps.length > 1 && (
         <div class="pn-curves">
-          <Curve name={l10n.t('New transitions')} values={curve.transitions} runs={curve.runs} count={count} />
-          <Curve name={l10n.t('New kinds of steps')} values={curve.steps} runs={curve.runs} count={count} />
-          <Curve name={l10n.t('New local states')} values={curve.localStates} runs={curve.runs} count={count} />
+          <Curve name={l10n.t('New transitions')} values={curve.transitions} report={report} />
+          <Curve name={l10n.t('New kinds of steps')} values={curve.steps} report={report} />
+          <Curve name={l10n.t('New local states')} values={curve.localStates} report={report} />
         </div>
       )}
     </section>
@@ -45,19 +45,10 @@ export function CoverageView({ report }: { readonly report: SimulationReport }) 
 }
 
 /** Bars for the number of new items in each group of runs. The label says the same as text. */
-function Curve({
-  name,
-  values,
-  runs,
-  count,
-}: {
-  readonly name: string
-  readonly values: readonly number[]
-  /** Number of runs in a group. The last group can have fewer. */
-  readonly runs: number
-  readonly count: number
-}) {
-  const endOf = (stretch: number) => Math.min(count, (stretch + 1) * runs)
+function Curve({ name, values, report }: { name: string; values: readonly number[]; report: SimulationReport }) {
+  const { runs } = report.coverage.curve
+  // The last group can have fewer runs.
+  const endOf = (stretch: number) => Math.min(report.count, (stretch + 1) * runs)
   const most = Math.max(1, ...values)
   const step = width / values.length
   const text = values.map((value, stretch) => l10n.t('{0} up to run {1}', value, endOf(stretch))).join(', ')
@@ -89,7 +80,7 @@ function Curve({
           1
         </text>
         <text x={width} y={height + 11} text-anchor="end">
-          {l10n.t('run {0}', number(count))}
+          {l10n.t('run {0}', number(report.count))}
         </text>
         <text x={width} y="9" text-anchor="end">
           {number(most)}

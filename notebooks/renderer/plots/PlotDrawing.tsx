@@ -3,28 +3,21 @@
 import type { VNode } from 'preact'
 import type { Plot } from '../../../server/common/wire/simulation/plot.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import type { Measure } from '../textWidth.js'
 import { cursorOf } from './charts/chartOf.js'
-import type { Chart, Frame, PlotView } from './charts/frame.js'
+import type { Frame, PlotView } from './charts/frame.js'
 import { entriesOf } from './Legend.js'
 import { Axes } from './marks/Axes.js'
 import { BandPatterns, Bands } from './marks/Bands.js'
-import { CurveMarks } from './marks/CurveMarks.js'
+import { CurveMarks, type MarksProps } from './marks/CurveMarks.js'
 import { HeatMarks } from './marks/HeatMarks.js'
 import { LaneMarks } from './marks/LaneMarks.js'
 import { RowMarks } from './marks/RowMarks.js'
 import { Readout, valuesText } from './Readout.js'
 import type { ChartInput } from './useChart.js'
 
-interface Props {
-  readonly plot: Plot
-  readonly chart: Chart
+interface Props extends Omit<MarksProps<Plot>, 'cursor'> {
   readonly view: PlotView
-  readonly hidden: ReadonlySet<string>
-  /** Name of the legend's entry under the pointer. */
-  readonly pointed: string | undefined
   readonly input: ChartInput
-  readonly measure: Measure
   /** Prefix for the ids of patterns and clip paths. It must be unique in the page. */
   readonly id: string
 }
@@ -65,19 +58,14 @@ export function PlotDrawing({ plot, chart, view, hidden, pointed, input, measure
   )
 }
 
-interface MarksProps extends Pick<Props, 'plot' | 'chart' | 'hidden' | 'pointed' | 'measure'> {
-  readonly cursor: number | undefined
-}
-
-function Marks({ plot, chart, hidden, pointed, cursor, measure }: MarksProps): VNode {
+function Marks({ plot, ...props }: MarksProps<Plot>): VNode {
   switch (plot.kind) {
     case 'curves':
-      if (plot.rows) return <RowMarks plot={plot} chart={chart} />
-      return <CurveMarks plot={plot} chart={chart} hidden={hidden} above={pointed} cursor={cursor} measure={measure} />
+      return plot.rows ? <RowMarks plot={plot} {...props} /> : <CurveMarks plot={plot} {...props} />
     case 'heat':
-      return <HeatMarks plot={plot} chart={chart} measure={measure} />
+      return <HeatMarks plot={plot} {...props} />
     case 'lanes':
-      return <LaneMarks plot={plot} chart={chart} hidden={hidden} above={pointed} measure={measure} />
+      return <LaneMarks plot={plot} {...props} />
   }
 }
 

@@ -54,8 +54,7 @@ export function PlotFigure({ plot, hasSource, shared }: Props) {
           title={plot.title}
           zoomed={view.x !== undefined || view.y !== undefined}
           asTable={asTable}
-          onZoom={input.zoom}
-          onReset={input.reset}
+          input={input}
           onTable={() => showTable(!asTable)}
           onSave={(kind) => root.current && savePlot(root.current, plot.title, kind, table, measure)}
         />

@@ -1,24 +1,23 @@
 /** Buttons of a plot: zoom, the numbers as a table, and files to save. */
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { zoomStep } from './charts/viewChanges.js'
+import type { ChartInput } from './useChart.js'
 
 interface Props {
   /** Title of the plot. */
   readonly title: string
   readonly zoomed: boolean
   readonly asTable: boolean
-  /** @param factor scales the visible range; below 1 zooms in */
-  readonly onZoom: (factor: number) => void
-  readonly onReset: () => void
+  readonly input: ChartInput
   readonly onTable: () => void
   readonly onSave: (kind: 'csv' | 'svg') => void
 }
 
-export function PlotTools({ title, zoomed, asTable, onZoom, onReset, onTable, onSave }: Props) {
+export function PlotTools({ title, zoomed, asTable, input, onTable, onSave }: Props) {
   return (
     <div class="pn-plottools" role="toolbar" aria-label={l10n.t('Tools of {0}', title)}>
       {zoomed && (
-        <button type="button" onClick={onReset} title={l10n.t('Show all (0, or double-click)')}>
+        <button type="button" onClick={input.reset} title={l10n.t('Show all (0, or double-click)')}>
           {l10n.t('All')}
         </button>
       )}
@@ -26,7 +25,7 @@ export function PlotTools({ title, zoomed, asTable, onZoom, onReset, onTable, on
         <>
           <button
             type="button"
-            onClick={() => onZoom(zoomStep)}
+            onClick={() => input.zoom(zoomStep)}
             aria-label={l10n.t('Zoom in')}
             title={l10n.t('Zoom in (+, or drag over a part)')}
           >
@@ -34,7 +33,7 @@ export function PlotTools({ title, zoomed, asTable, onZoom, onReset, onTable, on
           </button>
           <button
             type="button"
-            onClick={() => onZoom(1 / zoomStep)}
+            onClick={() => input.zoom(1 / zoomStep)}
             aria-label={l10n.t('Zoom out')}
             title={l10n.t('Zoom out (-)')}
             disabled={!zoomed}

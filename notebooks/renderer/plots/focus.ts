@@ -1,4 +1,6 @@
 /** Fits a default plot over time to its run: the span in which something happens, and bins that suit the counts. */
+
+import { sum } from 'd3-array'
 import { amountText } from '../../../server/common/plots/amounts.js'
 import { isOverTime } from '../../../server/common/plots/axes.js'
 import type { CurvePlot, Plot } from '../../../server/common/wire/simulation/plot.js'
@@ -79,5 +81,3 @@ function inBins(plot: CurvePlot, size: number): CurvePlot {
   })
   return { ...plot, curves, title: l10n.t('{0}, in bins of {1}', plot.title, amountText(curves[0].x[1], plot.x)) }
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)

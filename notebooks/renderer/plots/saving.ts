@@ -72,10 +72,7 @@ function standalone(figure: HTMLElement, title: string, measure: Measure): strin
     line.textContent = text
     picture.append(line)
   }
-  const place = (copy: SVGSVGElement, x: number, y: number) => {
-    for (const [side, value] of Object.entries({ x, y })) copy.setAttribute(side, String(value))
-    picture.append(copy)
-  }
+  const place = (copy: SVGSVGElement, x: number, y: number) => picture.append(withAttributes(copy, { x, y }))
   picture.append(paper)
   write(title, 8, 17, { 'font-size': '13', 'font-weight': '600' })
   place(lookingAlike(drawing), 0, titleHeight)
@@ -97,14 +94,14 @@ function standalone(figure: HTMLElement, title: string, measure: Measure): strin
     x += gap
   }
   const whole = y + (x > 8 ? entryHeight + 6 : 0)
-  for (const [side, value] of Object.entries({ width, height: whole, viewBox: `0 0 ${width} ${whole}` })) {
-    picture.setAttribute(side, String(value))
-  }
+  withAttributes(picture, { width, height: whole, viewBox: `0 0 ${width} ${whole}` })
   return new XMLSerializer().serializeToString(picture)
 }
 
-function element(name: string, attributes: Record<string, string | number>): SVGElement {
-  const made = document.createElementNS(namespace, name)
+const element = (name: string, attributes: Record<string, string | number>): SVGElement =>
+  withAttributes(document.createElementNS(namespace, name), attributes)
+
+function withAttributes(made: SVGElement, attributes: Record<string, string | number>): SVGElement {
   for (const [attribute, value] of Object.entries(attributes)) made.setAttribute(attribute, String(value))
   return made
 }

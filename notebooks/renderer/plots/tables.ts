@@ -28,13 +28,10 @@ export function tableOf(plot: Plot): Table {
 /** Table of curves. Curves with the same x values get a column each; other curves are listed one after the other. */
 function curvesTable({ x, y, curves }: CurvePlot): Table {
   const [first] = curves
-  const drawn = curves.filter(({ reference }) => !reference)
-  const same = drawn.every(
-    (curve) => curve.x.length === first?.x.length && !curve.labels && sameList(curve.x, drawn[0].x),
-  )
+  const same = curves.every((curve) => !curve.reference && !curve.labels && sameList(curve.x, first.x))
   const place = (value: number) => x.names?.[value] ?? value
   const headingOf = (name: string) => (curves.length === 1 && !name.startsWith(violatedPrefix) && y.label) || name
-  if (same && drawn.length === curves.length) {
+  if (same) {
     const columns = curves.flatMap(({ name, y: values, low, high }) => [
       [axisTitle({ ...y, label: headingOf(name) }), values] as const,
       ...(low && high ? [[`${name}, low`, low] as const, [`${name}, high`, high] as const] : []),

@@ -1,13 +1,11 @@
 /** Card of a protocol: the statechart of one role at a time. Its nodes, assumptions and properties are folded. */
 
 import { useState } from 'preact/hooks'
-import type { StateOutline } from '../../../server/common/wire/outline.js'
 import type { ProtocolCard } from '../../../server/common/wire/output.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { valueText } from '../../../server/common/wire/text/values.js'
+import { isObject, valueText } from '../../../server/common/wire/text/values.js'
 import type { JsonValue } from '../../../server/common/wire/trace/trace.js'
-import { MachineChart } from '../chart/MachineChart.js'
-import { useMarkedParts } from '../chart/useMarkedParts.js'
+import { RoleChart } from '../chart/Statecharts.js'
 import { Details } from '../report/frame/Details.js'
 
 type Role = ProtocolCard['roles'][number]
@@ -15,6 +13,7 @@ type Role = ProtocolCard['roles'][number]
 export function ProtocolView({ card }: { card: ProtocolCard }) {
   const [chosen, choose] = useState<string>()
   const shown: Role | undefined = card.roles.find(({ role }) => role === chosen) ?? card.roles[0]
+  const machines = Object.fromEntries(card.roles.map(({ role, machine }) => [role, machine]))
   return (
     <article class="pn-overview">
       <header>
@@ -34,18 +33,13 @@ export function ProtocolView({ card }: { card: ProtocolCard }) {
           ),
         )}
       </header>
-      {shown && <RoleChart key={shown.role} protocol={card.name} role={shown.role} machine={shown.machine} />}
+      {shown && <RoleChart key={shown.role} charted={{ protocol: card.name, machines }} role={shown.role} />}
       <Details subjects={{ [card.name]: <Parts card={card} /> }} />
     </article>
   )
 }
 
 const counted = ({ role, nodes }: Role): string => (nodes.length === 1 ? role : `${role} × ${nodes.length}`)
-
-function RoleChart({ protocol, role, machine }: { protocol: string; role: string; machine: StateOutline }) {
-  const marked = useMarkedParts(protocol, role)
-  return <MachineChart name={role} machine={machine} of={{ protocol, role }} marked={marked} />
-}
 
 function Parts({ card }: { card: ProtocolCard }) {
   return (
@@ -86,8 +80,7 @@ function Parts({ card }: { card: ProtocolCard }) {
 }
 
 function Context({ context }: { context: JsonValue }) {
-  if (typeof context !== 'object' || context === null || Array.isArray(context) || !Object.keys(context).length)
-    return null
+  if (!isObject(context) || !Object.keys(context).length) return null
   return (
     <p class="pn-muted">
       {l10n.t('Initial context:')}{' '}

@@ -8,15 +8,11 @@ import { simulatingText } from '../../../server/common/wire/progress.js'
 import type { Scene } from '../../../server/common/wire/simulation/scene.js'
 import type { SimulationProgress } from '../../../server/common/wire/simulation/simulation.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { useHost } from '../host.js'
 import { ScenePlayer } from './ScenePlayer.js'
 
-interface Props {
-  readonly first: SimulationProgress
-  /** Calls `listen` with each progress report. @returns a function that stops the calls */
-  readonly onProgress: (listen: (progress: SimulationProgress) => void) => () => void
-}
-
-export function Live({ first, onProgress }: Props) {
+export function Live({ cell, first }: { cell: string; first: SimulationProgress }) {
+  const host = useHost()
   const [progress, setProgress] = useState(first)
   const [scene, setScene] = useState<Scene | undefined>(first.scene)
   const newest = useRef<Scene | undefined>(first.scene)
@@ -24,14 +20,14 @@ export function Live({ first, onProgress }: Props) {
   const waits = useRef(false)
   useEffect(
     () =>
-      onProgress((now) => {
+      host.onProgress?.(cell, (now) => {
         setProgress(now)
         if (!now.scene) return
         newest.current = now.scene
         setScene((shown) => (waits.current ? now.scene : (shown ?? now.scene)))
         waits.current = false
       }),
-    [onProgress],
+    [host, cell],
   )
   const showNewest = () => {
     waits.current = scene === newest.current

@@ -5,7 +5,6 @@ import { useRef } from 'preact/hooks'
 import type { Scene } from '../../../server/common/wire/simulation/scene.js'
 import { clockTime } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { BesidePicture, widthBeside } from '../trace/picture/BesidePicture.js'
 import { useWidth } from '../useSize.js'
 import { momentOf } from './moment.js'
 import { SceneBar } from './SceneBar.js'
@@ -19,6 +18,9 @@ interface Props extends Playing {
   readonly children?: ComponentChildren
 }
 
+/** From this width on, the protocol's picture stands beside the stage, not above it. */
+const sideBySidePx = 620
+
 export function ScenePlayer({ children, ...playing }: Props) {
   const { scene } = playing
   const root = useRef<HTMLDivElement>(null)
@@ -27,7 +29,10 @@ export function ScenePlayer({ children, ...playing }: Props) {
   const moment = momentOf(scene, clock.time)
   const description = textOf(scene, moment)
   const { pictures } = scene
-  const pictureWidth = pictures ? widthBeside(width) : 0
+  const pictureWidth = pictures && width >= sideBySidePx ? Math.min(420, Math.round(0.38 * width)) : 0
+  const picture = pictures && (
+    <ScenePicture scene={scene} pictures={pictures} moment={moment} width={pictureWidth || undefined} />
+  )
   const stage = (
     <section
       tabindex={0}
@@ -55,12 +60,11 @@ export function ScenePlayer({ children, ...playing }: Props) {
         onInput={({ currentTarget }) => clock.setTime(Number(currentTarget.value))}
       />
       {pictures ? (
-        <BesidePicture
-          width={pictureWidth}
-          picture={<ScenePicture scene={scene} pictures={pictures} moment={moment} width={pictureWidth || undefined} />}
-        >
+        <div class={`pn-withpicture ${pictureWidth ? '' : 'pn-stacked'}`}>
+          {!pictureWidth && picture}
           {stage}
-        </BesidePicture>
+          {pictureWidth > 0 && picture}
+        </div>
       ) : (
         stage
       )}

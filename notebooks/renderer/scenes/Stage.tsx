@@ -36,10 +36,7 @@ export function Stage({ scene, moment, width }: Props) {
       aria-hidden="true"
     >
       {moment.flights.map(({ from, to }) => {
-        const [start, end] = [
-          between(places[from], places[to], 0, radius),
-          between(places[from], places[to], 1, radius),
-        ]
+        const [start, end] = [0, 1].map((progress) => between(places[from], places[to], progress, radius))
         return <path class="pn-way" d={`M${start.x} ${start.y}L${end.x} ${end.y}`} />
       })}
       {scene.nodes.map((node, index) => (

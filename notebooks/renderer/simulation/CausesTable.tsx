@@ -7,6 +7,7 @@ import { runText } from '../../../server/common/wire/simulation/simulatedText.js
 import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { type Shown, TraceButton } from '../report/TraceButton.js'
+import { TableHead } from '../TableHead.js'
 import { keyOf } from './causes.js'
 
 interface Props extends Shown {
@@ -21,23 +22,14 @@ export function CausesTable({ report, ...shown }: Props) {
     property.causes.map((cause, index) => ({ name, property, cause, index })),
   )
   if (rows.length === 0) return null
+  const runTitle = <span class="pn-hidden">{l10n.t('Run')}</span>
   return (
     <div class="pn-scroll">
       <table class="pn-causes">
         <caption>
           {l10n.t('Causes of violations')} <span class="pn-muted">({comparedText(report)})</span>
         </caption>
-        <thead>
-          <tr>
-            <th scope="col">{l10n.t('Property')}</th>
-            <th scope="col">{l10n.t('Runs')}</th>
-            <th scope="col">{l10n.t('Seeds')}</th>
-            <th scope="col">{l10n.t('Shown')}</th>
-            <th scope="col">
-              <span class="pn-hidden">{l10n.t('Run')}</span>
-            </th>
-          </tr>
-        </thead>
+        <TableHead titles={[l10n.t('Property'), l10n.t('Runs'), l10n.t('Seeds'), l10n.t('Shown'), runTitle]} />
         <tbody>
           {rows.map(({ name, property, cause, index }) => (
             <tr>

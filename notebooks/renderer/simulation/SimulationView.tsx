@@ -7,7 +7,7 @@ import type { SimulatedProperty, SimulationReport } from '../../../server/common
 import { number } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Statecharts } from '../chart/Statecharts.js'
-import { LazyCoverage, LazyPlots } from '../plots/LazyPlots.js'
+import { LazyPlots } from '../plots/LazyPlots.js'
 import { Code } from '../report/Code.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'
@@ -66,7 +66,7 @@ export function SimulationView({ report }: { report: SimulationReport }) {
         assumptions={share ? [simulatedText(report), ...report.world] : report.world}
       />
     ),
-    [l10n.t('Coverage')]: <LazyCoverage report={report} />,
+    [l10n.t('Coverage')]: <LazyPlots value={{ type: 'coverage', report }} />,
   }
   return (
     <article class="pn-check pn-simulation">

@@ -15,32 +15,22 @@ export function simulationHeadline({
   const all = Object.entries<SimulatedProperty>(properties)
   const namesOf = (test: (property: SimulatedProperty) => boolean) =>
     all.filter(([, property]) => test(property)).map(([name]) => name)
-  const violated = (names: string[]) =>
-    names.length > 0 && {
-      ...{ tone: 'bad' as const, names },
-      text: l10n.t(names.length === 1 ? '{0} is violated' : '{0} are violated', listed(names)),
-    }
-  const other = (tone: Tone | undefined, names: string[], say: (list: string) => string) =>
-    names.length > 0 && { tone, names, text: say(listed(names)) }
-  return (
-    violated(namesOf(({ judgement, asExpected }) => judgement === 'violated' && !asExpected)) ||
-    other(
-      'bad',
-      namesOf(({ judgement, asExpected }) => judgement !== 'not judged' && !asExpected),
-      (list) => l10n.t('Not as expected: {0}', list),
-    ) ||
-    other(
-      'open',
-      namesOf(({ judgement, asExpected }) => judgement === 'not judged' && !asExpected),
-      (list) => l10n.t('Not judged: {0}', list),
-    ) ||
-    violated(namesOf(({ judgement }) => judgement === 'violated')) ||
-    other(
-      // One run is too little evidence for a tick.
-      count > 1 ? 'good' : undefined,
-      namesOf(({ judgement }) => judgement !== 'not judged'),
-      () => l10n.t('No violation found'),
-    ) ||
-    undefined
-  )
+  const unexpected = namesOf(({ judgement, asExpected }) => judgement === 'violated' && !asExpected)
+  if (unexpected.length > 0) return violation(unexpected)
+  const wrong = namesOf(({ judgement, asExpected }) => judgement !== 'not judged' && !asExpected)
+  if (wrong.length > 0) return { tone: 'bad', names: wrong, text: l10n.t('Not as expected: {0}', listed(wrong)) }
+  const open = namesOf(({ asExpected }) => !asExpected)
+  if (open.length > 0) return { tone: 'open', names: open, text: l10n.t('Not judged: {0}', listed(open)) }
+  const expected = namesOf(({ judgement }) => judgement === 'violated')
+  if (expected.length > 0) return violation(expected)
+  const judged = namesOf(({ judgement }) => judgement !== 'not judged')
+  if (judged.length === 0) return undefined
+  // One run is too little evidence for a tick.
+  return { tone: count > 1 ? 'good' : undefined, names: judged, text: l10n.t('No violation found') }
 }
+
+const violation = (names: string[]): Headline => ({
+  tone: 'bad',
+  names,
+  text: l10n.t(names.length === 1 ? '{0} is violated' : '{0} are violated', listed(names)),
+})

@@ -91,7 +91,7 @@ function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => Schedul
         <SingleTrace viewer={viewer} width={width} measure={measure} />
       )}
       {warnings}
-      <KeyHelp open={viewer.keys} />
+      {viewer.keys && <KeyHelp />}
       <Details
         lead={<TraceButtons protocol={protocol} viewer={viewer} />}
         subjects={{

@@ -5,11 +5,7 @@ import { MapDrawing } from './MapDrawing.js'
 import { MapOptions } from './MapOptions.js'
 import { useMap } from './useMap.js'
 
-export interface MapProps {
-  readonly walk: WalkInView
-}
-
-export function MapView({ walk }: MapProps) {
+export function MapView({ walk }: { walk: WalkInView }) {
   const view = useMap(walk)
   const { layout, faults, collapse } = view
   return (

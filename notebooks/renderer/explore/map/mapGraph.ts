@@ -2,7 +2,7 @@
  * Makes a graph from a map of states: groups states into places, and hides the places behind
  * collapsed ones. Does not use the DOM.
  */
-import { getOrMake } from '../../../../server/common/wire/collections.js'
+import { countIn, getOrMake } from '../../../../server/common/wire/collections.js'
 import type { MapState, StateMap } from '../../../../server/common/wire/exploring/exploring.js'
 import { stateText } from '../../../../server/common/wire/text/values.js'
 import type { JsonValue, Trace } from '../../../../server/common/wire/trace/trace.js'
@@ -111,7 +111,7 @@ function roleLines(values: readonly (JsonValue | null)[], nodes: Trace['nodes'])
       if (node.role !== role) return
       const value = values[index]
       const text = value === null ? 'down' : stateText(value) || 'up'
-      counts.set(text, (counts.get(text) ?? 0) + 1)
+      countIn(counts, text)
     })
     return `${role}: ${[...counts]
       .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -1,4 +1,6 @@
 /** Axes of plots with lines and points, and the values at the cursor. */
+
+import { max, min } from 'd3-array'
 import { amountText, rangeText } from '../../../../server/common/plots/amounts.js'
 import type { Curve, CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
 import type { Measure } from '../../textWidth.js'
@@ -21,11 +23,10 @@ export function curveChart(
   const shown = plot.curves.filter(({ name }) => !hidden.has(name))
   const { x, y } = plot
   const onPoints = isScatter(plot)
-  const across =
-    view.x ?? extent(all(plot.curves, 'x', x.scale === 'log'), x.from, x.to, onPoints && !x.names ? 0.05 : 0)
-  const visibleParts = shown.map((curve) => visible(curve, across, onPoints))
-  const values = visibleParts
-    .flatMap((curve) => [...curve.y, ...(curve.low ?? []), ...(curve.high ?? [])])
+  const xs = plot.curves.flatMap((curve) => curve.x).filter((place) => x.scale !== 'log' || place > 0)
+  const across = view.x ?? extent(xs, x.from, x.to, onPoints && !x.names ? 0.05 : 0)
+  const values = shown
+    .flatMap((curve) => visibleValues(curve, across, onPoints))
     .filter((value): value is number => value !== null && (y.scale !== 'log' || value > 0))
   // The y axis begins at its declared start, unless the user has zoomed in.
   const up = view.y ?? extent(values, y.scale === 'log' ? undefined : y.from, y.to, 0)
@@ -86,25 +87,14 @@ export function indexAt({ x, drawn }: Curve, place: number): number {
   return next < 0 ? x.length - 1 : next - 1
 }
 
-/** The visible part of a curve. */
-function visible(curve: Curve, [from, to]: readonly [number, number], onPoints: boolean): Curve {
-  const inside = curve.x.flatMap((place, index) => (place >= from && place <= to ? [index] : []))
-  if (inside.length === curve.x.length) return curve
-  const [first, last] = [inside[0], inside.at(-1)]
-  if (first === undefined || last === undefined) return { ...curve, x: [], y: [], low: [], high: [] }
-  const pick = <T>(list: readonly T[] | undefined) =>
-    onPoints ? inside.map((index) => (list as readonly T[])[index]) : list?.slice(first, last + 1)
-  return {
-    ...curve,
-    x: pick(curve.x) ?? [],
-    y: pick(curve.y) ?? [],
-    ...(curve.low && { low: pick(curve.low) ?? [] }),
-    ...(curve.high && { high: pick(curve.high) ?? [] }),
-  }
+/** The values in the visible part of a curve, with the ends of their intervals. */
+function visibleValues(curve: Curve, [from, to]: readonly [number, number], onPoints: boolean): Curve['y'] {
+  const { x, y, low = [], high = [] } = curve
+  const isInside = x.map((place) => place >= from && place <= to)
+  const [first, last] = [isInside.indexOf(true), isInside.lastIndexOf(true)]
+  const isVisible = (at: number) => (onPoints ? isInside[at] : first <= at && at <= last)
+  return [y, low, high].flatMap((values) => values.filter((_, at) => isVisible(at)))
 }
-
-const all = (curves: readonly Curve[], side: 'x', positive: boolean): readonly number[] =>
-  curves.flatMap((curve) => curve[side]).filter((value) => !Number.isNaN(value) && (!positive || value > 0))
 
 /** Range of the values, with a margin. Never empty. */
 function extent(
@@ -113,12 +103,8 @@ function extent(
   to: number | undefined,
   margin: number,
 ): [number, number] {
-  let low = from ?? Number.POSITIVE_INFINITY
-  let high = to ?? Number.NEGATIVE_INFINITY
-  for (const value of values) {
-    if (from === undefined && value < low) low = value
-    if (to === undefined && value > high) high = value
-  }
+  const low = from ?? min(values) ?? Number.POSITIVE_INFINITY
+  const high = to ?? max(values) ?? Number.NEGATIVE_INFINITY
   if (!(low <= high)) return [Number.isFinite(low) ? low : 0, Number.isFinite(low) ? low + 1 : 1]
   if (low === high) return low === 0 ? [0, 1] : [from ?? Math.min(0, 2 * low), to ?? Math.max(0, 2 * high)]
   const room = (high - low) * margin

@@ -5,7 +5,6 @@ import type { Axis } from '../../../../server/common/wire/simulation/plot.js'
 import { number } from '../../../../server/common/wire/text/amounts.js'
 
 export interface Tick {
-  readonly value: number
   readonly at: number
   readonly text: string
 }
@@ -50,7 +49,7 @@ function linearScale(axis: Axis, { domain, range, ticks, nice, preferred, room }
   const scale = scaleLinear([domain[0] / divisor, domain[1] / divisor], range)
   if (nice) scale.nice(ticks)
   const at = (value: number) => scale(value / divisor)
-  const tick = (shown: number): Tick => ({ value: shown * divisor, at: scale(shown), text: number(shown) })
+  const tick = (shown: number): Tick => ({ at: scale(shown), text: number(shown) })
   const [low, high] = scale.domain()
   const wantedTicks = preferred?.map((value) => value / divisor).filter((value) => value >= low && value <= high)
   const chosen = wantedTicks && fits(wantedTicks.map(tick), room) ? wantedTicks : scale.ticks(ticks)
@@ -66,7 +65,7 @@ function logScale(axis: Axis, { domain, range, ticks, nice, preferred, room }: S
   const { unit, divisor } = displayOf(axis, domain[1])
   const scale = scaleLog([domain[0] / divisor, domain[1] / divisor], range)
   if (nice) scale.nice()
-  const tick = (shown: number): Tick => ({ value: shown * divisor, at: scale(shown), text: number(shown) })
+  const tick = (shown: number): Tick => ({ at: scale(shown), text: number(shown) })
   const [low, high] = scale.domain()
   const wantedTicks = preferred?.map((value) => value / divisor)
   const all = scale.ticks().map((value) => Number(value.toPrecision(6)))
@@ -92,7 +91,7 @@ function shareScale(axis: Axis, { domain, range, room }: ScaleOptions): Scale {
   const scale = scaleLinear(domain.map(bent), range)
   const shares = [0, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.99999, 0.999999]
   const inside = shares.filter((share) => share >= domain[0] && share <= domain[1])
-  const ticks = inside.map((value) => ({ value, at: scale(bent(value)), text: percentileText(value) }))
+  const ticks = inside.map((value) => ({ at: scale(bent(value)), text: percentileText(value) }))
   return {
     ...{ axis, domain, range, unit: '' },
     at: (value) => scale(bent(value)),
@@ -113,7 +112,7 @@ function namesScale(axis: Axis, names: readonly string[], { range, room }: Scale
     domain: [0, names.length - 1],
     back: (place) => Math.max(0, Math.min(names.length - 1, Math.round((place - at(0)) / (step || 1)))),
     ticks: withoutOverlaps(
-      names.map((text, value) => ({ value, at: at(value), text })),
+      names.map((text, value) => ({ at: at(value), text })),
       room,
     ),
   }

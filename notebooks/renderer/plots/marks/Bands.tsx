@@ -1,7 +1,7 @@
 /** Faults in a plot: bands behind the drawing, with their names above it. */
 import type { FaultBand } from '../../../../server/common/wire/simulation/spans.js'
 import type { Measure } from '../../textWidth.js'
-import { placedBands, rowHeight } from '../charts/bandRows.js'
+import { bandRows, placedBands, rowHeight } from '../charts/bandRows.js'
 import type { Frame } from '../charts/frame.js'
 import { faultMark, faultMarks } from '../charts/markStyles.js'
 import type { Scale } from '../charts/scales.js'
@@ -32,7 +32,7 @@ export function Bands({ id, bands, frame, x, measure }: Props) {
   const [left, right] = [frame.left, frame.width - frame.right]
   const [from, to] = x.domain
   const bottom = frame.height - frame.bottom
-  const rows = frame.top - bandsHeight(frame, bands)
+  const rows = Math.max(0, frame.top - bandRows(bands) * rowHeight)
   return (
     <g>
       {placedBands(bands).map(({ band, row }) => {
@@ -68,6 +68,3 @@ export function Bands({ id, bands, frame, x, measure }: Props) {
     </g>
   )
 }
-
-const bandsHeight = (frame: Frame, bands: readonly FaultBand[]): number =>
-  bands.length === 0 ? 0 : Math.min(frame.top, (1 + Math.max(...placedBands(bands).map(({ row }) => row))) * rowHeight)

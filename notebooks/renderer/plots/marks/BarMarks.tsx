@@ -27,51 +27,47 @@ export function BarMarks({ curve, among, mark, chart: { frame, x, y }, measure }
   const textOf = (value: number) => number(value / divisor)
   const room = of > 1 ? width : step
   const hasNumbers = among.every((each) => each.y.every((value) => value === null || measure(textOf(value)) < room))
-  return (
-    <>
-      {curve.x.map((place, at) => {
-        const value = curve.y[at]
-        if (value === null) return null
-        // Curves without a value at this position leave no gap in the group of bars.
-        const present = among.filter((each) => each.y[at] !== null)
-        const left = x.at(place) + (present.indexOf(curve) - present.length / 2) * width
-        const middle = left + width / 2
-        const end = y.at(value)
-        const [low, high] = [curve.low?.[at] ?? value, curve.high?.[at] ?? value]
-        const above = Math.min(end, y.at(high)) - 4
-        return (
-          <g>
-            <rect
-              x={left + 1}
-              y={Math.min(base, end)}
-              width={Math.max(1, width - 2)}
-              height={Math.abs(base - end)}
-              style={{ fill: mark.colour, stroke: mark.colour }}
-              stroke-dasharray={of > 1 ? mark.dash || undefined : undefined}
-              class="pn-column"
-            />
-            {low !== high && (
-              <path
-                d={`M${middle} ${y.at(low)}V${y.at(high)}M${middle - 4} ${y.at(low)}h8M${middle - 4} ${y.at(high)}h8`}
-                class="pn-whisker pn-oncolumn"
-              />
-            )}
-            {of > 1 && width >= leastWidth && Math.abs(base - end) >= leastHeight && (
-              <path
-                d={mark.marker}
-                transform={`translate(${middle} ${base - 8})`}
-                style={{ fill: mark.colour }}
-                class="pn-marker"
-              />
-            )}
-            {hasNumbers && (
-              <text x={middle} y={above < frame.top + 8 ? end + 13 : above} text-anchor="middle" class="pn-pointname">
-                {textOf(value)}
-              </text>
-            )}
-          </g>
-        )
-      })}
-    </>
-  )
+  return curve.x.map((place, at) => {
+    const value = curve.y[at]
+    if (value === null) return null
+    // Curves without a value at this position leave no gap in the group of bars.
+    const present = among.filter((each) => each.y[at] !== null)
+    const left = x.at(place) + (present.indexOf(curve) - present.length / 2) * width
+    const middle = left + width / 2
+    const end = y.at(value)
+    const [low, high] = [curve.low?.[at] ?? value, curve.high?.[at] ?? value]
+    const above = Math.min(end, y.at(high)) - 4
+    return (
+      <g>
+        <rect
+          x={left + 1}
+          y={Math.min(base, end)}
+          width={Math.max(1, width - 2)}
+          height={Math.abs(base - end)}
+          style={{ fill: mark.colour, stroke: mark.colour }}
+          stroke-dasharray={of > 1 ? mark.dash || undefined : undefined}
+          class="pn-column"
+        />
+        {low !== high && (
+          <path
+            d={`M${middle} ${y.at(low)}V${y.at(high)}M${middle - 4} ${y.at(low)}h8M${middle - 4} ${y.at(high)}h8`}
+            class="pn-whisker pn-oncolumn"
+          />
+        )}
+        {of > 1 && width >= leastWidth && Math.abs(base - end) >= leastHeight && (
+          <path
+            d={mark.marker}
+            transform={`translate(${middle} ${base - 8})`}
+            style={{ fill: mark.colour }}
+            class="pn-marker"
+          />
+        )}
+        {hasNumbers && (
+          <text x={middle} y={above < frame.top + 8 ? end + 13 : above} text-anchor="middle" class="pn-pointname">
+            {textOf(value)}
+          </text>
+        )}
+      </g>
+    )
+  })
 }

@@ -12,17 +12,16 @@ export interface MarksProps<Plot> {
   readonly chart: Chart
   readonly hidden: ReadonlySet<string>
   /** Name of the curve whose legend entry is under the pointer. */
-  readonly above: string | undefined
+  readonly pointed: string | undefined
   readonly measure: Measure
+  readonly cursor: number | undefined
 }
-
-type Props = MarksProps<CurvePlot> & { readonly cursor: number | undefined }
 
 /** A curve with up to this many points gets a marker on each. Longer curves get only a few markers. */
 const mostMarkers = 24
 const sparseMarkers = 5
 
-export function CurveMarks({ plot, chart, hidden, above, cursor, measure }: Props) {
+export function CurveMarks({ plot, chart, hidden, pointed, cursor, measure }: MarksProps<CurvePlot>) {
   const onPoints = isScatter(plot)
   const marks = marksOf(plot.curves)
   const alone = plot.curves.length === 1
@@ -31,7 +30,7 @@ export function CurveMarks({ plot, chart, hidden, above, cursor, measure }: Prop
     <>
       {plot.curves.map((curve, index) => {
         if (hidden.has(curve.name)) return null
-        const dimmed = above !== undefined && above !== curve.name
+        const dimmed = pointed !== undefined && pointed !== curve.name
         return (
           <g class={`pn-curve${dimmed ? ' pn-dimmed' : ''}`}>
             {curve.drawn === 'bars' ? (
@@ -71,26 +70,13 @@ function OneCurve({ curve, index, mark: { colour, dash, marker }, alone, chart: 
   const points = [...curve.x.keys()]
   const has = (at: number) => curve.y[at] !== null && !Number.isNaN(curve.x[at])
   const shape = curve.drawn === 'steps' ? curveStepAfter : curveLinear
-  const path =
-    curve.drawn === 'points'
-      ? undefined
-      : line<number>(
-          (at) => x.at(curve.x[at]),
-          (at) => y.at(curve.y[at] as number),
-        )
-          .defined(has)
-          .curve(shape)(points)
   const { low, high } = curve
-  const between =
-    low && high && curve.drawn !== 'points'
-      ? area<number>(
-          (at) => x.at(curve.x[at]),
-          (at) => y.at(low[at] as number),
-          (at) => y.at(high[at] as number),
-        )
-          .defined((at) => low[at] !== null && high[at] !== null)
-          .curve(shape)(points)
-      : undefined
+  const along = (at: number) => x.at(curve.x[at])
+  const up = (values: Curve['y']) => (at: number) => y.at(values[at] as number)
+  const isJoined = curve.drawn !== 'points'
+  const hasInterval = (at: number) => low?.[at] !== null && high?.[at] !== null
+  const path = isJoined && line(along, up(curve.y)).defined(has).curve(shape)(points)
+  const between = isJoined && low && high && area(along, up(low), up(high)).defined(hasInterval).curve(shape)(points)
   const few = points.length <= mostMarkers
   const marked = curve.drawn === 'points' || few ? points : alone ? [] : spread(points.length, index)
   return (
@@ -101,7 +87,7 @@ function OneCurve({ curve, index, mark: { colour, dash, marker }, alone, chart: 
         high &&
         (few || curve.drawn === 'points') &&
         points
-          .filter((at) => has(at) && low[at] !== null && high[at] !== null && low[at] !== high[at])
+          .filter((at) => has(at) && hasInterval(at) && low[at] !== high[at])
           .map((at) => {
             const [place, from, to] = [x.at(curve.x[at]), y.at(low[at] as number), y.at(high[at] as number)]
             return (
@@ -138,28 +124,22 @@ function Labels({
   measure: Measure
 }) {
   const taken: { left: number; right: number; top: number }[] = []
-  return (
-    <>
-      {labels?.map((label, index) => {
-        const value = up[index]
-        if (value === null || Number.isNaN(along[index])) return null
-        const [place, base] = [x.at(along[index]), y.at(value)]
-        const width = measure(label)
-        const left = place + 8 + width > frame.width - 4 ? place - 8 - width : place + 8
-        const box = { left, right: left + width, top: base - 6 }
-        if (
-          taken.some((other) => other.left < box.right && box.left < other.right && Math.abs(other.top - box.top) < 13)
-        )
-          return null
-        taken.push(box)
-        return (
-          <text x={left} y={base - 6} class="pn-pointname">
-            {label}
-          </text>
-        )
-      })}
-    </>
-  )
+  return labels?.map((label, index) => {
+    const value = up[index]
+    if (value === null || Number.isNaN(along[index])) return null
+    const [place, base] = [x.at(along[index]), y.at(value)]
+    const width = measure(label)
+    const left = place + 8 + width > frame.width - 4 ? place - 8 - width : place + 8
+    const box = { left, right: left + width, top: base - 6 }
+    if (taken.some((other) => other.left < box.right && box.left < other.right && Math.abs(other.top - box.top) < 13))
+      return null
+    taken.push(box)
+    return (
+      <text x={left} y={base - 6} class="pn-pointname">
+        {label}
+      </text>
+    )
+  })
 }
 
 /** Indices of a few points of a long curve. They differ from curve to curve, so that markers do not overlap. */

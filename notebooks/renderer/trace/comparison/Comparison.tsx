@@ -8,13 +8,14 @@ import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 import { useOwnId } from '../../useOwnId.js'
 import { maxHeightPx } from '../diagram/Diagram.js'
+import { Drawing } from '../diagram/Drawing.js'
+import { LaneHeads } from '../diagram/LaneHeads.js'
 import { headsHeight } from '../geometry/layout.js'
 import { moved } from '../navigation/moved.js'
 import { useInView } from '../navigation/useInView.js'
 import { useWindow } from '../navigation/useWindow.js'
 import type { Reading } from '../reading/reading.js'
 import { Differences } from './Differences.js'
-import { SideDiagram } from './SideDiagram.js'
 import { rowHeight, type Side, useSides } from './useSides.js'
 
 interface Props {
@@ -68,16 +69,22 @@ export function Comparison({ reading, compared, titles, width, measure }: Props)
         }}
         onScroll={visible.onScroll}
       >
-        {sides.map((side, index) => (
-          <SideDiagram
-            side={side}
-            title={titles[index]}
-            selected={row}
-            differing={differing}
-            hatch={`${hatch}-${index}`}
-            extent={visible.extent}
-            onSelect={select}
-          />
+        {sides.map(({ reading: { trace }, slots, layout }, index) => (
+          <div class="pn-side">
+            <div class="pn-sidehead">
+              <p title={titles[index]}>{titles[index]}</p>
+              <LaneHeads layout={layout} step={slots[row].last} isScrolled={layout.height > maxHeightPx} />
+            </div>
+            <Drawing
+              trace={trace}
+              layout={layout}
+              selected={row}
+              differing={differing}
+              hatch={`${hatch}-${index}`}
+              extent={visible.extent}
+              onSelect={select}
+            />
+          </div>
         ))}
       </div>
       <div class="pn-details" aria-live="polite">

@@ -18,7 +18,6 @@ type Props = Pick<Arrow, 'x1' | 'y1' | 'x2' | 'y2' | 'via' | 'kind' | 'ignored' 
 export function ArrowLine(props: Props) {
   const { x1, y1, x2, y2, via, kind, ignored, order, index, selected, arriving, dimmed, cut } = props
   const path = `M${x1} ${y1}${via ? `Q${via.x} ${via.y} ` : 'L'}${x2} ${y2}`
-  const { angle } = pointOn(props, 1)
   return (
     <g
       class={`pn-arrow pn-${kind}${order === 'duplicate' ? ' pn-copy' : ''}${ignored ? ' pn-ignored' : ''}${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}`}
@@ -28,24 +27,14 @@ export function ArrowLine(props: Props) {
       <path class="pn-stroke" d={path} stroke-dashoffset={cut || undefined} />
       {order === 'duplicate' && <path class="pn-core" d={path} />}
       {arriving && kind !== 'lost' && kind !== 'inFlight' && <path class="pn-flight" d={path} pathLength={1} />}
-      <End x={x2} y={y2} angle={angle} kind={kind} ignored={ignored} />
+      <End {...props} />
     </g>
   )
 }
 
-function End({
-  x,
-  y,
-  angle,
-  kind,
-  ignored,
-}: {
-  x: number
-  y: number
-  angle: number
-  kind: Arrow['kind']
-  ignored: boolean
-}) {
+function End(arrow: Props) {
+  const { x2: x, y2: y, kind, ignored } = arrow
+  const { angle } = pointOn(arrow, 1)
   if (kind === 'lost') return <path class="pn-end" d={`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`} />
   if (kind === 'inFlight') return <circle class="pn-end" cx={x} cy={y} r={3} />
   const at = (distance: number, turn: number) =>

@@ -2,6 +2,7 @@
 import type { Arrow } from '../geometry/arrows.js'
 import { type Extent, meets, partOf } from '../geometry/box.js'
 import { ArrowLine } from './ArrowLine.js'
+import type { StepLooks } from './highlights.js'
 
 /**
  * Largest number of arrows that cross the visible area without beginning or ending near it. If there
@@ -11,13 +12,9 @@ const mostPassing = 100
 /** Length by which a cut arrow continues beyond the visible area, in CSS pixels, so that the cut is never seen. */
 const overhangPx = 20
 
-interface Props {
+interface Props extends StepLooks {
   readonly arrows: readonly Arrow[]
   readonly extent: Extent
-  /** Is a step in the selected row? */
-  readonly isNow: (step: number) => boolean
-  /** True if some steps are emphasised, and at least one of the given steps is not among them. */
-  readonly isDimmed: (...steps: number[]) => boolean
 }
 
 export function Arrows({ arrows, extent, isNow, isDimmed }: Props) {
@@ -26,21 +23,17 @@ export function Arrows({ arrows, extent, isNow, isDimmed }: Props) {
   // Arrows that only cross the visible area are drawn if there are few enough to tell them apart.
   const passing = arrows.filter((arrow) => isNear(arrow) && !endsNear(arrow)).length
   const isDrawn = (arrow: Arrow) => endsNear(arrow) || (passing <= mostPassing && isNear(arrow))
-  return (
-    <>
-      {arrows.map((arrow, index) =>
-        isDrawn(arrow) ? (
-          <ArrowLine
-            {...arrow}
-            {...(arrow.via ? {} : drawnPart(arrow, extent))}
-            index={index}
-            selected={isNow(arrow.to) || isNow(arrow.from)}
-            arriving={isNow(arrow.to)}
-            dimmed={isDimmed(arrow.from, arrow.to)}
-          />
-        ) : null,
-      )}
-    </>
+  return arrows.map((arrow, index) =>
+    isDrawn(arrow) ? (
+      <ArrowLine
+        {...arrow}
+        {...(arrow.via ? {} : drawnPart(arrow, extent))}
+        index={index}
+        selected={isNow(arrow.to) || isNow(arrow.from)}
+        arriving={isNow(arrow.to)}
+        dimmed={isDimmed(arrow.from, arrow.to)}
+      />
+    ) : null,
   )
 }
 

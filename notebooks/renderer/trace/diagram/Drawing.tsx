@@ -6,7 +6,6 @@ import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { type Extent, meets } from '../geometry/box.js'
-import type { Label } from '../geometry/labels.js'
 import type { Layout } from '../geometry/layout.js'
 import { rowAt } from '../geometry/rows.js'
 import { cornersOf, type Shape, shapeOfBox } from '../geometry/shape.js'
@@ -71,20 +70,13 @@ export function Drawing({ trace, layout, hatch, extent, onSelect, ...highlights 
       </g>
       {chain && <Chain layout={layout} steps={chain} />}
       <Arrows arrows={arrows} extent={extent} isNow={isNow} isDimmed={isDimmed} />
-      {marks.map((mark, index) =>
-        near(mark.y, mark.y) ? (
-          <MarkShape
-            mark={mark}
-            index={index}
-            selected={isNow(mark.step)}
-            dimmed={mark.step > 0 && isDimmed(mark.step)}
-          />
-        ) : null,
-      )}
+      {marks.map((mark, index) => near(mark.y, mark.y) && <MarkShape {...{ mark, index, isNow, isDimmed }} />)}
       {notices.map((notice) => (
         <NoticeBar notice={notice} width={width} selected={notice.slot === selected} />
       ))}
-      <Labels labels={labels} isNow={isNow} isDimmed={isDimmed} />
+      {labels.map((label) => (
+        <LabelText label={label} isNow={isNow} isDimmed={isDimmed} />
+      ))}
     </svg>
   )
 }
@@ -94,32 +86,6 @@ const outlineOf = (shape: Shape): string =>
   `M${cornersOf(shape)
     .map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`)
     .join('L')}Z`
-
-interface LabelsProps {
-  readonly labels: readonly Label[]
-  readonly isNow: (step: number) => boolean
-  readonly isDimmed: (...steps: number[]) => boolean
-}
-
-/** Texts of the arrows and marks near the visible area. */
-function Labels({ labels, isNow, isDimmed }: LabelsProps) {
-  return (
-    <>
-      {labels.map((label) => {
-        const { of, index } = label
-        const isArrow = 'journey' in of
-        return (
-          <LabelText
-            label={label}
-            place={isArrow ? { 'data-arrow': index } : { 'data-mark': index }}
-            selected={isNow(isArrow ? of.to : of.step)}
-            dimmed={isArrow ? isDimmed(of.from, of.to) : isDimmed(of.step)}
-          />
-        )
-      })}
-    </>
-  )
-}
 
 /** Line through the steps that lead from one step to another. */
 function Chain({ layout: { marks, yOf }, steps }: { layout: Layout; steps: readonly number[] }) {

@@ -35,18 +35,14 @@ export function LaneLines({ layout: { stretches, calls, yOf }, hatch, extent }: 
 
 /** Breaks in all lanes at the rows that leave steps out. */
 export function FoldedRows({ layout: { slots, lanes, rows }, extent }: Props) {
-  return (
-    <>
-      {slots.map(({ kind }, slot) => {
-        const { y } = rows[slot]
-        if (kind !== 'folded' || !meets(extent, y, y)) return null
-        return lanes.map(({ x }) => (
-          <g class="pn-break">
-            <rect x={x - 4} y={y - 9} width={8} height={18} />
-            <path d={`M${x} ${y - 7}V${y + 8}`} />
-          </g>
-        ))
-      })}
-    </>
-  )
+  return slots.map(({ kind }, slot) => {
+    const { y } = rows[slot]
+    if (kind !== 'folded' || !meets(extent, y, y)) return null
+    return lanes.map(({ x }) => (
+      <g class="pn-break">
+        <rect x={x - 4} y={y - 9} width={8} height={18} />
+        <path d={`M${x} ${y - 7}V${y + 8}`} />
+      </g>
+    ))
+  })
 }

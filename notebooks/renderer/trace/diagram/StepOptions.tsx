@@ -24,38 +24,32 @@ interface Props {
 export function StepOptions({ id, trace, layout, extent, selected, pinned, note, ...on }: Props) {
   const { slots, rows } = layout
   const loop = loopTexts(trace)
-  return (
-    <>
-      {slots.map((slot, row) => {
-        // The selected row is always in the document, because `aria-activedescendant` refers to it.
-        if (!meets(extent, rows[row].top, rows[row + 1].top) && row !== selected) return null
-        const [text, consequences] = linesOf(slot, trace)
-        const words = [
-          ...[text, consequences, pinned === slot.last && l10n.t('marked')],
-          ...[slot.last > (trace.loop ?? slot.last) && loop?.begins, row === slots.length - 1 && loop?.ends],
-        ]
-        const remark = note?.(slot.last)
-        return (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the listbox takes the keys for its options
-          // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names the active option
-          <div
-            key={row}
-            id={`${id}-${row}`}
-            class={`pn-step pn-is-${slot.kind}`}
-            role="option"
-            aria-selected={row === selected}
-            aria-setsize={slots.length}
-            aria-posinset={row + 1}
-            style={{ height: `${rows[row].height}px`, top: `${rows[row].top}px` }}
-            onClick={({ shiftKey }) =>
-              slot.kind === 'folded' && on.onOpen ? on.onOpen(row) : on.onSelect(row, shiftKey)
-            }
-          >
-            <span class="pn-hidden">{words.filter(Boolean).join(' · ')}</span>
-            {remark && <span class="pn-remark">{remark}</span>}
-          </div>
-        )
-      })}
-    </>
-  )
+  return slots.map((slot, row) => {
+    // The selected row is always in the document, because `aria-activedescendant` refers to it.
+    if (!meets(extent, rows[row].top, rows[row + 1].top) && row !== selected) return null
+    const [text, consequences] = linesOf(slot, trace)
+    const words = [
+      ...[text, consequences, pinned === slot.last && l10n.t('marked')],
+      ...[slot.last > (trace.loop ?? slot.last) && loop?.begins, row === slots.length - 1 && loop?.ends],
+    ]
+    const remark = note?.(slot.last)
+    return (
+      // biome-ignore lint/a11y/useKeyWithClickEvents: the listbox takes the keys for its options
+      // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names the active option
+      <div
+        key={row}
+        id={`${id}-${row}`}
+        class={`pn-step pn-is-${slot.kind}`}
+        role="option"
+        aria-selected={row === selected}
+        aria-setsize={slots.length}
+        aria-posinset={row + 1}
+        style={{ height: `${rows[row].height}px`, top: `${rows[row].top}px` }}
+        onClick={({ shiftKey }) => (slot.kind === 'folded' && on.onOpen ? on.onOpen(row) : on.onSelect(row, shiftKey))}
+      >
+        <span class="pn-hidden">{words.filter(Boolean).join(' · ')}</span>
+        {remark && <span class="pn-remark">{remark}</span>}
+      </div>
+    )
+  })
 }

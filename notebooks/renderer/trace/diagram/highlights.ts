@@ -11,3 +11,10 @@ export interface Highlights {
   /** Rows that differ from those of the other trace. */
   readonly differing?: ReadonlySet<number> | undefined
 }
+
+export interface StepLooks {
+  /** Is a step in the selected row? */
+  readonly isNow: (step: number) => boolean
+  /** True if some steps are emphasised, and at least one of the given steps is not among them. */
+  readonly isDimmed: (...steps: number[]) => boolean
+}

@@ -5,33 +5,25 @@ import { lineHeight, padding } from '../geometry/labelTexts.js'
 import { gutter } from '../geometry/lanes.js'
 import type { Mark } from '../geometry/marks.js'
 import type { Notice } from '../geometry/notices.js'
+import type { StepLooks } from './highlights.js'
 
-const icons = {
-  ignored: 'ignored',
-  timer: 'timer',
-  input: 'input',
-  crash: 'crash',
-  restart: 'restart',
-  byzantine: 'byzantine',
-} as const
 const noticeIcons = { partition: 'partition', heal: 'heal', tick: 'timer', stabilise: 'ok' } as const
 
 const flags = (selected: boolean, dimmed: boolean) => `${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}`
 
-interface MarkProps {
+interface MarkProps extends StepLooks {
   readonly mark: Mark
   /** Index into `Layout.marks`, for the hover card. */
   readonly index: number
-  readonly selected: boolean
-  readonly dimmed: boolean
 }
 
-export function MarkShape({ mark, index, selected, dimmed }: MarkProps) {
+export function MarkShape({ mark, index, isNow, isDimmed }: MarkProps) {
+  const look = flags(isNow(mark.step), mark.step > 0 && isDimmed(mark.step))
   const { x, y, width, height } = mark.box
-  const icon = mark.kind === 'state' || mark.kind === 'delivery' ? undefined : icons[mark.kind]
+  const icon = mark.kind === 'state' || mark.kind === 'delivery' ? undefined : mark.kind
   return (
     <g
-      class={`pn-mark pn-${mark.kind} pn-c${mark.colour ?? 'none'}${mark.isInCycle ? ' pn-incycle' : ''}${flags(selected, dimmed)}`}
+      class={`pn-mark pn-${mark.kind} pn-c${mark.colour ?? 'none'}${mark.isInCycle ? ' pn-incycle' : ''}${look}`}
       data-mark={index}
     >
       <rect x={x} y={y} width={width} height={height} rx={mark.state ? 9 : width / 2} />
@@ -45,16 +37,12 @@ export function MarkShape({ mark, index, selected, dimmed }: MarkProps) {
   )
 }
 
-interface LabelProps {
-  readonly label: Label
-  /** Attribute that names the arrow or mark of the label, for the hover. */
-  readonly place: { readonly [name: string]: number }
-  readonly selected: boolean
-  readonly dimmed: boolean
-}
-
-export function LabelText({ label: { lines, box, angle, shape, leader, of }, place, selected, dimmed }: LabelProps) {
+export function LabelText({ label, isNow, isDimmed }: StepLooks & { label: Label }) {
+  const { lines, box, angle, shape, leader, of, index } = label
   const isNote = !('journey' in of)
+  const look = isNote ? flags(isNow(of.step), isDimmed(of.step)) : flags(isNow(of.to), isDimmed(of.from, of.to))
+  // The hover card finds the mark or the arrow by this attribute.
+  const place = isNote ? { 'data-mark': index } : { 'data-arrow': index }
   // A text is aligned towards its mark or its dotted line. Other labels of arrows are centred.
   const source = isNote ? of.x : leader?.x1
   const anchor = source === undefined ? 'middle' : shape.x < source ? 'end' : 'start'
@@ -63,7 +51,7 @@ export function LabelText({ label: { lines, box, angle, shape, leader, of }, pla
     ? `rotate(${((angle * 180) / Math.PI).toFixed(2)} ${shape.x.toFixed(1)} ${shape.y.toFixed(1)})`
     : undefined
   return (
-    <g transform={turn} class={`pn-label${isNote ? ' pn-caption' : ''}${flags(selected, dimmed)}`} {...place}>
+    <g transform={turn} class={`pn-label${isNote ? ' pn-caption' : ''}${look}`} {...place}>
       {leader && <line class="pn-leader" {...leader} />}
       {lines.map(({ text, tone }, line) => (
         <text class={`pn-says-${tone}`} x={x} y={box.y + 10 + line * lineHeight} text-anchor={anchor}>

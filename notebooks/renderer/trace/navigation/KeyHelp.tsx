@@ -15,8 +15,7 @@ const keys = (): readonly (readonly [key: string, meaning: string])[] => [
   ['Escape', l10n.t('remove marks')],
 ]
 
-export function KeyHelp({ open }: { open: boolean }) {
-  if (!open) return null
+export function KeyHelp() {
   return (
     <dl class="pn-keys" aria-label={l10n.t('Keys')}>
       {keys().map(([key, meaning]) => (

@@ -10,35 +10,24 @@ import type { FigureProps } from './figure.js'
 
 export function TableFigure({ figure: { columns, rows }, before, colourOf }: FigureProps<Table>) {
   return (
-    <RowTable kind="table">
-      <thead>
-        <tr>
-          <td />
-          <td />
-          {columns.map((column) => (
-            <th scope="col">{column}</th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => {
-          const was = before?.rows.find(({ id }) => id === row.id)
-          return (
-            <tr>
-              <Head thing={row} was={was} colour={colourOf(row.id)} />
-              {row.cells.map((text, index) => {
-                const old = was && (was.cells[before!.columns.indexOf(columns[index])] ?? '')
-                const isChanged = old !== undefined && old !== text
-                return (
-                  <td class={isChanged ? 'pn-changed' : ''}>
-                    {isChanged ? <Changed text={text} was={old} /> : <Words text={text || '–'} />}
-                  </td>
-                )
-              })}
-            </tr>
-          )
-        })}
-      </tbody>
+    <RowTable kind="table" columns={columns}>
+      {rows.map((row) => {
+        const was = before?.rows.find(({ id }) => id === row.id)
+        return (
+          <tr>
+            <Head thing={row} was={was} colour={colourOf(row.id)} />
+            {row.cells.map((text, index) => {
+              const old = was && (was.cells[before!.columns.indexOf(columns[index])] ?? '')
+              const isChanged = old !== undefined && old !== text
+              return (
+                <td class={isChanged ? 'pn-changed' : ''}>
+                  {isChanged ? <Changed text={text} was={old} /> : <Words text={text || '–'} />}
+                </td>
+              )
+            })}
+          </tr>
+        )
+      })}
     </RowTable>
   )
 }
@@ -90,76 +79,77 @@ export function ItemsFigure({ figure: { kind, rows }, before, colourOf, groupCol
   const all = comparedRows(rows, before, kind === 'log' ? comparedByPlace : compared)
   const places = Math.max(0, ...all.map(({ items }) => items.length))
   return (
-    <RowTable kind={kind}>
-      {kind === 'log' && (
-        <thead>
-          <tr>
-            <td />
-            <td />
-            {Array.from({ length: places }, (_, place) => (
-              <th scope="col">{place + 1}</th>
-            ))}
-          </tr>
-        </thead>
-      )}
-      <tbody>
-        {all.map(({ row, was, items }) => (
-          <tr>
-            <Head thing={row} was={was} colour={colourOf(row.id)} />
-            {kind === 'log'
-              ? items.map((each, place) => (
-                  <td>
-                    <Chip
-                      {...each}
-                      groupColour={groupColour}
-                      isOpen={row.committed !== undefined && place >= row.committed}
-                      isNowCommitted={isNewlyCommitted(row, was, place)}
-                    />
-                  </td>
-                ))
-              : items.length > 0 && (
-                  <td>
-                    {items.map((each) => (
-                      <Chip {...each} groupColour={groupColour} />
-                    ))}
-                  </td>
-                )}
-            {items.length === 0 && <td class="pn-muted">{l10n.t('empty')}</td>}
-          </tr>
-        ))}
-      </tbody>
+    <RowTable
+      kind={kind}
+      columns={kind === 'log' ? Array.from({ length: places }, (_, place) => place + 1) : undefined}
+    >
+      {all.map(({ row, was, items }) => (
+        <tr>
+          <Head thing={row} was={was} colour={colourOf(row.id)} />
+          {kind === 'log'
+            ? items.map((each, place) => (
+                <td>
+                  <Chip
+                    {...each}
+                    groupColour={groupColour}
+                    isOpen={row.committed !== undefined && place >= row.committed}
+                    isNowCommitted={isNewlyCommitted(row, was, place)}
+                  />
+                </td>
+              ))
+            : items.length > 0 && (
+                <td>
+                  {items.map((each) => (
+                    <Chip {...each} groupColour={groupColour} />
+                  ))}
+                </td>
+              )}
+          {items.length === 0 && <td class="pn-muted">{l10n.t('empty')}</td>}
+        </tr>
+      ))}
     </RowTable>
   )
 }
 
 interface RowTableProps {
   readonly kind: (Table | ItemRows)['kind']
+  readonly columns: readonly (string | number)[] | undefined
   readonly children: ComponentChildren
 }
 
 /** Long texts take several lines. If the columns still do not fit, they scroll beside the names. */
-function RowTable({ kind, children }: RowTableProps) {
+function RowTable({ kind, columns, children }: RowTableProps) {
   const box = useRef<HTMLElement>(null)
   useColumnStops(box)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard
     <section class="pn-stops" tabIndex={0} ref={box} aria-label={kind}>
-      <table class={`pn-figuretable pn-${kind}`}>{children}</table>
+      <table class={`pn-figuretable pn-${kind}`}>
+        {columns && (
+          <thead>
+            <tr>
+              <td />
+              <td />
+              {columns.map((column) => (
+                <th scope="col">{column}</th>
+              ))}
+            </tr>
+          </thead>
+        )}
+        <tbody>{children}</tbody>
+      </table>
     </section>
   )
 }
 
 /** Text that may also wrap after a comma or dot with no space after it: `server1,server2`, `leader.leading`. */
-const Words = ({ text }: { text: string }) => (
-  <>
-    {text.split(/(?<=,)(?=\S)|(?<=\.)(?=[^\s\d])/).map((part, index) => (
-      <>
-        {index > 0 && <wbr />}
-        {part}
-      </>
-    ))}
-  </>
-)
+const Words = ({ text }: { text: string }) =>
+  text.split(/(?<=,)(?=\S)|(?<=\.)(?=[^\s\d])/).map((part, index) => (
+    <>
+      {index > 0 && <wbr />}
+      {part}
+    </>
+  ))
 
 const isNewlyCommitted = ({ committed = 0 }: ItemRow, was: ItemRow | undefined, place: number): boolean =>
   was?.committed !== undefined && place >= was.committed && place < committed

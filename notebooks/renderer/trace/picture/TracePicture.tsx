@@ -2,17 +2,13 @@
 import { useMemo } from 'preact/hooks'
 import { stateAfter } from '../../../../server/common/wire/trace/stepNumbers.js'
 import type { Reading } from '../reading/reading.js'
+import type { SummaryProps } from '../step/NodeSummary.js'
 import { PictureView } from './PictureView.js'
 
 /** True if the protocol of a trace draws its states. */
 export const hasPicture = ({ states }: Reading): boolean => states[0].picture !== undefined
 
-interface Props {
-  readonly reading: Reading
-  readonly step: number
-}
-
-export function TracePicture({ reading, step }: Props) {
+export function TracePicture({ reading, step }: SummaryProps) {
   const { trace, states, colourOf } = reading
   const pictures = useMemo(() => states.flatMap(({ picture }) => picture ?? []), [states])
   return (

@@ -82,12 +82,8 @@ function Position({ viewer: { reading, view, row, step } }: { viewer: Viewer }) 
 export function Happening({ trace, step }: { trace: Trace; step: TraceStep }) {
   const text = happeningText(trace, step)
   const links = awaitsOf(step).map((each) => ({ place: `(${awaitLine(each)})`, at: each.place?.at }))
-  return (
-    <>
-      {text.split(/(?<=:\d+\))/).map((part) => {
-        const link = links.find(({ place }) => part.endsWith(place))
-        return link ? <Code text={part} link={link} /> : part
-      })}
-    </>
-  )
+  return text.split(/(?<=:\d+\))/).map((part) => {
+    const link = links.find(({ place }) => part.endsWith(place))
+    return link ? <Code text={part} link={link} /> : part
+  })
 }

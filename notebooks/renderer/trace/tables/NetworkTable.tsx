@@ -4,15 +4,13 @@ import { useState } from 'preact/hooks'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { eventText } from '../../../../server/common/wire/text/values.js'
 import { numberOf } from '../../../../server/common/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { TableHead } from '../../TableHead.js'
-import { type Links, linksText } from '../geometry/partitions.js'
+import { linksText } from '../geometry/partitions.js'
 import { inFlightAt, type Journey } from '../reading/journeys.js'
+import type { Reading } from '../reading/reading.js'
 
 interface Props {
-  readonly trace: Trace
-  readonly journeys: readonly Journey[]
-  readonly blocked: Links
+  readonly reading: Reading
   readonly selected: number
   readonly onSelect: (step: number) => void
 }
@@ -20,7 +18,9 @@ interface Props {
 /** Largest number of rows before the user asks for more. */
 const mostRows = 60
 
-export function NetworkTable({ trace, journeys, blocked, selected, onSelect }: Props) {
+export function NetworkTable({ reading, selected, onSelect }: Props) {
+  const { journeys, states } = reading
+  const { blocked } = states[selected]
   const inFlight = inFlightAt(journeys, selected)
   const removed = journeys.filter((journey) => journey.removed === selected)
   const [all, showAll] = useState(false)
@@ -37,7 +37,7 @@ export function NetworkTable({ trace, journeys, blocked, selected, onSelect }: P
             <TableHead titles={[l10n.t('Message'), l10n.t('From → to'), l10n.t('Sent in'), l10n.t('In this step')]} />
             <tbody>
               {shown.map((journey) => (
-                <Row trace={trace} journey={journey} selected={selected} onSelect={onSelect} />
+                <Row reading={reading} journey={journey} selected={selected} onSelect={onSelect} />
               ))}
             </tbody>
           </table>
@@ -52,11 +52,7 @@ export function NetworkTable({ trace, journeys, blocked, selected, onSelect }: P
   )
 }
 
-interface RowProps extends Pick<Props, 'trace' | 'selected' | 'onSelect'> {
-  readonly journey: Journey
-}
-
-function Row({ trace, journey, selected, onSelect }: RowProps) {
+function Row({ reading: { trace }, journey, selected, onSelect }: Props & { journey: Journey }) {
   const { message, sent } = journey
   const change = changeOf(journey, selected)
   return (

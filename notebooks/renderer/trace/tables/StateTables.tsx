@@ -7,8 +7,9 @@ import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { nodeText, valueText, watcherText } from '../../../../server/common/wire/text/values.js'
 import { emittedIn, skippedIn } from '../../../../server/common/wire/trace/skippedActions.js'
 import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
-import type { NodeId, NodeState, Trace, WatcherState } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeId, NodeState, WatcherState } from '../../../../server/common/wire/trace/trace.js'
 import { useColumnStops } from '../../useColumnStops.js'
+import type { Reading } from '../reading/reading.js'
 import { contextOf, keysOf, type TraceState } from '../reading/states.js'
 
 /** Longest value that is shown whole, and number of characters that are shown of longer ones. */
@@ -18,13 +19,7 @@ const previewChars = 160
 /** A role's table fits beside the network table up to this many nodes. With more, it goes above. */
 const mostBeside = 4
 
-interface Props {
-  readonly trace: Trace
-  readonly states: readonly TraceState[]
-  readonly selected: number
-}
-
-export function StateTables({ trace, states, selected }: Props) {
+export function StateTables({ reading: { trace, states }, selected }: { reading: Reading; selected: number }) {
   const roles = useMemo(() => {
     const names = [...new Set(trace.nodes.map(({ role }) => role))]
     return names.map((role) => {
@@ -41,29 +36,19 @@ export function StateTables({ trace, states, selected }: Props) {
         <RoleTable {...role} now={states[selected]} before={states[Math.max(0, selected - 1)]} />
       ))}
       <Watcher now={states[selected].watcher} before={states[Math.max(0, selected - 1)].watcher} />
-      {step && step.transitions.length > 0 && (
-        <p class="pn-muted">
-          {l10n.t('Transitions taken:')} <span class="pn-code">{step.transitions.join('; ')}</span>
-        </p>
-      )}
-      {step && skippedIn(step).length > 0 && (
-        <p class="pn-muted">
-          {l10n.t('Effects (not run):')}{' '}
-          <span class="pn-code">
-            {skippedIn(step)
-              .map(({ text }) => text)
-              .join('; ')}
-          </span>
-        </p>
-      )}
-      {step && emittedIn(step).length > 0 && (
-        <p class="pn-muted">
-          {l10n.t('Observed:')} <span class="pn-code">{emittedIn(step).map(valueText).join('; ')}</span>
-        </p>
-      )}
+      {step && <Listed title={l10n.t('Transitions taken:')} texts={step.transitions} />}
+      {step && <Listed title={l10n.t('Effects (not run):')} texts={skippedIn(step).map(({ text }) => text)} />}
+      {step && <Listed title={l10n.t('Observed:')} texts={emittedIn(step).map(valueText)} />}
     </section>
   )
 }
+
+const Listed = ({ title, texts }: { title: string; texts: readonly string[] }) =>
+  texts.length > 0 && (
+    <p class="pn-muted">
+      {title} <span class="pn-code">{texts.join('; ')}</span>
+    </p>
+  )
 
 /** State of the machine that judges the property. It is no node, so it has a line of its own below the tables. */
 function Watcher({ now, before }: { now: WatcherState | undefined; before: WatcherState | undefined }) {

@@ -36,20 +36,13 @@ export function stateSubjects(
   { reading, step, clocks, select }: Pick<Viewer, 'reading' | 'step' | 'clocks' | 'select'>,
   charted: Charted | undefined,
 ): Subjects {
-  const { trace, states, journeys, causality } = reading
   return {
     [l10n.t('State')]: (
       <div class="pn-details">
-        <StateTables trace={trace} states={states} selected={step} />
+        <StateTables reading={reading} selected={step} />
         <div>
-          {clocks && <Knowledge causality={causality} step={step} />}
-          <NetworkTable
-            trace={trace}
-            journeys={journeys}
-            blocked={states[step].blocked}
-            selected={step}
-            onSelect={select}
-          />
+          {clocks && <Knowledge causality={reading.causality} step={step} />}
+          <NetworkTable reading={reading} selected={step} onSelect={select} />
         </div>
       </div>
     ),

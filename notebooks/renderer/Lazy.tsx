@@ -1,0 +1,36 @@
+/** A view in a bundle of its own, which is loaded when it is first shown. */
+import { type ComponentChildren, render } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { l10n } from '../../server/common/wire/text/l10n.js'
+import { type Host, HostContext, useHost } from './host.js'
+import { useLoaded } from './useLoaded.js'
+
+/** What the entry of such a bundle exports. It draws with the bundle's own Preact. */
+export const drawingOf = <Value,>(style: string, viewOf: (value: Value) => ComponentChildren) => ({
+  draw(element: HTMLElement, host: Host, value: Value): void {
+    render(
+      <HostContext.Provider value={host}>
+        <style>{style}</style>
+        {viewOf(value)}
+      </HostContext.Provider>,
+      element,
+    )
+  },
+  remove: (element: HTMLElement): void => render(null, element),
+  translate: l10n.use,
+})
+
+interface Props<Value> {
+  readonly load: () => Promise<{ drawing: ReturnType<typeof drawingOf<Value>> }>
+  readonly value: Value
+  readonly class?: string
+}
+
+export function Lazy<Value>({ load, value, ...attributes }: Props<Value>) {
+  const place = useRef<HTMLDivElement>(null)
+  const host = useHost()
+  const { drawing, fault } = useLoaded(load)
+  useLayoutEffect(() => drawing?.draw(place.current!, host, value), [drawing, value])
+  useLayoutEffect(() => () => drawing?.remove(place.current!), [drawing])
+  return fault ? <p>{fault}</p> : <div {...attributes} ref={place} />
+}
