@@ -72,7 +72,7 @@ export interface ScenarioOptions<R extends Machines = Machines, P extends string
   readonly liveness?: Milliseconds | { readonly [K in P]?: Milliseconds }
   /**
    * Returns whether the system is available to its users. The report lists the periods in which it was not. Default: it
-   * is unavailable while nothing is answered, and requests fail, are refused, reach nobody, or wait far longer than usual.
+   * is unavailable while requests go unserved and none succeeds, for far longer than usual or around a fault.
    */
   readonly available?: (state: View<R>) => boolean
   /** Time at the start of the run that is not measured, in milliseconds. Default: 0. */

@@ -25,6 +25,9 @@ export function keyFigures(report: SimulationReport): KeyFigure[] {
   const invoked = total('operations invoked')
   const abandoned = total('operations abandoned')
   const pending = total('operations pending') / invoked
+  // By Little's law, with room for chance. It reveals a small share of lost operations in a long run.
+  const mostUnderWay = report.count * (3 + (2 * rate?.mean * report.metrics['latency p99']?.mean) / 1000)
+  const hasBacklog = pending > usuallyPending || total('operations pending') > mostUnderWay
   const notTaken = total('requests refused') + total('requests without a receiver')
   const share = (label: string, value: number): KeyFigure => ({ label, value: shareText(value) })
   return [
@@ -34,7 +37,7 @@ export function keyFigures(report: SimulationReport): KeyFigure[] {
       share(l10n.t('failed'), total('operations failed') / invoked),
     ],
     abandoned > 0 && share(l10n.t('abandoned'), abandoned / invoked),
-    pending > usuallyPending && share(l10n.t('still pending'), pending),
+    hasBacklog && share(l10n.t('still pending'), pending),
     notTaken > 0 && share(l10n.t('requests not taken'), notTaken / total('requests offered')),
     availability && share(l10n.t('availability'), availability.mean),
   ].flatMap((figures) => figures || [])
@@ -61,10 +64,16 @@ export function keyNotes(report: SimulationReport): string[] {
   ])
   // Operations that were open at the end of the warm-up have no request in the window.
   const isEachInvoked = offered <= invoked && offered === total('requests taken') && !queued
-  return [offered > 0 && !isEachInvoked && requests, invoked > 0 && operations, report.availabilityRule].flatMap(
-    (note) => note || [],
-  )
+  const rule = report.availabilityRule && (l10n.bundle[report.availabilityRule] ?? report.availabilityRule)
+  return [offered > 0 && !isEachInvoked && requests, invoked > 0 && operations, rule].flatMap((note) => note || [])
 }
+
+export const availabilityRule = (isCustom: boolean): string =>
+  isCustom
+    ? l10n.t('An outage lasts while `available` is false.')
+    : l10n.t(
+        'An outage is a period in which requests go unserved and none succeeds, for far longer than usual or around a fault.',
+      )
 
 /** Sums over all runs. Unlike rounded means, they add up. */
 const totalsOf =

@@ -123,7 +123,7 @@ function amountOf(name: string, report: SimulationReport): string {
   const text = (value: number) => metricText(name, value)
   const unit = unitOfNumber(name)
   const range = unit === 'ms' || unit === 'bytes' ? rangeText(low, high, { unit }) : `${text(low)} to ${text(high)}`
-  const interval = high > low ? ` (${range})` : ''
+  const interval = text(high) !== text(low) ? ` (${range})` : ''
   const of = measured < count ? ` in ${outOf(measured, count, 'run')}` : ''
   const each = ofNodes(name, metrics).map(([node, value]) => `${node} ${text(value)}`)
   const nodes = each.length > 0 && each.length <= mostNodes ? `  (${each.join(', ')})` : ''

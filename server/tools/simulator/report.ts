@@ -1,6 +1,7 @@
 /** The report of a simulation, made from the tally of its runs. */
 
 import type { Property } from '../../../protocols/model/index.js'
+import { availabilityRule } from '../../common/plots/keyFigures.js'
 import { assuming } from '../../common/wire/assumptions.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CoverageReport } from '../../common/wire/simulation/campaign.js'
@@ -18,7 +19,6 @@ import { machinesOf } from '../../engine/traces/index.js'
 import type { Causes } from './campaign/causes.js'
 import type { Hits, Tally } from './campaign/tally.js'
 import { limitOf } from './judging/deadlines.js'
-import { availabilityRule } from './metrics/outages.js'
 import type { Setting } from './setting.js'
 import { worldOf } from './worldText.js'
 
@@ -66,9 +66,7 @@ export function reportOf(setting: Setting, tally: Tally, parts: ReportParts): Si
     machines: machinesOf(protocol),
     ...{ count, asked, coverage },
     ...(tally.early > 0 && { endedEarly: tally.early }),
-    ...(metrics.availability && {
-      availabilityRule: options.available ? 'An outage lasts while `available` is false.' : availabilityRule,
-    }),
+    ...(metrics.availability && { availabilityRule: availabilityRule(options.available !== undefined) }),
     metrics,
     histograms: merged.all.map((histogram) => histogram.toJSON()),
     statistics: { events, seconds, eventsPerSecond: seconds > 0 ? Math.round(events / seconds) : 0, threads },

@@ -12,7 +12,7 @@ const time = (min: number, max: number): fc.Arbitrary<number> => between(min / 5
 
 const period = { from: perhaps(time(50, 800)), until: perhaps(time(1200, 2200)) }
 
-const openLoad = fc.record({
+export const openLoad = fc.record({
   kind: fc.constant('open'),
   to: fc.constantFrom('client', 'client1', 'leader'),
   /** Requests per second, their times, or the rate of a Poisson process. */

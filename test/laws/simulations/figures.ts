@@ -1,6 +1,7 @@
 /** The laws that compare the figures of a report with the recount. */
 import assert from 'node:assert/strict'
 import type { Happening } from '../../../server/tools/simulator/record/eventLog.js'
+import { simulate } from '../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../server/tools/simulator/sweep.js'
 import { type Case, clientQueue, duration } from './cases.js'
 import { arrivalsOf, endedAs, latenciesOf, never, sum } from './recount.js'
@@ -122,8 +123,8 @@ function assertLatency(trial: Trial): boolean {
   return true
 }
 
-/** Holds whichever waits count as far longer than usual. */
-function assertAvailability({ drawn, report, rows, log, figure }: Trial): void {
+function assertAvailability(trial: Trial): void {
+  const { drawn, report, rows, log, figure } = trial
   if (figure('requests offered') === 0) return
   const { unavailable } = report.run
   const downIn = (start: number, end: number): number =>
@@ -135,16 +136,66 @@ function assertAvailability({ drawn, report, rows, log, figure }: Trial): void {
   const answers = rows.filter(({ outcome }) => outcome === 'answered').map(({ end }) => end)
   for (const { from, to } of unavailable)
     assert.ok(!answers.some((at) => from < at && at < to), `There is an answer in the outage from ${from} to ${to}.`)
-  for (const { arrival, end } of endedAs('failed', rows, drawn)) {
-    const from = Math.max(arrival, drawn.warmUp, ...answers.filter((at) => at <= end))
-    assertFigure(`unavailable from ${from} to the failure at ${end}`, downIn(from, end), end - from)
-  }
+  assertOutages(
+    trial,
+    [...new Set(answers)].sort((a, b) => a - b),
+    downIn,
+  )
   const isCalm = drawn.timeline.length === 0 && drawn.loads.every(({ to }) => to !== 'leader')
   const wellServed = count(
     rows,
     (row) => row.outcome !== 'failed' && row.mayAbandon === never && Math.min(row.end, duration) - row.arrival < 500,
   )
   if (isCalm && wellServed === log.offers.length) assertFigure('unavailable', total, 0)
+}
+
+/** Applies the manual's rule to each gap between answers, in both directions. */
+function assertOutages(
+  { drawn, report, rows, log }: Trial,
+  answers: readonly number[],
+  downIn: (from: number, to: number) => number,
+): void {
+  const { loads, warmUp, clientTime = 0 } = drawn
+  const percentile = (sorted: readonly number[], share: number): number =>
+    sorted[Math.ceil(share * sorted.length - rounding) - 1] ?? 0
+  const gaps = answers
+    .slice(1)
+    .map((at, index) => at - answers[index])
+    .sort((a, b) => a - b)
+  const latencies = latenciesOf(endedAs('answered', rows, drawn))
+  const limit = 5 * percentile(gaps, Math.min(0.75, 1 - 1 / gaps.length)) + 2 * percentile(latencies, 0.5)
+  const limitFor = (requests: number): number =>
+    requests > 5 ? limit : Math.max(limit, 1000, 20 * percentile(latencies, 0.5))
+  const asked = log.offers.filter(({ load }) => loads[load].kind === 'closed').map(({ at }) => at)
+  const arrivals = [...loads.flatMap(arrivalsOf), ...asked].sort((a, b) => a - b)
+  const edges = report.run.faults.flatMap(({ from, to }) => [from, to]).filter((at) => at < duration)
+  const longestWait = (clientQueue + 1) * clientTime + rounding
+  for (const [index, end] of [...answers, duration].entries()) {
+    const start = answers[index - 1] ?? 0
+    const name = `unavailable from ${start} to ${end}`
+    const hasFault = (since: number): boolean => edges.some((at) => at >= since && at <= end)
+    const mostRequests = count(arrivals, (at) => at >= start - longestWait && at <= end)
+    if (answers.length > 0 && !hasFault(2 * start - end) && end - start < limitFor(mostRequests))
+      assertFigure(name, downIn(start, end), 0)
+    const within = arrivals.filter((at) => at > start && at < end - longestWait)
+    if (within.length === 0) continue
+    const [from] = within
+    // The last request may be the one that succeeds, and a second without requests before it is idle time.
+    const unserved = within.findLast((at) => at < within.at(-1)!) ?? from
+    const to = answers.length > 0 && end - unserved > 1000 ? unserved : end
+    const least = Math.min(limitFor(within.length), hasFault(from) ? 3 * percentile(latencies, 0.9) : never)
+    if (answers.length === 0 || to - from > least * (1 + 1 / 128))
+      assertFigure(name, downIn(from, to), Math.max(0, to - Math.max(from, warmUp)))
+  }
+}
+
+/** For open workloads and named operations, where a failure has no effect on later requests. */
+export async function lostIsLikeFailed(drawn: Case): Promise<Seen> {
+  const { run: failing } = await simulate(serviceOf(drawn), scenarioOf(drawn) as never)
+  const { run: silent } = await simulate(serviceOf(drawn, true), scenarioOf(drawn) as never)
+  assert.equal(silent.metrics['operations failed'], undefined)
+  assert.deepEqual(silent.unavailable, failing.unavailable)
+  return { mixed: failing.metrics['operations failed'] > 0 && failing.unavailable.length > 0 }
 }
 
 /** For one closed workload that lasts the whole run, and clients that time out. */

@@ -30,12 +30,12 @@ const idOf = ({ event }: Args): string => event.id
 const kindOf = ({ event }: Args): string => `load${event.load}`
 const failed = ({ event }: Args): boolean => event.isRejected
 
-function overlappingWork({ style }: Case): object {
+function overlappingWork({ style }: Case, hidesFailures: boolean): object {
   const of = style === 'named' ? { process: idOf } : {}
   return {
     on: {
       ask: { actions: [invoke(kindOf, of), send('server1', jobOf)] },
-      done: { actions: respond(undefined, { ...of, failed }) },
+      done: [...(hidesFailures ? [{ guard: failed }] : []), { actions: respond(undefined, { ...of, failed }) }],
     },
   }
 }
@@ -66,12 +66,12 @@ function serialWork({ style, onTimeout }: Case): object {
   }
 }
 
-const clientOf = (drawn: Case): AnyStateMachine =>
+const clientOf = (drawn: Case, hidesFailures: boolean): AnyStateMachine =>
   setup({ delays: { timeout: drawn.timeout, election: drawn.election } }).createMachine({
     context: {},
     type: 'parallel',
     states: {
-      work: overlaps(drawn) ? overlappingWork(drawn) : serialWork(drawn),
+      work: overlaps(drawn) ? overlappingWork(drawn, hidesFailures) : serialWork(drawn),
       office: {
         initial: 'follower',
         states: { follower: { after: { election: 'leading' } }, leading: { tags: 'leader' } },
@@ -91,11 +91,11 @@ const server = setup({}).createMachine({
   },
 })
 
-export const serviceOf = (drawn: Case): Protocol =>
+export const serviceOf = (drawn: Case, hidesFailures = false): Protocol =>
   protocol({
     name: 'A random service',
     nodes: {
-      client: { machine: clientOf(drawn), count: drawn.clients },
+      client: { machine: clientOf(drawn, hidesFailures), count: drawn.clients },
       server: { machine: server },
     },
     ...(drawn.capacity && { capacity: { server: { queue: drawn.capacity } } }),

@@ -2,9 +2,9 @@
 import fc from 'fast-check'
 import { scaledTest } from '../../effort.js'
 import { seedOr } from '../../seeded.js'
-import { type Case, cases, closedLoad } from './cases.js'
+import { type Case, cases, closedLoad, openLoad } from './cases.js'
 import { declaredTakesEffect } from './effects.js'
-import { littlesLaw, nothingVanishes, oneWindow, onlySuccessAnswers } from './figures.js'
+import { littlesLaw, lostIsLikeFailed, nothingVanishes, oneWindow, onlySuccessAnswers } from './figures.js'
 import { jobs, openIsNotJudged } from './obligations.js'
 import { tryLaw } from './trial.js'
 
@@ -61,3 +61,9 @@ scaledTest('an open obligation is not judged', () =>
     'inputs in a row': 6,
   }),
 )
+
+scaledTest('availability is the same whether requests fail or are silently lost', () => {
+  const loads = fc.array(openLoad, { minLength: 1, maxLength: 2 })
+  const drawn = cases({ style: fc.constant('named'), rejects: fc.constantFrom(0.3, 0.3, 1), loads })
+  return tryLaw(seedOr(9), drawn, lostIsLikeFailed, { compared: 20, mixed: 8 })
+})

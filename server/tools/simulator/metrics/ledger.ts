@@ -194,7 +194,6 @@ export class Ledger {
       return awaited
     }
     if (this.#cause && open.has(this.#cause)) return this.#cause
-    if (awaited) return awaited
     // A timeout that ends the waiting state is that of the last operation, unless earlier ones are known to go on.
     const timesOut = outcome === 'failed' && this.#stopsWaitingFor(latest!)
     if (timesOut && open.has(latest!) && !this.#overlapping.has(latest!.node)) return latest!
@@ -203,7 +202,7 @@ export class Ledger {
       (oldest.crashedAt ?? oldest.ticket?.givenUpAt) !== undefined || this.#stopsWaitingFor(latest!)
     if (this.figures && mayBeAbandoned) this.figures.mayHaveAbandoned = true
     this.#withholdLatency(overlapping(this.run.memory.model.nodes[oldest.node].role))
-    return oldest
+    return awaited ?? oldest
   }
 
   #close(operation: Operation, outcome?: 'answered' | 'failed'): void {

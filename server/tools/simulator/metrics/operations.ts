@@ -48,25 +48,25 @@ export class Operations {
     const { now } = this.clock
     this.#queued--
     if (now >= this.warmUp) this.#requests[outcome]++
-    if (outcome !== 'taken') this.outages.failed(toMillis(arrival), toMillis(now))
+    if (outcome !== 'taken') this.outages.requested(toMillis(arrival))
   }
 
   /** Without operations, a request succeeds by being taken. */
   takenWithoutOperation(): void {
     const now = toMillis(this.clock.now)
-    if (!this.#hasOperations) this.outages.recovered(now, now)
+    if (!this.#hasOperations) this.outages.succeeded(now, now)
   }
 
   invoked(operation: Operation): void {
     this.#hasOperations = true
-    this.outages.invoked(operation)
+    this.outages.requested(toMillis(operation.arrival), operation)
   }
 
   ended(operation: Operation, outcome: (typeof outcomes)[number]): void {
     const { type, arrival, givenUpAt } = operation
     const end = outcome === 'abandoned' ? givenUpAt! : this.clock.now
-    if (outcome === 'answered') this.outages.answered(operation, toMillis(end))
-    else if (outcome !== 'pending') this.outages.failed(toMillis(arrival), toMillis(end))
+    if (outcome === 'answered') this.outages.succeeded(toMillis(arrival), toMillis(end))
+    else if (outcome !== 'pending') this.outages.waitedInVain(operation, toMillis(end))
     if (outcome === 'abandoned') this.mayHaveAbandoned = true
     if (end < this.warmUp) return
     this.#operations[outcome]++

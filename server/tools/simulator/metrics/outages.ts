@@ -1,28 +1,26 @@
-/** Finds the periods in which requests were not served. Times are in milliseconds. */
+/** Finds the periods in which no request was served, no matter how each went unserved. Times are in milliseconds. */
 import { sumOf } from '../../../common/wire/collections.js'
 import type { FaultBand, Span } from '../../../common/wire/simulation/spans.js'
 import { toMillis } from '../run/time.js'
 import type { Operation } from './entries.js'
 import { HdrHistogram } from './histogram.js'
 
-export const availabilityRule =
-  'An outage begins with a request that fails, is not taken, or waits far longer than usual. The next success ends it.'
-
-/** Near a fault, a silence is a stall if it is this many times as long as the 90th percentile of all silences. */
-const stallNearFault = 3
-/** Elsewhere, it must be this many times as long as the median latency, and longer than `longMs`. */
-const stallElsewhere = 20
-/** Also how long an outage outlasts its last failure, unless a fault goes on. */
+/** Near a fault, a silence is an outage if it lasts this many usual waits for the next answer. */
+const waitsNearFault = 3
+/** Elsewhere, it must span more than this many usual gaps between successes, and as many requests. */
+const gapsElsewhere = 5
+/** Fewer requests suffice if it lasts this many median latencies, and longer than `longMs`. */
+const longLatencies = 20
+/** Also the pause between requests beyond which a system counts as idle. */
 const longMs = 1000
-/** At least this many of the longest silences are kept. Of the others, only the failures count. */
+/** At least this many of the longest silences are kept. The others are judged early, and regardless of faults. */
 const maxSilences = 5000
 
-/** A period in which some request is open or has failed, and nothing is answered. */
+/** A period in which some request is unserved, and nothing succeeds. */
 interface Silence extends Span {
   /** Last time at which a request is known to have been unserved. */
   readonly seen: number
-  /** From the arrival of the first request that failed to that of the next successful one. */
-  readonly failing: Span | undefined
+  readonly requests: number
 }
 
 /** The periods of unavailability. If there are thousands, `spans` has only the longest. */
@@ -39,102 +37,97 @@ export function downtimeOf(all: readonly Span[], warmUp: number): Downtime {
   return { spans, total: sumOf(spans, lengthOf) }
 }
 
+/** An open load shows its demand by arrivals alone. Any other client asks no more while it waits. */
+const blocksClient = ({ ticket }: Operation): boolean => !ticket || ticket.onEnd !== undefined
+
+/** A percentile that is never the greatest value, which may be the outage itself. */
+const usualOf = (all: HdrHistogram, share: number): number =>
+  all.count > 1 ? all.percentile(Math.min(share, 1 - 1 / all.count)) : 0
+
 export class Outages {
   readonly #silences: Silence[] = []
   readonly #lengths = new HdrHistogram('unavailable')
-  /** Of the silences that were not kept: the greatest length, and the total time of failures. */
-  #floor = 0
+  readonly #gaps = new HdrHistogram('unavailable')
+  /** Total length of the outages among the silences that were not kept. */
   #unlisted = 0
-  #lastAnswer = 0
-  /** Since the last answer: the first operation, the last two arrivals, and the failures. */
-  #first: Operation | undefined
+  #lastSuccess: number | undefined
+  /** Since the last success: the requests, the first arrival, and the first operation that blocks its client. */
+  #requests = 0
+  #firstArrival = Number.POSITIVE_INFINITY
+  #awaited: Operation | undefined
   #lastArrival = 0
-  #arrivalBefore = 0
-  #failures: Span | undefined
+  /** Last time at which a request other than the latest was unserved. */
+  #seen = 0
 
   constructor(
     readonly warmUp: number,
     readonly latency: HdrHistogram,
   ) {}
 
-  invoked(operation: Operation): void {
-    this.#first ??= operation
-    const arrival = toMillis(operation.arrival)
+  requested(arrival: number, operation?: Operation): void {
+    if (operation && blocksClient(operation)) this.#awaited ??= operation
+    this.#requests++
+    this.#firstArrival = Math.min(this.#firstArrival, arrival)
     if (arrival <= this.#lastArrival) return
-    this.#arrivalBefore = this.#lastArrival
+    this.#seen = Math.max(this.#seen, this.#lastArrival)
     this.#lastArrival = arrival
   }
 
-  failed(arrival: number, end: number): void {
-    if (end < this.#lastAnswer) return
-    const { from = arrival, to = end } = this.#failures ?? {}
-    this.#failures = { from: Math.max(this.#lastAnswer, Math.min(from, arrival)), to: Math.max(to, end) }
+  waitedInVain(operation: Operation, end: number): void {
+    if (operation === this.#awaited) this.#awaited = undefined
+    if (!blocksClient(operation) || end < (this.#lastSuccess ?? 0)) return
+    this.#firstArrival = Math.min(this.#firstArrival, toMillis(operation.arrival))
+    this.#seen = Math.max(this.#seen, end)
   }
 
-  answered(operation: Operation, now: number): void {
-    const first = this.#first
-    if (first !== operation && first?.givenUpAt !== undefined)
-      this.failed(toMillis(first.arrival), toMillis(first.givenUpAt))
-    this.recovered(toMillis(operation.arrival), now)
+  succeeded(arrival: number, now: number): void {
+    if (this.#awaited?.givenUpAt !== undefined) this.waitedInVain(this.#awaited, toMillis(this.#awaited.givenUpAt))
+    this.#endSilence(arrival, now)
+    if (this.#lastSuccess !== undefined && now > this.#lastSuccess) this.#gaps.add(now - this.#lastSuccess)
+    this.#lastSuccess = now
+    this.#requests = 0
+    this.#firstArrival = Number.POSITIVE_INFINITY
+    this.#awaited = undefined
   }
 
-  /** Ends the current silence. @param arrival of the request that has succeeded */
-  recovered(arrival: number, now: number): void {
-    const failures = this.#failures
-    const first = this.#first ? toMillis(this.#first.arrival) : now
-    const from = Math.max(this.#lastAnswer, Math.min(arrival, first, failures?.from ?? now))
-    const before = Math.max(
-      from,
-      failures?.to ?? 0,
-      arrival === this.#lastArrival ? this.#arrivalBefore : this.#lastArrival,
-    )
-    const failing = failures && { from: failures.from, to: Math.max(failures.to, arrival) }
-    if (now > from) this.#add({ from, to: now, seen: arrival <= before + longMs ? now : before, failing })
-    this.#lastAnswer = now
-    this.#first = this.#failures = undefined
-  }
-
-  /** Only the whole run tells which wait is usual, so stalls are found at its end. */
+  /** Only the whole run tells what is usual, so outages are found at its end. */
   end(now: number, bands: readonly FaultBand[]): Downtime {
-    // An open load that has ended says nothing about the time after it, but any other client is still waiting.
-    const first = this.#first
-    const isAwaited = first && first.givenUpAt === undefined && (!first.ticket || first.ticket.onEnd)
-    if (isAwaited || (first && this.latency.count === 0)) this.#arrivalBefore = this.#lastArrival = now
-    this.recovered(now, now)
+    if (this.#lastSuccess === undefined) return downtimeOf([{ from: this.#firstArrival, to: now }], this.warmUp)
+    if (this.#awaited) this.waitedInVain(this.#awaited, now)
+    this.#endSilence(now, now)
     const faults = bands.filter(({ fault }) => fault !== 'slow' && fault !== 'lie')
-    const { count } = this.#lengths
-    const usual = count > 1 ? this.#lengths.percentile(Math.min(0.9, 1 - 1 / count)) : 0
-    const nearFault = Math.max(stallNearFault * usual, 2 * this.latency.percentile(0))
-    const elsewhere = Math.max(longMs, stallElsewhere * this.latency.percentile(0.5))
-    const outages = this.#silences.flatMap((silence) => {
-      const length = lengthOf(silence)
-      const isNear = (time: number) => time >= silence.from - length && time <= silence.to && time < now
-      const isStall =
-        length > elsewhere || (length > nearFault && faults.some(({ from, to }) => isNear(from) || isNear(to)))
-      const outage = isStall ? silence : silence.failing
-      if (!outage) return []
-      let until = silence.seen + (silence.failing ? longMs : nearFault)
-      if (until < outage.to) for (const { from, to } of faults) if (from <= until) until = Math.max(until, to)
-      return { from: outage.from, to: Math.min(outage.to, until) }
-    })
-    outages.sort((a, b) => a.from - b.from)
-    const { spans, total } = downtimeOf(outages, this.warmUp)
-    return { spans, total: total + this.#unlisted }
+    const { spans, total } = this.#downtimeIn(this.#silences, faults, now)
+    return { spans: spans.toSorted((a, b) => a.from - b.from), total: total + this.#unlisted }
   }
 
-  #add(silence: Silence): void {
+  #endSilence(arrival: number, now: number): void {
+    const from = Math.max(this.#lastSuccess ?? 0, Math.min(arrival, this.#firstArrival))
+    if (now <= from) return
+    const seen = Math.max(from, this.#seen, arrival === this.#lastArrival ? 0 : this.#lastArrival)
     const all = this.#silences
-    this.#lengths.add(lengthOf(silence))
-    if (lengthOf(silence) > this.#floor) all.push(silence)
-    else this.#drop(silence)
+    all.push({ from, to: now, seen: arrival <= seen + longMs ? now : seen, requests: this.#requests })
+    this.#lengths.add(now - from)
     if (all.length < 2 * maxSilences) return
     all.sort((a, b) => lengthOf(b) - lengthOf(a))
-    this.#floor = lengthOf(all[maxSilences])
-    for (const each of all.splice(maxSilences)) this.#drop(each)
+    this.#unlisted += this.#downtimeIn(all.splice(maxSilences), [], now).total
   }
 
-  #drop({ failing, seen }: Silence): void {
-    if (failing)
-      this.#unlisted += downtimeOf([{ ...failing, to: Math.min(failing.to, seen + longMs) }], this.warmUp).total
+  #downtimeIn(silences: readonly Silence[], faults: readonly FaultBand[], now: number): Downtime {
+    const [least, median, p90] = [0, 0.5, 0.9].map((share) => this.latency.percentile(share))
+    // Frequent outages inflate the silences, and a backlog inflates the latencies.
+    const nearFault = Math.max(waitsNearFault * Math.min(usualOf(this.#lengths, 0.9), p90), 2 * least)
+    const elsewhere = gapsElsewhere * usualOf(this.#gaps, 0.75) + 2 * median
+    const withFewRequests = Math.max(elsewhere, longMs, longLatencies * median)
+    const outages = silences.flatMap((silence) => {
+      const length = lengthOf(silence)
+      const isNear = (time: number) => time >= silence.from - length && time <= silence.to && time < now
+      const isExplained = length > nearFault && faults.some(({ from, to }) => isNear(from) || isNear(to))
+      let until = silence.seen + nearFault
+      if (until < silence.to) for (const { from, to } of faults) if (from <= until) until = Math.max(until, to)
+      const outage = { from: silence.from, to: Math.min(silence.to, until) }
+      const limit = silence.requests > gapsElsewhere ? elsewhere : withFewRequests
+      return isExplained || lengthOf(outage) > limit ? outage : []
+    })
+    return downtimeOf(outages, this.warmUp)
   }
 }

@@ -1,7 +1,7 @@
 /** Figures of requests and operations, in systems whose true values follow by arithmetic. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type AnyEventObject, type AnyStateMachine, createMachine } from 'xstate'
+import { type AnyEventObject, type AnyStateMachine, createMachine, raise } from 'xstate'
 import {
   exponential,
   invoke,
@@ -15,6 +15,7 @@ import {
   steady,
   workload,
 } from '../../../../protocols/model/index.js'
+import { keyFigures } from '../../../../server/common/plots/keyFigures.js'
 import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../../server/tools/simulator/sweep.js'
@@ -154,6 +155,55 @@ test('a lost operation is no lasting outage, but a dead server is', async () => 
 
 test('a system in which all clients wait forever is unavailable without any fault', async () => {
   assertFigures(await run(sequential(), { workload: closed }, machineOf({})), { availability: 0 })
+})
+
+/** Runs of 100 requests a second, of which the same ones fail in the first, and are lost in the second. */
+async function failingAndLosing(isBad: (id: number) => boolean): Promise<SimulationReport[]> {
+  const failed = ({ event }: { event: AnyEventObject }) => isBad(event.id)
+  const losing = machineOf({ on: { get: [{ guard: failed }, { actions: reply(withId('got')) }] } })
+  const options = { workload: open(steady(100)) }
+  return [await run(pipelined({ process, failed }), options), await run(pipelined({ process }), options, losing)]
+}
+
+test('scattered failures and losses are no outage, and the key figures show them', async () => {
+  for (const period of [4, 50]) {
+    const [failing, losing] = await failingAndLosing((id) => id % period === 1)
+    assertFigures(failing, { unavailable: 0, 'operations failed': 1000 / period })
+    assertFigures(losing, { unavailable: 0, 'operations pending': 1000 / period + 2 })
+    const showsPending = (report: SimulationReport) => keyFigures(report).some(({ label }) => label === 'still pending')
+    assert.deepEqual([failing, losing].map(showsPending), [false, true])
+  }
+})
+
+test('a server that serves nothing for 300 ms of each second is unavailable from answer to answer', async () => {
+  for (const report of await failingAndLosing((id) => id % 100 >= 50 && id % 100 < 80))
+    assertFigures(report, { unavailable: 10 * 310, 'longest unavailable': 310 })
+})
+
+test('a busy client and a server that sheds load are available', async () => {
+  const busy = await run(sequential(), { workload: open(steady(100)), nodes: { server: { service: 5 } } })
+  assertFigures(busy, { 'requests refused': 666, unavailable: 0 })
+  const server = machineOf({
+    on: { get: { actions: reply({ type: 'got' }) }, full: { actions: reply({ type: 'no' }) } },
+  })
+  const client = machineOf({ on: { ...pipelined().config.on, no: { actions: respond(undefined, { failed: true }) } } })
+  const nodes = { server: { service: 50, queue: 1, refuse: 'full' } }
+  const shedding = await run(client, { workload: open(steady(100)), nodes }, server)
+  assertFigures(shedding, { 'operations answered': 199, 'operations failed': 797, unavailable: 0 })
+})
+
+test('a step between two invocations does not tell to which of them an answer belongs', async () => {
+  // Each request is acknowledged after 2 ms, and answered by a timer after 52 ms, which is 12 ms after a later request.
+  const server = machineOf({
+    on: {
+      get: { actions: [reply({ type: 'ack' }), raise({ type: 'done' }, { delay: 50 })] },
+      done: { actions: send('client1', { type: 'got' }) },
+    },
+  })
+  const client = machineOf({ on: { ...pipelined().config.on, ack: { actions: measure('counter', 'acks') } } })
+  const report = await run(client, { workload: open(), network: { latency: 1 } }, server)
+  assertFigures(report, { 'operations answered': 497, 'latency mean': undefined, 'operations abandoned': undefined })
+  assert.match(String(report.warnings), /overlap.*`process`/)
 })
 
 test('a slow system is available', async () => {
