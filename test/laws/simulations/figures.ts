@@ -150,11 +150,8 @@ function assertAvailability(trial: Trial): void {
 }
 
 /** Applies the manual's rule to each gap between answers, in both directions. */
-function assertOutages(
-  { drawn, report, rows, log }: Trial,
-  answers: readonly number[],
-  downIn: (from: number, to: number) => number,
-): void {
+function assertOutages(trial: Trial, answers: readonly number[], downIn: (from: number, to: number) => number): void {
+  const { drawn, report, rows, log } = trial
   const { loads, warmUp, clientTime = 0 } = drawn
   const percentile = (sorted: readonly number[], share: number): number =>
     sorted[Math.ceil(share * sorted.length - rounding) - 1] ?? 0
@@ -163,9 +160,11 @@ function assertOutages(
     .map((at, index) => at - answers[index])
     .sort((a, b) => a - b)
   const latencies = latenciesOf(endedAs('answered', rows, drawn))
-  const limit = 5 * percentile(gaps, Math.min(0.75, 1 - 1 / gaps.length)) + 2 * percentile(latencies, 0.5)
-  const limitFor = (requests: number): number =>
-    requests > 5 ? limit : Math.max(limit, 1000, 20 * percentile(latencies, 0.5))
+  const usualGap = percentile(gaps, Math.min(0.75, 1 - 1 / gaps.length))
+  const median = percentile(latencies, 0.5)
+  const limitFor = (requests: number, latency: number): number =>
+    Math.max(5 * usualGap + 2 * latency, requests > 5 ? 0 : Math.max(1000, 20 * latency))
+  const knownLatency = cannotTell(trial) ? 0 : median
   const asked = log.offers.filter(({ load }) => loads[load].kind === 'closed').map(({ at }) => at)
   const arrivals = [...loads.flatMap(arrivalsOf), ...asked].sort((a, b) => a - b)
   const edges = report.run.faults.flatMap(({ from, to }) => [from, to]).filter((at) => at < duration)
@@ -175,7 +174,7 @@ function assertOutages(
     const name = `unavailable from ${start} to ${end}`
     const hasFault = (since: number): boolean => edges.some((at) => at >= since && at <= end)
     const mostRequests = count(arrivals, (at) => at >= start - longestWait && at <= end)
-    if (answers.length > 0 && !hasFault(2 * start - end) && end - start < limitFor(mostRequests))
+    if (answers.length > 0 && !hasFault(2 * start - end) && end - start < limitFor(mostRequests, knownLatency))
       assertFigure(name, downIn(start, end), 0)
     const within = arrivals.filter((at) => at > start && at < end - longestWait)
     if (within.length === 0) continue
@@ -183,7 +182,7 @@ function assertOutages(
     // The last request may be the one that succeeds, and a second without requests before it is idle time.
     const unserved = within.findLast((at) => at < within.at(-1)!) ?? from
     const to = answers.length > 0 && end - unserved > 1000 ? unserved : end
-    const least = Math.min(limitFor(within.length), hasFault(from) ? 3 * percentile(latencies, 0.9) : never)
+    const least = Math.min(limitFor(within.length, median), hasFault(from) ? 3 * percentile(latencies, 0.9) : never)
     if (answers.length === 0 || to - from > least * (1 + 1 / 128))
       assertFigure(name, downIn(from, to), Math.max(0, to - Math.max(from, warmUp)))
   }

@@ -34,7 +34,9 @@ export class Operations {
     series: SeriesSet,
     readonly warmUp: number,
   ) {
-    this.outages = new Outages(toMillis(warmUp), this.latency)
+    // Answers that are credited to abandoned operations inflate the latencies, so then only the least is used.
+    const latencyAt = (share: number) => this.latency.percentile(this.hasLatency || !this.mayHaveAbandoned ? share : 0)
+    this.outages = new Outages(toMillis(warmUp), latencyAt)
     this.#answers = new Track(series, { metric: 'operations answered' })
     this.#failures = new Track(series, { metric: 'operations failed' })
     this.#latencies = new Track(series, { metric: 'latency of operations (mean)' })

@@ -48,7 +48,8 @@ export class Outages {
   readonly #silences: Silence[] = []
   readonly #lengths = new HdrHistogram('unavailable')
   readonly #gaps = new HdrHistogram('unavailable')
-  /** Total length of the outages among the silences that were not kept. */
+  /** Of the silences that were not kept: the greatest length, and the total length of the outages. */
+  #floor = 0
   #unlisted = 0
   #lastSuccess: number | undefined
   /** Since the last success: the requests, the first arrival, and the first operation that blocks its client. */
@@ -61,7 +62,7 @@ export class Outages {
 
   constructor(
     readonly warmUp: number,
-    readonly latency: HdrHistogram,
+    readonly latencyAt: (share: number) => number,
   ) {}
 
   requested(arrival: number, operation?: Operation): void {
@@ -103,17 +104,19 @@ export class Outages {
   #endSilence(arrival: number, now: number): void {
     const from = Math.max(this.#lastSuccess ?? 0, Math.min(arrival, this.#firstArrival))
     if (now <= from) return
+    this.#lengths.add(now - from)
+    if (now - from <= Math.min(this.#floor, longMs) && this.#requests <= gapsElsewhere) return
     const seen = Math.max(from, this.#seen, arrival === this.#lastArrival ? 0 : this.#lastArrival)
     const all = this.#silences
     all.push({ from, to: now, seen: arrival <= seen + longMs ? now : seen, requests: this.#requests })
-    this.#lengths.add(now - from)
     if (all.length < 2 * maxSilences) return
     all.sort((a, b) => lengthOf(b) - lengthOf(a))
+    this.#floor = lengthOf(all[maxSilences])
     this.#unlisted += this.#downtimeIn(all.splice(maxSilences), [], now).total
   }
 
   #downtimeIn(silences: readonly Silence[], faults: readonly FaultBand[], now: number): Downtime {
-    const [least, median, p90] = [0, 0.5, 0.9].map((share) => this.latency.percentile(share))
+    const [least, median, p90] = [0, 0.5, 0.9].map(this.latencyAt)
     // Frequent outages inflate the silences, and a backlog inflates the latencies.
     const nearFault = Math.max(waitsNearFault * Math.min(usualOf(this.#lengths, 0.9), p90), 2 * least)
     const elsewhere = gapsElsewhere * usualOf(this.#gaps, 0.75) + 2 * median
