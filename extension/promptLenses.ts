@@ -17,13 +17,10 @@ interface Answered<Lens> {
 
 export class PromptLenses<Lens extends { readonly range: { readonly start: { readonly line: number } } }> {
   readonly #answered = new WeakMap<Text, Answered<Lens>>()
-  readonly #standIn: (lens: Lens, line: number) => Lens
   #edits = 0
 
   /** @param standIn creates the placeholder for an earlier lens, at the line to which its code has moved */
-  constructor(standIn: (lens: Lens, line: number) => Lens) {
-    this.#standIn = standIn
-  }
+  constructor(readonly standIn: (lens: Lens, line: number) => Lens) {}
 
   /** To be called after an edit of any cell, because a verdict also depends on other cells. */
   edited(): void {
@@ -41,7 +38,7 @@ export class PromptLenses<Lens extends { readonly range: { readonly start: { rea
     const inTime = await Promise.race([answer, new Promise<void>((resolve) => setTimeout(resolve, answerTimeoutMs))])
     if (inTime) return inTime
     answer.then(askAgain, () => {})
-    return before.lenses.map((lens) => this.#standIn(lens, moved(lens.range.start.line, before.lines, lines)))
+    return before.lenses.map((lens) => this.standIn(lens, moved(lens.range.start.line, before.lines, lines)))
   }
 }
 

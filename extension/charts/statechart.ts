@@ -62,9 +62,6 @@ export function registerStatechart(server: Server, viewers: Viewers, selected: S
 }
 
 class Statechart implements Disposable {
-  readonly #server: Server
-  readonly #viewers: Viewers
-  readonly #selected: SelectedTrace
   readonly #outputs = notebooks.createRendererMessaging(notebookType)
   #panel: WebviewPanel | undefined
   #shown: StatechartAt | undefined
@@ -74,18 +71,18 @@ class Statechart implements Disposable {
   #checked: { readonly of: StatechartAt; readonly checked: CheckedMachine | undefined } | undefined
   #resting: NodeJS.Timeout | undefined
 
-  constructor(server: Server, viewers: Viewers, selected: SelectedTrace) {
-    this.#server = server
-    this.#viewers = viewers
-    this.#selected = selected
-  }
+  constructor(
+    readonly server: Server,
+    readonly viewers: Viewers,
+    readonly selected: SelectedTrace,
+  ) {}
 
   /** @param at default: the cursor */
   async open(at?: InSource): Promise<void> {
     const editor = window.activeTextEditor
     const cell = window.activeNotebookEditor?.notebook.notebookType === notebookType ? this.#selectedCell() : undefined
     const found =
-      (at && (await this.#server.request(statechartAt, at))) ??
+      (at && (await this.server.request(statechartAt, at))) ??
       (editor && (await this.#at(editor))) ??
       (cell && (await this.#atStart(cell))) ??
       (await this.#ofTrace()) ??
@@ -128,27 +125,27 @@ class Statechart implements Disposable {
   /** Shows the state of the chosen node or, without one, of the node that acts in the selected step. */
   async followTrace(): Promise<void> {
     if (!this.#panel) return
-    const selection = this.#selected.current
+    const selection = this.selected.current
     const found = await this.#ofTrace()
-    if (this.#selected.current !== selection) return
+    if (this.selected.current !== selection) return
     const machine = found ?? this.#shown
     if (machine) this.#show(machine)
   }
 
   /** The machine of the chosen node or, without one, of the node that acts in the selected step. */
   async #ofTrace(): Promise<StatechartAt | undefined> {
-    const selection = this.#selected.current
+    const selection = this.selected.current
     if (!selection) return undefined
     const { cell, protocol, trace } = selection
     const node = this.#node ?? actingAt(selection)
     const role = trace.nodes.find(({ id }) => id === node)?.role
     if (role === undefined) return undefined
-    const notebook = this.#server.uriOf(cell.notebook.uri)
+    const notebook = this.server.uriOf(cell.notebook.uri)
     const shown = this.#shown
     const isShown = (each: MachineOfRole) => each.protocol === protocol && each.role === role
     if (shown?.notebook === notebook && shown.roles.some(isShown)) return shown
     return (
-      (await this.#server.request(statechartOf, { notebook, of: { protocol, role } }).catch(() => null)) ?? undefined
+      (await this.server.request(statechartOf, { notebook, of: { protocol, role } }).catch(() => null)) ?? undefined
     )
   }
 
@@ -156,14 +153,14 @@ class Statechart implements Disposable {
   async #firstOf(notebook: NotebookDocument | undefined): Promise<StatechartAt | undefined> {
     if (notebook?.notebookType !== notebookType) return undefined
     for (const { document } of notebook.getCells()) {
-      const found = document.languageId === languageId && (await this.#atStart(this.#server.uriOf(document.uri)))
+      const found = document.languageId === languageId && (await this.#atStart(this.server.uriOf(document.uri)))
       if (found) return found
     }
     return undefined
   }
 
   async #atStart(uri: string): Promise<StatechartAt | undefined> {
-    return (await this.#server.request(statechartAt, { uri, position: { line: 0, character: 0 } })) ?? undefined
+    return (await this.server.request(statechartAt, { uri, position: { line: 0, character: 0 } })) ?? undefined
   }
 
   outputsChanged(): void {
@@ -179,13 +176,13 @@ class Statechart implements Disposable {
   #selectedCell(): string | undefined {
     const editor = window.activeNotebookEditor
     const cell = editor?.notebook.cellAt(editor.selection.start)
-    return cell && this.#server.uriOf(cell.document.uri)
+    return cell && this.server.uriOf(cell.document.uri)
   }
 
   async #at({ document, selection }: TextEditor): Promise<StatechartAt | undefined> {
-    const uri = this.#server.uriOf(document.uri)
+    const uri = this.server.uriOf(document.uri)
     const { line, character } = selection.active
-    return (await this.#server.request(statechartAt, { uri, position: { line, character } })) ?? undefined
+    return (await this.server.request(statechartAt, { uri, position: { line, character } })) ?? undefined
   }
 
   /** @param isFirst is the page still empty? */
@@ -193,10 +190,10 @@ class Statechart implements Disposable {
     this.#shown = machine
     if (!this.#panel) return
     this.#panel.title = l10n.t('Statechart: {0}', machine.name)
-    if (this.#checked?.of !== machine) this.#checked = { of: machine, checked: checkedMachine(this.#server, machine) }
+    if (this.#checked?.of !== machine) this.#checked = { of: machine, checked: checkedMachine(this.server, machine) }
     const { checked } = this.#checked
-    const selection = this.#selected.current
-    const isInNotebook = selection && this.#server.uriOf(selection.cell.notebook.uri) === machine.notebook
+    const selection = this.selected.current
+    const isInNotebook = selection && this.server.uriOf(selection.cell.notebook.uri) === machine.notebook
     const moment = isInNotebook ? machineMoment(selection, machine, this.#node) : undefined
     const drawn = { ...machine, ...(moment && { moment }), ...(checked && { checked }) }
     const command: ViewerCommand = { type: 'machine', machine: drawn }
@@ -207,10 +204,10 @@ class Statechart implements Disposable {
   #newPanel(): WebviewPanel {
     const column = { viewColumn: ViewColumn.Beside, preserveFocus: true }
     const panel = window.createWebviewPanel('protocolNotebook.statechart', l10n.t('Statechart'), column)
-    this.#viewers.add(panel, {
-      notebook: () => workspace.notebookDocuments.find(({ uri }) => this.#server.uriOf(uri) === this.#shown?.notebook),
+    this.viewers.add(panel, {
+      notebook: () => workspace.notebookDocuments.find(({ uri }) => this.server.uriOf(uri) === this.#shown?.notebook),
       withoutNotebook: (message, reply) =>
-        void answerChart(this.#server, { message, reply }, this.#shown?.notebook ?? ''),
+        void answerChart(this.server, { message, reply }, this.#shown?.notebook ?? ''),
       ready: () => this.#shown && this.#show(this.#shown, true),
     })
     panel.onDidDispose(() => {

@@ -29,28 +29,25 @@ import { handedOver, type TraceConfiguration, uriNamed } from './configurations.
 export type DebuggedTrace = Omit<Selection, 'step'>
 
 export class DebuggedTraces implements DebugAdapterDescriptorFactory {
-  readonly #server: Server
-  readonly #controller: NotebookController
-  readonly #editor: TraceEditor
   /** Traces by the ids of their sessions. */
   readonly #traces = new Map<string, DebuggedTrace>()
 
-  constructor(server: Server, controller: NotebookController, editor: TraceEditor) {
-    this.#server = server
-    this.#controller = controller
-    this.#editor = editor
-  }
+  constructor(
+    readonly server: Server,
+    readonly controller: NotebookController,
+    readonly editor: TraceEditor,
+  ) {}
 
   createDebugAdapterDescriptor({ id }: DebugSession): DebugAdapterDescriptor {
-    const server = this.#server
+    const server = this.server
     return new DebugAdapterInlineImplementation(
       new TraceDebugSession({
         find: async (configuration) => {
-          const found = await find(configuration as TraceConfiguration, server, this.#controller)
+          const found = await find(configuration as TraceConfiguration, server, this.controller)
           this.#traces.set(id, found)
           const { cell, protocol, trace } = found
           // The debugger opens sources in the active editor group, where they cover the output or scroll it away.
-          await this.#editor.open({ ...found, step: 0 }, true)
+          await this.editor.open({ ...found, step: 0 }, true)
           await showNotebook(cell.notebook, false)
           return {
             notebook: server.uriOf(cell.notebook.uri),

@@ -12,13 +12,12 @@ const key = 'gallery.copies'
 type Places = { readonly [id: string]: string }
 
 export class Copies implements Disposable {
-  readonly #context: ExtensionContext
-  readonly #gallery: InstalledGallery
   readonly #listening: Disposable
 
-  constructor(context: ExtensionContext, gallery: InstalledGallery) {
-    this.#context = context
-    this.#gallery = gallery
+  constructor(
+    readonly context: ExtensionContext,
+    readonly gallery: InstalledGallery,
+  ) {
     this.#listening = Disposable.from(
       workspace.onDidSaveNotebookDocument((notebook) => this.adopt(notebook)),
       workspace.onDidRenameFiles(async ({ files }) => {
@@ -42,8 +41,8 @@ export class Copies implements Disposable {
 
   /** Records a gallery notebook that the learner has worked in as the copy to reopen next time. */
   async adopt(notebook: NotebookDocument): Promise<void> {
-    const original = await this.#gallery.originalOf(notebook)
-    const isInstalled = notebook.uri.toString().startsWith(`${this.#gallery.folder}/`)
+    const original = await this.gallery.originalOf(notebook)
+    const isInstalled = notebook.uri.toString().startsWith(`${this.gallery.folder}/`)
     if (!original || notebook.uri.scheme !== 'file' || isInstalled) return
     await this.#remember(original.edition.file, notebook.uri.toString())
   }
@@ -53,11 +52,11 @@ export class Copies implements Disposable {
   }
 
   get #places(): Places {
-    return this.#context.globalState.get(key, {})
+    return this.context.globalState.get(key, {})
   }
 
   async #remember(id: string, uri: string): Promise<void> {
-    await this.#context.globalState.update(key, { ...this.#places, [id]: uri })
+    await this.context.globalState.update(key, { ...this.#places, [id]: uri })
   }
 
   async #remembered(id: string): Promise<Uri | undefined> {
@@ -73,7 +72,7 @@ export class Copies implements Disposable {
   }
 
   #inUsualPlace(example: Example): Promise<Uri> {
-    const storage = this.#context.globalStorageUri
+    const storage = this.context.globalStorageUri
     const writeIn = (parent: Uri) => write(example, Uri.joinPath(parent, folderName, ...example.place))
     // Fall back to the extension's storage, because the workspace may be read-only.
     return writeIn(defaultFolder(storage)).catch(() => writeIn(onDisk(storage)))

@@ -65,20 +65,17 @@ export function registerGallery(context: ExtensionContext, server: Server, contr
 }
 
 class GalleryPage implements Disposable {
-  readonly #context: ExtensionContext
-  readonly #gallery: InstalledGallery
-  readonly #solved: SolvedExercises
   #panel: WebviewPanel | undefined
 
-  constructor(context: ExtensionContext, gallery: InstalledGallery, solved: SolvedExercises) {
-    this.#context = context
-    this.#gallery = gallery
-    this.#solved = solved
-  }
+  constructor(
+    readonly context: ExtensionContext,
+    readonly gallery: InstalledGallery,
+    readonly solved: SolvedExercises,
+  ) {}
 
   /** @param language that the reader has chosen for the notebooks */
   async open(language?: string): Promise<void> {
-    if (typeof language === 'string') await this.#context.globalState.update(languageKey, language)
+    if (typeof language === 'string') await this.context.globalState.update(languageKey, language)
     if (!this.#panel) {
       const options = { enableCommandUris: [openGallery, openExample], enableFindWidget: true, localResourceRoots: [] }
       const title = l10n.t('Gallery')
@@ -100,7 +97,7 @@ class GalleryPage implements Disposable {
   /** Shows the notebooks as a list, in the order of the page, and returns the id of the one that the reader chooses. */
   async choose(): Promise<string | undefined> {
     const language = this.#language
-    const parts = partsOf(await this.#gallery.read(), await this.#gallery.labs())
+    const parts = partsOf(await this.gallery.read(), await this.gallery.labs())
     const choices = parts.flatMap(({ title, notebooks }): (QuickPickItem & { id?: string })[] => [
       { label: textIn(title, language), kind: QuickPickItemKind.Separator },
       ...notebooks.map((notebook) => ({
@@ -118,14 +115,14 @@ class GalleryPage implements Disposable {
   }
 
   get #language(): string {
-    return this.#context.globalState.get(languageKey, env.language)
+    return this.context.globalState.get(languageKey, env.language)
   }
 
   async draw(): Promise<void> {
     if (!this.#panel) return
-    const [gallery, labs] = await Promise.all([this.#gallery.read(), this.#gallery.labs()])
+    const [gallery, labs] = await Promise.all([this.gallery.read(), this.gallery.labs()])
     const notebooks = gallery.flatMap((part) => part.notebooks)
-    const pictures = await Promise.all(notebooks.map(({ name }) => this.#gallery.textOf(`pictures/${name}.svg`)))
+    const pictures = await Promise.all(notebooks.map(({ name }) => this.gallery.textOf(`pictures/${name}.svg`)))
     const pictureOf = new Map(notebooks.map(({ name }, index) => [name, pictures[index]]))
     if (this.#panel) this.#panel.webview.html = pageOf(this.#view(gallery, labs, pictureOf))
   }
@@ -134,12 +131,12 @@ class GalleryPage implements Disposable {
     const language = this.#language
     const notebooks = gallery.flatMap((part) => part.notebooks)
     const solvedOf = (some: readonly GalleryNotebook[]) => {
-      const count = some.reduce((sum, notebook) => sum + this.#solved.of(notebook).length, 0)
+      const count = some.reduce((sum, notebook) => sum + this.solved.of(notebook).length, 0)
       const of = some.reduce((sum, { exercises }) => sum + exercises.size, 0)
       return { count, of, text: l10n.t('{0} of {1} exercises solved', count, of) }
     }
     const solved = solvedOf(notebooks)
-    const next = notebooks.find((notebook) => this.#solved.of(notebook).length < notebook.exercises.size)
+    const next = notebooks.find((notebook) => this.solved.of(notebook).length < notebook.exercises.size)
     const linkTo = (notebook: GalleryNotebook | Lab) => address(openExample, idOf(notebook, language))
     const titleOf = (notebook: GalleryNotebook | Lab) => editionIn(notebook, language).title
     const levels = { 1: l10n.t('Beginner'), 2: l10n.t('Intermediate'), 3: l10n.t('Advanced') }

@@ -33,17 +33,16 @@ interface Exercise {
 }
 
 export class SolvedExercises implements Disposable {
-  readonly #memory: Memento
-  readonly #gallery: InstalledGallery
   readonly #solved = new EventEmitter<NotebookDocument>()
   readonly #judged = new EventEmitter<void>()
   readonly #disposables: Disposable
   /** Fires with the notebook in which a cell has solved an exercise. */
   readonly onSolved = this.#solved.event
 
-  constructor(memory: Memento, gallery: InstalledGallery) {
-    this.#memory = memory
-    this.#gallery = gallery
+  constructor(
+    readonly memory: Memento,
+    readonly gallery: InstalledGallery,
+  ) {
     this.#disposables = Disposable.from(
       workspace.onDidChangeNotebookDocument(({ notebook, cellChanges }) => {
         if (notebook.notebookType !== notebookType) return
@@ -62,7 +61,7 @@ export class SolvedExercises implements Disposable {
 
   /** Returns the numbers of a notebook's solved exercises. */
   of({ name, exercises }: GalleryNotebook): number[] {
-    const solved = this.#memory.get<Solved>(solvedKey, {})[name] ?? []
+    const solved = this.memory.get<Solved>(solvedKey, {})[name] ?? []
     // The notebook may have lost exercises since they were solved.
     return solved.filter((number) => exercises.has(number))
   }
@@ -74,7 +73,7 @@ export class SolvedExercises implements Disposable {
   async #exerciseIn(cell: NotebookCell): Promise<Exercise | undefined> {
     const number = exerciseAt(cellsOf(cell.notebook), cell.index)
     if (number === undefined) return undefined
-    const notebook = (await this.#gallery.originalOf(cell.notebook))?.notebook
+    const notebook = (await this.gallery.originalOf(cell.notebook))?.notebook
     const given = notebook?.exercises.get(number)
     return notebook && given !== undefined ? { notebook, number, given } : undefined
   }
@@ -87,25 +86,25 @@ export class SolvedExercises implements Disposable {
     if (!exercise) return
     const key = solutionKey(exercise)
     if (isRight && isChanged(exercise.given, text)) {
-      await this.#memory.update(key, text)
+      await this.memory.update(key, text)
       await this.#count(exercise)
       this.#solved.fire(cell.notebook)
-    } else if (this.#memory.get(key) === text) await this.#memory.update(key, undefined)
+    } else if (this.memory.get(key) === text) await this.memory.update(key, undefined)
     this.#judged.fire()
   }
 
   async #count({ notebook, number }: Exercise): Promise<void> {
-    const all = this.#memory.get<Solved>(solvedKey, {})
+    const all = this.memory.get<Solved>(solvedKey, {})
     const solved = all[notebook.name] ?? []
     if (solved.includes(number)) return
-    await this.#memory.update(solvedKey, { ...all, [notebook.name]: [...solved, number].sort((a, b) => a - b) })
+    await this.memory.update(solvedKey, { ...all, [notebook.name]: [...solved, number].sort((a, b) => a - b) })
     const [count, of] = [this.of(notebook).length, notebook.exercises.size]
     void window.showInformationMessage(l10n.t('Exercise {0} is solved. That makes {1} of {2}.', number, count, of))
   }
 
   async #statusOf(cell: NotebookCell): Promise<NotebookCellStatusBarItem[]> {
     const exercise = await this.#exerciseIn(cell)
-    if (!exercise || this.#memory.get(solutionKey(exercise)) !== cell.document.getText()) return []
+    if (!exercise || this.memory.get(solutionKey(exercise)) !== cell.document.getText()) return []
     const text = `$(pass-filled) ${l10n.t('Exercise {0} solved', exercise.number)}`
     const item = new NotebookCellStatusBarItem(text, NotebookCellStatusBarAlignment.Left)
     item.tooltip = l10n.t('Open the gallery')

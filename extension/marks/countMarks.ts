@@ -24,17 +24,16 @@ import { countText, hasUntaken } from './countText.js'
 const debounceMs = 300
 
 export class CountMarks implements Disposable {
-  readonly #server: Server
-  readonly #selected: SelectedTrace
   readonly #marks = window.createTextEditorDecorationType({})
   readonly #disposables: Disposable[]
   /** Counts by the URI of the notebook, as the server knows it. */
   readonly #counts = new Map<string, readonly CountPlace[]>()
   readonly #timers = new Map<string, NodeJS.Timeout>()
 
-  constructor(server: Server, selected: SelectedTrace) {
-    this.#server = server
-    this.#selected = selected
+  constructor(
+    readonly server: Server,
+    readonly selected: SelectedTrace,
+  ) {
     this.#disposables = [
       this.#marks,
       server.on(countsChanged, ({ notebook }) => this.#ask(notebook)),
@@ -56,7 +55,7 @@ export class CountMarks implements Disposable {
   #ask(notebook: string): void {
     clearTimeout(this.#timers.get(notebook))
     const ask = async () => {
-      this.#counts.set(notebook, await this.#server.request(transitionCounts, { notebook }).catch(() => []))
+      this.#counts.set(notebook, await this.server.request(transitionCounts, { notebook }).catch(() => []))
       this.#paint()
     }
     this.#timers.set(
@@ -68,13 +67,13 @@ export class CountMarks implements Disposable {
   /** Requests the counts again after an edit, because their lines may have moved. */
   #edited(document: TextDocument): void {
     if (document.languageId !== languageId && document.uri.scheme !== 'file') return
-    const uri = this.#server.uriOf(document.uri)
+    const uri = this.server.uriOf(document.uri)
     for (const [notebook, counts] of this.#counts) if (counts.some((count) => count.uri === uri)) this.#ask(notebook)
   }
 
   #forget({ notebookType: type, uri }: NotebookDocument): void {
     if (type !== notebookType) return
-    const notebook = this.#server.uriOf(uri)
+    const notebook = this.server.uriOf(uri)
     clearTimeout(this.#timers.get(notebook))
     this.#timers.delete(notebook)
     if (this.#counts.delete(notebook)) this.#paint()
@@ -82,12 +81,12 @@ export class CountMarks implements Disposable {
 
   #paint(): void {
     const isOn = workspace.getConfiguration('protocolNotebook').get<boolean>('transitionCounts') ?? true
-    const all = isOn && !this.#selected.current ? [...this.#counts.values()].flat() : []
+    const all = isOn && !this.selected.current ? [...this.#counts.values()].flat() : []
     for (const editor of window.visibleTextEditors) editor.setDecorations(this.#marks, this.#marksIn(editor, all))
   }
 
   #marksIn({ document }: TextEditor, all: readonly CountPlace[]): DecorationOptions[] {
-    const uri = this.#server.uriOf(document.uri)
+    const uri = this.server.uriOf(document.uri)
     const shown = all.filter((count) => count.uri === uri && count.range.start.line < document.lineCount)
     const lines = groupBy(shown, ({ range }) => range.start.line)
     return [...lines].map(([line, counts]) => markAt(document, line, counts))

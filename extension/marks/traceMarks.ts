@@ -55,8 +55,6 @@ interface LineMark {
 }
 
 export class TraceMarks implements Disposable {
-  readonly #server: Server
-  readonly #selected: SelectedTrace
   readonly #widths = new EditorWidths()
   readonly #marks = window.createTextEditorDecorationType({})
   readonly #current = window.createTextEditorDecorationType({
@@ -72,9 +70,10 @@ export class TraceMarks implements Disposable {
   /** Places of a trace, with the selection that they belong to. */
   #known: { readonly selection: Selection; readonly places: TracePlaces } | undefined
 
-  constructor(server: Server, selected: SelectedTrace) {
-    this.#server = server
-    this.#selected = selected
+  constructor(
+    readonly server: Server,
+    readonly selected: SelectedTrace,
+  ) {
     this.#disposables = [
       this.#marks,
       this.#current,
@@ -97,7 +96,7 @@ export class TraceMarks implements Disposable {
   }
 
   async #follow(): Promise<void> {
-    const selection = this.#selected.current
+    const selection = this.selected.current
     if (selection?.trace !== this.#known?.selection.trace) this.#known = undefined
     await Promise.all([this.#widths.watch(selection !== undefined), selection && this.#placesOf(selection)])
     this.#paint()
@@ -107,16 +106,16 @@ export class TraceMarks implements Disposable {
     const { cell, protocol, trace } = selection
     if (trace.purpose === 'record') return undefined
     if (this.#known?.selection.trace === trace) return this.#known.places
-    const { uriOf } = this.#server
+    const { uriOf } = this.server
     const asked = { notebook: uriOf(cell.notebook.uri), cell: uriOf(cell.document.uri), protocol, trace }
-    const places = await this.#server.request(placesOfTrace, asked).catch(() => null)
-    if (places && this.#selected.current?.trace === trace) this.#known = { selection, places }
+    const places = await this.server.request(placesOfTrace, asked).catch(() => null)
+    if (places && this.selected.current?.trace === trace) this.#known = { selection, places }
     return places ?? undefined
   }
 
   /** Requests the places again after an edit, because they may have moved. */
   #edited(document: TextDocument): void {
-    if (!this.#selected.current || !(document.languageId === languageId || document.uri.scheme === 'file')) return
+    if (!this.selected.current || !(document.languageId === languageId || document.uri.scheme === 'file')) return
     clearTimeout(this.#timer)
     this.#timer = setTimeout(() => {
       this.#known = undefined
@@ -126,12 +125,12 @@ export class TraceMarks implements Disposable {
 
   /** Scrolls to the selected step in open text editors. The notebook does not scroll, so that the trace stays in view. */
   #reveal(): void {
-    const [place] = this.#known?.places.steps[(this.#selected.current?.step ?? 0) - 1] ?? []
+    const [place] = this.#known?.places.steps[(this.selected.current?.step ?? 0) - 1] ?? []
     if (!place) return
     const { uri, range } = place
     for (const editor of window.visibleTextEditors) {
       const { document } = editor
-      if (document.uri.scheme === 'file' && this.#server.uriOf(document.uri) === uri) {
+      if (document.uri.scheme === 'file' && this.server.uriOf(document.uri) === uri) {
         // Only the line matters. Revealing a column would scroll long lines sideways.
         const { line } = range.start
         editor.revealRange(new Range(line, 0, line, 0), TextEditorRevealType.InCenterIfOutsideViewport)
@@ -149,10 +148,10 @@ export class TraceMarks implements Disposable {
 
   #paintedIn(editor: TextEditor): Painted {
     const { document } = editor
-    const selection = this.#selected.current
+    const selection = this.selected.current
     const places = this.#known?.places
     if (!selection || !places) return { marks: [], current: [] }
-    const uri = this.#server.uriOf(document.uri)
+    const uri = this.server.uriOf(document.uri)
     const { trace, step: at } = selection
     const lines = new Map<number, Mark[]>()
     places.steps.forEach((step, index) => {

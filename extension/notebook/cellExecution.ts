@@ -19,10 +19,8 @@ export const failedCellBefore = (cell: NotebookCell): NotebookCell | undefined =
   cell.notebook.getCells().find(({ document }) => document.uri.toString() === failedCells.get(cell))
 
 export class CellExecution {
-  readonly cell: NotebookCell
   /** Has the run ended with an error, so that the kernel never had its variables? */
   hasFailed = false
-  readonly #execution: NotebookCellExecution
   #started = false
   /** Resolves when VS Code has the latest change of the outputs. */
   #sent: Thenable<void> | undefined
@@ -42,28 +40,26 @@ export class CellExecution {
    * @param sendToViewers sends the progress of a simulation to the notebook's webviews
    */
   constructor(
-    cell: NotebookCell,
-    execution: NotebookCellExecution,
+    readonly cell: NotebookCell,
+    readonly execution: NotebookCellExecution,
     readonly sendToViewers: (progress: SimulationProgress) => void,
   ) {
     failedCells.delete(cell)
-    this.cell = cell
-    this.#execution = execution
   }
 
   start(order: number): void {
     if (this.#started) return
     this.#started = true
-    this.#execution.executionOrder = order
-    this.#execution.start(Date.now())
-    this.#sent = this.#execution.clearOutput()
+    this.execution.executionOrder = order
+    this.execution.start(Date.now())
+    this.#sent = this.execution.clearOutput()
   }
 
   show(output: CellOutput): void {
     this.hasFailed ||= output.type === 'error'
     if (output.type === 'error' && output.error.failedCell) failedCells.set(this.cell, output.error.failedCell)
     if (output.type === 'stream' && this.#stream?.name === output.stream) {
-      this.#sent = this.#execution.appendOutputItems(outputItems(output, this.cell.notebook), this.#stream.output)
+      this.#sent = this.execution.appendOutputItems(outputItems(output, this.cell.notebook), this.#stream.output)
       return
     }
     const shown = this.#add(outputItems(output, this.cell.notebook), endsProgress(output))
@@ -94,7 +90,7 @@ export class CellExecution {
         this.#isBehind = false
       }
       this.#isBehind = true
-      this.#execution.replaceOutputItems(items, this.#progress).then(catchUp, catchUp)
+      this.execution.replaceOutputItems(items, this.#progress).then(catchUp, catchUp)
     } else {
       this.#progress = this.#add(items, false)
       this.#stream = undefined
@@ -109,14 +105,14 @@ export class CellExecution {
   async end(success: boolean | undefined, fault?: string): Promise<void> {
     if (fault !== undefined) {
       // VS Code allows outputs only after the cell has been started.
-      if (!this.#started) this.#execution.start(Date.now())
+      if (!this.#started) this.execution.start(Date.now())
       this.#started = true
       this.#add(errorItems('NotRun', fault), true)
     } else if (this.#progress) {
       this.#outputs = this.#outputs.filter((output) => output !== this.#progress)
-      this.#sent = this.#execution.replaceOutput(this.#outputs)
+      this.#sent = this.execution.replaceOutput(this.#outputs)
     }
-    this.#execution.end(success, this.#started ? Date.now() : undefined)
+    this.execution.end(success, this.#started ? Date.now() : undefined)
     await Promise.allSettled([this.#sent])
   }
 
@@ -124,13 +120,13 @@ export class CellExecution {
     if (inPlaceOfProgress && this.#progress) {
       const output = this.#progress
       this.#progress = undefined
-      this.#sent = this.#execution.replaceOutputItems(items, output)
+      this.#sent = this.execution.replaceOutputItems(items, output)
       return output
     }
     const origin: OutputOrigin = { cell: this.cell.document.uri.toString() }
     const output = new NotebookCellOutput(items, { ...origin, translations: l10n.bundle })
     this.#outputs.push(output)
-    this.#sent = this.#execution.appendOutput(output)
+    this.#sent = this.execution.appendOutput(output)
     return output
   }
 }

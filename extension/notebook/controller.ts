@@ -41,11 +41,6 @@ interface UnattendedRun {
 }
 
 export class NotebookController implements Disposable {
-  readonly results: Results
-  readonly #extension: string
-  readonly #server: Server
-  readonly #states: CellStates
-  readonly #unsaved: UnsavedFiles
   readonly #controller = notebooks.createNotebookController(
     'protocol-notebook',
     notebookType,
@@ -61,12 +56,13 @@ export class NotebookController implements Disposable {
   readonly #disposables: Disposable[]
 
   /** @param extension id of this extension */
-  constructor(server: Server, states: CellStates, results: Results, unsaved: UnsavedFiles, extension: string) {
-    this.results = results
-    this.#extension = extension
-    this.#server = server
-    this.#states = states
-    this.#unsaved = unsaved
+  constructor(
+    readonly server: Server,
+    readonly states: CellStates,
+    readonly results: Results,
+    readonly unsaved: UnsavedFiles,
+    readonly extension: string,
+  ) {
     this.#controller.description = l10n.t('TypeScript, XState and the model checker')
     this.#controller.supportedLanguages = [languageId]
     this.#controller.supportsExecutionOrder = true
@@ -138,7 +134,7 @@ export class NotebookController implements Disposable {
    * @returns false if they were stopped in that way, or by {@link stopUnattended}
    */
   async runUnattended(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<boolean> {
-    const unsaved = await this.#unsaved.importedBy(notebook).catch(() => [])
+    const unsaved = await this.unsaved.importedBy(notebook).catch(() => [])
     if (!this.#selected.has(notebook) || unsaved.length > 0) return true
     if (this.isBusy(notebook)) return false
     const run = {
@@ -165,7 +161,7 @@ export class NotebookController implements Disposable {
    */
   async select(notebookEditor: NotebookEditor): Promise<boolean> {
     if (!this.#selected.has(notebookEditor.notebook)) {
-      const choice = { notebookEditor, id: this.#controller.id, extension: this.#extension }
+      const choice = { notebookEditor, id: this.#controller.id, extension: this.extension }
       // The command fails if the editor has been closed meanwhile.
       await Promise.allSettled([commands.executeCommand('notebook.selectKernel', choice)])
     }
@@ -177,7 +173,7 @@ export class NotebookController implements Disposable {
    * undo.
    */
   showOutputs(cell: NotebookCell, outputs: readonly NotebookCellOutput[]): void {
-    if (this.#executions.has(this.#server.uriOf(cell.document.uri))) return
+    if (this.#executions.has(this.server.uriOf(cell.document.uri))) return
     const execution = this.#controller.createNotebookCellExecution(cell)
     execution.start()
     void execution.replaceOutput(outputs)
@@ -186,15 +182,13 @@ export class NotebookController implements Disposable {
 
   async #executeForUser(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<void> {
     const all = this.#unattended.has(notebook) ? await this.#takeOver(notebook, cells) : cells
-    await this.#execute(notebook, all, () => this.#unsaved.saveImportsOf(notebook))
+    await this.#execute(notebook, all, () => this.unsaved.saveImportsOf(notebook))
   }
 
   /** Stops an unattended run. VS Code leaves its unfinished cells out of *Run All*, so they are put back. */
   async #takeOver(notebook: NotebookDocument, cells: readonly NotebookCell[]): Promise<readonly NotebookCell[]> {
     const isLeftOut = ({ document, index }: NotebookCell) =>
-      cells.length > 1 &&
-      index < cells[cells.length - 1].index &&
-      this.#executions.has(this.#server.uriOf(document.uri))
+      cells.length > 1 && index < cells[cells.length - 1].index && this.#executions.has(this.server.uriOf(document.uri))
     const all = notebook.getCells().filter((cell) => cells.includes(cell) || isLeftOut(cell))
     await this.stopUnattended(notebook)
     return all
@@ -206,13 +200,13 @@ export class NotebookController implements Disposable {
     cells: readonly NotebookCell[],
     prepare?: () => Promise<void>,
   ): Promise<void> {
-    const uris = cells.map((cell) => this.#server.uriOf(cell.document.uri))
+    const uris = cells.map((cell) => this.server.uriOf(cell.document.uri))
     // All executions are created at once, so that VS Code shows the waiting cells.
     for (const cell of cells) this.#wait(cell)
     try {
       await prepare?.()
-      await this.#server.request(runCells, {
-        notebook: this.#server.uriOf(notebook.uri),
+      await this.server.request(runCells, {
+        notebook: this.server.uriOf(notebook.uri),
         cells: uris,
         lines: firstLinesOf(notebook),
       })
@@ -246,7 +240,7 @@ export class NotebookController implements Disposable {
     explanation: (reason: string) => string,
   ): Promise<void> {
     try {
-      await this.#server.request(request, { notebook: this.#server.uriOf(notebook.uri) })
+      await this.server.request(request, { notebook: this.server.uriOf(notebook.uri) })
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
       void window.showErrorMessage(explanation(reason))
@@ -254,7 +248,7 @@ export class NotebookController implements Disposable {
   }
 
   #wait(cell: NotebookCell): CellExecution {
-    const uri = this.#server.uriOf(cell.document.uri)
+    const uri = this.server.uriOf(cell.document.uri)
     const known = this.#executions.get(uri)
     if (known) return known
     const execution = new CellExecution(cell, this.#controller.createNotebookCellExecution(cell), (progress) => {
@@ -272,8 +266,8 @@ export class NotebookController implements Disposable {
   #executionOf(notebook: string, uri: string): CellExecution | undefined {
     const known = this.#executions.get(uri)
     if (known) return known
-    const document = workspace.notebookDocuments.find((each) => this.#server.uriOf(each.uri) === notebook)
-    const cell = document?.getCells().find((each) => this.#server.uriOf(each.document.uri) === uri)
+    const document = workspace.notebookDocuments.find((each) => this.server.uriOf(each.uri) === notebook)
+    const cell = document?.getCells().find((each) => this.server.uriOf(each.document.uri) === uri)
     return cell && this.#wait(cell)
   }
 
@@ -281,7 +275,7 @@ export class NotebookController implements Disposable {
     const execution = this.#executions.get(uri)
     if (!execution) return
     this.#executions.delete(uri)
-    this.#states.setProgress(uri, undefined)
+    this.states.setProgress(uri, undefined)
     const keep = this.#keepers.get(uri)
     this.#keepers.delete(uri)
     void execution
@@ -294,6 +288,6 @@ export class NotebookController implements Disposable {
       'The language server stopped, and the kernel with it. Run the cells again to start a new kernel.',
     )
     for (const uri of [...this.#executions.keys()]) this.#end(uri, false, fault)
-    this.#states.clear()
+    this.states.clear()
   }
 }

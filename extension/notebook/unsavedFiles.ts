@@ -15,7 +15,6 @@ const unsavedDocuments = (): Document[] =>
 export const unsavedPaths = (): string[] => unsavedDocuments().map(({ uri }) => uri.fsPath)
 
 export class UnsavedFiles implements Disposable {
-  readonly #server: Server
   readonly #changed = new EventEmitter<void>()
   readonly #listening: Disposable
   /** The paths that the server was last told, in one text. */
@@ -23,8 +22,7 @@ export class UnsavedFiles implements Disposable {
   /** Fires when a file gets its first unsaved edit, and when it is saved or reverted. */
   readonly onChange = this.#changed.event
 
-  constructor(server: Server) {
-    this.#server = server
+  constructor(readonly server: Server) {
     const events = [
       workspace.onDidChangeTextDocument,
       workspace.onDidSaveTextDocument,
@@ -42,7 +40,7 @@ export class UnsavedFiles implements Disposable {
   async importedBy({ uri }: NotebookDocument): Promise<Document[]> {
     const paths = unsavedPaths()
     if (paths.every((path) => path === uri.fsPath)) return []
-    const imported = (await this.#server.request(unsavedImports, { paths }))[this.#server.uriOf(uri)] ?? []
+    const imported = (await this.server.request(unsavedImports, { paths }))[this.server.uriOf(uri)] ?? []
     return unsavedDocuments().filter((document) => imported.includes(document.uri.fsPath))
   }
 
@@ -71,6 +69,6 @@ export class UnsavedFiles implements Disposable {
     if (paths.join('\n') === this.#reported) return
     this.#reported = paths.join('\n')
     this.#changed.fire()
-    this.#server.request(unsavedImports, { paths }).catch(() => {})
+    this.server.request(unsavedImports, { paths }).catch(() => {})
   }
 }

@@ -19,35 +19,33 @@ interface Content {
 const missing: Content = { modified: 0, hash: 'missing' }
 
 export class ImportedFiles {
-  readonly #folder: string
-  readonly #unsaved: () => readonly string[]
   readonly #contents = new Map<string, Content>()
 
   /** @param unsaved returns the paths of the files with unsaved edits, which count as changed */
-  constructor(folder: string, unsaved: () => readonly string[]) {
-    this.#folder = folder
-    this.#unsaved = unsaved
-  }
+  constructor(
+    readonly folder: string,
+    readonly unsaved: () => readonly string[],
+  ) {}
 
   hashed(files: readonly ReadFile[]): HashedFile[] {
     return files.map(({ path, modified }) => {
       const now = this.#contentOf(path)
-      return { path: relative(this.#folder, path), hash: now.modified === modified ? now.hash : '' }
+      return { path: relative(this.folder, path), hash: now.modified === modified ? now.hash : '' }
     })
   }
 
   includes(files: readonly HashedFile[], path: string): boolean {
-    const wanted = relative(this.#folder, path)
+    const wanted = relative(this.folder, path)
     return files.some((file) => file.path === wanted)
   }
 
   /** Returns a test of whether a file has changed. It caches hashes, because most cells import the same files. */
   changeTest(): (file: HashedFile) => boolean {
     const hashes = new Map<string, string>()
-    const unsaved = this.#unsaved().map((path) => relative(this.#folder, path))
+    const unsaved = this.unsaved().map((path) => relative(this.folder, path))
     return ({ path, hash }) => {
       if (unsaved.includes(path)) return true
-      if (!hashes.has(path)) hashes.set(path, this.#contentOf(resolve(this.#folder, path)).hash)
+      if (!hashes.has(path)) hashes.set(path, this.#contentOf(resolve(this.folder, path)).hash)
       return hashes.get(path) !== hash
     }
   }

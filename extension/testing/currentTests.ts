@@ -20,8 +20,6 @@ import type { Results } from '../results/results.js'
 const batchMs = 50
 
 export class CurrentTests implements Disposable {
-  readonly #controller: TestController
-  readonly #results: Results
   /**
    * For each check with an up-to-date result, a test of whether its code has changed. By notebook id, then check id.
    */
@@ -31,9 +29,10 @@ export class CurrentTests implements Disposable {
   readonly #listening: Disposable
   #timer: NodeJS.Timeout | undefined
 
-  constructor(controller: TestController, results: Results) {
-    this.#controller = controller
-    this.#results = results
+  constructor(
+    readonly controller: TestController,
+    readonly results: Results,
+  ) {
     const look = () => {
       if (this.#current.size > 0) this.#timer ??= setTimeout(() => this.#outdateChanged(), batchMs)
     }
@@ -64,7 +63,7 @@ export class CurrentTests implements Disposable {
     if (!parent) return
     if (notebook.isDirty) this.#unsaved.add(notebook)
     const checks = this.#current.get(parent.id) ?? new Map<string, () => boolean>()
-    this.#current.set(parent.id, checks.set(id, this.#results.of(notebook).changeTestOf(document.uri.toString())))
+    this.#current.set(parent.id, checks.set(id, this.results.of(notebook).changeTestOf(document.uri.toString())))
     // VS Code shows the notebook as green as soon as one check passes, so say how many checks are up to date.
     const { size } = parent.children
     parent.description = checks.size < size ? l10n.t('{0} of {1} checks up to date', checks.size, size) : ''
@@ -90,9 +89,9 @@ export class CurrentTests implements Disposable {
   }
 
   #outdate(notebook: string): void {
-    const root = this.#controller.items.get(notebook)
+    const root = this.controller.items.get(notebook)
     if (!this.#current.delete(notebook) || !root) return
     root.description = l10n.t('outdated')
-    this.#controller.invalidateTestResults(root)
+    this.controller.invalidateTestResults(root)
   }
 }

@@ -39,25 +39,13 @@ interface Chosen {
 }
 
 export class TestRuns {
-  readonly #controller: TestController
-  readonly #tree: TestTree
-  readonly #current: CurrentTests
-  readonly #server: Server
-  readonly #notebooks: NotebookController
-
   constructor(
-    controller: TestController,
-    tree: TestTree,
-    current: CurrentTests,
-    server: Server,
-    notebooks: NotebookController,
-  ) {
-    this.#controller = controller
-    this.#tree = tree
-    this.#current = current
-    this.#server = server
-    this.#notebooks = notebooks
-  }
+    readonly controller: TestController,
+    readonly tree: TestTree,
+    readonly current: CurrentTests,
+    readonly server: Server,
+    readonly notebooks: NotebookController,
+  ) {}
 
   /** @param only if present, only the tests of this notebook run */
   async run(
@@ -68,7 +56,7 @@ export class TestRuns {
   ): Promise<void> {
     const chosen = this.#chosen(request, only)
     if (only && (await chosen).size === 0) return
-    const run = this.#controller.createTestRun(request)
+    const run = this.controller.createTestRun(request)
     // A single run is stopped through `run.token`. A continuous run is stopped through the token of its request.
     const stop = new CancellationTokenSource()
     const stopping = Disposable.from(
@@ -86,7 +74,7 @@ export class TestRuns {
       for (const [root, checks] of await chosen) {
         if (!root.uri || stop.token.isCancellationRequested) continue
         const notebook = await workspace.openNotebookDocument(root.uri)
-        for (const { item } of checks) this.#current.forget(item)
+        for (const { item } of checks) this.current.forget(item)
         for (const each of itemsOf(checks)) run.enqueued(each)
         // A click on one test shows its result. A run of many tests, or one after a save, scrolls nothing.
         const isClick = !request.continuous && (await chosen).size === 1 && checks.length === 1
@@ -103,7 +91,7 @@ export class TestRuns {
   /** Checks of a request, by notebook. */
   async #chosen({ include, exclude = [] }: TestRunRequest, only?: NotebookDocument): Promise<Map<TestItem, Chosen[]>> {
     const all: TestItem[] = []
-    this.#controller.items.forEach((root) => {
+    this.controller.items.forEach((root) => {
       all.push(root)
     })
     const found = new Map<TestItem, Map<TestItem, TestItem[]>>()
@@ -121,7 +109,7 @@ export class TestRuns {
       if (item.parent?.parent) add(item.parent, [item])
       else if (item.parent) add(item, childrenOf(item))
       else if (!isOut(item)) {
-        if (item.children.size === 0) await this.#tree.resolve(item)
+        if (item.children.size === 0) await this.tree.resolve(item)
         for (const check of childrenOf(item)) add(check, childrenOf(check))
       }
     }
@@ -141,18 +129,18 @@ export class TestRuns {
   ): Promise<string[]> {
     const byCell = new Map<NotebookCell, Chosen[]>()
     for (const each of chosen) {
-      const uri = this.#tree.checkOf(each.item)?.cell
-      const cell = notebook.getCells().find(({ document }) => this.#server.uriOf(document.uri) === uri)
+      const uri = this.tree.checkOf(each.item)?.cell
+      const cell = notebook.getCells().find(({ document }) => this.server.uriOf(document.uri) === uri)
       if (cell) appendTo(byCell, cell, each)
     }
-    const stopped = token.onCancellationRequested(() => void this.#notebooks.interrupt(notebook))
+    const stopped = token.onCancellationRequested(() => void this.notebooks.interrupt(notebook))
     const closing = closingOf(notebook)
     const open = new Set(itemsOf(chosen))
     const cells: string[] = []
     for (const [cell, checks] of [...byCell].sort(([a], [b]) => a.index - b.index)) {
       for (const each of itemsOf(checks)) token.isCancellationRequested ? run.skipped(each) : run.started(each)
       if (token.isCancellationRequested) continue
-      cells.push(this.#server.uriOf(cell.document.uri))
+      cells.push(this.server.uriOf(cell.document.uri))
       const before = cell.executionSummary?.timing?.startTime
       // VS Code does not report the end of a run if its notebook is closed.
       const running = reveals ? revealResult(cell, () => this.#runCell(cell)) : this.#runCell(cell)
@@ -160,7 +148,7 @@ export class TestRuns {
       if (notebook.isClosed) break
       const failed = await this.#reportVerdicts(run, notebook, cell, checks)
       for (const each of itemsOf(checks)) open.delete(each)
-      for (const { item } of checks) this.#current.add(item, cell)
+      for (const { item } of checks) this.current.add(item, cell)
       if (failed) await onFailure(cell, failed)
     }
     stopped.dispose()
@@ -174,8 +162,8 @@ export class TestRuns {
   async #runCell(cell: NotebookCell): Promise<void> {
     const { notebook } = cell
     const isVisible = window.visibleNotebookEditors.some((editor) => editor.notebook === notebook)
-    if (!isVisible && !this.#notebooks.isSelectedFor(notebook)) await showNotebook(notebook, true)
-    await this.#notebooks.run(notebook, [cell])
+    if (!isVisible && !this.notebooks.isSelectedFor(notebook)) await showNotebook(notebook, true)
+    await this.notebooks.run(notebook, [cell])
   }
 
   /** @returns the first trace of a failed property */
@@ -188,12 +176,12 @@ export class TestRuns {
     const reports = reportsIn(cell)
     const failed: ViewerTrace[] = []
     for (const check of checks) {
-      const protocol = this.#tree.checkOf(check.item)?.protocol
+      const protocol = this.tree.checkOf(check.item)?.protocol
       const at = reports.findIndex((report) => protocol === undefined || report.protocol === protocol)
       const [report] = at < 0 ? [] : reports.splice(at, 1)
       if (report) {
         const explain = (property: string, test: TestItem) =>
-          messageOf(this.#server, notebook, cell, report, property, test)
+          messageOf(this.server, notebook, cell, report, property, test)
         failed.push(...(await reportCheck(run, check, report, explain)))
       } else {
         const message = new TestMessage(
@@ -207,8 +195,8 @@ export class TestRuns {
   }
 
   async #cover(run: TestRun, notebook: NotebookDocument, cells: readonly string[]): Promise<void> {
-    const covered = await this.#server.request(coverageOf, { notebook: this.#server.uriOf(notebook.uri), cells })
-    const files = coveredFiles(notebook, covered, (uri) => this.#server.uriOf(uri))
+    const covered = await this.server.request(coverageOf, { notebook: this.server.uriOf(notebook.uri), cells })
+    const files = coveredFiles(notebook, covered, (uri) => this.server.uriOf(uri))
     for (const file of files) run.addCoverage(file)
   }
 }

@@ -24,16 +24,15 @@ import { type FirstLines, placeText } from '../notebook/stackText.js'
 const debounceMs = 500
 
 export class TestTree implements Disposable {
-  readonly #controller: TestController
-  readonly #server: Server
   readonly #disposable: Disposable
   /** Checks by their items, and by the items of their properties. */
   readonly #checks = new WeakMap<TestItem, DeclaredTest>()
   readonly #resting = new Map<string, NodeJS.Timeout>()
 
-  constructor(controller: TestController, server: Server) {
-    this.#controller = controller
-    this.#server = server
+  constructor(
+    readonly controller: TestController,
+    readonly server: Server,
+  ) {
     controller.resolveHandler = (item) => (item ? this.resolve(item) : this.#find())
     controller.refreshHandler = () => this.#find()
     this.#disposable = Disposable.from(
@@ -67,7 +66,7 @@ export class TestTree implements Disposable {
     root.busy = true
     try {
       const notebook = await workspace.openNotebookDocument(root.uri)
-      const declared = await this.#server.request(testsIn, { notebook: this.#server.uriOf(notebook.uri) })
+      const declared = await this.server.request(testsIn, { notebook: this.server.uriOf(notebook.uri) })
       const firstLines = firstLinesOf(notebook)
       const counts = new Map<string, number>()
       root.children.replace(
@@ -103,18 +102,18 @@ export class TestTree implements Disposable {
   }
 
   #root(uri: Uri): TestItem {
-    const known = this.#controller.items.get(uri.toString())
+    const known = this.controller.items.get(uri.toString())
     if (known) return known
     const name = workspace.asRelativePath(uri).replace(/\.protocol\.md$/, '')
-    const item = this.#controller.createTestItem(uri.toString(), name, uri)
+    const item = this.controller.createTestItem(uri.toString(), name, uri)
     item.canResolveChildren = true
-    this.#controller.items.add(item)
+    this.controller.items.add(item)
     return item
   }
 
   /** Rereads the checks of a closed notebook whose file changed. An open notebook is updated from its cells instead. */
   #changedOnDisk(uri: Uri): void {
-    const root = this.#controller.items.get(uri.toString())
+    const root = this.controller.items.get(uri.toString())
     if (!root?.children.size || workspace.notebookDocuments.some((each) => each.uri.toString() === root.id)) return
     void this.resolve(root)
   }
@@ -132,7 +131,7 @@ export class TestTree implements Disposable {
 
   #item(id: string, test: DeclaredTest, notebook: NotebookDocument, firstLines: FirstLines): TestItem {
     const { cell, name, protocol, properties, place } = test
-    const index = notebook.getCells().findIndex(({ document }) => this.#server.uriOf(document.uri) === cell)
+    const index = notebook.getCells().findIndex(({ document }) => this.server.uriOf(document.uri) === cell)
     const item = this.#at(id, name ?? protocol ?? l10n.t('A check'), place)
     const where = placeText(Uri.parse(place.uri).toString(), place.range.start.line, firstLines)
     item.description = [name && protocol, where].filter(Boolean).join(', ')
@@ -151,7 +150,7 @@ export class TestTree implements Disposable {
   }
 
   #at(id: string, label: string, { uri, range }: SourceRange): TestItem {
-    const item = this.#controller.createTestItem(id, label, Uri.parse(uri))
+    const item = this.controller.createTestItem(id, label, Uri.parse(uri))
     item.range = new Range(range.start.line, range.start.character, range.end.line, range.end.character)
     return item
   }

@@ -33,13 +33,11 @@ export interface OutputOrigin {
 }
 
 export class SelectedTrace implements Disposable {
-  readonly #viewers: Viewers
   readonly #changed = new EventEmitter<Selection | undefined>()
   readonly #disposables: Disposable[]
   #current: Selection | undefined
 
-  constructor(viewers: Viewers) {
-    this.#viewers = viewers
+  constructor(readonly viewers: Viewers) {
     this.#disposables = [
       this.#changed,
       viewers.onMessage((received) => this.#receive(received)),
@@ -96,7 +94,7 @@ export class SelectedTrace implements Disposable {
   }
 
   #showInViewers(): void {
-    if (this.#current) this.#viewers.post(this.#current.cell.notebook, commandOf(this.#current))
+    if (this.#current) this.viewers.post(this.#current.cell.notebook, commandOf(this.#current))
   }
 
   #receive({ notebook, message, source, reply }: Received): void {
@@ -112,7 +110,7 @@ export class SelectedTrace implements Disposable {
       if (!selection) return
       this.#set(selection)
       // Do not echo the step to the viewer that sent it, which may already have moved on.
-      this.#viewers.post(notebook, commandOf(selection), source)
+      this.viewers.post(notebook, commandOf(selection), source)
     } else if (message.type === 'traceClosed') {
       const { protocol, trace } = this.#current ?? {}
       if (protocol === message.protocol && trace?.property === message.property) this.clear()

@@ -39,8 +39,6 @@ interface Subject extends TraceName {
 }
 
 export class TraceEditor implements Disposable {
-  readonly #viewers: Viewers
-  readonly #selected: SelectedTrace
   readonly #disposables: Disposable[]
   #panel: WebviewPanel | undefined
   #subject: Subject | undefined
@@ -52,9 +50,10 @@ export class TraceEditor implements Disposable {
    */
   #drawn: string | undefined
 
-  constructor(viewers: Viewers, selected: SelectedTrace) {
-    this.#viewers = viewers
-    this.#selected = selected
+  constructor(
+    readonly viewers: Viewers,
+    readonly selected: SelectedTrace,
+  ) {
     this.#disposables = [
       window.registerWebviewPanelSerializer(viewType, {
         deserializeWebviewPanel: (panel, state: SavedState | undefined) => this.#restore(panel, state),
@@ -87,7 +86,7 @@ export class TraceEditor implements Disposable {
         this.#adopt(window.createWebviewPanel(viewType, l10n.t('Trace'), place, { retainContextWhenHidden: true }))
       }
     } else this.#panel?.reveal(undefined, preserveFocus)
-    this.#selected.show(selection)
+    this.selected.show(selection)
   }
 
   /** Leaves the panel open, so that VS Code restores it after a reload. */
@@ -104,7 +103,7 @@ export class TraceEditor implements Disposable {
     panel.onDidDispose(() => {
       this.#panel = this.#subject = this.#drawn = undefined
     })
-    this.#viewers.add(panel, {
+    this.viewers.add(panel, {
       notebook: () => this.#notebook,
       ready: () => {
         // Reveal the panel again to focus it: the page could not take focus while it was loading.
@@ -134,10 +133,10 @@ export class TraceEditor implements Disposable {
   #refresh(): void {
     const isNew = this.#draw()
     const found = this.#find()
-    if (!isNew || !found || !this.isVisible || this.#selected.current) return
+    if (!isNew || !found || !this.isVisible || this.selected.current) return
     const { cell, report, trace } = found
     const step = identityOf(trace) === this.#subject?.identity ? this.#step : undefined
-    this.#selected.show({ cell, protocol: report.protocol, trace, step: step ?? trace.steps.length })
+    this.selected.show({ cell, protocol: report.protocol, trace, step: step ?? trace.steps.length })
   }
 
   /** The trace in the present outputs: the same one if it is still there, or else the first of its property. */

@@ -27,20 +27,17 @@ const answering: Answering = {
 }
 
 export class Assistant {
-  readonly #options: AssistantOptions
   readonly #traces = new Traces()
   readonly #pages = new Pages()
 
-  constructor(options: AssistantOptions) {
-    this.#options = options
-  }
+  constructor(readonly options: AssistantOptions) {}
 
   /**
    * Answers with plain JSON of at most {@link maxAnswerCharacters}.
    * @throws Error with a message for the assistant if there is no answer
    */
   async answer<Name extends ToolName>(tool: Name, input: ToolInputs[Name], context: CallContext): Promise<object> {
-    const call = { ...context, options: this.#options, traces: this.#traces, pages: this.#pages }
+    const call = { ...context, options: this.options, traces: this.#traces, pages: this.#pages }
     try {
       return this.#pages.first(await answering[tool](input, call))
     } catch (error) {

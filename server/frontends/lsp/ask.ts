@@ -19,13 +19,10 @@ import { signalOf } from './requests.js'
 const inPassing: ReadonlySet<QuestionKind> = new Set<QuestionKind>(['outline', 'folding', 'tokens', 'inlayHints'])
 
 export class Asker {
-  readonly notebooks: OpenNotebooks
-  readonly #types: TypeService
-
-  constructor(notebooks: OpenNotebooks, types: TypeService) {
-    this.notebooks = notebooks
-    this.#types = types
-  }
+  constructor(
+    readonly notebooks: OpenNotebooks,
+    readonly types: TypeService,
+  ) {}
 
   /**
    * Asks about a cell.
@@ -45,7 +42,7 @@ export class Asker {
     if (inPassing.has(kind)) await this.notebooks.drawn(found.notebook)
     const place = { notebook: found.notebook, cell: textDocument.uri }
     try {
-      return await this.#types.ask(kind, place, asked(found.document), signalOf(token))
+      return await this.types.ask(kind, place, asked(found.document), signalOf(token))
     } catch (error) {
       console.error(`A TypeScript request failed (${kind}): ${errorMessage(error)}`)
       return undefined
@@ -77,7 +74,7 @@ export class Asker {
     asked: Asked<K>,
     token: CancellationToken,
   ): Promise<Answer<K> | undefined> {
-    return this.#types.ask(kind, { notebook, cell: '' }, asked, signalOf(token))
+    return this.types.ask(kind, { notebook, cell: '' }, asked, signalOf(token))
   }
 }
 

@@ -43,15 +43,14 @@ export function register(server: Server): () => void {
 }
 
 class Watch {
-  readonly #notebook: string
-  readonly #server: Server
   readonly #lookAhead: LookAhead
   #running = new AbortController()
   #timer: NodeJS.Timeout | undefined
 
-  constructor(server: Server, notebook: string) {
-    this.#server = server
-    this.#notebook = notebook
+  constructor(
+    readonly server: Server,
+    readonly notebook: string,
+  ) {
     const { kernel, notebooks } = server
     const folder = notebooks.folderOf(notebook)
     const memoryLimitBytes = Math.min(kernel.memoryLimitBytes, maxMemoryBytes)
@@ -62,7 +61,7 @@ class Watch {
   edited(): void {
     this.#running.abort()
     this.#running = new AbortController()
-    if (this.#server.typedReports.of(this.#notebook).length > 0) this.#showStandings()
+    if (this.server.typedReports.of(this.notebook).length > 0) this.#showStandings()
     this.#after(debounceMs, (signal) => this.#check(1, signal))
   }
 
@@ -74,8 +73,8 @@ class Watch {
     this.#running.abort()
     clearTimeout(this.#timer)
     this.#lookAhead.rest()
-    this.#server.typedReports.set(this.#notebook, [])
-    this.#server.publisher.setInFiles('check', this.#notebook, new Map())
+    this.server.typedReports.set(this.notebook, [])
+    this.server.publisher.setInFiles('check', this.notebook, new Map())
   }
 
   #after(milliseconds: number, act: (signal: AbortSignal) => void | Promise<void>): void {
@@ -88,36 +87,36 @@ class Watch {
   }
 
   async #check(times: number, signal: AbortSignal): Promise<void> {
-    const { settings, kernel, unsaved, notebooks, machines } = this.#server
+    const { settings, kernel, unsaved, notebooks, machines } = this.server
     const { checkAsYouType = {} } = await settings.section('protocolNotebook')
     const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
     // A kernel would check the saved text of an imported file, which is not the one that the user sees.
-    if (!enabled || !kernel.trusted() || unsaved.of(this.#notebook).length > 0) {
-      this.#server.typedReports.set(this.#notebook, [])
+    if (!enabled || !kernel.trusted() || unsaved.of(this.notebook).length > 0) {
+      this.server.typedReports.set(this.notebook, [])
       this.#publish(new Map())
       return
     }
     if (signal.aborted) return
     // No watcher reports the saving of a file outside the workspace.
     this.#lookAhead.forgetIfOutdated()
-    const cells = notebooks.cellsOf(this.#notebook)
+    const cells = notebooks.cellsOf(this.notebook)
     const checking = this.#lookAhead.check(cells, budget * times, times > 1, signal)
     this.#showStandings()
     const known = await checking
     if (!known || signal.aborted) return
     this.#showStandings()
     const isWrong = known.some(({ reports, failure }) => failure || reports.some(({ asExpected }) => !asExpected))
-    this.#publish(isWrong ? violationsIn(machines, this.#notebook, this.#lookAhead.cells, known) : new Map())
+    this.#publish(isWrong ? violationsIn(machines, this.notebook, this.#lookAhead.cells, known) : new Map())
     if (times === 1 && this.#lookAhead.isOpen) this.#after(idleMs, (later) => this.#check(deeper, later))
     else this.#after(kernelKeepAliveMs, () => this.#lookAhead.rest())
   }
 
   #showStandings(): void {
-    const { typedReports, notebooks } = this.#server
-    typedReports.set(this.#notebook, this.#lookAhead.standings(notebooks.cellsOf(this.#notebook)))
+    const { typedReports, notebooks } = this.server
+    typedReports.set(this.notebook, this.#lookAhead.standings(notebooks.cellsOf(this.notebook)))
   }
 
   #publish(found: ReturnType<typeof violationsIn>): void {
-    this.#server.publisher.setAll('check', this.#notebook, found)
+    this.server.publisher.setAll('check', this.notebook, found)
   }
 }

@@ -40,8 +40,6 @@ export function register(server: Server): void {
 const isLibrary = (specifier: string): boolean => /^(?:(?:protocol-notebook|xstate)(?:\/|$)|node:)/.test(specifier)
 
 class NotebookCheck {
-  readonly #server: Server
-  readonly #notebook: string
   /** Cells whose diagnostics may be outdated, in the order in which they are checked. */
   #outdated = new Set<string>()
   /** Cells whose latest check found an error. */
@@ -52,10 +50,10 @@ class NotebookCheck {
   #revision = 0
   #tries = 0
 
-  constructor(server: Server, notebook: string) {
-    this.#server = server
-    this.#notebook = notebook
-  }
+  constructor(
+    readonly server: Server,
+    readonly notebook: string,
+  ) {}
 
   /**
    * True if a cell may import one of the user's files. Any specifier but a library's counts: it may be a path alias.
@@ -66,9 +64,9 @@ class NotebookCheck {
 
   edited(): void {
     const before = this.#cells
-    this.#cells = analyseCells(this.#server.notebooks.cellsOf(this.#notebook), before)
+    this.#cells = analyseCells(this.server.notebooks.cellsOf(this.notebook), before)
     const present = new Set(this.#cells.map(({ id }) => id))
-    for (const { id } of before) if (!present.has(id)) this.#server.publisher.forget(id)
+    for (const { id } of before) if (!present.has(id)) this.server.publisher.forget(id)
     const waiting = [...this.#outdated].filter((id) => present.has(id))
     // An error may hold back others, also in cells that do not depend on its own.
     const failing = before.findIndex(({ id }) => this.#failing.has(id))
@@ -85,7 +83,7 @@ class NotebookCheck {
   close(): void {
     clearTimeout(this.#timer)
     this.#revision++
-    for (const { id } of this.#cells) this.#server.publisher.forget(id)
+    for (const { id } of this.#cells) this.server.publisher.forget(id)
   }
 
   #schedule(delay: number, tries = 0): void {
@@ -99,8 +97,8 @@ class NotebookCheck {
 
   async #check(cell: string, revision: number): Promise<void> {
     try {
-      const problems = await this.#server.types.diagnostics(this.#notebook, cell)
-      const found = this.#server.notebooks.findCell(cell)
+      const problems = await this.server.types.diagnostics(this.notebook, cell)
+      const found = this.server.notebooks.findCell(cell)
       if (!found || revision !== this.#revision) return
       if (!problems) {
         if (this.#tries < maxTries) this.#schedule(debounceMs, this.#tries + 1)
@@ -110,9 +108,9 @@ class NotebookCheck {
       if (problems.some(({ severity }) => severity === 'error')) this.#failing.add(cell)
       else this.#failing.delete(cell)
       const diagnostics = problems.map((problem) => this.#diagnostic(found.document, problem))
-      this.#server.publisher.set('typescript', cell, found.document.version, diagnostics)
+      this.server.publisher.set('typescript', cell, found.document.version, diagnostics)
     } catch (error) {
-      this.#server.connection.console.error(`Checking the types of ${cell} failed: ${error}`)
+      this.server.connection.console.error(`Checking the types of ${cell} failed: ${error}`)
     }
   }
 
@@ -122,7 +120,7 @@ class NotebookCheck {
       ...(problem.deprecated ? [DiagnosticTag.Deprecated] : []),
     ]
     const relatedInformation = problem.related.flatMap(({ cell, message, ...span }): DiagnosticRelatedInformation[] => {
-      const place = this.#server.notebooks.findCell(cell)
+      const place = this.server.notebooks.findCell(cell)
       return place ? [{ message, location: { uri: cell, range: rangeOf(place.document, span) } }] : []
     })
     return {

@@ -18,11 +18,8 @@ export class LastReports {
   readonly #reports = new Map<string, Map<string, (CheckReport | DoubtReport)[]>>()
   readonly #stale = new Map<string, ReadonlySet<string>>()
   readonly #changed = new Emitter<string>()
-  readonly #notebooks: OpenNotebooks
 
-  constructor(notebooks: OpenNotebooks) {
-    this.#notebooks = notebooks
-  }
+  constructor(readonly notebooks: OpenNotebooks) {}
 
   /** Fires with the URI of a notebook when its reports change or become stale. */
   readonly onChange = this.#changed.event
@@ -38,7 +35,7 @@ export class LastReports {
   #all(notebook: string): LastReport<CheckReport | DoubtReport>[] {
     const stale = this.#stale.get(notebook)
     return [...(this.#reports.get(notebook) ?? [])].flatMap(([cell, reports]) =>
-      reports.map((report) => ({ cell, report, stale: stale?.has(cell) === true || !this.#notebooks.findCell(cell) })),
+      reports.map((report) => ({ cell, report, stale: stale?.has(cell) === true || !this.notebooks.findCell(cell) })),
     )
   }
 

@@ -33,20 +33,17 @@ interface Known extends NotebookMachines {
 }
 
 export class Machines {
-  readonly notebooks: OpenNotebooks
-  readonly files: FileTexts
-  readonly importers: Importers
   readonly #known = new Map<string, Known>()
   readonly #texts = new Map<string, ParsedTexts>()
-  /** Folder with the sources of the library's machines. */
-  readonly #parts: string
 
   /** @param parts folder with the sources of the library's machines */
-  constructor(notebooks: OpenNotebooks, files: FileTexts, importers: Importers, parts: string) {
-    this.notebooks = notebooks
-    this.files = files
-    this.importers = importers
-    this.#parts = parts
+  constructor(
+    readonly notebooks: OpenNotebooks,
+    readonly files: FileTexts,
+    readonly importers: Importers,
+    /** Folder with the sources of the library's machines. */
+    readonly parts: string,
+  ) {
     notebooks.onClose(() => this.#forgetOthers())
     importers.onChange(() => this.#forgetOthers())
   }
@@ -80,7 +77,7 @@ export class Machines {
     const texts = getOrMake(this.#texts, notebook, () => new ParsedTexts())
     const files = new Map<string, string>()
     const cells = this.notebooks.has(notebook) ? this.notebooks.cellsOf(notebook) : this.#onDisk(notebook, files)
-    const find = libraryFiles(this.#parts, (specifier, importer) => this.#find(notebook, specifier, importer, files))
+    const find = libraryFiles(this.parts, (specifier, importer) => this.#find(notebook, specifier, importer, files))
     const index = indexMachines(cells, find, texts)
     const known = { revision, files, index, occurrences: new Occurrences(index) }
     this.#known.set(notebook, known)
@@ -100,7 +97,7 @@ export class Machines {
   /** Reason why this notebook may not change a text; `undefined` if it may. */
   refusalOf(source: string): string | undefined {
     const name = documentName(source)
-    if (source.startsWith(`${fileAddress(this.#parts)}/`)) {
+    if (source.startsWith(`${fileAddress(this.parts)}/`)) {
       return `This name is declared in ${name} of protocol-notebook, which cannot be changed.`
     }
     return isNotebook(source) ? `This name is also in ${name}. Change it there first.` : undefined

@@ -38,18 +38,16 @@ const isRepeated = (one: Diagnostic, other: Diagnostic): boolean =>
   one.code === other.code && one.message === other.message && isDeepStrictEqual(one.range, other.range)
 
 export class DiagnosticPublisher {
-  readonly #connection: Connection
-  readonly #notebooks: OpenNotebooks
   readonly #published = new Map<string, Map<DiagnosticSource, SourceDiagnostics>>()
   readonly #inFiles = new Map<string, InFiles>()
   /** What the editor shows in each file that has diagnostics. */
   readonly #sentToFiles = new Map<string, readonly Diagnostic[]>()
   readonly #typeErrorListeners: ((cell: string) => void)[] = []
 
-  constructor(connection: Connection, notebooks: OpenNotebooks) {
-    this.#connection = connection
-    this.#notebooks = notebooks
-  }
+  constructor(
+    readonly connection: Connection,
+    readonly notebooks: OpenNotebooks,
+  ) {}
 
   /**
    * Replaces the diagnostics of a source for a cell. Diagnostics of other sources stay, unless they belong to an
@@ -58,7 +56,7 @@ export class DiagnosticPublisher {
    * @param hides selects the diagnostics of other sources to hide
    */
   set(source: DiagnosticSource, cell: string, version: number, diagnostics: readonly Found[], hides?: Hides): void {
-    const document = this.#notebooks.findCell(cell)?.document
+    const document = this.notebooks.findCell(cell)?.document
     if (document?.version !== version) return
     const published = getOrMake(this.#published, cell, () => new Map<DiagnosticSource, SourceDiagnostics>())
     // Nothing changes if a source had no diagnostics for the cell and has none again.
@@ -88,12 +86,12 @@ export class DiagnosticPublisher {
         each.diagnostics.filter((found) => !current.some((other) => other !== each && other.hides?.(found))),
       )
       .flatMap(({ followsFrom, ...found }) => (followsFrom && this.#mayHaveCause(cell, followsFrom) ? [] : found))
-    void this.#connection.sendDiagnostics({ uri: cell, version: current[0].version, diagnostics })
+    void this.connection.sendDiagnostics({ uri: cell, version: current[0].version, diagnostics })
   }
 
   /** Also true until the types of the cell have been checked, so that no diagnostic flashes up. */
   #mayHaveCause(cell: string, isCause: NonNullable<Found['followsFrom']>): boolean {
-    return !this.#current(cell, 'typescript') || this.#hasCause(this.#notebooks.findCell(cell)?.notebook, isCause)
+    return !this.#current(cell, 'typescript') || this.#hasCause(this.notebooks.findCell(cell)?.notebook, isCause)
   }
 
   #hasCause(notebook: string | undefined, isCause: NonNullable<Found['followsFrom']>): boolean {
@@ -107,16 +105,16 @@ export class DiagnosticPublisher {
   /** What a source has found in the present text of a cell. */
   #current(cell: string, source: DiagnosticSource): SourceDiagnostics | undefined {
     const found = this.#published.get(cell)?.get(source)
-    return found?.version === this.#notebooks.findCell(cell)?.document.version ? found : undefined
+    return found?.version === this.notebooks.findCell(cell)?.document.version ? found : undefined
   }
 
   /** Replaces the diagnostics of a source in a notebook's cells and imported files. @param found by URI */
   setAll(source: DiagnosticSource, notebook: string, found: ReadonlyMap<string, readonly Found[]>): void {
-    for (const { id } of this.#notebooks.cellsOf(notebook)) {
-      const document = this.#notebooks.findCell(id)?.document
+    for (const { id } of this.notebooks.cellsOf(notebook)) {
+      const document = this.notebooks.findCell(id)?.document
       if (document) this.set(source, id, document.version, found.get(id) ?? [])
     }
-    const inFiles = [...found].filter(([uri]) => uri.startsWith('file:') && !this.#notebooks.findCell(uri))
+    const inFiles = [...found].filter(([uri]) => uri.startsWith('file:') && !this.notebooks.findCell(uri))
     this.setInFiles(source, notebook, new Map(inFiles))
   }
 
@@ -137,7 +135,7 @@ export class DiagnosticPublisher {
       if (isDeepStrictEqual(diagnostics, this.#sentToFiles.get(uri))) continue
       if (diagnostics.length > 0) this.#sentToFiles.set(uri, diagnostics)
       else this.#sentToFiles.delete(uri)
-      void this.#connection.sendDiagnostics({ uri, diagnostics })
+      void this.connection.sendDiagnostics({ uri, diagnostics })
     }
   }
 
@@ -167,6 +165,6 @@ export class DiagnosticPublisher {
 
   /** Removes all diagnostics of a deleted cell. */
   forget(cell: string): void {
-    if (this.#published.delete(cell)) void this.#connection.sendDiagnostics({ uri: cell, diagnostics: [] })
+    if (this.#published.delete(cell)) void this.connection.sendDiagnostics({ uri: cell, diagnostics: [] })
   }
 }

@@ -84,11 +84,9 @@ const mayRepeat = (node: ts.Node): boolean =>
   ts.isIterationStatement(node, false) || ts.isFunctionLike(node) || ts.isClassLike(node)
 
 class ExpectationWriter {
-  readonly #file: ts.SourceFile
   readonly #quote: string
 
-  constructor(file: ts.SourceFile) {
-    this.#file = file
+  constructor(readonly file: ts.SourceFile) {
     this.#quote = file.text.includes('"') && !file.text.includes("'") ? '"' : "'"
   }
 
@@ -117,7 +115,7 @@ class ExpectationWriter {
       const value = lastMember(expected, each.property)
       if (value === 'unknown' || (value && !isWritten(value))) return undefined
       if (!value) return added(expected, this.#member(each))
-      return { start: value.getStart(this.#file), end: value.end, text: this.#literal(each.value) }
+      return { start: value.getStart(this.file), end: value.end, text: this.#literal(each.value) }
     })
     return edits.every((edit) => edit !== undefined) ? joined(edits) : undefined
   }

@@ -52,7 +52,6 @@ interface Known {
 const cellTimeoutFactor = 12
 
 export class LookAhead {
-  readonly #options: Omit<SessionOptions, 'trial'>
   readonly #known = new Map<string, Known>()
   /** The files that the known reports may depend on, with their stamps from before they were first read. */
   readonly #files = new Map<string, string>()
@@ -71,9 +70,7 @@ export class LookAhead {
   #milliseconds = 0
   #asked: ReadonlySet<string> = new Set()
 
-  constructor(options: Omit<SessionOptions, 'trial'>) {
-    this.#options = options
-  }
+  constructor(readonly options: Omit<SessionOptions, 'trial'>) {}
 
   /**
    * Checks the cells that have changed since their last check.
@@ -90,7 +87,7 @@ export class LookAhead {
     this.#cells = analyseCells(cells, this.#cells)
     this.#noteFiles()
     const keys = keysOf(this.#cells)
-    const harmless = harmlessCells(this.#cells, this.#options.folder)
+    const harmless = harmlessCells(this.#cells, this.options.folder)
     const wanted = this.#cells.filter((cell) => harmless.has(cell.id) && mayHaveProtocol(cell))
     for (const { id } of wanted) this.#watched.add(id)
     this.#skipped = new Map([...keys].filter(([id]) => !wanted.some((cell) => cell.id === id)))
@@ -166,7 +163,7 @@ export class LookAhead {
     const code = this.#cells.flatMap(({ imports }) =>
       imports.map(({ specifier }) => `import ${JSON.stringify(specifier)}`),
     )
-    outerImportsOf(join(this.#options.folder, 'notebook'), consulted, code.join('\n'))
+    outerImportsOf(join(this.options.folder, 'notebook'), consulted, code.join('\n'))
     for (const path of consulted) if (!this.#files.has(path)) this.#files.set(path, stampOf(path))
   }
 
@@ -218,7 +215,7 @@ export class LookAhead {
     }
     const session = new NotebookSession(
       {
-        ...this.#options,
+        ...this.options,
         trial: (cell) => ({
           milliseconds: this.#milliseconds,
           protocols: cell.declarations.filter(({ name }) => !this.#asked.has(name)).map(({ name }) => name),

@@ -87,7 +87,6 @@ interface KernelEnd {
 export class NotebookSession {
   /** True once a cell has converted a function to a string, which includes its comments. */
   hasReadFunctions = false
-  readonly #options: SessionOptions
   #cells: LinkedCell[] = []
   readonly #runs = new Map<string, CellRun>()
   #stale: readonly string[] = []
@@ -106,12 +105,12 @@ export class NotebookSession {
   #status: KernelStatus = 'none'
   /** Path of the notebook, if it is a file. */
   readonly #path: string
-  #listener: SessionListener
 
-  constructor(options: SessionOptions, listener: SessionListener) {
-    this.#options = options
+  constructor(
+    readonly options: SessionOptions,
+    private listener: SessionListener,
+  ) {
     this.#path = filePath(options.notebook) ?? resolve(options.folder, options.notebook)
-    this.#listener = listener
   }
 
   /**
@@ -123,7 +122,7 @@ export class NotebookSession {
    */
   run(cells: readonly PlacedCell[], requested: readonly string[]): Promise<void> {
     this.update(cells)
-    const { notebook, folder } = this.#options
+    const { notebook, folder } = this.options
     const isUri = /^[\w+-]{2,}:/.test(notebook)
     const lines = Object.fromEntries(cells.map(({ id, line }) => [id, line ?? null]))
     const layout = { file: isUri ? documentName(notebook) : notebook, folder, lines }
@@ -170,7 +169,7 @@ export class NotebookSession {
    * ended
    */
   async inspect<I extends Inquiry>(cell: string, inquiry: I): Promise<AnswerTo<I>> {
-    if (!this.#options.trusted()) throw new Error('the workspace is not trusted. Trust it to evaluate expressions.')
+    if (!this.options.trusted()) throw new Error('the workspace is not trusted. Trust it to evaluate expressions.')
     const kernel = this.#kernel
     if (!kernel || !this.#runs.get(cell)?.usable) throw new Error('the kernel has ended. Run the cell again.')
     const { expression, names } = inquiry.type === 'evaluate' ? inquiry : { expression: undefined, names: [] }
@@ -191,7 +190,7 @@ export class NotebookSession {
 
   /** Ends the kernel as {@link restart} does, and reports nothing more to the listener. Never rejects. */
   async dispose(): Promise<void> {
-    this.#listener = silence
+    this.listener = silence
     this.#cancellations++
     this.#endKernel({ reason: 'was stopped, because its notebook was closed.', status: 'none' })
     await this.#queue
@@ -206,7 +205,7 @@ export class NotebookSession {
     for (const cell of planRun(cells, this.#runs, requested)) {
       if (isCancelled()) break
       const key = keys.get(cell.id) ?? ''
-      if (!this.#options.trusted()) {
+      if (!this.options.trusted()) {
         this.#refuse(cell, key, {
           message: 'Nothing runs in a workspace that is not trusted. Trust the workspace to run cells.',
         })
@@ -232,20 +231,20 @@ export class NotebookSession {
 
   /** Reports an error for a cell without running it. */
   #refuse(cell: LinkedCell, key: string, reason: Pick<CellError, 'message' | 'failedCell'>): void {
-    this.#listener.started(cell.id, ++this.#order, key)
-    this.#listener.output(cell.id, { type: 'error', error: { name: 'NotRun', ...reason, frames: [] } })
-    this.#listener.ended(cell.id, false, filesOf(cell, this.#runs))
+    this.listener.started(cell.id, ++this.#order, key)
+    this.listener.output(cell.id, { type: 'error', error: { name: 'NotRun', ...reason, frames: [] } })
+    this.listener.ended(cell.id, false, filesOf(cell, this.#runs))
   }
 
   /** @returns `usable` if the cell's names have their values, and `lost` if its kernel died */
   async #runCell(cell: LinkedCell, key: string, job: Job): Promise<{ usable: boolean; lost: boolean }> {
     const serial = ++this.#order
     const used = neededCells(cell).map((needed) => ({ ...needed, serial: this.#runs.get(needed.cell)?.serial ?? 0 }))
-    this.#listener.started(cell.id, serial, key)
+    this.listener.started(cell.id, serial, key)
     const { outcome, files, lost = false } = await this.#evaluate(cell, job)
     const usable = outcome === 'done' || outcome === 'unexpected'
     this.#runs.set(cell.id, { serial, text: lost ? undefined : cell.text, used, files, usable })
-    this.#listener.ended(cell.id, outcome === 'done', filesOf(cell, this.#runs))
+    this.listener.ended(cell.id, outcome === 'done', filesOf(cell, this.#runs))
     this.#reportStale()
     return { usable, lost }
   }
@@ -264,7 +263,7 @@ export class NotebookSession {
     this.#running = { cell, tails: new Map(), ended, end }
     if (this.#latest?.job !== job) kernel.send({ type: 'layout', layout: job.layout })
     this.#latest = { cell, job }
-    const trial = this.#options.trial?.(cell)
+    const trial = this.options.trial?.(cell)
     kernel.send({
       type: 'run',
       cell: compiled,
@@ -277,7 +276,7 @@ export class NotebookSession {
   }
 
   #failed(cell: LinkedCell, job: Job, error: CellError): Ending {
-    this.#listener.output(cell.id, recordError(error, cell, job))
+    this.listener.output(cell.id, recordError(error, cell, job))
     return { outcome: 'failed', files: [] }
   }
 
@@ -288,7 +287,7 @@ export class NotebookSession {
       const guard = (listen: () => void) => {
         if (this.#kernel === kernel) listen()
       }
-      const kernel = new KernelProcess(this.#options, {
+      const kernel = new KernelProcess(this.options, {
         message: (message) => guard(() => this.#receive(message)),
         died: (reason) => guard(() => this.#afterKernel(this.#kernelEnd ?? { reason, status: 'dead' })),
       })
@@ -303,13 +302,13 @@ export class NotebookSession {
         this.#setStatus('busy')
         break
       case 'output':
-        this.#listener.output(message.cell, this.#explained(message.output))
+        this.listener.output(message.cell, this.#explained(message.output))
         break
       case 'tail':
         this.#running?.tails.set(message.tail.stream, message.tail)
         break
       case 'progress':
-        this.#listener.progress(message.cell, message.progress)
+        this.listener.progress(message.cell, message.progress)
         break
       case 'ended':
         this.#running?.end(message)
@@ -366,7 +365,7 @@ export class NotebookSession {
     if (running) {
       this.#reportTails()
       const error = { name: 'KernelEnded', message: text, frames: cause?.frames ?? [] }
-      this.#listener.output(running.cell.id, this.#explained({ type: 'error', error }))
+      this.listener.output(running.cell.id, this.#explained({ type: 'error', error }))
       running.end({ outcome: 'failed', files: [], lost: true })
     }
     this.#latest = undefined
@@ -380,7 +379,7 @@ export class NotebookSession {
     for (const { stream, text, dropped } of running?.tails.values() ?? []) {
       const lines = plural(dropped, 'line')
       const note = dropped > 0 ? `… ${lines} left out …\n` : ''
-      this.#listener.output(running?.cell.id ?? '', this.#explained({ type: 'stream', stream, text: note + text }))
+      this.listener.output(running?.cell.id ?? '', this.#explained({ type: 'stream', stream, text: note + text }))
     }
     running?.tails.clear()
   }
@@ -388,7 +387,7 @@ export class NotebookSession {
   #setStatus(status: KernelStatus, text?: string): void {
     if (status === this.#status) return
     this.#status = status
-    this.#listener.status(status, text)
+    this.listener.status(status, text)
   }
 
   #reportStale(): void {
@@ -396,7 +395,7 @@ export class NotebookSession {
     const stale = this.#cells.filter(({ id }) => this.#runs.has(id) && !fresh.has(id)).map(({ id }) => id)
     if (stale.join('\n') === this.#stale.join('\n')) return
     this.#stale = stale
-    this.#listener.stale(stale)
+    this.listener.stale(stale)
   }
 }
 

@@ -39,8 +39,6 @@ class Notes<T> extends Map<string, Set<T>> {
 }
 
 export class Clues {
-  readonly #code: Code
-  readonly #checker: ts.TypeChecker
   readonly #read = new Set<string>()
   readonly #fields = new Notes<string>()
   readonly #literals = new Notes<Literal>()
@@ -64,10 +62,10 @@ export class Clues {
   readonly #initial = new Map<string, number>()
   readonly #contexts = new Map<string, ts.Type | undefined>()
 
-  constructor(code: Code, checker: ts.TypeChecker) {
-    this.#code = code
-    this.#checker = checker
-  }
+  constructor(
+    readonly code: Code,
+    readonly checker: ts.TypeChecker,
+  ) {}
 
   /** True if the code reads a field with this name, of whichever object. */
   mayRead(field: string): boolean {
@@ -123,14 +121,14 @@ export class Clues {
     const context = rootOf(scope, 'context')
     this.#contexts.set(context, type)
     for (const [key, value] of initial) {
-      const literal = this.#code.literal(value)
+      const literal = this.code.literal(value)
       if (typeof literal === 'number') this.#initial.set(partOf(context, key), literal)
     }
   }
 
   analysis(syntax: readonly Value[], scope: Scope): void {
-    const path = (node: ts.Node) => pathOf(this.#checker, node, scope)
-    for (const entry of constantDelays(this.#code, syntax)) this.delays.set(...entry)
+    const path = (node: ts.Node) => pathOf(this.checker, node, scope)
+    for (const entry of constantDelays(this.code, syntax)) this.delays.set(...entry)
     for (const value of syntax) {
       const { node } = value
       if (ts.isExpression(node)) this.#noteTime(value, scope)
@@ -139,7 +137,7 @@ export class Clues {
         this.#uses.note(path(node), 'condition')
       if (ts.isExpression(node) && isOptional(node)) this.#noteOptional(node, path(node))
       if (ts.isAsExpression(node) && ts.isTypeLiteralNode(node.type))
-        this.#asserted.set(path(node), this.#checker.getTypeAtLocation(node))
+        this.#asserted.set(path(node), this.checker.getTypeAtLocation(node))
       if (ts.isElementAccessExpression(node)) this.#lookUp(node, value, scope)
       if ((ts.isCallExpression(node) || ts.isNewExpression(node)) && node.arguments?.length)
         this.#uses.note(path(node.arguments[0]), parsers.get(node.expression.getText()))
@@ -166,9 +164,9 @@ export class Clues {
     if (!from || to === undefined || depth > 8) return
     const node = unwrapped(from.node)
     const pass = (part: ts.Node, path = to) => this.pass({ ...from, node: part }, path, scope, depth + 1)
-    if (to.startsWith(rootOf(scope, 'params'))) this.#params.note(to, this.#code.literal(from))
-    const meant = this.#code.follower.follow(from)
-    const called = this.#code.follower.calledFunction({ ...from, node }) ?? meant
+    if (to.startsWith(rootOf(scope, 'params'))) this.#params.note(to, this.code.literal(from))
+    const meant = this.code.follower.follow(from)
+    const called = this.code.follower.calledFunction({ ...from, node }) ?? meant
     if (ts.isFunctionLike(called.node))
       for (const result of returnsOf(called.node)) this.pass({ ...called, node: result }, to, scope, depth + 1)
     else if (ts.isConditionalExpression(node)) for (const branch of [node.whenTrue, node.whenFalse]) pass(branch)
@@ -185,21 +183,21 @@ export class Clues {
         if (ts.isSpreadAssignment(property)) pass(property.expression)
         else pass(valueNode(property), partOf(to, plainName(property.name) ?? '[]'))
       }
-    else if (ts.isCallExpression(node) && this.#code.callee({ ...from, node }) === 'concat')
+    else if (ts.isCallExpression(node) && this.code.callee({ ...from, node }) === 'concat')
       for (const argument of node.arguments) pass(argument, itemOf(to))
-    else this.#flows.note(pathOf(this.#checker, node, scope), to)
+    else this.#flows.note(pathOf(this.checker, node, scope), to)
   }
 
   #noteTime(value: Value, scope: Scope): void {
-    const path = () => pathOf(this.#checker, value.node, scope)
-    const factor = factorOf(this.#code, value)
+    const path = () => pathOf(this.checker, value.node, scope)
+    const factor = factorOf(this.code, value)
     if (factor !== 1) this.#factors.note(path(), factor)
     if (isPartOfDelay(value.node)) this.#uses.note(path(), 'delay')
-    if (isComparedWithNow(this.#code, value)) this.#uses.note(path(), 'moment')
+    if (isComparedWithNow(this.code, value)) this.#uses.note(path(), 'moment')
   }
 
   #noteOptional(node: ts.Expression, path: string | undefined): void {
-    const isAny = (each: ts.Node) => (this.#checker.getTypeAtLocation(each).flags & ts.TypeFlags.Any) !== 0
+    const isAny = (each: ts.Node) => (this.checker.getTypeAtLocation(each).flags & ts.TypeFlags.Any) !== 0
     // Code that does not know which event it has got expects only that it may be another one.
     const isOfAnyEvent =
       ts.isPropertyAccessExpression(node) && node.expression.getText() === 'event' && isAny(node.expression)
@@ -209,12 +207,12 @@ export class Clues {
 
   /** The samples of such a type lack the value anyway. Its uses say nothing about values of other types that flow there. */
   #isNullable(node: ts.Node): boolean {
-    const type = this.#checker.getTypeAtLocation(node)
+    const type = this.checker.getTypeAtLocation(node)
     return type.isUnion() && type.getNonNullableType() !== type
   }
 
   #declaredType(path: string): ts.Type | undefined {
-    const checker = this.#checker
+    const checker = this.checker
     const [root, ...keys] = path.split(separator)
     let type = keys.length > 0 ? this.#contexts.get(root) : undefined
     for (const key of keys) {
@@ -234,15 +232,15 @@ export class Clues {
   }
 
   #lookUp({ expression, argumentExpression }: ts.ElementAccessExpression, at: Value, scope: Scope): void {
-    const path = pathOf(this.#checker, argumentExpression, scope)
+    const path = pathOf(this.checker, argumentExpression, scope)
     this.#uses.note(path, 'index')
-    for (const key of this.#code.entries({ ...at, node: expression }).keys()) this.#keys.note(path, key)
+    for (const key of this.code.entries({ ...at, node: expression }).keys()) this.#keys.note(path, key)
   }
 
   #notePeer(subject: ts.Node, other: ts.Node, scope: Scope): void {
     const [name] = /[\w$]+(?=\W*$)/.exec(unwrapped(other).getText()) ?? []
-    this.#compared.note(pathOf(this.#checker, subject, scope), pathOf(this.#checker, other, scope))
-    if (name !== 'undefined' && name !== 'null') this.#peers.note(pathOf(this.#checker, subject, scope), name)
+    this.#compared.note(pathOf(this.checker, subject, scope), pathOf(this.checker, other, scope))
+    if (name !== 'undefined' && name !== 'null') this.#peers.note(pathOf(this.checker, subject, scope), name)
   }
 
   #binding(node: ts.BindingElement, scope: Scope): void {
@@ -265,15 +263,15 @@ export class Clues {
       this.#compare(left, right, side, at, scope)
       this.#compare(right, left, -side, at, scope)
     }
-    if (operator === '=') this.pass({ ...at, node: right }, pathOf(this.#checker, left, scope), scope)
-    const isText = (node: ts.Node) => typeof this.#code.literal({ ...at, node }) === 'string'
+    if (operator === '=') this.pass({ ...at, node: right }, pathOf(this.checker, left, scope), scope)
+    const isText = (node: ts.Node) => typeof this.code.literal({ ...at, node }) === 'string'
     if (side || (arithmetic.has(operator) && !isText(left) && !isText(right)))
-      for (const operand of [left, right]) this.#uses.note(pathOf(this.#checker, operand, scope), 'number')
+      for (const operand of [left, right]) this.#uses.note(pathOf(this.checker, operand, scope), 'number')
   }
 
   /** @param side where the nearest number with the opposite result is: 1 above the literal, -1 below, 0 anywhere */
   #compare(subject: ts.Node, other: ts.Node, side: number, at: Value, scope: Scope): void {
-    const literal = this.#code.literal({ ...at, node: other }) ?? this.#initialOf(other, scope)
+    const literal = this.code.literal({ ...at, node: other }) ?? this.#initialOf(other, scope)
     if (literal === undefined && side === 0) this.#notePeer(subject, other, scope)
     if (literal === undefined) return
     // In `total + amount > 100`, either operand may cross the limit.
@@ -281,9 +279,9 @@ export class Clues {
     const isSum = ts.isBinaryExpression(sum) && arithmetic.has(operatorOf(sum))
     for (const operand of isSum ? [sum.left, sum.right] : [subject]) {
       const isNormalised =
-        ts.isCallExpression(operand) && normalisers.test(this.#code.callee({ ...at, node: operand }) ?? '')
-      const named = (isNormalised && this.#code.follower.method({ ...at, node: operand })?.receiver.node) || operand
-      const path = pathOf(this.#checker, named, scope)
+        ts.isCallExpression(operand) && normalisers.test(this.code.callee({ ...at, node: operand }) ?? '')
+      const named = (isNormalised && this.code.follower.method({ ...at, node: operand })?.receiver.node) || operand
+      const path = pathOf(this.checker, named, scope)
       this.#literals.note(path, literal)
       if (typeof literal === 'number' && side) this.#literals.note(path, literal + side)
     }
@@ -295,11 +293,11 @@ export class Clues {
   }
 
   #call(node: ts.CallExpression, at: Value, scope: Scope): void {
-    const code = this.#code
-    this.#uses.note(pathOf(this.#checker, node.expression, scope), 'function')
+    const code = this.code
+    this.#uses.note(pathOf(this.checker, node.expression, scope), 'function')
     const [first] = node.arguments
     const method = code.follower.method(at)
-    const receiver = method && pathOf(this.#checker, method.receiver.node, scope)
+    const receiver = method && pathOf(this.checker, method.receiver.node, scope)
     if (code.callee(at) === 'assign' && method?.receiver.node.getText() !== 'Object')
       this.pass(argumentOf(at, 0), rootOf(scope, 'context'), scope)
     if (method && first && /^(includes|startsWith|endsWith|has)$/.test(method.name)) {
@@ -308,7 +306,7 @@ export class Clues {
       for (const item of code.items(method.receiver)) this.#compare(first, item.node, 0, item, scope)
     }
     if (method && receiver) {
-      const result = pathOf(this.#checker, node, scope)
+      const result = pathOf(this.checker, node, scope)
       if (/^(find|findLast|at|pop|shift)$/.test(method.name)) this.#flows.note(itemOf(receiver), result)
       if (result && /^(filter|slice|sort|toSorted|reverse|concat)$/.test(method.name))
         this.#flows.note(itemOf(receiver), itemOf(result))

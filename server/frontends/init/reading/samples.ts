@@ -47,9 +47,6 @@ const stringMethods =
 export const cast = (sample: string): string => `${sample.replaceAll(' as never', '')} as never`
 
 export class Samples {
-  readonly #checker: ts.TypeChecker
-  readonly #clues: Clues
-  readonly #exports: readonly ts.Symbol[]
   /** Enums of the machine's file that the samples use. */
   readonly enums = new Set<string>()
   readonly sparse: Sparse[] = []
@@ -59,22 +56,22 @@ export class Samples {
   readonly #membersBySample = new Map<string, readonly string[]>()
 
   /** @param exports exports of the machine's file */
-  constructor(checker: ts.TypeChecker, clues: Clues, exports: readonly ts.Symbol[]) {
-    this.#checker = checker
-    this.#clues = clues
-    this.#exports = exports
-  }
+  constructor(
+    readonly checker: ts.TypeChecker,
+    readonly clues: Clues,
+    readonly exports: readonly ts.Symbol[],
+  ) {}
 
   /** Returns at least one sample of a type. The first is the most ordinary: not null, not empty. */
   of(type: ts.Type | undefined, wanted: Wanted): string[] {
     const samples = this.#present(type, wanted)
-    const mayLack = this.#clues.mayBeMissing(wanted.path, !isUnknown(type)) && !samples.some(isMissing)
+    const mayLack = this.clues.mayBeMissing(wanted.path, !isUnknown(type)) && !samples.some(isMissing)
     return [...samples, ...(mayLack ? [isUnknown(type) ? 'undefined' : cast('undefined')] : [])]
   }
 
   /** The samples that the type allows. */
   #present(type: ts.Type | undefined, wanted: Wanted): string[] {
-    const uses = this.#clues.usesOf(wanted.path)
+    const uses = this.clues.usesOf(wanted.path)
     const known = isUnknown(type) ? uses.storedAs : type
     return [
       ...new Set(known ? this.#track(wanted, () => this.#typed(known, uses, wanted)) : this.#untyped(uses, wanted)),
@@ -84,7 +81,7 @@ export class Samples {
   /** Samples of an event. Their field `type` is always `eventType`, even if the TypeScript type allows others. */
   ofEvent(eventType: string, type: ts.Type | undefined, wanted: Wanted): string[] {
     const declared = type?.getProperty('type')
-    const types = declared ? membersOf(this.#checker.getTypeOfSymbol(declared)) : []
+    const types = declared ? membersOf(this.checker.getTypeOfSymbol(declared)) : []
     const member = types.find((each) => each.isStringLiteral() && each.value === eventType)
     const first = { key: 'type', values: [member ? this.#literal(member) : written(eventType)] }
     return this.#track(wanted, () =>
@@ -106,13 +103,13 @@ export class Samples {
 
   #noteMember(member: ts.Type, { path, word, around }: Wanted): void {
     if (!member.isLiteral() && !(member.flags & ts.TypeFlags.Null)) return
-    if (around && !this.#clues.mayRead(word)) return
+    if (around && !this.clues.mayRead(word)) return
     const key = around && path.endsWith(partOf('', word)) ? `${writtenKey(word)}: ` : ''
     this.#members.push(key + this.#literal(member).replace(' as never', ''))
   }
 
   #typed(type: ts.Type, uses: Uses, wanted: Wanted): string[] {
-    const checker = this.#checker
+    const checker = this.checker
     const { flags } = type
     if (type.isUnion()) {
       const rank = (member: ts.Type) => (isAbsent(member) ? 2 : checker.typeToString(member) === 'false' ? 1 : 0)
@@ -153,7 +150,7 @@ export class Samples {
   }
 
   #structured(type: ts.Type, wanted: Wanted): string[] {
-    const checker = this.#checker
+    const checker = this.checker
     const { path, word, around = [] } = wanted
     const inside = { path: itemOf(path), word, around: [...around, type] }
     if (checker.isArrayType(type)) {
@@ -184,11 +181,11 @@ export class Samples {
   /** Sample errors, with the fields that the machine reads and the messages that it looks for. */
   errors(wanted: Wanted, type?: ts.Type): string[] {
     const inside = { ...wanted, around: [...(wanted.around ?? []), type] }
-    const fields = [...this.#clues.usesOf(wanted.path).fields].flatMap((key) => {
+    const fields = [...this.clues.usesOf(wanted.path).fields].flatMap((key) => {
       const isOrdinary =
-        (key === 'cause' || key in new Error()) && this.#clues.usesOf(partOf(wanted.path, key)).literals.length === 0
+        (key === 'cause' || key in new Error()) && this.clues.usesOf(partOf(wanted.path, key)).literals.length === 0
       const property = type?.getProperty(key)
-      return isOrdinary ? [] : [this.#field(key, property && this.#checker.getTypeOfSymbol(property), inside)]
+      return isOrdinary ? [] : [this.#field(key, property && this.checker.getTypeOfSymbol(property), inside)]
     })
     return fields.length === 0
       ? [plainError]
@@ -197,20 +194,20 @@ export class Samples {
 
   #stub(result: ts.Type | undefined, wanted: Wanted): string {
     const isAsync = result?.getSymbol()?.name === 'Promise'
-    const value = isAsync ? this.#checker.getAwaitedType(result) : result
+    const value = isAsync ? this.checker.getAwaitedType(result) : result
     const [sample] =
-      isUnknown(value) && !isUsed(this.#clues.usesOf(wanted.path)) ? ['undefined'] : this.of(value, wanted)
+      isUnknown(value) && !isUsed(this.clues.usesOf(wanted.path)) ? ['undefined'] : this.of(value, wanted)
     return `${isAsync ? 'async ' : ''}() => ${sample === 'undefined' ? '{}' : sample.startsWith('{') ? `(${sample})` : sample}`
   }
 
   #object(type: ts.Type, wanted: Wanted, first?: Field): string[] {
-    const checker = this.#checker
+    const checker = this.checker
     const inside = { ...wanted, around: [...(wanted.around ?? []), type] }
     const properties = type.getProperties().filter(({ name }) => name !== first?.key)
     const isOptional = ({ flags }: ts.Symbol) => (flags & ts.SymbolFlags.Optional) !== 0
     const isMethod = (property: ts.Symbol) => checker.getTypeOfSymbol(property).getCallSignatures().length > 0
     const required = properties.filter((property) => !isOptional(property))
-    const read = this.#clues.usesOf(wanted.path).fields
+    const read = this.clues.usesOf(wanted.path).fields
     const isInstance = ((type.getSymbol()?.flags ?? 0) & ts.SymbolFlags.Class) !== 0
     const isNested = inside.around.length > 1
     const isLarge =
@@ -222,7 +219,7 @@ export class Samples {
     const fields = properties.flatMap((property): Field[] => {
       const isRead = read.has(property.name)
       // The data-flow analysis is incomplete, so a required field is kept if anything with its name is read.
-      const isNamed = this.#clues.mayRead(property.name)
+      const isNamed = this.clues.mayRead(property.name)
       const mayBeRead = isRead || (isNamed && inside.around.length <= maxFullDepth)
       if (isOptional(property) ? !isRead : isPartial && !mayBeRead) return []
       const declared = checker.getTypeOfSymbol(property)
@@ -261,7 +258,7 @@ export class Samples {
     const inside = { ...wanted, around: [...(wanted.around ?? []), undefined] }
     // Code that follows a linked structure, such as `node.next`, would otherwise need an infinite sample.
     const isChain = (key: string) => wanted.path.endsWith(partOf(partOf('', key), key))
-    const keys = [...this.#clues.usesOf(wanted.path).fields].filter(
+    const keys = [...this.clues.usesOf(wanted.path).fields].filter(
       (key) => key !== except && !(key in {}) && !isChain(key),
     )
     return keys.map((key) => this.#field(key, type, inside))
@@ -281,7 +278,7 @@ export class Samples {
     if (literalsOf('number') || uses.as.has('number') || /(index|idx)$/i.test(word) || fields.includes('toFixed'))
       return numbers(uses)
     if (fields.some((field) => !(field in String.prototype))) return this.#combined(this.#readFields(wanted))
-    const itemFields = [...this.#clues.usesOf(itemOf(path)).fields]
+    const itemFields = [...this.clues.usesOf(itemOf(path)).fields]
     if (itemFields.some((field) => !(field in String.prototype))) return list()
     if (fields.length === 0 && (literalsOf('boolean') || uses.as.has('condition'))) return ['true', 'false']
     return this.#strings(uses, wanted)
@@ -300,18 +297,18 @@ export class Samples {
 
   /** The length that a string or a list needs to pass all limits with which the machine compares it. */
   #longest(path: string): number {
-    const { literals } = this.#clues.usesOf(partOf(path, 'length'))
+    const { literals } = this.clues.usesOf(partOf(path, 'length'))
     return Math.max(0, ...literals.filter((literal) => typeof literal === 'number'))
   }
 
   #literal(type: ts.Type): string {
     const text =
-      type.isStringLiteral() || type.isNumberLiteral() ? written(type.value) : this.#checker.typeToString(type)
+      type.isStringLiteral() || type.isNumberLiteral() ? written(type.value) : this.checker.typeToString(type)
     const member = type.flags & ts.TypeFlags.EnumLiteral ? type.getSymbol()?.valueDeclaration : undefined
     if (!member) return text
     if (!ts.isEnumMember(member) || !ts.isIdentifier(member.name)) return cast(text)
     const isConst = ts.getCombinedModifierFlags(member.parent) & ts.ModifierFlags.Const
-    const exported = this.#exports.find(({ valueDeclaration }) => valueDeclaration === member.parent)
+    const exported = this.exports.find(({ valueDeclaration }) => valueDeclaration === member.parent)
     if (!exported || isConst) return cast(text)
     this.enums.add(exported.name)
     return `${exported.name}.${member.name.text}`

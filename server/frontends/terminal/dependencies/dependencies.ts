@@ -68,13 +68,11 @@ class Search implements Dependencies {
   readonly unknowns = new Set<Unknown>()
   mayWrite = false
   areTypesKnown = true
-  readonly #notebook: string
   /** Worklist of the imported code files to visit. It replaces recursion, because a chain of imports may be long. */
   readonly #due = new Set<string>()
   readonly #reaches: [path: string, reach: Reach][] = []
 
-  constructor(notebook: string) {
-    this.#notebook = notebook
+  constructor(readonly notebook: string) {
     this.#note([notebook])
     const folder = dirname(notebook)
     for (const start of [folder, realPathOf(folder).path]) {
@@ -85,9 +83,9 @@ class Search implements Dependencies {
   }
 
   addCells(given: readonly CellSource[] | undefined): void {
-    const read = given ? { cells: given } : readNotebook(this.#notebook)
+    const read = given ? { cells: given } : readNotebook(this.notebook)
     if (typeof read === 'string') this.unknowns.add('world')
-    else this.#tryTo(() => this.#addCode(this.#notebook, analyseCells(read.cells).map(reachOf)))
+    else this.#tryTo(() => this.#addCode(this.notebook, analyseCells(read.cells).map(reachOf)))
     for (const path of this.#due) this.#tryTo(() => this.#addModule(path))
   }
 
@@ -96,7 +94,7 @@ class Search implements Dependencies {
     const mayBePath = (text: string) => /^[^\0\n]{1,260}$/.test(text) && !/^[./\\]*$|^\/[^/]*\/?$/.test(text)
     return new Set(
       this.#reaches.flatMap(([path, { strings }]) =>
-        strings.filter(mayBePath).flatMap((text) => [path, this.#notebook].map((from) => resolve(from, '..', text))),
+        strings.filter(mayBePath).flatMap((text) => [path, this.notebook].map((from) => resolve(from, '..', text))),
       ),
     )
   }
@@ -129,8 +127,8 @@ class Search implements Dependencies {
       this.#reaches.push([path, reach])
       this.mayWrite ||= reach.mayWrite
       for (const unknown of reach.unknowns) this.unknowns.add(unknown)
-      for (const log of reach.logs) this.logs.add(resolve(this.#notebook, '..', log))
-      for (const file of reach.written) this.written.add(resolve(this.#notebook, '..', file))
+      for (const log of reach.logs) this.logs.add(resolve(this.notebook, '..', log))
+      for (const file of reach.written) this.written.add(resolve(this.notebook, '..', file))
     }
     this.#note(this.logs)
     for (const specifier of new Set(reaches.flatMap(({ specifiers }) => specifiers))) this.#addImport(specifier, path)

@@ -232,7 +232,6 @@ const isRegular = (file: string): boolean => existsSync(file) && statSync(file).
  * A report's file. It is written in place, not renamed, because it may be a link, a device or a container's bind mount.
  */
 class ReportFile {
-  readonly #failed: (message: string) => void
   #start: number | undefined
   #isBroken = false
 
@@ -242,10 +241,9 @@ class ReportFile {
    */
   constructor(
     readonly path: string,
-    failed: (message: string) => void,
+    readonly failed: (message: string) => void,
     isShared = false,
   ) {
-    this.#failed = failed
     this.#start = isShared ? undefined : 0
   }
 
@@ -290,7 +288,7 @@ class ReportFile {
       if (!this.#isBroken) write()
     } catch (error) {
       this.#isBroken = true
-      this.#failed(`The report ${this.path} cannot be written: ${(error as Error).message}`)
+      this.failed(`The report ${this.path} cannot be written: ${(error as Error).message}`)
     }
   }
 }

@@ -23,17 +23,14 @@ export interface ReportedProperty {
 }
 
 export class ReportPlaces {
-  readonly #file: string
-  readonly #cells: readonly FileCell[]
-  readonly #parts: string
   #index: MachineIndex | undefined
 
   /** @param parts folder with the sources of the library's machines */
-  constructor(file: string, cells: readonly FileCell[], parts: string) {
-    this.#file = file
-    this.#cells = cells
-    this.#parts = parts
-  }
+  constructor(
+    readonly file: string,
+    readonly cells: readonly FileCell[],
+    readonly parts: string,
+  ) {}
 
   /**
    * Locates a property and the steps of its trace. Falls back to the report's cell for what the source does not show.
@@ -44,15 +41,15 @@ export class ReportPlaces {
     } catch (error) {
       // Too deeply nested code cannot be indexed. Still report the verdict, located at its cell.
       if (!(error instanceof RangeError)) throw error
-      const place = { file: this.#file, line: reported.line }
+      const place = { file: this.file, line: reported.line }
       const steps = reported.trace?.steps ?? []
       return { property: place, steps: steps.map(({ text, inCone }) => ({ text, place, matters: inCone !== false })) }
     }
   }
 
   #inSource({ line, protocol: name, property, trace }: ReportedProperty): PropertyPlaces {
-    const cell = this.#cells.findLast((each) => each.line < line)?.id ?? ''
-    this.#index ??= machineIndexOf(this.#cells, this.#parts)
+    const cell = this.cells.findLast((each) => each.line < line)?.id ?? ''
+    this.#index ??= machineIndexOf(this.cells, this.parts)
     const protocol = reportedProtocol(this.#index, cell, name, property)
     const declared = protocol?.properties.find((each) => each.name.name === property)
     const { checks, replays, experiments } = this.#index
@@ -61,9 +58,9 @@ export class ReportPlaces {
     )
     // If a file declares the property, the place is that of the protocol in the notebook, or of the call that runs it.
     const place = [declared?.name, protocol?.title, protocol, call].find((each) =>
-      this.#cells.some(({ id }) => id === each?.source),
+      this.cells.some(({ id }) => id === each?.source),
     )
-    const found = this.#rangeOf(place) ?? { file: this.#file, line }
+    const found = this.#rangeOf(place) ?? { file: this.file, line }
     const steps = (trace?.steps ?? []).map(({ text, inCone }, index) => {
       const [taken] = protocol && trace ? placesOfStep(protocol, trace, index) : []
       return { text, place: this.#rangeOf(taken?.place) ?? found, matters: inCone !== false }
@@ -72,6 +69,6 @@ export class ReportPlaces {
   }
 
   #rangeOf(place: Place | undefined): FileRange | undefined {
-    return place && this.#index && fileRangeOf(this.#index, place, this.#file, this.#cells)
+    return place && this.#index && fileRangeOf(this.#index, place, this.file, this.cells)
   }
 }

@@ -30,27 +30,23 @@ export function votersInsteadOf(
 }
 
 class Replacement {
-  readonly #index: MachineIndex
-  readonly #functions: Functions
-  readonly #machine: Machine
-  readonly #key: string
   readonly #edits = new Map<string, Edit>()
   /** Nodes that are replaced as a whole. Reads within them need no edit. */
   readonly #replaced = new Set<ts.Node>()
 
-  constructor(index: MachineIndex, functions: Functions, machine: Machine, key: string) {
-    this.#index = index
-    this.#functions = functions
-    this.#machine = machine
-    this.#key = key
-  }
+  constructor(
+    readonly index: MachineIndex,
+    readonly functions: Functions,
+    readonly machine: Machine,
+    readonly key: string,
+  ) {}
 
   edits(): Edit[] {
     this.#requireUniqueKey()
     for (const [write, event] of this.#writes()) this.#write(write, event)
     this.#initial()
     let declared = false
-    for (const file of this.#index.files.values()) {
+    for (const file of this.index.files.values()) {
       const visit = (node: ts.Node): void => {
         if (this.#replaced.has(node)) return
         if (ts.isPropertySignature(node) && this.#isDeclaration(node)) {
@@ -71,22 +67,22 @@ class Replacement {
    * Throws {@link Unclear} if another machine may have the same key, because a read could then mean that machine's key.
    */
   #requireUniqueKey(): void {
-    const origins = new Set(this.#index.machines.map(({ origin }) => origin))
+    const origins = new Set(this.index.machines.map(({ origin }) => origin))
     for (const { setup, context } of origins) {
-      if (setup === this.#machine.setup || !context) continue
-      if (!setup?.context?.complete || setup.context.members.some(({ name }) => name.name === this.#key))
+      if (setup === this.machine.setup || !context) continue
+      if (!setup?.context?.complete || setup.context.members.some(({ name }) => name.name === this.key))
         throw new Unclear()
     }
   }
 
   /** Writes to the key, with the event type that causes each; `'any'` if it may be any event. */
   #writes(): Map<Write, EventType | 'any'> {
-    const { states, implementations, setup } = this.#machine
+    const { states, implementations, setup } = this.machine
     const events = setup?.events?.members ?? []
     const found = new Map<ts.Node, readonly [Write, EventType | 'any']>()
     const add = (effects: Parameters<typeof writesOf>[2], event: EventType | 'any') => {
-      for (const write of writesOf(this.#functions, this.#machine, effects)) {
-        if (write.key === this.#key && !found.has(write.at)) found.set(write.at, [write, event])
+      for (const write of writesOf(this.functions, this.machine, effects)) {
+        if (write.key === this.key && !found.has(write.at)) found.set(write.at, [write, event])
       }
     }
     for (const { effects } of implementations) add(effects, 'any')
@@ -103,7 +99,7 @@ class Replacement {
   #write({ value, assign }: Write, event: EventType | 'any'): void {
     if (!value) throw new Unclear()
     const [argument] = ts.isCallExpression(assign.node) ? assign.node.arguments : []
-    for (const result of this.#functions.results(value)) {
+    for (const result of this.functions.results(value)) {
       const around = ts.findAncestor(result, isFunction)
       const own = around && (around === unwrapped(value) || around === (argument && unwrapped(argument)))
       const amount = unwrapped(result)
@@ -124,7 +120,7 @@ class Replacement {
    */
   #initialSet({ text }: ts.NumericLiteral, around: ts.SignatureDeclaration | undefined): string {
     if (text === '0') return 'new Set<string>()'
-    if (text !== '1' || !this.#machine.setup?.context?.members.some(({ name }) => name.name === 'id'))
+    if (text !== '1' || !this.machine.setup?.context?.members.some(({ name }) => name.name === 'id'))
       throw new Unclear()
     if (!around) return '({ context }) => new Set([context.id])'
     return `new Set([${this.#argument(around, 'context')}.id])`
@@ -132,12 +128,12 @@ class Replacement {
 
   /** Replaces the value of the key in the initial context. */
   #initial(): void {
-    const { context } = this.#machine
-    const objects = (context ? this.#functions.results(context.node) : []).map(unwrapped)
+    const { context } = this.machine
+    const objects = (context ? this.functions.results(context.node) : []).map(unwrapped)
     if (objects.length === 0) throw new Unclear()
     for (const object of objects) {
       if (!ts.isObjectLiteralExpression(object)) throw new Unclear()
-      const own = propertyOf(object, this.#key)
+      const own = propertyOf(object, this.key)
       const amount = own && unwrapped(own)
       if (!amount || !ts.isNumericLiteral(amount)) throw new Unclear()
       const id = propertyNamed(object, 'id')
@@ -151,9 +147,9 @@ class Replacement {
   /** Edits a node that reads the key. */
   #mention(node: ts.Node): void {
     if (ts.isElementAccessExpression(node) && ts.isStringLiteralLike(node.argumentExpression)) {
-      if (node.argumentExpression.text === this.#key) throw new Unclear()
+      if (node.argumentExpression.text === this.key) throw new Unclear()
     }
-    if (!ts.isIdentifier(node) || node.text !== this.#key) return
+    if (!ts.isIdentifier(node) || node.text !== this.key) return
     const { parent } = node
     // Fields of messages and declarations are not reads.
     if ((ts.isPropertyAssignment(parent) || ts.isPropertySignature(parent)) && parent.name === node) return
@@ -183,12 +179,12 @@ class Replacement {
     const [left, right] = [unwrapped(node.left), unwrapped(node.right)]
     const [one, read] = ts.isNumericLiteral(left) ? [left, right] : [right, left]
     if (!ts.isNumericLiteral(one) || one.text !== '1' || !ts.isPropertyAccessExpression(read)) return undefined
-    return read.name.text === this.#key ? read : undefined
+    return read.name.text === this.key ? read : undefined
   }
 
   /** Code for the sender of the event that a function gets. */
   #sender(around: ts.SignatureDeclaration, event: EventType | 'any'): string {
-    const { events } = this.#machine.setup ?? {}
+    const { events } = this.machine.setup ?? {}
     const possible = event === 'any' ? (events?.complete ? events.members : []) : [event]
     if (possible.length === 0 || !possible.every(({ message }) => message)) throw new Unclear()
     return `${this.#argument(around, 'event')}.from`
@@ -216,16 +212,16 @@ class Replacement {
   }
 
   #isDeclaration({ name }: ts.PropertySignature): boolean {
-    const field = this.#machine.setup?.context?.members.find((each) => each.name.name === this.#key)
+    const field = this.machine.setup?.context?.members.find((each) => each.name.name === this.key)
     return field !== undefined && encloses(this.#place(name), field.name)
   }
 
   #isInMachine(node: ts.Node): boolean {
-    return [this.#machine, this.#machine.setup].some((each) => each && encloses(each, this.#place(node)))
+    return [this.machine, this.machine.setup].some((each) => each && encloses(each, this.#place(node)))
   }
 
   #place(node: ts.Node): Place {
-    return this.#index.reader.place(node)
+    return this.index.reader.place(node)
   }
 
   #replace(node: ts.Node, text: string): void {

@@ -35,15 +35,12 @@ const longestChain = 60
 const maxDepth = 40
 
 export class Follower {
-  readonly #sources: Sources
   /** The user's functions whose calls were followed. */
   readonly called = new Set<ts.Node>()
   readonly #known = new Map<ts.Node, Value>()
   #depth = 0
 
-  constructor(sources: Sources) {
-    this.#sources = sources
-  }
+  constructor(readonly sources: Sources) {}
 
   /** Resolves a value to its defining expression: an object, a string, a function, a call into a package, ... */
   follow(value: Value): Value {
@@ -100,9 +97,9 @@ export class Follower {
   packageFunction({ node }: Value): PackageFunction | undefined {
     if (!ts.isCallExpression(node)) return undefined
     const { expression } = node
-    if (ts.isIdentifier(expression)) return functionOf(this.#sources.meaningOf(expression), expression.text)
+    if (ts.isIdentifier(expression)) return functionOf(this.sources.meaningOf(expression), expression.text)
     if (ts.isPropertyAccessExpression(expression) && ts.isIdentifier(expression.expression)) {
-      const meaning = this.#sources.meaningOf(expression.expression)
+      const meaning = this.sources.meaningOf(expression.expression)
       if (meaning.kind === 'package' && meaning.name === '*') {
         return { module: meaning.module, name: expression.name.text }
       }
@@ -119,7 +116,7 @@ export class Follower {
   }
 
   meaningOf(identifier: ts.Identifier): Meaning {
-    return this.#sources.meaningOf(identifier)
+    return this.sources.meaningOf(identifier)
   }
 
   /** An element of a list, or the value of a key of an object. */
@@ -186,13 +183,13 @@ export class Follower {
 
   #member(of: ts.Expression, name: string, frame: Frame | undefined): Value | undefined {
     if (ts.isIdentifier(of)) {
-      const meaning = this.#sources.meaningOf(of)
+      const meaning = this.sources.meaningOf(of)
       if (meaning.kind === 'declared' && meaning.declaration.kind === 'enum') {
         const member = meaning.declaration.node.members.find((each) => plainName(each.name) === name)
         return member?.initializer && { node: member.initializer, frame }
       }
       if (meaning.kind === 'declared' && meaning.declaration.kind === 'import') {
-        return this.#meant(this.#sources.memberOf(meaning.declaration, name), frame, of)
+        return this.#meant(this.sources.memberOf(meaning.declaration, name), frame, of)
       }
     }
     return this.part({ node: of, frame }, name)

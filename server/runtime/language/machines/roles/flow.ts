@@ -16,14 +16,11 @@ const takesElement = /^(?:includes|indexOf|has|add|delete|push|unshift|concat)$/
 const iterates = /^(?:every|some|filter|(?:flatM|m)ap|find\w*|forEach|(?:toS|s)ort(?:ed)?)$/
 
 export class Flow {
-  readonly #follower: Follower
   readonly #shapes = new Map<ts.Node, Shape>()
   /** Pairs of an argument and its parameter in calls of the user's functions, which `finish` unifies. */
   #passed: (readonly [Shape, Shape])[] = []
 
-  constructor(follower: Follower) {
-    this.#follower = follower
-  }
+  constructor(readonly follower: Follower) {}
 
   /** The data-flow class ({@link Shape}) of an expression, a type, a pattern or a declaration. */
   of(node: ts.Node | undefined): Shape {
@@ -53,7 +50,7 @@ export class Flow {
 
   /** If `callback` is a function, unifies its parameters with the given data-flow classes. */
   give(callback: ts.Node | undefined, ...parameters: readonly Shape[]): void {
-    for (const { node } of callback ? this.#follower.alternatives({ node: callback }) : []) {
+    for (const { node } of callback ? this.follower.alternatives({ node: callback }) : []) {
       if (ts.isFunctionLike(node))
         for (const [at, shape] of parameters.entries()) this.of(node.parameters[at]).join(shape)
     }
@@ -82,7 +79,7 @@ export class Flow {
 
   #readCall(call: ts.CallExpression): void {
     const { expression, arguments: given } = call
-    const called = this.#follower.calledFunction({ node: call })?.node
+    const called = this.follower.calledFunction({ node: call })?.node
     if (called && ts.isFunctionLike(called)) {
       this.#passed.push(...called.parameters.map((each, at) => [this.of(given[at]), this.of(each)] as const))
     } else if (ts.isPropertyAccessExpression(expression)) {
@@ -160,7 +157,7 @@ export class Flow {
   }
 
   #declarationOf(name: ts.Identifier): ts.Node | undefined {
-    const meaning = this.#follower.meaningOf(name)
+    const meaning = this.follower.meaningOf(name)
     if (meaning.kind !== 'declared') return undefined
     const { declaration } = meaning
     return 'node' in declaration ? declaration.node : declaration.name.parent
