@@ -1,4 +1,5 @@
 /** Runs the language server in a process, and sends and receives typed messages. */
+
 import {
   CancellationError,
   type CancellationToken,
@@ -26,6 +27,7 @@ import {
   themeChanged,
   trustChanged,
 } from '../server/common/wire/editor/messages.js'
+import { errorMessage } from '../server/common/wire/errors.js'
 import { informServer, newCompletions } from './importedFiles.js'
 import { targetsInCells } from './notebook/cellPlaces.js'
 import { PromptLenses } from './promptLenses.js'
@@ -110,7 +112,7 @@ async function startClient(client: LanguageClient): Promise<void> {
   try {
     await client.start()
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     // Without the server, the notebook can still be read and edited. So the activation must not fail.
     void window.showErrorMessage(
       l10n.t('The language server of Protocol Notebook did not start: {0}. Reload the window to try again.', reason),
@@ -121,18 +123,13 @@ async function startClient(client: LanguageClient): Promise<void> {
 /** One spelling for each file, because VS Code and the server can spell its URI differently. */
 const uriOf = (uri: Uri): string => (uri.scheme === 'file' ? fileAddress(uri.fsPath) : uri.toString())
 
-function themeNow(): ThemeKind {
-  switch (window.activeColorTheme.kind) {
-    case ColorThemeKind.Light:
-      return 'light'
-    case ColorThemeKind.HighContrast:
-      return 'highContrast'
-    case ColorThemeKind.HighContrastLight:
-      return 'highContrastLight'
-    default:
-      return 'dark'
-  }
+const themeKinds: Partial<Record<ColorThemeKind, ThemeKind>> = {
+  [ColorThemeKind.Light]: 'light',
+  [ColorThemeKind.HighContrast]: 'highContrast',
+  [ColorThemeKind.HighContrastLight]: 'highContrastLight',
 }
+
+const themeNow = (): ThemeKind => themeKinds[window.activeColorTheme.kind] ?? 'dark'
 
 /** Copies a lens to `line`. A lens without a command shows a verdict, which is replaced by "checking…". */
 const withoutVerdict = ({ command }: CodeLens, line: number): CodeLens =>

@@ -18,23 +18,10 @@ export interface TextNow {
  */
 export function upToDate(method: string, answer: unknown, textAt: (uri: string) => TextNow | undefined): unknown {
   if (!answer) return answer
-  switch (method) {
-    case 'textDocument/codeAction':
-      return (answer as CodeAction[]).filter(({ edit }) => changedSince(edit, textAt) === undefined)
-    case 'codeAction/resolve':
-      return checked(answer, (answer as CodeAction).edit, textAt)
-    case 'textDocument/rename':
-      return checked(answer, answer as WorkspaceEdit, textAt)
-    default:
-      return answer
-  }
-}
-
-function checked<Answer>(
-  answer: Answer,
-  edit: WorkspaceEdit | undefined,
-  textAt: (uri: string) => TextNow | undefined,
-): Answer {
+  if (method === 'textDocument/codeAction')
+    return (answer as CodeAction[]).filter(({ edit }) => changedSince(edit, textAt) === undefined)
+  if (method !== 'codeAction/resolve' && method !== 'textDocument/rename') return answer
+  const edit = method === 'codeAction/resolve' ? (answer as CodeAction).edit : (answer as WorkspaceEdit)
   const changed = changedSince(edit, textAt)
   if (changed === undefined) return answer
   throw new Error(l10n.t('{0} has changed in the meantime. Try again.', documentName(changed)))

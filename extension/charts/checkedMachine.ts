@@ -1,5 +1,5 @@
 /** Finds what the checks of a notebook exercised of a machine. */
-import { type NotebookDocument, workspace } from 'vscode'
+import { workspace } from 'vscode'
 import { type CheckedMachine, type StatechartAt, statesOf } from '../../server/common/wire/chart/chart.js'
 import type { StateOutline } from '../../server/common/wire/outline.js'
 import type { Server } from '../client.js'
@@ -11,15 +11,7 @@ import { reportsIn } from '../testing/shownReports.js'
  */
 export function checkedMachine(server: Server, { notebook, outline, roles }: StatechartAt): CheckedMachine | undefined {
   const document = workspace.notebookDocuments.find(({ uri }) => server.uriOf(uri) === notebook)
-  return document && found(document, outline, roles)
-}
-
-function found(
-  document: NotebookDocument,
-  outline: StateOutline,
-  roles: StatechartAt['roles'],
-): CheckedMachine | undefined {
-  const reports = document.getCells().flatMap(reportsIn)
+  const reports = document?.getCells().flatMap(reportsIn) ?? []
   for (const { protocol, machines, statistics, vacuity, exercised } of reports.reverse()) {
     for (const { protocol: of, role } of roles) {
       const machine = machines?.[role]

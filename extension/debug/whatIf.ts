@@ -1,6 +1,8 @@
 /** "What If...": at the current step of a debug session, takes another action that was possible there. */
+
 import { commands, type Disposable, debug, l10n, type QuickPickItem, QuickPickItemKind, window } from 'vscode'
 import { debugRequests, debugType } from '../../server/common/wire/editor/debugSession.js'
+import { errorMessage } from '../../server/common/wire/errors.js'
 import type { Possibility } from '../../server/common/wire/exploring/inspection.js'
 import type { Line } from './runsView.js'
 
@@ -29,7 +31,7 @@ export const registerWhatIf = (): Disposable =>
       const { action, text } = possibility
       await session.customRequest(debugRequests.choose, { action, text })
     } catch (error) {
-      void window.showErrorMessage(error instanceof Error ? error.message : String(error))
+      void window.showErrorMessage(errorMessage(error))
     }
   })
 

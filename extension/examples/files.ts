@@ -2,7 +2,7 @@
  * File access for templates, examples and their copies. Reads use Node's `fs`, because every `workspace.fs` call waits
  * for the window, which is busy while a notebook opens.
  */
-import { lstat, readFile } from 'node:fs/promises'
+import { lstat, readFile, writeFile } from 'node:fs/promises'
 import { type NotebookDocument, Uri, window, workspace } from 'vscode'
 import { decodeText } from '../../notebooks/format/index.js'
 
@@ -35,4 +35,11 @@ export async function showNotebook(file: Uri): Promise<NotebookDocument> {
   const notebook = await workspace.openNotebookDocument(file)
   await window.showNotebookDocument(notebook, { preview: false })
   return notebook
+}
+
+export async function writeIfAbsent(path: string, text: string): Promise<Uri> {
+  await writeFile(path, text, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST') throw error
+  })
+  return Uri.file(path)
 }

@@ -1,5 +1,5 @@
 /** Serves the walks in the outputs of notebooks: passes their requests on to the notebook's kernel. */
-import { commands, type Disposable, l10n, type NotebookDocument, notebooks } from 'vscode'
+import { commands, type Disposable, l10n, notebooks } from 'vscode'
 import { notebookType, walk } from '../../server/common/wire/editor/messages.js'
 import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
 import type { Server } from '../client.js'
@@ -21,7 +21,10 @@ export function registerWalks(server: Server, controller: NotebookController): D
       const command: ViewerCommand = { type: 'walked', id: request.id, answer }
       void messaging.postMessage(command, editor)
     }
-    if (request.type === 'runAgain') runAgain(controller, notebook, request.walk)
+    if (request.type === 'runAgain') {
+      const cell = cellOfWalk(notebook, request.walk)
+      if (cell) void controller.run(notebook, [cell])
+    }
     if (request.type === 'keepWalk') {
       keepExploration(request.exploration)
       const command = request.how === 'export' ? 'exportTrace' : 'addRegressionCell'
@@ -29,9 +32,4 @@ export function registerWalks(server: Server, controller: NotebookController): D
       void commands.executeCommand(`protocolNotebook.${command}`, context)
     }
   })
-}
-
-function runAgain(controller: NotebookController, notebook: NotebookDocument, walk: string): void {
-  const cell = cellOfWalk(notebook, walk)
-  if (cell) void controller.run(notebook, [cell])
 }

@@ -1,5 +1,6 @@
 /** The lens *Check This Function*: writes a notebook beside a function that uses PostgreSQL or Redis, and runs it. */
-import { readFile, writeFile } from 'node:fs/promises'
+
+import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {
   CodeLens,
@@ -9,12 +10,13 @@ import {
   languages,
   ProgressLocation,
   Range,
-  Uri,
+  type Uri,
   window,
   workspace,
 } from 'vscode'
 import { handlerNotebook, handlersInFile, standInsByImport } from '../../server/common/wire/editor/handlerNotebook.js'
 import type { Server } from '../client.js'
+import { showNotebook, writeIfAbsent } from '../examples/files.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { runChecks } from './importers.js'
 import { selector } from './lenses.js'
@@ -42,11 +44,7 @@ export function registerCheckFunction(server: Server, controller: NotebookContro
       return void window.showWarningMessage(
         l10n.t('A check of SQL needs PGlite. Install it, and try again: {0}', answer.install),
       )
-    await writeFile(answer.path, answer.text, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EEXIST') throw error
-    })
-    const notebook = await workspace.openNotebookDocument(Uri.file(answer.path))
-    await window.showNotebookDocument(notebook, { preview: false })
+    const notebook = await showNotebook(await writeIfAbsent(answer.path, answer.text))
     if (answer.hasLoaded) await runChecks(server, controller, notebook)
   }
   const lenses = languages.registerCodeLensProvider(selector, {

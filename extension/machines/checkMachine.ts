@@ -1,6 +1,5 @@
 /** The command *Check This Machine*: writes a notebook beside a machine's file, opens it and runs it. */
 
-import { writeFile } from 'node:fs/promises'
 import {
   commands,
   type Disposable,
@@ -19,6 +18,7 @@ import {
   trialProgress,
 } from '../../server/common/wire/editor/firstNotebook.js'
 import type { Server } from '../client.js'
+import { showNotebook, writeIfAbsent } from '../examples/files.js'
 import { runStages } from '../labs/register.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { importerOf, runChecks } from './importers.js'
@@ -37,9 +37,7 @@ export function registerCheckMachine(server: Server, controller: NotebookControl
     if (document.isDirty && !(await document.save())) return
     const file = await notebookFor(document, machine, server)
     if (!file) return
-    const notebook = await workspace.openNotebookDocument(file)
-    await window.showNotebookDocument(notebook, { preview: false })
-    await runChecks(server, controller, notebook)
+    await runChecks(server, controller, await showNotebook(file))
   }
   return commands.registerCommand(checkMachine, run)
 }
@@ -102,8 +100,5 @@ async function notebookFor(document: TextDocument, { name }: FileMachine, server
   if (answer === 'cancelled') return undefined
   if (!answer || 'machines' in answer)
     throw new Error(l10n.t('{0} could not be read. Save its file and try again.', name))
-  await writeFile(answer.path, answer.text, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EEXIST') throw error
-  })
-  return Uri.file(answer.path)
+  return writeIfAbsent(answer.path, answer.text)
 }

@@ -58,10 +58,7 @@ export class CountMarks implements Disposable {
       this.#counts.set(notebook, await this.server.request(transitionCounts, { notebook }).catch(() => []))
       this.#paint()
     }
-    this.#timers.set(
-      notebook,
-      setTimeout(() => void ask(), debounceMs),
-    )
+    this.#timers.set(notebook, setTimeout(ask, debounceMs))
   }
 
   /** Requests the counts again after an edit, because their lines may have moved. */

@@ -1,5 +1,5 @@
 /** How many characters fit into a line of an editor. VS Code tells only the sizes of editor groups, and has no event for them. */
-import { commands, type Disposable, type Event, EventEmitter, type TextEditor, window, workspace } from 'vscode'
+import { commands, type Disposable, EventEmitter, type TextEditor, window, workspace } from 'vscode'
 import { type GroupLayout, widthsOf } from './groupWidths.js'
 
 const pollMs = 1000
@@ -14,9 +14,7 @@ export class EditorWidths implements Disposable {
   #widths: number[] = []
   #timer: NodeJS.Timeout | undefined
 
-  get onChange(): Event<void> {
-    return this.#changed.event
-  }
+  readonly onChange = this.#changed.event
 
   /** Starts or stops polling the widths. */
   async watch(isOn: boolean): Promise<void> {

@@ -15,9 +15,10 @@ export function stepTable(trace: Trace, number: number): string {
   const head = `**${stepOf(trace, number)}**: ${escaped(happeningText(trace, step))}`
   const actor = 'node' in step.action ? [step.action.node] : []
   const tables = [...new Set([...actor, ...Object.keys(step.nodes)])].map((node) => {
-    const before = stateBefore(trace, number, node)
-    const rows = rowsOf(before, step.nodes[node] ?? before)
-    const lines = rows.map(({ name, before, after }) => {
+    const state = stateBefore(trace, number, node)
+    const [was, is] = [state, step.nodes[node] ?? state].map((each) => new Map(partsOf(each)))
+    const lines = [...new Set([...was.keys(), ...is.keys()])].map((name) => {
+      const [before, after] = [was.get(name) ?? '', is.get(name) ?? '']
       const isNew = before !== after
       return `| ${isNew ? `**${escaped(name)}**` : escaped(name)} | ${code(before)} | ${isNew ? `**${code(after)}**` : code(after)} |`
     })
@@ -25,18 +26,6 @@ export function stepTable(trace: Trace, number: number): string {
   })
   const sent = step.sent.map(({ event, to }) => l10n.t('{0} to {1}', code(eventText(event)), escaped(to)))
   return [head, ...tables, ...(sent.length > 0 ? [l10n.t('Sent: {0}', sent.join(', '))] : [])].join('\n\n')
-}
-
-interface Row {
-  readonly name: string
-  readonly before: string
-  readonly after: string
-}
-
-function rowsOf(before: NodeState, after: NodeState): Row[] {
-  const [was, is] = [before, after].map((state) => new Map(partsOf(state)))
-  const names = [...new Set([...was.keys(), ...is.keys()])]
-  return names.map((name) => ({ name, before: was.get(name) ?? '', after: is.get(name) ?? '' }))
 }
 
 function partsOf(state: NodeState): [string, string][] {

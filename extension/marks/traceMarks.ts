@@ -208,7 +208,9 @@ export class TraceMarks implements Disposable {
     })
     const rest = ordered.length - tables.length
     const more = rest > 0 ? `\n\n${l10n.count(rest, 'more step')}.` : ''
-    return markdown(`${tables.join('\n\n---\n\n')}${more}`)
+    const hover = new MarkdownString(`${tables.join('\n\n---\n\n')}${more}`)
+    hover.isTrusted = { enabledCommands: ['protocolNotebook.selectStep'] }
+    return hover
   }
 }
 
@@ -227,12 +229,6 @@ function decorationOf({ document, options }: TextEditor, columns: number, mark: 
   const before = { contentText: mark.sign, width: `${width}ch`, margin, color: style.color }
   const after = { contentText: words, margin: `0 0 0 ${gapChars}ch`, ...style }
   return { range, hoverMessage: mark.hover, renderOptions: { ...(mark.sign && { before }), ...(words && { after }) } }
-}
-
-function markdown(text: string): MarkdownString {
-  const value = new MarkdownString(text)
-  value.isTrusted = { enabledCommands: ['protocolNotebook.selectStep'] }
-  return value
 }
 
 /** The text without white space, for comparisons. */

@@ -1,4 +1,5 @@
 /** Runs cells through the language server, and shows their outputs. */
+
 import {
   commands,
   type Disposable,
@@ -26,6 +27,7 @@ import {
   runCells,
 } from '../../server/common/wire/editor/messages.js'
 import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
+import { errorMessage } from '../../server/common/wire/errors.js'
 import type { Server } from '../client.js'
 import type { RunEnd } from '../results/result.js'
 import type { Results } from '../results/results.js'
@@ -213,8 +215,7 @@ export class NotebookController implements Disposable {
       // Cells that were still waiting when the kernel was interrupted never report their end.
       for (const uri of uris) this.#end(uri, undefined)
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
-      for (const uri of uris) this.#end(uri, false, l10n.t('This cell could not be run: {0}', reason))
+      for (const uri of uris) this.#end(uri, false, l10n.t('This cell could not be run: {0}', errorMessage(error)))
     }
   }
 
@@ -242,8 +243,7 @@ export class NotebookController implements Disposable {
     try {
       await this.server.request(request, { notebook: this.server.uriOf(notebook.uri) })
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
-      void window.showErrorMessage(explanation(reason))
+      void window.showErrorMessage(explanation(errorMessage(error)))
     }
   }
 

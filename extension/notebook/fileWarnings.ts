@@ -40,17 +40,12 @@ export function registerFileWarnings(): Disposable {
     workspace.onDidChangeNotebookDocument(({ notebook, contentChanges }) => {
       for (const { document } of contentChanges.flatMap(({ removedCells }) => removedCells)) shown.delete(document.uri)
       forget(notebook)
-      timers.set(
-        notebook,
-        setTimeout(() => showWarnings(notebook), debounceMs),
-      )
+      timers.set(notebook, setTimeout(showWarnings, debounceMs, notebook))
     }),
     workspace.onDidCloseNotebookDocument((notebook) => {
       forget(notebook)
       for (const { document } of notebook.getCells()) shown.delete(document.uri)
     }),
-    new Disposable(() => {
-      for (const timer of timers.values()) clearTimeout(timer)
-    }),
+    new Disposable(() => timers.forEach(clearTimeout)),
   )
 }

@@ -36,9 +36,7 @@ export function textOfNotebook(notebook: NotebookDocument): string {
     cell.metadata = metadata
     return cell
   })
-  const data = new NotebookData(cells)
-  data.metadata = notebook.metadata
-  return textOf(data)
+  return textOf({ cells, metadata: notebook.metadata })
 }
 
 function textOf({ cells, metadata }: NotebookData): string {

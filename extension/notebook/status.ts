@@ -1,6 +1,6 @@
 /** Status bars: the progress of a cell or the age of its result, and the state of the notebook's kernel. */
 import {
-  type Disposable,
+  Disposable,
   EventEmitter,
   l10n,
   MarkdownString,
@@ -49,12 +49,7 @@ export function registerCellStatus(states: CellStates, results: Results, uriOf: 
       return state === 'stale' || (state && showsPlainText(cell)) ? ageItem(cell, state) : []
     },
   })
-  return {
-    dispose() {
-      clearTimeout(timer)
-      for (const disposable of [...listening, provider, changed]) disposable.dispose()
-    },
-  }
+  return Disposable.from(new Disposable(() => clearTimeout(timer)), ...listening, provider, changed)
 }
 
 function progressItem(text: string, protocol: string): NotebookCellStatusBarItem {
@@ -94,12 +89,7 @@ export function registerKernelStatus(states: CellStates, uriOf: (uri: Uri) => st
     item.show()
   }
   show()
-  const listening = [states.onChange(show), window.onDidChangeActiveNotebookEditor(show)]
-  return {
-    dispose() {
-      for (const disposable of [...listening, item]) disposable.dispose()
-    },
-  }
+  return Disposable.from(states.onChange(show), window.onDidChangeActiveNotebookEditor(show), item)
 }
 
 const appearance: { readonly [status in KernelStatus]: readonly [icon: string, words: string] } = {

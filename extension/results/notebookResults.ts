@@ -188,12 +188,8 @@ export class NotebookResults {
 function partnersOf(kept: readonly KeptCell[], removed: readonly Result[], cells: readonly CellText[]) {
   const results = [...kept.map(({ result }) => result), ...removed]
   const before = results.map((result, index) => ({ ...kept[index], ...(result && { ran: result.text }) }))
-  const pairs = [
-    ...matchCells(
-      before,
-      cells.map(({ text }) => text),
-    ),
-  ]
+  const texts = cells.map(({ text }) => text)
+  const pairs = [...matchCells(before, texts)]
   const uris = new Map(pairs.flatMap(([at, from]) => (kept[from] ? [[kept[from].uri, cells[at].uri] as const] : [])))
   const found = new Map<string, Result>()
   for (const [at, from] of pairs) {

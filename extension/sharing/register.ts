@@ -74,10 +74,7 @@ async function writeShared(folder: Uri, bytes: Uint8Array): Promise<Uri> {
   const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
   for (let number = 1; ; number++) {
     const file = Uri.joinPath(folder, `shared-${hash}${number > 1 ? `-${number}` : ''}.protocol.md`)
-    const present = await workspace.fs.readFile(file).then(
-      (found) => found,
-      () => undefined,
-    )
+    const present = await workspace.fs.readFile(file).then(undefined, () => undefined)
     if (present && !Buffer.from(bytes).equals(present)) continue
     if (!present) await workspace.fs.writeFile(file, bytes)
     return file

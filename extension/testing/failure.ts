@@ -1,14 +1,5 @@
 /** Message for a property that failed. The steps of its trace are shown as a stack, the last step first. */
-import {
-  Location,
-  type NotebookCell,
-  type NotebookDocument,
-  Position,
-  type TestItem,
-  TestMessage,
-  TestMessageStackFrame,
-  Uri,
-} from 'vscode'
+import { Location, type NotebookCell, Position, type TestItem, TestMessage, TestMessageStackFrame, Uri } from 'vscode'
 import { placesOfTrace } from '../../server/common/wire/editor/messages.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
 import { verdictText } from '../../server/common/wire/trace/reason.js'
@@ -18,7 +9,6 @@ import type { Server } from '../client.js'
 /** @param name name of the property @param item test that fails because of it */
 export async function messageOf(
   server: Server,
-  notebook: NotebookDocument,
   cell: NotebookCell,
   report: CheckReport,
   name: string,
@@ -36,18 +26,17 @@ export async function messageOf(
     message.actualOutput = verdict
   }
   if (item.uri && item.range) message.location = new Location(item.uri, item.range)
-  if (trace) message.stackTrace = await framesOf(server, notebook, cell, report.protocol, trace)
+  if (trace) message.stackTrace = await framesOf(server, cell, report.protocol, trace)
   return message
 }
 
 async function framesOf(
   server: Server,
-  { uri }: NotebookDocument,
-  { document }: NotebookCell,
+  { notebook, document }: NotebookCell,
   protocol: string,
   trace: Trace,
 ): Promise<TestMessageStackFrame[]> {
-  const asked = { notebook: server.uriOf(uri), cell: server.uriOf(document.uri), protocol, trace }
+  const asked = { notebook: server.uriOf(notebook.uri), cell: server.uriOf(document.uri), protocol, trace }
   const places = await server.request(placesOfTrace, asked).catch(() => null)
   return trace.steps
     .map(({ text }, index) => {

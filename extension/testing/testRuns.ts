@@ -90,10 +90,7 @@ export class TestRuns {
 
   /** Checks of a request, by notebook. */
   async #chosen({ include, exclude = [] }: TestRunRequest, only?: NotebookDocument): Promise<Map<TestItem, Chosen[]>> {
-    const all: TestItem[] = []
-    this.controller.items.forEach((root) => {
-      all.push(root)
-    })
+    const all = Array.from(this.controller.items, ([, root]) => root)
     const found = new Map<TestItem, Map<TestItem, TestItem[]>>()
     const isOut = (item: TestItem): boolean =>
       exclude.includes(item) ||
@@ -146,7 +143,7 @@ export class TestRuns {
       const running = reveals ? revealResult(cell, () => this.#runCell(cell)) : this.#runCell(cell)
       await Promise.race([running.then(() => endOf(cell, before)), closing.done])
       if (notebook.isClosed) break
-      const failed = await this.#reportVerdicts(run, notebook, cell, checks)
+      const failed = await this.#reportVerdicts(run, cell, checks)
       for (const each of itemsOf(checks)) open.delete(each)
       for (const { item } of checks) this.current.add(item, cell)
       if (failed) await onFailure(cell, failed)
@@ -167,12 +164,7 @@ export class TestRuns {
   }
 
   /** @returns the first trace of a failed property */
-  async #reportVerdicts(
-    run: TestRun,
-    notebook: NotebookDocument,
-    cell: NotebookCell,
-    checks: readonly Chosen[],
-  ): Promise<ViewerTrace | undefined> {
+  async #reportVerdicts(run: TestRun, cell: NotebookCell, checks: readonly Chosen[]): Promise<ViewerTrace | undefined> {
     const reports = reportsIn(cell)
     const failed: ViewerTrace[] = []
     for (const check of checks) {
@@ -180,8 +172,7 @@ export class TestRuns {
       const at = reports.findIndex((report) => protocol === undefined || report.protocol === protocol)
       const [report] = at < 0 ? [] : reports.splice(at, 1)
       if (report) {
-        const explain = (property: string, test: TestItem) =>
-          messageOf(this.server, notebook, cell, report, property, test)
+        const explain = (property: string, test: TestItem) => messageOf(this.server, cell, report, property, test)
         failed.push(...(await reportCheck(run, check, report, explain)))
       } else {
         const message = new TestMessage(
@@ -196,8 +187,7 @@ export class TestRuns {
 
   async #cover(run: TestRun, notebook: NotebookDocument, cells: readonly string[]): Promise<void> {
     const covered = await this.server.request(coverageOf, { notebook: this.server.uriOf(notebook.uri), cells })
-    const files = coveredFiles(notebook, covered, (uri) => this.server.uriOf(uri))
-    for (const file of files) run.addCoverage(file)
+    for (const file of coveredFiles(notebook, covered, this.server.uriOf)) run.addCoverage(file)
   }
 }
 
@@ -243,13 +233,7 @@ const isFailed = ({ properties }: CheckReport, name: string): boolean => !proper
 const itemsOf = (chosen: readonly Chosen[]): TestItem[] =>
   chosen.flatMap(({ item, properties }) => [item, ...properties])
 
-function childrenOf(item: TestItem): TestItem[] {
-  const children: TestItem[] = []
-  item.children.forEach((child) => {
-    children.push(child)
-  })
-  return children
-}
+const childrenOf = ({ children }: TestItem): TestItem[] => Array.from(children, ([, child]) => child)
 
 const summaryOf = ({ protocol, properties, statistics }: CheckReport): string =>
   `${protocol}: ${Object.entries(properties)

@@ -2,6 +2,7 @@
  * Tree of tests, read from the texts of notebooks without running them. The checks of a closed notebook are
  * read when a user opens its item.
  */
+
 import {
   Disposable,
   l10n,
@@ -12,9 +13,11 @@ import {
   Uri,
   workspace,
 } from 'vscode'
+import { countIn } from '../../server/common/wire/collections.js'
 import { notebookType, testsIn } from '../../server/common/wire/editor/messages.js'
 import type { SourceRange } from '../../server/common/wire/editor/places.js'
 import type { DeclaredTest } from '../../server/common/wire/editor/tests.js'
+import { errorMessage } from '../../server/common/wire/errors.js'
 import type { Server } from '../client.js'
 import { firstLinesOf } from '../notebook/cellPlaces.js'
 import { findNotebookFiles, watchNotebookFiles } from '../notebook/notebookFiles.js'
@@ -72,17 +75,13 @@ export class TestTree implements Disposable {
       root.children.replace(
         declared.map((test) => {
           // A cell can contain several checks, so each has a number.
-          const number = counts.get(test.cell) ?? 0
-          counts.set(test.cell, number + 1)
+          const number = countIn(counts, test.cell) - 1
           return this.#item(`${test.cell}#${number}`, test, notebook, firstLines)
         }),
       )
       root.error = undefined
     } catch (error) {
-      root.error = l10n.t(
-        'The checks of this notebook could not be read: {0}',
-        error instanceof Error ? error.message : String(error),
-      )
+      root.error = l10n.t('The checks of this notebook could not be read: {0}', errorMessage(error))
     } finally {
       root.busy = false
     }

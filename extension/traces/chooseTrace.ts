@@ -39,14 +39,9 @@ export async function chooseTrace(
   const traces = (logs ? tracesIn : runsIn)(notebook).filter(
     (trace) => (property === undefined || trace.property === property) && (walk === undefined || trace.walk === walk),
   )
-  if (traces.length <= 1) {
-    if (traces.length === 0) {
-      void window.showInformationMessage(
-        l10n.t('This notebook shows no trace. Run a cell that checks a protocol first.'),
-      )
-    }
-    return traces[0]
-  }
+  if (traces.length === 0)
+    void window.showInformationMessage(l10n.t('This notebook shows no trace. Run a cell that checks a protocol first.'))
+  if (traces.length <= 1) return traces[0]
   const items = traces.map((found) => ({
     label: found.property,
     description: [stepCount(found.trace.steps.length), found.note].filter(Boolean).join(', '),

@@ -69,8 +69,7 @@ async function chooseNotebook(): Promise<NotebookDocument | undefined> {
   ]
   const chosen = await window.showQuickPick(items, { placeHolder: l10n.t('Select a notebook for the log') })
   if (!chosen) return undefined
-  if (!chosen.notebook) return openUntitled('')
-  return chosen.notebook
+  return chosen.notebook ?? openUntitled('')
 }
 
 async function chooseFile(notebook: NotebookDocument): Promise<Uri | undefined> {

@@ -1,13 +1,5 @@
 /** The trace that the user looks at, and the current step. All viewers of the trace show this step. */
-import {
-  commands,
-  type Disposable,
-  type Event,
-  EventEmitter,
-  type NotebookCell,
-  type NotebookDocument,
-  workspace,
-} from 'vscode'
+import { commands, type Disposable, EventEmitter, type NotebookCell, type NotebookDocument, workspace } from 'vscode'
 import {
   momentOf,
   type TraceBranch,
@@ -57,9 +49,7 @@ export class SelectedTrace implements Disposable {
   }
 
   /** Fires when the selection changes. */
-  get onChange(): Event<Selection | undefined> {
-    return this.#changed.event
-  }
+  readonly onChange = this.#changed.event
 
   /** Selects a trace, and lets the viewers follow. @param branch branch to draw in place of the trace */
   show(selection: Selection, branch?: TraceBranch): void {

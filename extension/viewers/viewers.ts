@@ -1,7 +1,6 @@
 /** The pages that run the renderer: the outputs of notebooks, and panels. Both use the same messages. */
 import {
   Disposable,
-  type Event,
   EventEmitter,
   l10n,
   type NotebookDocument,
@@ -52,9 +51,7 @@ export class Viewers implements Disposable {
     this.#scripts = Uri.joinPath(extension, 'dist')
   }
 
-  get onMessage(): Event<Received> {
-    return this.#received.event
-  }
+  readonly onMessage = this.#received.event
 
   /** Sends a command to the visible outputs of a notebook, and to the panels about it. */
   post(notebook: NotebookDocument, command: ViewerCommand, except?: Received['source']): void {

@@ -12,32 +12,21 @@ import { cellsSeeing } from './callPlan.js'
 import { registerCheckProtocol } from './checkProtocol.js'
 import { type CellLine, offeredProtocols } from './offeredProtocols.js'
 
-interface Call {
-  readonly name: 'check' | 'explore' | 'doubt'
-  readonly placeHolder: string
-}
+type CallName = 'check' | 'explore' | 'doubt'
 
 export const registerProtocolCalls = (server: Server, controller: NotebookController): Disposable[] => [
   registerCheckProtocol(server, controller),
-  register('protocolNotebook.check', server, controller, {
-    name: 'check',
-    placeHolder: l10n.t('Select a protocol to check'),
-  }),
-  register(exploreProtocol, server, controller, {
-    name: 'explore',
-    placeHolder: l10n.t('Select a protocol to explore'),
-  }),
-  register(doubtProtocol, server, controller, {
-    name: 'doubt',
-    placeHolder: l10n.t('Select a protocol to doubt'),
-  }),
+  register('protocolNotebook.check', server, controller, 'check', l10n.t('Select a protocol to check')),
+  register(exploreProtocol, server, controller, 'explore', l10n.t('Select a protocol to explore')),
+  register(doubtProtocol, server, controller, 'doubt', l10n.t('Select a protocol to doubt')),
 ]
 
 function register(
   command: string,
   server: Server,
   controller: NotebookController,
-  { name, placeHolder }: Call,
+  name: CallName,
+  placeHolder: string,
 ): Disposable {
   return commands.registerCommand(command, async (context?: Partial<ChosenProtocol>) => {
     const isSource = (cell: NotebookCell) => cell.document.uri.toString() === context?.cell
@@ -68,7 +57,7 @@ export async function runBelow(
   server: Server,
   controller: NotebookController,
   above: NotebookCell,
-  name: Call['name'],
+  name: CallName,
   text: string,
 ): Promise<void> {
   const cell = await addBelow(server, above, name, text)

@@ -1,19 +1,19 @@
 /** Registers the language features of cells. TypeScript and the contributors answer their requests. */
 import type { ServerCapabilities } from 'vscode-languageserver/node'
-import { codeActionCapabilities, registerCodeActions } from './codeActions.js'
-import { completionCapabilities, registerCompletion } from './completion.js'
+import { registerCodeActions } from './codeActions.js'
+import { registerCompletion } from './completion.js'
 import type { Contributor } from './contributor.js'
-import { registerHover, registerInlayHints, registerSignatureHelp } from './descriptions.js'
+import { registerDescriptions } from './descriptions.js'
 import { registerFormatting } from './formatting.js'
-import { registerCallHierarchy, registerDefinition, registerReferences } from './navigation.js'
+import { registerNavigation } from './navigation.js'
 import { registerRename } from './rename.js'
 import { registerSemanticTokens, semanticTokensCapabilities } from './semanticTokens.js'
 import type { Server } from './server.js'
-import { registerStructure, registerSymbols } from './symbols.js'
+import { registerSymbols } from './symbols.js'
 
 export const capabilities: ServerCapabilities = {
   hoverProvider: true,
-  ...completionCapabilities,
+  completionProvider: { triggerCharacters: ['.', '"', "'", '`', '/', '@', '<', '#'], resolveProvider: true },
   signatureHelpProvider: { triggerCharacters: ['(', ',', '<'], retriggerCharacters: [')'] },
   definitionProvider: true,
   typeDefinitionProvider: true,
@@ -23,7 +23,10 @@ export const capabilities: ServerCapabilities = {
   renameProvider: { prepareProvider: true },
   documentSymbolProvider: true,
   workspaceSymbolProvider: true,
-  ...codeActionCapabilities,
+  codeActionProvider: {
+    codeActionKinds: ['quickfix', 'refactor', 'source', 'source.organizeImports', 'source.fixAll'],
+    resolveProvider: true,
+  },
   documentFormattingProvider: true,
   documentRangeFormattingProvider: true,
   documentOnTypeFormattingProvider: { firstTriggerCharacter: ';', moreTriggerCharacter: ['}', '\n'] },
@@ -37,16 +40,11 @@ export const capabilities: ServerCapabilities = {
 /** @param contributors sources of answers in addition to TypeScript, in the order in which they are asked */
 export function register(server: Server, contributors: readonly Contributor[]): void {
   registerCompletion(server, contributors)
-  registerSignatureHelp(server)
-  registerHover(server, contributors)
-  registerDefinition(server, contributors)
-  registerReferences(server, contributors)
+  registerDescriptions(server, contributors)
+  registerNavigation(server, contributors)
   registerRename(server, contributors)
   registerSymbols(server)
   registerCodeActions(server, contributors)
   registerFormatting(server)
-  registerStructure(server)
   registerSemanticTokens(server)
-  registerInlayHints(server)
-  registerCallHierarchy(server)
 }

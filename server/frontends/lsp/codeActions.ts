@@ -8,13 +8,6 @@ import type { Contributor } from './contributor.js'
 import { editOrReason, unlessRefused, type WorkspaceEdits } from './edits.js'
 import type { Server } from './server.js'
 
-export const codeActionCapabilities = {
-  codeActionProvider: {
-    codeActionKinds: ['quickfix', 'refactor', 'source', 'source.organizeImports', 'source.fixAll'],
-    resolveProvider: true,
-  },
-}
-
 /** Data of an action whose edit is computed when the user chooses it. */
 interface ActionOrigin {
   readonly cell: string

@@ -5,10 +5,6 @@ import { at } from './ask.js'
 import type { Contributor } from './contributor.js'
 import type { Server } from './server.js'
 
-export const completionCapabilities = {
-  completionProvider: { triggerCharacters: ['.', '"', "'", '`', '/', '@', '<', '#'], resolveProvider: true },
-}
-
 export function registerCompletion(
   { connection, asker, settings }: Server,
   contributors: readonly Contributor[],

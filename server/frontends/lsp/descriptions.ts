@@ -6,7 +6,10 @@ import type { Contributor } from './contributor.js'
 import type { Server } from './server.js'
 
 /** Describes the name under the pointer. */
-export function registerHover({ connection, asker }: Server, contributors: readonly Contributor[]): void {
+export function registerDescriptions(
+  { connection, asker, settings }: Server,
+  contributors: readonly Contributor[],
+): void {
   connection.onHover(async (params, token) => {
     const { textDocument, position } = params
     const contributed = firstResult(contributors, (each) => each.hover?.(params))
@@ -20,26 +23,20 @@ export function registerHover({ connection, asker }: Server, contributors: reado
     const parts = [contributed?.markdown, signature, summary() ?? described.summary, described.documentation]
     return hover(parts, contributed?.range ?? described.range)
   })
-}
 
-function hover(parts: readonly (string | undefined)[], range: Range | undefined): Hover | null {
-  const value = parts.filter((part) => part).join('\n\n')
-  return value ? { contents: { kind: MarkupKind.Markdown, value }, range } : null
-}
-
-/** Signature help while the user writes a call. */
-export function registerSignatureHelp({ connection, asker }: Server): void {
   connection.onSignatureHelp(({ textDocument, position, context }, token) => {
     const asked = at(position, { again: context?.isRetrigger ?? false, trigger: context?.triggerCharacter })
     return asker.ask('signatureHelp', textDocument, asked, token)
   })
-}
 
-/** Inlay hints: types and parameter names within the text. */
-export function registerInlayHints({ connection, asker, settings }: Server): void {
   connection.languages.inlayHint.on(async (params, token) => {
     const style = await settings.style()
     return (await asker.askOfText('inlayHints', params.textDocument, over(params.range, { style }), token)) ?? []
   })
   settings.onChange(() => void connection.languages.inlayHint.refresh().catch(() => {}))
+}
+
+function hover(parts: readonly (string | undefined)[], range: Range | undefined): Hover | null {
+  const value = parts.filter((part) => part).join('\n\n')
+  return value ? { contents: { kind: MarkupKind.Markdown, value }, range } : null
 }

@@ -136,8 +136,7 @@ export class Machines {
   }
 
   #areUnchanged(files: ReadonlyMap<string, string>): boolean {
-    for (const [uri, stamp] of files) if (this.files.stampOf(uri) !== stamp) return false
-    return true
+    return [...files].every(([uri, stamp]) => this.files.stampOf(uri) === stamp)
   }
 
   #find(notebook: string, specifier: string, importer: string, files: Map<string, string>) {

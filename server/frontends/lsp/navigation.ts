@@ -5,7 +5,7 @@ import type { Contributor } from './contributor.js'
 import type { Server } from './server.js'
 
 /** Go to definition, type definition and implementation. */
-export function registerDefinition({ connection, asker }: Server, contributors: readonly Contributor[]): void {
+export function registerNavigation({ connection, asker }: Server, contributors: readonly Contributor[]): void {
   connection.onDefinition(async (params, token) => {
     const contributed = firstResult(contributors, (each) => each.definition?.(params))
     // Every editor with notebooks understands LocationLinks.
@@ -20,10 +20,7 @@ export function registerDefinition({ connection, asker }: Server, contributors: 
     async ({ textDocument, position }, token) =>
       (await asker.ask('implementation', textDocument, at(position), token)) ?? [],
   )
-}
 
-/** References to a name in all cells and files, and highlights within a cell. */
-export function registerReferences({ connection, asker }: Server, contributors: readonly Contributor[]): void {
   connection.onReferences(async (params, token) => {
     const { textDocument, position, context } = params
     const contributed = contributors.flatMap((each) => each.references?.(params) ?? [])
@@ -35,10 +32,7 @@ export function registerReferences({ connection, asker }: Server, contributors: 
     async ({ textDocument, position }, token) =>
       (await asker.ask('highlights', textDocument, at(position), token)) ?? [],
   )
-}
 
-/** Call hierarchy: callers and callees of a function. */
-export function registerCallHierarchy({ connection, asker }: Server): void {
   const { callHierarchy } = connection.languages
   callHierarchy.onPrepare(async ({ textDocument, position }, token) => {
     const notebook = asker.notebooks.findCell(textDocument.uri)?.notebook ?? ''

@@ -102,9 +102,7 @@ export class OpenNotebooks {
 
   /** Path of a notebook. A notebook that is not saved yet has a path in the workspace. */
   pathOf(notebook: string): string {
-    const path = filePath(notebook)
-    if (path !== undefined) return path
-    return join(this.#workspace, documentName(notebook))
+    return filePath(notebook) ?? join(this.#workspace, documentName(notebook))
   }
 
   folderOf(notebook: string): string {

@@ -9,10 +9,7 @@ export function registerSymbols({ connection, asker }: Server): void {
     )
     return found.flatMap((symbols) => symbols ?? [])
   })
-}
 
-/** Folding ranges and selection ranges. */
-export function registerStructure({ connection, asker }: Server): void {
   connection.onFoldingRanges(({ textDocument }, token) => asker.ask('folding', textDocument, () => ({}), token))
   connection.onSelectionRanges(({ textDocument, positions }, token) =>
     asker.ask('selection', textDocument, () => ({ positions }), token),

@@ -49,10 +49,6 @@ export class Process implements Guest, Surroundings {
     return this.execution.isLive
   }
 
-  get earlierClients(): readonly SharedClient[] {
-    return this.#stepping.recording.clients ?? []
-  }
-
   get isAborted(): boolean {
     return this.#aborted !== undefined
   }

@@ -34,8 +34,6 @@ export interface Surroundings {
   readonly execution: Replay
   /** Set once a run has accessed them in the last step. */
   sharedClients: readonly SharedClient[] | undefined
-  /** Those before the last step. */
-  readonly earlierClients: readonly SharedClient[]
   readonly begun: Place[]
   readonly ended: Replay[]
   abort(error: unknown): void

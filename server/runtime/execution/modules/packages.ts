@@ -61,8 +61,7 @@ export async function loadPackage(specifier: string, folder: string): Promise<Ex
  */
 export function viewOf(module: Exports): Exports {
   const whole = (Object(module.default) === module.default ? module.default : {}) as Exports
-  const sources = new Map<string, Exports>()
-  for (const name of Object.keys(module)) sources.set(name, module)
+  const sources = new Map<string, Exports>(Object.keys(module).map((name) => [name, module]))
   for (const name of Object.keys(whole)) if (!sources.has(name)) sources.set(name, whole)
   if ('__esModule' in whole && whole.__esModule && 'default' in whole) sources.set('default', whole)
   sources.delete('__esModule')
