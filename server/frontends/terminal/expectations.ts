@@ -1,6 +1,7 @@
 /** Finds the `expect` options in a cell, and computes the edits that update them. */
 
 import ts from 'typescript'
+import { groupBy } from '../../common/wire/collections.js'
 import { Bindings } from '../../runtime/language/sideEffects/bindings.js'
 import { nodesIn, plainName, unwrapped } from '../../runtime/language/syntax.js'
 
@@ -165,15 +166,7 @@ function added({ properties, end }: ts.ObjectLiteralExpression, member: string):
 
 /** Joins edits at the same place, because two members may be added to one object. */
 function joined(edits: readonly TextEdit[]): TextEdit[] {
-  const all: TextEdit[] = []
-  for (const edit of edits) {
-    const before = all.findIndex(({ start, end }) => start === edit.start && end === edit.end)
-    if (before < 0) all.push(edit)
-    else
-      all[before] = {
-        ...edit,
-        text: `${all[before].text.trimEnd()}${edit.text.startsWith(',') ? '' : ','}${edit.text}`,
-      }
-  }
-  return all
+  return [...groupBy(edits, ({ start, end }) => `${start} ${end}`).values()].map((group) =>
+    group.reduce((a, b) => ({ ...b, text: `${a.text.trimEnd()}${b.text.startsWith(',') ? '' : ','}${b.text}` })),
+  )
 }

@@ -29,7 +29,14 @@ import { bytes, number, plural } from '../../common/wire/text/amounts.js'
 import { establishedLines } from '../../common/wire/text/established.js'
 import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
 import type { Finding } from './reporters/finding.js'
-import { codeOfReport, documented, type ErrorResult, type NotebookResult, type ReportLists } from './result.js'
+import {
+  codeOfReport,
+  documented,
+  type ErrorResult,
+  type NotebookResult,
+  type ReportLists,
+  reportsInOrder,
+} from './result.js'
 import type { Update } from './updateNotebook.js'
 
 /** Stream that the CLI prints to. */
@@ -40,16 +47,8 @@ export interface Output {
   write(text: string): unknown
 }
 
-function searchText({
-  distinct,
-  depth,
-  queue,
-  statesPerSecond,
-  memoryBytes,
-  estimate,
-  growing,
-  large,
-}: CheckProgress): string {
+function searchText(progress: CheckProgress): string {
+  const { distinct, depth, queue, statesPerSecond, memoryBytes, estimate, growing, large } = progress
   const left = growing ? `, ${growthText(growing)}` : estimate ? `, ${estimateText(estimate)}` : ''
   const main = large && !growing?.endless ? `, ${mainPartText(large)}` : ''
   return `${number(distinct)} states, depth ${depth}, ${number(queue)} to do, ${number(statesPerSecond)} states/s, ${bytes(memoryBytes)}${left}${main}`
@@ -65,18 +64,11 @@ const errorText = ({ file, line, column, name, message }: ErrorResult, { bad }: 
   `${printable(line === undefined ? file : `${file}:${line}:${column}`)}: ${isNotice(name) ? '' : `${bad(name)}: `}${printableLines(message)}`
 
 /** Says which checks and simulations are not as expected, because the reports of a long notebook fill many screens. */
-function surprisesIn({ file, checks, frontiers, doubts = [], simulations, sweeps }: NotebookResult): string[] {
-  const codes = [
-    ...checks.map((report) => ({ report, code: codeOfReport('check', report) })),
-    ...frontiers.map((report) => ({ report, code: codeOfReport('frontier', report) })),
-    ...doubts.map((report) => ({ report, code: codeOfReport('doubt', report) })),
-    ...simulations.map((report) => ({ report, code: codeOfReport('simulation', report) })),
-    ...sweeps.map((report) => ({ report, code: codeOfReport('sweep', report) ?? 0 })),
-  ]
-  const texts = codes
-    .filter(({ code }) => code !== 0)
-    .sort((one, other) => one.report.line - other.report.line)
-    .map(({ report: { line, protocol } }) => `${file}:${line}: “${protocol}” is not as expected`)
+function surprisesIn(result: NotebookResult): string[] {
+  const { file } = result
+  const texts = reportsInOrder(result)
+    .filter((report) => codeOfReport(report.type, report))
+    .map(({ line, protocol }) => `${file}:${line}: “${protocol}” is not as expected`)
   const more = texts.length - maxSurprises
   return more > 0 ? [...texts.slice(0, maxSurprises), `${file}: ${plural(more, 'more report')} not as expected`] : texts
 }
@@ -186,8 +178,8 @@ export class Terminal {
     )
   }
 
-  /** Prints the last line of a command, which is about all notebooks. */
-  total(text: string): void {
+  /** Prints a plain line, such as the total of a command or the path of a written file. */
+  line(text: string): void {
     this.#print(this.#out, `${printable(text)}\n`)
   }
 
@@ -232,11 +224,6 @@ export class Terminal {
     this.#latest = undefined
   }
 
-  /** Prints the path of a written file. */
-  written(file: string): void {
-    this.#print(this.#out, `${printable(file)}\n`)
-  }
-
   /** Prints the last lines about a notebook. */
   summary(result: NotebookResult): void {
     const { errors, typeErrors } = result
@@ -269,7 +256,7 @@ export class Terminal {
     if (parts.length === 0) parts.push('no checks')
     if (errors.length > 0) parts.push(plural(errors.length, 'error'))
     const colour = good === codes.length && errors.length === 0 ? this.#style.good : this.#style.bad
-    for (const text of surprisesIn(result)) this.#print(this.#out, `${printable(text)}\n`)
+    for (const text of surprisesIn(result)) this.line(text)
     this.#print(this.#out, `${file}: ${colour(parts.join(', '))}${result.cached ? ' (from the cache)' : ''}\n`)
   }
 

@@ -1,6 +1,8 @@
 /** The actors of each role: those that its machines name, and those that a step has started. */
+
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import { stateNodes } from '../../confinement/index.js'
 import { type Logic, Logics, type Model, missingActors, type Origin } from '../../semantics/index.js'
 
@@ -28,13 +30,11 @@ function addNamed(logics: Logics, machine: AnyStateMachine, above: readonly Logi
   for (const origin of originsIn(machine)) {
     // A machine may spawn itself.
     if (above.some(({ source }) => source === origin.logic)) continue
-    try {
+    // An actor that cannot be checked is refused when a step starts it.
+    unlessThrown(() => {
       const logic = logics.of(origin, above[0])
       if (logic.kind === 'machine') addNamed(logics, logic.source as AnyStateMachine, [logic, ...above])
-    } catch (error) {
-      // An actor that cannot be checked is refused when a step starts it.
-      if (!(error instanceof ProtocolError)) throw error
-    }
+    }, ProtocolError)
   }
 }
 

@@ -1,7 +1,9 @@
 /** Warnings about the `actors` option: entries that name no actor, have no effect, or are probably missing. */
+
 import type { AnyStateMachine } from 'xstate'
 import type { ActorOptions } from '../../../../protocols/model/index.js'
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
+import { groupBy } from '../../../common/wire/collections.js'
 import { listed } from '../../../common/wire/text/amounts.js'
 import { keyText } from '../../../common/wire/text/source.js'
 import { stateNodes } from '../../confinement/index.js'
@@ -15,16 +17,10 @@ export function actorWarnings(
 ): string[] {
   return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
     const { machine, actors = {} } = protocol.nodes[role]
-    const names = [...new Set(logics.map(({ name }) => name))]
+    const byName = groupBy(logics, ({ name }) => name)
     return [
-      ...unusedEntries(actors, logics).map((name) => unusedText(role, name, names)),
-      ...names.flatMap((name) =>
-        unfitText(
-          role,
-          name,
-          logics.filter((logic) => logic.name === name),
-        ),
-      ),
+      ...unusedEntries(actors, logics).map((name) => unusedText(role, name, [...byName.keys()])),
+      ...[...byName].flatMap(([name, named]) => unfitText(role, name, named)),
       ...silenceText(role, machine, logics, unsent),
       ...undeclaredTwins(logics).map(
         ({ name }) =>

@@ -2,11 +2,13 @@
  * Caches the outputs of runs, so that a notebook with equivalent code need not run again. The key covers everything
  * that the outputs depend on. Type errors depend on less, so they are also kept for a notebook that has to run again.
  */
+
 import { readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import type { CellOutput } from '../../../common/wire/output.js'
 import type { LimitReport } from '../../../common/wire/report.js'
 import type { SourcePosition } from '../../../common/wire/sourcePosition.js'
@@ -209,13 +211,11 @@ export class KnownRun {
   /** @returns `undefined` if there is no such file, or if it is damaged, which the checksum of gzip shows */
   #read<Stored extends StoredRun | StoredTypes>(key: string): Stored | undefined {
     const file = join(this.folder, `${key}.run`)
-    try {
+    return unlessThrown(() => {
       const stored: Stored = deserialize(gunzipSync(readFileSync(file)))
       utimesSync(file, new Date(), new Date())
       return stored
-    } catch {
-      return undefined
-    }
+    })
   }
 
   /** @throws Error if the file cannot be written, for example on a full disk */

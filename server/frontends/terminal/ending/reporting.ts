@@ -172,7 +172,7 @@ export class Reporting {
     this.#copyFailures()
     if (this.texts.length === 0) return
     try {
-      for (const line of lines()) for (const text of this.texts) text.total(line)
+      for (const line of lines()) for (const text of this.texts) text.line(line)
     } catch (error) {
       this.fail(unexpected(error))
     }

@@ -1,6 +1,5 @@
 /** Runs notebooks for the commands `run`, `doubt`, `simulate` and `validate`, and reports their results. */
 import { ChartThread } from '../../../common/charts/chartThread.js'
-import type { ChartRequest } from '../../../common/wire/chart/chart.js'
 import { writeTraces } from '../../../runtime/execution/traceFiles.js'
 import { chosenNotebooks, inShard } from '../chosenNotebooks.js'
 import type { CommandLineOptions } from '../commands.js'
@@ -35,15 +34,9 @@ export async function run(command: RunningCommand, options: CommandLineOptions):
   }
   if (command.traces && !ending?.hurry.aborted) {
     try {
-      const written = await until(
-        ending?.hurry,
-        tracesIn(
-          notebooks.map(({ result }) => result),
-          command.traces,
-          options,
-        ),
-      )
-      for (const file of written ?? []) for (const text of reporting.texts) text.written(file)
+      const results = notebooks.map(({ result }) => result)
+      const written = await until(ending?.hurry, tracesIn(results, command.traces, options))
+      for (const file of written ?? []) for (const text of reporting.texts) text.line(file)
     } catch (error) {
       reporting.fail(new Failure('WriteError', `The traces cannot be written: ${(error as Error).message}`))
     }
@@ -69,10 +62,7 @@ async function tracesIn(
       ...doubts,
       ...simulations,
     ])
-    return await writeTraces(reports, {
-      ...traces,
-      ...{ viewerPath, layout: (asked: ChartRequest) => charts.layout(asked) },
-    })
+    return await writeTraces(reports, { ...traces, viewerPath, layout: (asked) => charts.layout(asked) })
   } finally {
     charts.dispose()
   }

@@ -1,6 +1,5 @@
 /** Evaluates the cells of one notebook, and answers questions about what they have shown. */
 import { createPool } from '../../../common/threads/pool.js'
-import type { WalkRequest } from '../../../common/wire/exploring/exploring.js'
 import { OpenRequests } from '../../../common/wire/openRequests.js'
 import type { CellOutput } from '../../../common/wire/output.js'
 import { inTask } from '../../../engine/confinement/index.js'
@@ -94,7 +93,9 @@ export class CellServer {
         this.#walks.interrupt()
         break
       case 'walk':
-        void this.#walk(message.request, message.asked)
+        void this.#walks
+          .answer(message.asked)
+          .then((answer) => this.#send({ type: 'walked', request: message.request, answer }))
         break
       case 'inspect':
         void this.#inspect(message)
@@ -262,10 +263,6 @@ export class CellServer {
     return { folder: this.#folder, layout: this.#layout, cells: [...cells.values()], call, point, record: this.#record }
   }
 
-  async #walk(request: number, asked: WalkRequest): Promise<void> {
-    this.#send({ type: 'walked', request, answer: await this.#walks.answer(asked) })
-  }
-
   async #inspect({ request, cell, inquiry, code }: ToKernel & { type: 'inspect' }): Promise<void> {
     const expression = async (): Promise<Expression> => {
       let value: unknown
@@ -276,11 +273,8 @@ export class CellServer {
       return value as Expression
     }
     try {
-      this.#send({
-        type: 'inspected',
-        request,
-        answer: await inTask(() => this.#inspections.answer(cell, inquiry, expression)),
-      })
+      const answer = await inTask(() => this.#inspections.answer(cell, inquiry, expression))
+      this.#send({ type: 'inspected', request, answer })
     } catch (error) {
       this.#send({ type: 'inspected', request, error: cellErrorOf(error).message })
     }

@@ -76,7 +76,8 @@ function load({ folder, cells, call, point, record, identity, sent }: ThreadStar
     if (name === 'check' && !isComparable) throw new Error(otherXState)
     if (isComparable && identity !== identityOf(protocol, options)) throw new Error(otherValues)
     if (name === 'doubt') return serveExaminer(protocol)
-    if (name === 'check') return serveCheck(protocol, options as CheckOptions)
+    const asked = options as CheckOptions
+    if (name === 'check') return asked.cluster ? servePartition(protocol, asked) : serveHunter(protocol, asked)
     const wanted = point === undefined ? { protocol, options } : pointOf(protocol, options as SweepOptions, point)
     return serveRunner(wanted.protocol, wanted.options)
   }
@@ -87,11 +88,6 @@ function load({ folder, cells, call, point, record, identity, sent }: ThreadStar
       (error) => reject(new Error(String(error))),
     )
   })
-}
-
-function serveCheck(protocol: Protocol, options: CheckOptions): Handler<never, object> {
-  if (options.cluster) return servePartition(protocol, options)
-  return serveHunter(protocol, options)
 }
 
 /** Does the tasks of a partition on a worker of a cluster. */

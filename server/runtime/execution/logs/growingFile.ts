@@ -40,7 +40,7 @@ export async function* growingLines(path: string, name: string, signal: AbortSig
         // The system may have written its last lines just before the file was replaced.
         const last = [...(await file.read()), ...file.unended()]
         if (last.length > 0) yield { lines: last, isNewFile }
-        await file.close()
+        await file.handle.close()
         file = undefined
         isNewFile = true
         continue
@@ -49,7 +49,7 @@ export async function* growingLines(path: string, name: string, signal: AbortSig
       await sleep(pollIntervalMs, undefined, { signal }).catch(() => {})
     }
   } finally {
-    await file?.close()
+    await file?.handle.close()
   }
 }
 
@@ -120,9 +120,5 @@ class OpenFile {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false
       throw error
     }
-  }
-
-  close(): Promise<void> {
-    return this.handle.close()
   }
 }

@@ -1,31 +1,22 @@
 /** The code of a machine: all functions that run in its steps. */
 import type ts from 'typescript'
 import { distinctBy } from '../../../common/wire/collections.js'
-import type { Effect, Guard, Machine } from '../machines/machine.js'
+import type { Guard, Machine } from '../machines/machine.js'
 import { actionsOf, effectsOfState } from '../machines/messages.js'
 import type { Code, Place } from '../machines/reading/place.js'
 
 /** Guards, actions, delays and the initial context, each once. Named ones are given at their definition. */
 export function codeOf(machine: Machine): Code[] {
-  const found = new Map<ts.Node, Code>()
-  const add = (code: Code | undefined) => {
-    if (code) found.set(code.node, code)
-  }
-  const addGuard = (guard: Guard | undefined): void => {
-    if (guard?.kind === 'inline') add(guard)
-    if (guard && 'guards' in guard) guard.guards.forEach(addGuard)
-  }
-  const addEffect = (effect: Effect): void => {
-    if (effect.kind !== 'named') add(effect)
-  }
-  for (const state of machine.states) {
-    effectsOfState(state).forEach(addEffect)
-    for (const { guard } of state.transitions) addGuard(guard)
-  }
-  for (const { kind, value } of machine.implementations) if (kind !== 'actor') add(value)
-  add(machine.context)
-  return [...found.values()]
+  const inStates = machine.states.flatMap((state) => [
+    ...effectsOfState(state).filter(({ kind }) => kind !== 'named'),
+    ...state.transitions.flatMap(({ guard }) => guard ?? []).flatMap(inlineGuardsOf),
+  ])
+  const named = machine.implementations.flatMap(({ kind, value }) => (kind === 'actor' ? [] : value))
+  return distinctBy([...inStates, ...named].concat(machine.context ?? []), ({ node }) => node)
 }
+
+const inlineGuardsOf = (guard: Guard): Code[] =>
+  'guards' in guard ? guard.guards.flatMap(inlineGuardsOf) : guard.kind === 'inline' ? [guard] : []
 
 export const plainActionsOf = (machine: Machine): Code[] => actionsOf(machine).filter(({ kind }) => kind === 'inline')
 

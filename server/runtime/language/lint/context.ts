@@ -5,7 +5,7 @@ import type { Effect, Guard, Machine, Transition } from '../machines/machine.js'
 import { doneBy, implementationOf, transitionsOf } from '../machines/messages.js'
 import { guardUses } from '../machines/reading/effects.js'
 import type { Code } from '../machines/reading/place.js'
-import { lastName, operatorOf, unwrapped } from '../syntax.js'
+import { calledName, lastName, operatorOf, unwrapped } from '../syntax.js'
 import { type Functions, isFunction } from './functions.js'
 
 /** A key that an `assign` writes, and the expression of its new value. */
@@ -107,14 +107,8 @@ export function isIncrement(node: ts.Expression, key: string): boolean {
 /** True for an append to `key`, such as `[...context.log, entry]` or `context.log.concat(entry)`. */
 function isAppend(node: ts.Expression, key: string): boolean {
   const inner = unwrapped(node)
-  if (ts.isCallExpression(inner)) {
-    const { expression } = inner
-    return (
-      ts.isPropertyAccessExpression(expression) &&
-      expression.name.text === 'concat' &&
-      isNamed(expression.expression, key)
-    )
-  }
+  if (ts.isCallExpression(inner) && ts.isPropertyAccessExpression(inner.expression))
+    return calledName(inner) === 'concat' && isNamed(inner.expression.expression, key)
   if (!ts.isArrayLiteralExpression(inner) || inner.elements.length < 2) return false
   return inner.elements.some((element) => ts.isSpreadElement(element) && isNamed(element.expression, key))
 }

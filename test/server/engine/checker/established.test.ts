@@ -160,7 +160,7 @@ test('a cell, a terminal and a log show the sentence, and a terminal erases all 
     terminal.progress(progress)
     terminal.running('a.md:1', 10)
     terminal.running('a.md:1', 12)
-    terminal.total('done')
+    terminal.line('done')
     return written
   })
   assert.ok(log[0].endsWith(`${sentence}\n`))

@@ -4,6 +4,7 @@
  * repeated for ever (Karp, Miller, "Parallel program schemata", 1969).
  */
 
+import { isSubsequence } from '../../../../common/wire/collections.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
 import { syntaxOf, wordsIn } from '../../../code/functions.js'
 import { type AnyNode, childrenOf, memberOf, nameOf, textOf } from '../../../code/syntax.js'
@@ -90,16 +91,10 @@ function grownKeys({ values }: Model, before: object, after: object): ReadonlySe
 }
 
 /** Does `mailbox` contain all messages of `other`? `false` if its extra messages could block their delivery. */
-function includes({ mailboxes, clock }: Model, mailbox: number, other: number): boolean {
+function includes(model: Model, mailbox: number, other: number): boolean {
   if (mailbox === other) return true
-  if (mailboxes.discipline !== 'multiset' || clock) return false
-  let position = 0
-  for (let at = 0; at < mailboxes.count(other); at++, position++) {
-    while (position < mailboxes.count(mailbox) && mailboxes.at(mailbox, position) < mailboxes.at(other, at)) position++
-    if (position >= mailboxes.count(mailbox) || mailboxes.at(mailbox, position) !== mailboxes.at(other, at))
-      return false
-  }
-  return true
+  if (model.mailboxes.discipline !== 'multiset' || model.clock) return false
+  return isSubsequence(envelopesIn(model, other), envelopesIn(model, mailbox))
 }
 
 /** Actions that happen outside of machines, and that are possible again in a larger state. */

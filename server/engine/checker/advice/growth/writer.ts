@@ -30,10 +30,8 @@ export function writerOf(search: Search, role: string, key: string): AuthorFunct
         const node = nodes.find((each) => !Object.is(valueAt(at, each), valueAt(at + 1, each)))
         const action = node === undefined ? undefined : actionBetween(search.successors, past[at], past[at + 1])
         const event = action && localEventOf(model, action, past[at].configuration)
-        const writer =
-          event?.node === node && event
-            ? writerIn(codePathOf(model, past[at].configuration[event.node], event), key)
-            : undefined
+        if (!event || event.node !== node) continue
+        const writer = writerIn(codePathOf(model, past[at].configuration[node], event), key)
         if (writer) return writer
       }
     }

@@ -117,21 +117,15 @@ function sendersIn({ envelopes, nodes, mailboxes }: Model): Candidate['part'][] 
 const isSame = (one: Candidate['part'], other: Candidate['part']): boolean =>
   one.kind === other.kind && one.name === other.name && one.role === other.role
 
-function candidatesIn(model: Model, rests: Rests): Candidate[] {
-  const found: Candidate[] = []
+function* candidatesIn(model: Model, rests: Rests): Iterable<Candidate> {
   for (const [role, { keys, timers }] of contentsOf(model)) {
-    for (const [name, { size: values }] of keys) {
-      if (values > 1)
-        found.push({ part: { kind: 'context', name, role, values }, rest: () => rests.withoutKey(role, name) })
-    }
-    for (const name of timers) {
-      found.push({ part: { kind: 'timer', name, role, values: 1 }, rest: () => rests.withoutTimer(role, name) })
-    }
+    for (const [name, { size: values }] of keys)
+      if (values > 1) yield { part: { kind: 'context', name, role, values }, rest: () => rests.withoutKey(role, name) }
+    for (const name of timers)
+      yield { part: { kind: 'timer', name, role, values: 1 }, rest: () => rests.withoutTimer(role, name) }
   }
-  for (const [name, values] of mostInFlight(model)) {
-    found.push({ part: { kind: 'messages', name, values }, rest: () => rests.withoutMessages(name) })
-  }
-  return found
+  for (const [name, values] of mostInFlight(model))
+    yield { part: { kind: 'messages', name, values }, rest: () => rests.withoutMessages(name) }
 }
 
 /** Different values of each key of a role's contexts, and the names of its timers. */

@@ -25,12 +25,9 @@ function constant(functions: Functions, { node }: Code): string | undefined {
   if (!isFunction(node)) return undefined
   const results = functions.results(node).map((result) => unwrapped(result).kind)
   if (results.length === 0) return node.body ? 'returns nothing, which counts as false. Return a condition.' : undefined
-  for (const [kind, text] of [
-    [ts.SyntaxKind.TrueKeyword, 'true'],
-    [ts.SyntaxKind.FalseKeyword, 'false'],
-  ] as const) {
+  for (const kind of [ts.SyntaxKind.TrueKeyword, ts.SyntaxKind.FalseKeyword]) {
     if (results.every((result) => result === kind))
-      return `is ${text} in every state, so it says nothing about the protocol.`
+      return `is ${ts.tokenToString(kind)} in every state, so it says nothing about the protocol.`
   }
   return node.parameters.length === 0 ? 'does not use the state, so it has the same value in every state.' : undefined
 }
