@@ -1,5 +1,4 @@
 /** Runs the language server in a process, and sends and receives typed messages. */
-
 import {
   CancellationError,
   type CancellationToken,

@@ -1,5 +1,4 @@
 /** "What If...": at the current step of a debug session, takes another action that was possible there. */
-
 import { commands, type Disposable, debug, l10n, type QuickPickItem, QuickPickItemKind, window } from 'vscode'
 import { debugRequests, debugType } from '../../server/common/wire/editor/debugSession.js'
 import { errorMessage } from '../../server/common/wire/errors.js'

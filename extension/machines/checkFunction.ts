@@ -1,5 +1,4 @@
 /** The lens *Check This Function*: writes a notebook beside a function that uses PostgreSQL or Redis, and runs it. */
-
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {

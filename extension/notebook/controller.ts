@@ -1,5 +1,4 @@
 /** Runs cells through the language server, and shows their outputs. */
-
 import {
   commands,
   type Disposable,

@@ -2,7 +2,6 @@
  * Tree of tests, read from the texts of notebooks without running them. The checks of a closed notebook are
  * read when a user opens its item.
  */
-
 import {
   Disposable,
   l10n,

@@ -5,7 +5,6 @@ import { at, over } from './ask.js'
 import type { Contributor } from './contributor.js'
 import type { Server } from './server.js'
 
-/** Describes the name under the pointer. */
 export function registerDescriptions(
   { connection, asker, settings }: Server,
   contributors: readonly Contributor[],

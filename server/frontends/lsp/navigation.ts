@@ -4,7 +4,6 @@ import { at } from './ask.js'
 import type { Contributor } from './contributor.js'
 import type { Server } from './server.js'
 
-/** Go to definition, type definition and implementation. */
 export function registerNavigation({ connection, asker }: Server, contributors: readonly Contributor[]): void {
   connection.onDefinition(async (params, token) => {
     const contributed = firstResult(contributors, (each) => each.definition?.(params))

@@ -18,7 +18,6 @@ import {
   worstOf,
 } from './result.js'
 import { type FileDocument, faultOfShards, missingShard } from './shards.js'
-import type { Terminal } from './terminal.js'
 
 /** @returns the exit code that one run of all notebooks would have */
 export async function merge({ files, reporters }: MergeCommand, options: CommandLineOptions): Promise<ExitCode> {
@@ -29,8 +28,7 @@ export async function merge({ files, reporters }: MergeCommand, options: Command
   if (!reporting.open(files, runs.length === 0 ? unreadable : undefined))
     return reporting.end(resultsOf([], 2, options))
   const results = runs.flatMap(({ notebooks }) => notebooks)
-  const { screen, texts } = reporting
-  for (const result of results) if (!result.notRun) print(result, screen, texts)
+  for (const result of results) if (!result.notRun) print(result, reporting)
   const notebooks = results.map((result) => {
     const notebook = readNotebook(result.file)
     return { result, cells: typeof notebook === 'string' ? [] : notebook.cells }
@@ -51,14 +49,14 @@ function errorsOf({ file, errors, notebooks, exitCode }: FileDocument): readonly
 }
 
 /** Prints a notebook as its run did, without the output of its own code. */
-function print(result: NotebookResult, screen: Terminal, texts: readonly Terminal[]): void {
+function print(result: NotebookResult, { texts, terminals }: Reporting): void {
   const { file, errors, typeErrors } = result
   for (const text of texts) {
     for (const { line, ...report } of reportsInOrder(result))
       text.output(`${file}:${line}`, { type: report.type, report, text: '' } as ReportOutput)
     for (const error of typeErrors) text.typeError(error)
   }
-  for (const text of new Set([screen, ...texts])) for (const error of errors) text.error(error)
+  for (const text of terminals) for (const error of errors) text.error(error)
   for (const text of texts) text.summary(result)
 }
 
@@ -108,21 +106,15 @@ const isListOf = <T>(list: readonly T[] | undefined, is: (each: T) => boolean): 
 
 const hasMessage = ({ message }: { readonly message: unknown }): boolean => typeof message === 'string'
 
-const isResult = ({
-  file,
-  checks,
-  frontiers,
-  doubts = [],
-  simulations,
-  sweeps,
-  errors,
-  typeErrors,
-}: NotebookResult): boolean =>
-  typeof file === 'string' &&
-  [checks, frontiers, doubts, simulations, sweeps].every((reports) =>
-    isListOf<object>(reports, (each) => 'type' in each),
-  ) &&
-  [errors, typeErrors ?? []].every((list) => isListOf(list, hasMessage))
+function isResult(result: NotebookResult): boolean {
+  const { file, checks, frontiers, doubts = [], simulations, sweeps, errors, typeErrors } = result
+  const areReports = (list: readonly object[]) => isListOf(list, (each) => 'type' in each)
+  return (
+    typeof file === 'string' &&
+    [checks, frontiers, doubts, simulations, sweeps].every(areReports) &&
+    [errors, typeErrors ?? []].every((list) => isListOf(list, hasMessage))
+  )
+}
 
 function areShards(shards: Partial<Shards> | null): boolean {
   const { numbers, count = 0, selection, exitCode = 0 } = shards ?? {}

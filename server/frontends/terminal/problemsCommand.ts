@@ -10,7 +10,7 @@ import { isTooDeep, tooDeepIn } from './machineIndexOf.js'
 import { type FileCell, readNotebook } from './notebookFile.js'
 import { findingOfError } from './reporters/claims.js'
 import { cutLines } from './reporters/closing.js'
-import { type ExaminedNotebook, type Finding, findingsOf, type Severity } from './reporters/finding.js'
+import { type ExaminedNotebook, type Finding, findingsOf, type Severity, severities } from './reporters/finding.js'
 import { nothingDrawn } from './reporters/html.js'
 import type { ErrorResult, ExitCode, ProblemsDocument } from './result.js'
 import { typeErrors } from './run/typeErrors.js'
@@ -35,7 +35,8 @@ export async function findProblems(command: ProblemsCommand, options: CommandLin
   const examined = notebooks.filter(({ cut }) => !cut)
   const all = examined.flatMap(findingsOf)
   const count = (severity: Severity) => all.filter((finding) => finding.severity === severity).length
-  const found = problemsText(count('error'), count('warning'), count('note'))
+  const present = severities.filter((severity) => count(severity) > 0)
+  const found = present.map((severity) => plural(count(severity), severity)).join(', ') || 'No problems'
   const part = examined.length < files.length ? `${examined.length} of ` : ''
   const isIncomplete = notebooks.flatMap(findingsOf).some(({ rule }) => failures.includes(rule))
   const isWrong = count('error') > 0 || count('warning') > maxWarnings
@@ -115,15 +116,6 @@ async function examine(
 function notExamined(file: string, { text }: Stop): ExaminedNotebook {
   const error = findingOfError({ file, name: 'NotRun', message: `${text}, so this notebook was not examined.` })
   return { file, seconds: 0, cut: 'notRun', claims: [], errors: [error] }
-}
-
-function problemsText(errors: number, warnings: number, notes: number): string {
-  const found = [
-    ...(errors > 0 ? [plural(errors, 'error')] : []),
-    ...(warnings > 0 ? [plural(warnings, 'warning')] : []),
-    ...(notes > 0 ? [plural(notes, 'note')] : []),
-  ]
-  return found.join(', ') || 'No problems'
 }
 
 const documentOf = ({ file, cut, errors }: ExaminedNotebook) => ({

@@ -1,5 +1,4 @@
 /** The actors of each role: those that its machines name, and those that a step has started. */
-
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/wire/errors.js'

@@ -1,5 +1,4 @@
 /** Warnings about the `actors` option: entries that name no actor, have no effect, or are probably missing. */
-
 import type { AnyStateMachine } from 'xstate'
 import type { ActorOptions } from '../../../../protocols/model/index.js'
 import { nearest } from '../../../../protocols/model/validation/nearest.js'

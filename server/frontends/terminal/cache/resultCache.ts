@@ -2,7 +2,6 @@
  * Caches the outputs of runs, so that a notebook with equivalent code need not run again. The key covers everything
  * that the outputs depend on. Type errors depend on less, so they are also kept for a notebook that has to run again.
  */
-
 import { readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname, join, resolve } from 'node:path'

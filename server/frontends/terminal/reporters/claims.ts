@@ -1,5 +1,6 @@
 /** Reads the results of notebooks property by property, for the reporters. */
 
+import { countIn } from '../../../common/wire/collections.js'
 import { doubtFindings, isFlaw } from '../../../common/wire/doubt.js'
 import { endlessText } from '../../../common/wire/estimate.js'
 import type { FrontierProperty } from '../../../common/wire/frontier.js'
@@ -53,8 +54,7 @@ const doubtsIn = ({ file, doubts = [] }: NotebookResult, cells: readonly FileCel
 function numbered(claims: readonly Claim[]): Claim[] {
   const times = new Map<string, number>()
   return claims.map(({ name, ...claim }) => {
-    const time = (times.get(name) ?? 0) + 1
-    times.set(name, time)
+    const time = countIn(times, name)
     return { name: time > 1 ? `${name} (${time})` : name, ...claim }
   })
 }
@@ -69,17 +69,8 @@ const untestedIn = ({ checks }: NotebookResult, places: ReportPlaces): Finding[]
       const text = [vacuous, beyond].filter(Boolean).join(' ')
       if (!text || !report.asExpected) return []
       const place = places.of({ line, protocol, property }).property
-      return [
-        {
-          ...place,
-          rule: 'untested',
-          severity: 'warning',
-          title: `“${property}” of “${protocol}”`,
-          text,
-          steps: [],
-          endsWrong: false,
-        },
-      ]
+      const title = `“${property}” of “${protocol}”`
+      return [{ ...place, rule: 'untested', severity: 'warning', title, text, steps: [], endsWrong: false }]
     }),
   )
 

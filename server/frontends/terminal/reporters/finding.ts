@@ -77,7 +77,7 @@ export interface Examined {
   readonly root: string
 }
 
-const severities: readonly Severity[] = ['error', 'warning', 'note']
+export const severities: readonly Severity[] = ['error', 'warning', 'note']
 
 /** A run that stops at a violation leaves other properties unreached or unjudged, so these rules sort after it. */
 const consequences = ['unexpected', 'unknown']

@@ -39,15 +39,11 @@ function command(
   // GitHub rejects columns on a range that spans several lines.
   const columns = line === endLine || endLine === undefined ? { col: column, endColumn } : {}
   const properties = Object.entries({ file, line, endLine, ...columns, title }).flatMap(([name, value]) =>
-    value === undefined
-      ? []
-      : [
-          `${name}=${escaped(printable(String(value)))
-            .replaceAll(':', '%3A')
-            .replaceAll(',', '%2C')}`,
-        ],
+    value === undefined ? [] : `${name}=${escapedProperty(printable(String(value)))}`,
   )
   return `::${commands[severity]} ${properties.join(',')}::${escaped(printableLines(message))}`
 }
 
 const escaped = (text: string): string => text.replaceAll('%', '%25').replaceAll('\n', '%0A')
+
+const escapedProperty = (text: string): string => escaped(text).replaceAll(':', '%3A').replaceAll(',', '%2C')

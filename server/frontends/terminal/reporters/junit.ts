@@ -13,9 +13,8 @@ import { type Examined, type ExaminedNotebook, type Finding, placeText, stepLine
  */
 export function junitText(examined: Examined): string {
   const notebooks = [...examined.notebooks, ...suiteOfRun(examined)]
-  const { failures, errors, tests } = counted(notebooks)
   const seconds = sumOf(notebooks, (notebook) => notebook.seconds)
-  const counts = attributes({ name: 'protocol-notebook', tests, failures, errors, time: seconds.toFixed(3) })
+  const counts = attributes({ name: 'protocol-notebook', ...counted(notebooks), time: seconds.toFixed(3) })
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites${counts}>`,
@@ -35,14 +34,12 @@ function suiteOfRun({ errors = [] }: Examined): ExaminedNotebook[] {
 function suiteLines(notebook: ExaminedNotebook): string[] {
   const { file, seconds, claims, errors } = notebook
   const failing = errors.filter(({ severity }) => severity === 'error')
-  const counts = counted([notebook])
   const testCase = (name: string, inside: readonly string[]): string[] => {
     const start = `    <testcase${attributes({ name, classname: file })}`
     return inside.length > 0 ? [`${start}>`, ...inside, '    </testcase>'] : [`${start}/>`]
   }
-  const suite = { name: file, tests: counts.tests, failures: counts.failures, errors: counts.errors }
   return [
-    `  <testsuite${attributes({ ...suite, time: seconds.toFixed(3) })}>`,
+    `  <testsuite${attributes({ name: file, ...counted([notebook]), time: seconds.toFixed(3) })}>`,
     ...testCase('no errors', failing.length > 0 ? [problem('error', failing)] : []),
     ...claims.flatMap(({ name, finding, bounded }) =>
       testCase(name, finding ? [problem('failure', [finding])] : outputLines(bounded)),

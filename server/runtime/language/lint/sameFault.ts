@@ -24,28 +24,15 @@ export function sameFault({ files }: MachineIndex, problem: Problem) {
   const file = files.get(problem.source)
   if (!file || !aboutNames.has(problem.rule.code)) return () => false
   const name = file.text.slice(problem.start, problem.end)
-  const around = propertiesAround(file, problem)
+  const around = nodesAround(file, problem)
+    .filter(ts.isPropertyAssignment)
+    .filter(({ initializer }) => initializer.pos <= problem.start)
   return ({ start, end, code, message }: TextSpan & { readonly code: unknown; readonly message: string }): boolean => {
     if (!aboutTypes.has(Number(code))) return false
     // The range of the error may include the quotes.
     if (start <= problem.start && problem.end <= end && end - start <= name.length + 2) return true
     const isMentioned = message.includes(`"${name}"`) || message.includes(`'${name}'`)
-    return around.some(({ key, alone }) => key.start === start && key.end === end && (alone || isMentioned))
+    const entry = around.find(({ name: key }) => key.getStart(file) === start && key.end === end)
+    return entry !== undefined && (isMentioned || ts.isStringLiteralLike(entry.initializer))
   }
 }
-
-interface PropertyRange {
-  readonly key: TextSpan
-  /** True if the value of the property is a single string. */
-  readonly alone: boolean
-}
-
-/** Properties whose values contain a range, the outermost first. */
-const propertiesAround = (file: ts.SourceFile, range: TextSpan): PropertyRange[] =>
-  nodesAround(file, range)
-    .filter(ts.isPropertyAssignment)
-    .filter(({ initializer }) => initializer.pos <= range.start)
-    .map(({ name, initializer }) => ({
-      key: { start: name.getStart(file), end: name.end },
-      alone: ts.isStringLiteralLike(initializer),
-    }))

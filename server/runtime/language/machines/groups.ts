@@ -3,7 +3,7 @@
  * that share a machine with it.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { groupBy } from '../../../common/wire/collections.js'
 import type { Machine } from './machine.js'
 import type { MachineIndex } from './machineIndex.js'
 import type { DeclaredProtocol } from './reading/declaredProtocol.js'
@@ -29,19 +29,14 @@ export function groupsOf({ machines, parts, protocols }: MachineIndex): Group[] 
     for (const other of others)
       if (first !== undefined && find(other) !== find(first)) parents.set(find(other), find(first))
   }
-  const found = new Map<string, { key: string; machines: Machine[]; protocols: DeclaredProtocol[] }>()
   // A part of a machine belongs to the group of a machine with the same `setup`.
   for (const { key, setup } of parts) {
     const whole = machines.find((machine) => machine.setup === setup)
     if (whole) parents.set(key, find(whole.origin.key))
   }
-  for (const [key, machine] of origins) {
-    const root = find(key)
-    getOrMake(found, root, () => ({ key: root, machines: [], protocols: [] })).machines.push(machine)
-  }
-  for (const protocol of protocols) {
-    const [first] = keysOf(protocol)
-    if (first !== undefined) found.get(find(first))?.protocols.push(protocol)
-  }
-  return [...found.values()]
+  return [...groupBy(origins.values(), ({ key }) => find(key))].map(([key, machines]) => ({
+    key,
+    machines,
+    protocols: protocols.filter((protocol) => keysOf(protocol).map(find)[0] === key),
+  }))
 }

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import ts from 'typescript'
 import { isMisspelt, nearest } from '../../../../../protocols/model/validation/nearest.js'
-import type { ImplementationKind, Machine, StateNode } from '../../machines/machine.js'
+import type { ImplementationKind, Machine } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { eventsOf, matchesType, transitionsOf } from '../../machines/messages.js'
 import type { StateTest } from '../../machines/names/stateTests.js'
@@ -187,10 +187,8 @@ const candidatesOf = ({ machines, within }: StateTest): string[] =>
   machines.flatMap(({ states }) =>
     within.length === 0
       ? states.filter(({ parent }) => parent).map(({ path }) => path.join('.'))
-      : states.filter((state) => isBelow(state, within)).map(({ key }) => key),
+      : states.filter(({ parent }) => isDeepStrictEqual(parent?.path, within)).map(({ key }) => key),
   )
-
-const isBelow = ({ parent }: StateNode, path: readonly string[]): boolean => isDeepStrictEqual(parent?.path, path)
 
 /** A tag that no state has or that the machine does not declare. */
 export const unknownTag: Rule = {

@@ -5,7 +5,7 @@
  */
 
 import { type Group, groupsOf } from '../groups.js'
-import type { Effect, ImplementationKind, Machine, Setup, StateNode, Target } from '../machine.js'
+import type { Effect, ImplementationKind, Machine, StateNode, Target } from '../machine.js'
 import type { MachineIndex } from '../machineIndex.js'
 import { effectsOfState, usesOf } from '../messages.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
@@ -177,19 +177,12 @@ const stateKey = (state: StateNode): string =>
 const tagKey = (machine: Machine, { name }: Name): string => `${machine.key} ${name}`
 
 function placesOf({ machines, protocols }: Group): Place[] {
-  const setups = machines.flatMap(({ setup }): Setup[] => (setup ? [setup] : []))
-  return [...machines, ...setups, ...protocols]
+  return [...machines, ...machines.flatMap(({ setup }) => setup ?? []), ...protocols]
 }
 
-/** Parts of `#id.a.b`, `.a.b` or `a.b`, with their offsets. */
-function partsOf(text: string): { readonly from: number; readonly text: string }[] {
-  let from = 0
-  return text.split('.').flatMap((part) => {
-    const at = from
-    from += part.length + 1
-    return part === '' ? [] : [{ from: at, text: part }]
-  })
-}
+/** The keys of a dotted path, with their offsets. */
+const partsOf = (path: string): { readonly from: number; readonly text: string }[] =>
+  Array.from(path.matchAll(/[^.]+/g), (match) => ({ from: match.index, text: match[0] }))
 
 /** Keeps one occurrence per source position, and merges the entities whose names share a position. */
 function merged(found: readonly Occurrence[]): Occurrence[] {

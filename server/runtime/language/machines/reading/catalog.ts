@@ -13,12 +13,7 @@ type Provided = Pick<Setup, 'implementations' | 'complete'>
 
 const nothingProvided: Provided = { implementations: [], complete: true }
 
-const sections: readonly (readonly [section: string, kind: ImplementationKind])[] = [
-  ['guards', 'guard'],
-  ['actions', 'action'],
-  ['delays', 'delay'],
-  ['actors', 'actor'],
-]
+const kinds: readonly ImplementationKind[] = ['guard', 'action', 'delay', 'actor']
 
 export class Catalog {
   readonly #setups = new Map<string, Setup | undefined>()
@@ -164,7 +159,8 @@ export class Catalog {
     const { reader } = this
     const members = reader.members(options, 'setup')
     let complete = members?.complete ?? false
-    const implementations = sections.flatMap(([section, kind]) => {
+    const implementations = kinds.flatMap((kind) => {
+      const section = `${kind}s`
       const at = members?.get(section)
       if (!at) return []
       const inner = reader.members(at, section)

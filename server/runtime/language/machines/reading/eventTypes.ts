@@ -100,6 +100,8 @@ function referred(reader: Reader, use: TypeUse, given: TypeValue['given'], depth
   const [first, second] = use.typeArguments ?? []
   if (!first) return unknownTypes
   const of = objectTypes(reader, { node: first, given }, depth + 1)
+  const withFields = (change: (fields: ObjectType['fields']) => ObjectType['fields']) =>
+    of.types.map((type) => ({ ...type, fields: change(type.fields) }))
   switch (known) {
     case 'Message':
       return { ...of, types: of.types.map((type) => ({ ...type, message: true })) }
@@ -108,25 +110,19 @@ function referred(reader: Reader, use: TypeUse, given: TypeValue['given'], depth
     case 'NoInfer':
       return of
     case 'Partial':
-      return { ...of, types: of.types.map((type) => withFields(type, (field) => [{ ...field, optional: true }])) }
+      return { ...of, types: withFields((fields) => fields.map((field) => ({ ...field, optional: true }))) }
     case 'Omit':
     case 'Pick': {
       if (!second) return unknownTypes
       const keys = literals(reader, { node: second, given }, depth + 1)
       const names = new Set(keys.names.map((key) => key.name))
-      const keeps = (field: string) => names.has(field) === (known === 'Pick')
-      const types = of.types.map((type) => withFields(type, (field) => (keeps(field.name.name) ? [field] : [])))
+      const types = withFields((fields) => fields.filter(({ name }) => names.has(name.name) === (known === 'Pick')))
       return { types, complete: of.complete && keys.complete }
     }
     default:
       return unknownTypes
   }
 }
-
-const withFields = (
-  type: ObjectType,
-  change: (field: ObjectType['fields'][number]) => ObjectType['fields'][number][],
-): ObjectType => ({ ...type, fields: type.fields.flatMap(change) })
 
 /** Resolves the name of a user-declared type to its definition. */
 function aliased(reader: Reader, name: ts.Identifier, use: TypeUse, given: TypeValue['given']): TypeValue | undefined {
