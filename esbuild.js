@@ -12,7 +12,6 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { createRequire } from 'node:module'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, context } from 'esbuild'
@@ -158,17 +157,6 @@ const loadOnDemand = {
   },
 }
 
-/** See server/runtime/language/types/patchTypeScript.ts: without it each keystroke costs several times as much. */
-const quickerTypeScript = {
-  name: 'quicker TypeScript',
-  setup({ onLoad }) {
-    onLoad({ filter: /[\\/]typescript[\\/]lib[\\/]typescript\.js$/ }, async ({ path }) => {
-      const { patchTypeScript } = await importSource('server/runtime/language/types/patchTypeScript.ts')
-      return { contents: patchTypeScript(readFileSync(path, 'utf8')) }
-    })
-  },
-}
-
 /**
  * Node.js 20 refuses `import()` in code that starts from V8's code cache. So the import of a fixed name becomes
  * `require`, and that of a computed name fails the build: use server/runtime/execution/bundles.ts.
@@ -187,7 +175,7 @@ function optionsOf({ file, entry, options, names, startsQuickly, isForeign }) {
     outfile: join(root, startsQuickly ? 'dist/code' : 'dist', file),
     absWorkingDir: root,
     bundle: true,
-    plugins: [shareTypeScript, preferProjectXState, shareModel, bundleLua, quickerTypeScript, loadOnDemand],
+    plugins: [shareTypeScript, preferProjectXState, shareModel, bundleLua, loadOnDemand],
     metafile: true,
     // ours keep their names: users send us stacks
     minifyWhitespace: isSmall,
@@ -236,15 +224,6 @@ function copyTypes() {
     mkdirSync(dirname(target), { recursive: true })
     writeFileSync(target, text)
   }
-}
-
-/** See server/runtime/language/types/variances.ts. It runs beside the bundle of TypeScript, because it needs the patch. */
-async function writeVariances() {
-  const entry = 'server/runtime/language/types/notebookPrograms.ts'
-  const options = optionsOf({ file: 'code/variances.cjs', entry, options: cjs })
-  await build({ ...options, sourcemap: false })
-  createRequire(import.meta.url)(options.outfile).writeVariances(join(root, 'dist/types'))
-  rmSync(options.outfile)
 }
 
 /** Node.js would end a damaged installation with exit code 1, which means a violation. */
@@ -316,7 +295,6 @@ try {
   copy(join(root, 'node_modules/lua-redis-wasm/dist'), 'redis_lua.wasm', join(root, 'dist'))
   writeEntries()
   await writeSnippets()
-  if (!watch && faults.length === 0) await writeVariances()
 } catch (error) {
   faults.push(error.message)
 }

@@ -2,20 +2,20 @@
  * The TypeScript thread. It receives texts and requests, and answers the requests one after the other. It reads the
  * channel itself, not through `serve`, because it reorders and drops requests.
  */
-import { join } from 'node:path'
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
+import { once } from 'es-toolkit'
 import ts from 'typescript'
 import type { Response } from './common/threads/channel.js'
 import { releaseMemory } from './common/threads/idleMemory.js'
 import { getOrMake } from './common/wire/collections.js'
 import { allAnswers } from './frontends/init/answers.js'
-import { readCached, writeCached } from './frontends/terminal/cache/userCache.js'
 import { storeCode } from './quickStart.js'
 import type { Answers } from './runtime/language/answers/answers.js'
 import type { CellSource } from './runtime/language/cells.js'
 import type { QuestionKind } from './runtime/language/questions.js'
-import type { NotebookProgram } from './runtime/language/types/notebookProgram.js'
-import { NotebookPrograms } from './runtime/language/types/notebookPrograms.js'
+import { startCompiler } from './runtime/language/types/compiler.js'
+import { EditedFiles } from './runtime/language/types/editedFiles.js'
+import { NotebookProgram, type Shared } from './runtime/language/types/notebookProgram.js'
 import { canWait, type QueuedRequest, RequestQueue } from './runtime/language/types/requestQueue.js'
 import type { ToWorker, TypeRequest, TypeServiceStart } from './runtime/language/types/typeService.js'
 import { typesLayout } from './runtime/language/types/typesLayout.js'
@@ -33,10 +33,13 @@ let countAtStart: number | undefined
 const cancellation: ts.HostCancellationToken = {
   isCancellationRequested: () => countAtStart !== undefined && Atomics.load(urgentCount, 0) !== countAtStart,
 }
-const shared = new NotebookPrograms(typesLayout(typesRoot), cancellation, { read: readCached, write: writeCached })
-
-// Preload the libraries after a second. If a notebook is opened before then, it loads them itself.
-setTimeout(readLibraries, 1000)
+const shared: Shared = {
+  layout: typesLayout(typesRoot),
+  registry: ts.createDocumentRegistry(ts.sys.useCaseSensitiveFileNames),
+  cancellation,
+  edited: new EditedFiles(),
+  compiler: once(startCompiler),
+}
 
 let scheduled = false
 port.on('message', (message: ToWorker) => {
@@ -93,7 +96,7 @@ function receive(message: ToWorker): void {
 
 function update(notebook: string, path: string, order: readonly string[], changed: readonly CellSource[]): void {
   const known = getOrMake(programs, notebook, () => ({
-    program: shared.open(path),
+    program: new NotebookProgram(path, shared),
     cells: new Map(),
   }))
   const { program, cells } = known
@@ -101,14 +104,6 @@ function update(notebook: string, path: string, order: readonly string[], change
   const present = new Set(order)
   for (const id of cells.keys()) if (!present.has(id)) cells.delete(id)
   program.update(order.flatMap((id) => cells.get(id) ?? []))
-}
-
-/** Parses the libraries that every notebook imports, so that the first notebook opens faster. */
-function readLibraries(): void {
-  if (programs.size > 0) return
-  const program = shared.open(join(typesRoot, 'libraries'))
-  program.update([{ id: 'libraries', text: "import 'xstate'\nimport 'protocol-notebook'" }])
-  shared.nodeModules.exactly(() => program.program)
 }
 
 function answer(queued: QueuedRequest, count: number): void {
@@ -129,27 +124,11 @@ function answer(queued: QueuedRequest, count: number): void {
 /** Kinds of requests whose answers offer, or have to avoid, names that the cell does not mention. */
 const needAllNames: readonly QuestionKind[] = ['completion', 'completionDetails', 'actions', 'action', 'rename']
 
-/** Kinds of requests that read only what their cell refers to. The others may search all files. */
-const followReferences: readonly QuestionKind[] = [
-  ...([
-    'diagnostics',
-    'typeErrors',
-    'tokens',
-    'inlayHints',
-    'actions',
-    'hover',
-    'highlights',
-    'signatureHelp',
-  ] as const),
-  ...(['definition', 'outline', 'folding', 'selection', 'format', 'formatTyped'] as const),
-]
-
 function resultOf({ kind, notebook, cell, asked }: TypeRequest): unknown {
   const program = programs.get(notebook)?.program
   if (needAllNames.includes(kind)) program?.focus(cell)
-  if (!followReferences.includes(kind)) shared.nodeModules.load()
   const answerOf = allAnswers[kind] as Answers[QuestionKind]
-  return program && shared.nodeModules.exactly(() => answerOf(program, cell, asked as never))
+  return program && answerOf(program, cell, asked as never)
 }
 
 function send(message: Response<unknown>): void {

@@ -1,7 +1,9 @@
 /** A notebook as a TypeScript program. Each cell is a virtual module beside the notebook's file. */
 import { createHash } from 'node:crypto'
 import { dirname, posix, resolve, sep } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import ts from 'typescript'
+import type { API, RawCompilerOptions } from 'typescript-native/sync'
 import { analyseCells, type CellSource, type LinkedCell, moduleText } from '../cells.js'
 import { fileKey } from '../fileKey.js'
 import { isNotebook } from '../notebookFile.js'
@@ -13,11 +15,11 @@ import type { EditedFiles } from './editedFiles.js'
 import { baseLib, hostLibs, hostTypeRoot } from './hostLibs.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
 import { ModuleResolver } from './moduleResolver.js'
-import type { NodeModules } from './nodeModules.js'
+import { NativeProject } from './nativeProject.js'
 import { OpenedFiles } from './openedFiles.js'
-import { ResolvedImports } from './resolvedImports.js'
+import { type Sources, sourcesFrom } from './sources.js'
+import { Types } from './types.js'
 import type { TypesLayout } from './typesLayout.js'
-import type { Variances } from './variances.js'
 
 const declared = (patterns: readonly string[], type: string): string =>
   patterns.map((pattern) => `declare module '*${pattern}' { const value: ${type}; export default value }\n`).join('')
@@ -56,12 +58,11 @@ export interface Shared {
   readonly registry: ts.DocumentRegistry
   readonly cancellation: ts.HostCancellationToken
   readonly edited: EditedFiles
-  readonly nodeModules: NodeModules
-  readonly variances: Variances
+  readonly compiler: () => API
 }
 
 export class NotebookProgram {
-  readonly service: ts.LanguageService
+  readonly #shared: Shared
   readonly #path: string
   readonly #resolver: ModuleResolver
   #options: ts.CompilerOptions
@@ -70,23 +71,26 @@ export class NotebookProgram {
   readonly #bundlerPath: string
   readonly #lib: string
   readonly #edited: EditedFiles
-  readonly #nodeModules: NodeModules
   readonly #libraries: readonly string[]
   readonly #imported = new ImportedNotebooks((path) => this.read(path))
   readonly #included: string[] = []
   readonly #opened = new OpenedFiles((path) => this.read(path))
-  readonly #resolved = new ResolvedImports()
+  readonly #trees = new Map<string, { readonly version: string; readonly tree: ts.SourceFile | undefined }>()
+  #sources: (Sources & { readonly version: number }) | undefined
+  #native: NativeProject | undefined
+  #service: ts.LanguageService | undefined
   #cells: readonly LinkedCell[] = []
   #system: ts.System
   #focused: string | undefined
   #version = 0
 
   /** @param path path of the notebook on disk. It need not exist. */
-  constructor(path: string, { layout, registry, cancellation, edited, nodeModules, variances }: Shared) {
+  constructor(path: string, shared: Shared) {
+    const { layout, edited } = shared
+    this.#shared = shared
     this.#path = withSlashes(path)
     this.#lib = withSlashes(layout.lib)
     this.#edited = edited
-    this.#nodeModules = nodeModules
     this.#system = systemFor(dirname(path))
     const options = optionsFor(this.#path, layout)
     this.#bundlerPath = posix.join(this.#lib, 'protocol-notebook.bundlers.d.ts')
@@ -97,9 +101,6 @@ export class NotebookProgram {
     const paths = Object.fromEntries(Object.entries(libraries).map(([name, path]) => [name, [path]]))
     // It ignores those on another drive than their base, which by default is the notebook's folder.
     this.#options = { ...options, paths, pathsBasePath: withSlashes(layout.packages) }
-    // See `patchTypeScript.ts`.
-    Object.assign(this.#options, { knownVariances: variances, ambientModules: nodeModules })
-    this.service = ts.createLanguageService(this.#host(cancellation), registry)
   }
 
   /** Replaces the code cells. They are in the order of the notebook. */
@@ -163,7 +164,6 @@ export class NotebookProgram {
    * keeps the program, with all that it has checked.
    */
   filesEdited(): void {
-    this.#resolved.doubt()
     this.#version++
   }
 
@@ -172,7 +172,49 @@ export class NotebookProgram {
     return this.#cells
   }
 
-  /** The current program, with the files of the latest update. */
+  /** The answers of TypeScript 7. They are valid until the next change. */
+  get types(): Types {
+    const before = this.#native
+    if (!before?.follow(this.sources)) {
+      const { paths, pathsBasePath, ...options } = this.#options
+      const libraries = this.#resolver.libraries()
+      this.#native = new NativeProject(this.#shared.compiler(), options as RawCompilerOptions, libraries, this.sources)
+      // Until now it has kept the libraries parsed.
+      before?.dispose()
+    }
+    return new Types(this.#native!.project, (path) => this.treeOf(path))
+  }
+
+  get sources(): Sources {
+    if (this.#sources?.version !== this.#version) {
+      const sources = sourcesFrom([this.#bundlerPath, ...this.#ids.keys(), ...this.#included], {
+        treeOf: (path) => (this.#isLeftToCompiler(path) ? undefined : this.treeOf(path)),
+        resolve: (literal, from) => this.#resolve(literal, from, ts.ModuleKind.ESNext)?.resolvedFileName,
+        isCopy: (path) => this.#opened.moduleAt(path) !== undefined,
+      })
+      this.#sources = { ...sources, version: this.#version }
+    }
+    return this.#sources
+  }
+
+  /** The syntax tree of a module or a file. */
+  treeOf(path: string): ts.SourceFile | undefined {
+    const version = this.#versionOf(path)
+    if (this.#trees.get(path)?.version !== version) {
+      const text = this.read(path)
+      const tree = text === undefined ? undefined : ts.createSourceFile(path, text, ts.ScriptTarget.ESNext, true)
+      this.#trees.set(path, { version, tree })
+    }
+    return this.#trees.get(path)!.tree
+  }
+
+  /** TypeScript 6, for what the API of 7 cannot answer. Its first answer takes seconds. */
+  get service(): ts.LanguageService {
+    this.#service ??= ts.createLanguageService(this.#host(this.#shared.cancellation), this.#shared.registry)
+    return this.#service
+  }
+
+  /** The program of {@link service}, with the files of the latest update. */
   get program(): ts.Program {
     const program = this.service.getProgram()
     if (!program) throw new Error('a language service without a program')
@@ -239,7 +281,8 @@ export class NotebookProgram {
   }
 
   dispose(): void {
-    this.service.dispose()
+    this.#service?.dispose()
+    this.#native?.dispose()
   }
 
   /** Folder whose `node_modules` contains xstate. */
@@ -248,13 +291,17 @@ export class NotebookProgram {
   }
 
   #host(cancellation: ts.HostCancellationToken): ts.LanguageServiceHost {
+    let resolved: Sources['imports'] | undefined
+    let haveMoved = false
     const host = {
       getCompilationSettings: () => this.#options,
       getCurrentDirectory: () => posix.dirname(this.#path),
       getDefaultLibFileName: () => posix.join(this.#lib, baseLib),
       getProjectVersion: () => {
-        this.#resolved.review()
-        return `${this.#version} ${this.#nodeModules.areLeftOut}`
+        // TypeScript notices a changed text, but not that an import has come to mean another file.
+        haveMoved = !isDeepStrictEqual(resolved, this.sources.imports)
+        resolved = this.sources.imports
+        return String(this.#version)
       },
       getScriptFileNames: () => [
         this.#bundlerPath,
@@ -267,12 +314,9 @@ export class NotebookProgram {
       getScriptSnapshot: (path) => this.#snapshotOf(path),
       getCancellationToken: () => cancellation,
       resolveModuleNameLiterals: (literals, from, _redirect, options, file) =>
-        literals.map((literal) => {
-          const resolve = () => this.#resolve(literal, from, ts.getModeForUsageLocation(file, literal, options))
-          return {
-            resolvedModule: this.#isInstalled(from) ? resolve() : this.#resolved.resolve(file, literal, resolve),
-          }
-        }),
+        literals.map((literal) => ({
+          resolvedModule: this.#resolve(literal, from, ts.getModeForUsageLocation(file, literal, options)),
+        })),
       useCaseSensitiveFileNames: () => ts.sys.useCaseSensitiveFileNames,
       fileExists: (path) => this.#exists(path),
       readFile: (path) => this.read(path),
@@ -281,7 +325,7 @@ export class NotebookProgram {
       readDirectory: ts.sys.readDirectory,
       realpath: (path) => this.#system.realpath?.(path) ?? path,
       // TypeScript's types do not declare these methods, but TypeScript calls them.
-      hasInvalidatedResolutions: () => this.#resolved.haveMoved,
+      hasInvalidatedResolutions: () => haveMoved,
       // A folder whose packages can be imported from anywhere.
       getGlobalTypingsCacheLocation: () => this.#packages,
     } satisfies ts.LanguageServiceHost & Record<'hasInvalidatedResolutions' | 'getGlobalTypingsCacheLocation', unknown>
@@ -307,7 +351,7 @@ export class NotebookProgram {
   #snapshotOf(path: string): ts.IScriptSnapshot | undefined {
     if (!this.#exists(path)) return undefined
     let known: string | undefined
-    const text = () => (known ??= this.#emptied(path) ?? this.read(path) ?? '')
+    const text = () => (known ??= this.read(path) ?? '')
     return {
       getText: (start, end) => text().slice(start, end),
       getLength: () => text().length,
@@ -315,8 +359,11 @@ export class NotebookProgram {
     }
   }
 
-  #emptied(path: string): string | undefined {
-    return this.#nodeModules.emptied(path, () => this.read(path))
+  /** TypeScript 7 reads installed files by itself, unless Yarn keeps them in a zip file. JavaScript has no types. */
+  #isLeftToCompiler(path: string): boolean {
+    if (/\.[mc]?jsx?$/.test(path)) return !this.#options.allowJs
+    const isOnDisk = this.#textInMemory(path) === undefined && !/\.zip\/|\/__virtual__\//.test(path)
+    return this.#isInstalled(path) && isOnDisk
   }
 
   #exists(path: string): boolean {
@@ -338,7 +385,7 @@ export class NotebookProgram {
     if (module) return String(module.version)
     const notebook = this.importedAt(path)?.notebook
     if (notebook !== undefined) return this.#versionOf(notebook)
-    if (this.#isInstalled(path)) return this.#emptied(path) ? '0' : '1'
+    if (this.#isInstalled(path)) return 'installed'
     return this.#edited.get(path)?.version ?? stampOf(path)
   }
 }

@@ -17,8 +17,6 @@ export interface TypesLayout {
   readonly parts: string
   /** Folder with TypeScript's own `lib.es*.d.ts` and `lib.decorators*.d.ts`. */
   readonly lib: string
-  /** File with the variances of the libraries' types (see `variances.ts`). Only a build has it. */
-  readonly variances: string
 }
 
 /**
@@ -28,7 +26,6 @@ export interface TypesLayout {
  *     <root>/node_modules/**
  *     <root>/parts/*.ts                             from `protocols/library/parts/`
  *     <root>/typescript-lib/lib.*.d.ts
- *     <root>/variances.json
  *
  * and a compiled development checkout has the same files in `out/` and `node_modules/`.
  *
@@ -36,11 +33,10 @@ export interface TypesLayout {
  */
 export function typesLayout(root: string): TypesLayout {
   const lib = join(root, 'typescript-lib')
-  const common = { packages: root, variances: join(root, 'variances.json') }
   return existsSync(lib)
-    ? { ...common, api: join(root, 'protocol-notebook/server/api.d.ts'), parts: join(root, 'parts'), lib }
+    ? { packages: root, api: join(root, 'protocol-notebook/server/api.d.ts'), parts: join(root, 'parts'), lib }
     : {
-        ...common,
+        packages: root,
         api: join(root, 'out/server/api.d.ts'),
         parts: join(root, 'protocols/library/parts'),
         lib: join(root, 'node_modules/typescript/lib'),

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { after, test } from 'node:test'
 import ts from 'typescript'
-import { sampleCell } from '../../../../server/runtime/language/types/sampleCell.js'
 import { TypeService } from '../../../../server/runtime/language/types/typeServiceThread.js'
 import { driversTypes, libraryFolder, typesLayout } from '../../../../server/runtime/language/types/typesLayout.js'
 import { typeService } from '../../../bundles.js'
+import { sampleCell } from './sampleCell.js'
 
 const checkout = resolve(import.meta.dirname, '../../../../..')
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))

@@ -1,0 +1,53 @@
+/** The files of a notebook that TypeScript cannot take from the disk, or that may change, and what their imports mean. */
+import { posix } from 'node:path'
+import ts from 'typescript'
+import type { ModuleResolutionEntry } from 'typescript-native/sync'
+import { specifierOf } from '../imports.js'
+import { bySyntax, nodesIn } from '../syntax.js'
+
+export interface Sources {
+  readonly trees: ReadonlyMap<string, ts.SourceFile>
+  readonly imports: readonly ModuleResolutionEntry[]
+}
+
+interface Project {
+  /** `undefined` for a file that is left to TypeScript. */
+  treeOf(path: string): ts.SourceFile | undefined
+  resolve(literal: ts.StringLiteralLike, from: string): string | undefined
+  isCopy(path: string): boolean
+}
+
+export function sourcesFrom(roots: readonly string[], project: Project): Sources {
+  const paths = new Set(roots)
+  const trees = new Map<string, ts.SourceFile>()
+  const imports = new Map<string, ModuleResolutionEntry>()
+  for (const path of paths) {
+    const tree = project.treeOf(path)
+    if (!tree) continue
+    trees.set(path, tree)
+    const containingDirectory = posix.dirname(path)
+    for (const { fileName } of tree.referencedFiles) paths.add(posix.join(containingDirectory, fileName))
+    for (const literal of specifiersIn(tree)) {
+      const resolvedFileName = project.resolve(literal, path)
+      if (resolvedFileName) paths.add(resolvedFileName)
+      // An import has one meaning in a folder. The copy of a file exports all that the file does.
+      const key = `${containingDirectory}\0${literal.text}`
+      if (!imports.has(key) || (resolvedFileName && project.isCopy(resolvedFileName)))
+        imports.set(key, { moduleName: literal.text, containingDirectory, result: { resolvedFileName } })
+    }
+  }
+  return { trees, imports: [...imports.values()] }
+}
+
+const specifiersIn = bySyntax((tree: ts.SourceFile): ts.StringLiteralLike[] =>
+  nodesIn(tree)
+    .flatMap((node) => moduleNameIn(node) ?? [])
+    .filter(ts.isStringLiteralLike),
+)
+
+function moduleNameIn(node: ts.Node): ts.Node | undefined {
+  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return node.argument.literal
+  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) return node.arguments[0]
+  if (ts.isExternalModuleReference(node)) return node.expression
+  return ts.isModuleDeclaration(node) ? node.name : specifierOf(node)
+}

@@ -1,0 +1,48 @@
+/** What TypeScript 7 knows about a notebook. Our code reads the syntax trees of TypeScript 6, so this translates nodes. */
+import type ts from 'typescript'
+import type { Expression, Node } from 'typescript-native/ast'
+import type { Checker, NodeHandle, Project, Type, Symbol as TypeSymbol } from 'typescript-native/sync'
+
+export class Types {
+  readonly checker: Checker
+
+  constructor(
+    readonly project: Project,
+    readonly treeOf: (path: string) => ts.SourceFile | undefined,
+  ) {
+    this.checker = project.checker
+  }
+
+  typeAt(node: ts.Node): Type {
+    return this.checker.getTypeAtLocation(this.native(node))
+  }
+
+  symbolAt(node: ts.Node): TypeSymbol | undefined {
+    return this.checker.getSymbolAtLocation(this.native(node))
+  }
+
+  expectedAt(node: ts.Expression): Type | undefined {
+    return this.checker.getContextualType(this.native(node) as Expression)
+  }
+
+  native(node: ts.Node): Node {
+    return counterpart<Node>(node, this.project.program.getSourceFile(node.getSourceFile().fileName)!)
+  }
+
+  /** The syntax of a declaration. This parses its file. */
+  syntaxOf(handle: NodeHandle | undefined): ts.Node | undefined {
+    const node = handle?.resolve()
+    const tree = node && this.treeOf(node.getSourceFile().fileName)
+    return tree && counterpart<ts.Node>(node, tree)
+  }
+}
+
+/** The node in the same place of another tree of the same text. Nested nodes may have the same range. */
+function counterpart<N extends ts.Node | Node>(node: ts.Node | Node, root: N): N {
+  if (!node.parent) return root
+  const parent = counterpart(node.parent, root)
+  const covering = (child: ts.Node | Node) =>
+    child.pos <= node.pos && node.end <= child.end ? (child as N) : undefined
+  const equal = (child: ts.Node | Node) => (child.pos === node.pos && child.end === node.end ? (child as N) : undefined)
+  return (parent as Node).forEachChild(equal) ?? (parent as Node).forEachChild(covering) ?? parent
+}
