@@ -166,7 +166,8 @@ function assertOutages(trial: Trial, answers: readonly number[], downIn: (from: 
     Math.max(5 * usualGap + 2 * latency, requests > 5 ? 0 : Math.max(1000, 20 * latency))
   const knownLatency = cannotTell(trial) ? 0 : median
   const asked = log.offers.filter(({ load }) => loads[load].kind === 'closed').map(({ at }) => at)
-  const arrivals = [...loads.flatMap(arrivalsOf), ...asked].sort((a, b) => a - b)
+  const due = loads.flatMap((load, index) => arrivalsOf(load, index, log))
+  const arrivals = [...due, ...asked].sort((a, b) => a - b)
   const edges = report.run.faults.flatMap(({ from, to }) => [from, to]).filter((at) => at < duration)
   const longestWait = (clientQueue + 1) * clientTime + rounding
   for (const [index, end] of [...answers, duration].entries()) {
