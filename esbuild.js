@@ -86,20 +86,36 @@ const bundles = [
   },
 ]
 
-/** TypeScript is several times the size of all the rest: one file of it serves every bundle. */
+/**
+ * TypeScript is several times the size of all the rest: one file of it serves every bundle. One module of each loads
+ * it, because esbuild would copy its 2,200 exports for every importer.
+ */
 const shareTypeScript = {
   name: 'share TypeScript',
   setup({ initialOptions, onResolve, onLoad }) {
     // Some commands do not need it. Besides, an ES module would first search all of it for the names of its exports.
-    if (initialOptions.format === 'esm' || initialOptions.outfile.endsWith('cli.cjs')) {
-      onResolve({ filter: /^typescript$/ }, () => ({ path: 'typescript', namespace: 'required' }))
-      onLoad({ filter: /^typescript$/, namespace: 'required' }, () => ({
-        contents: `import module from 'node:module'
-          const load = module.createRequire(import.meta.url)
-          let ts
-          export default new Proxy({}, { get: (_, name) => (ts ??= load('./typescript.cjs'))[name] })`,
-      }))
-    } else onResolve({ filter: /^typescript$/ }, () => ({ path: './typescript.cjs', external: true }))
+    const isLazy = initialOptions.format === 'esm' || initialOptions.outfile.endsWith('cli.cjs')
+    const lazy = `import module from 'node:module'
+      const load = module.createRequire(import.meta.url)
+      let ts
+      export default new Proxy({}, { get: (_, name) => (ts ??= load('./typescript.cjs'))[name] })`
+    const contents = isLazy ? lazy : "export default require('./typescript.cjs')"
+    onResolve({ filter: /^typescript$/ }, ({ path }) => ({ path, namespace: 'required' }))
+    onResolve({ filter: /^\.\/typescript\.cjs$/ }, ({ path }) => ({ path, external: true }))
+    onLoad({ filter: /^/, namespace: 'required' }, () => ({ contents }))
+  },
+}
+
+/** string-width compiles the list of all emoji when V8 reads it. Few texts need it, so it is loaded at its first call. */
+const deferStringWidth = {
+  name: 'defer string-width',
+  setup({ initialOptions, onResolve, onLoad }) {
+    initialOptions.supported = { ...initialOptions.supported, 'regexp-set-notation': false }
+    onResolve({ filter: /^string-width$/, namespace: 'file' }, ({ path }) => ({ path, namespace: 'deferred' }))
+    onLoad({ filter: /^/, namespace: 'deferred' }, () => ({
+      contents: "export default (...args) => require('string-width').default(...args)",
+      resolveDir: root,
+    }))
   },
 }
 
@@ -175,7 +191,7 @@ function optionsOf({ file, entry, options, names, startsQuickly, isForeign }) {
     outfile: join(root, startsQuickly ? 'dist/code' : 'dist', file),
     absWorkingDir: root,
     bundle: true,
-    plugins: [shareTypeScript, preferProjectXState, shareModel, bundleLua, loadOnDemand],
+    plugins: [shareTypeScript, deferStringWidth, preferProjectXState, shareModel, bundleLua, loadOnDemand],
     metafile: true,
     // ours keep their names: users send us stacks
     minifyWhitespace: isSmall,

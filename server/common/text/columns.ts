@@ -1,10 +1,10 @@
 /** Text in the columns of a terminal. Hangul, Han, Kana and most emoji take two columns, combining marks none. */
-
+import { once } from 'es-toolkit'
 import stringWidth from 'string-width'
 import { withSigns } from '../wire/text/printable.js'
 
 /** Splits a text into the characters that a reader sees. */
-const characters = new Intl.Segmenter('en', { granularity: 'grapheme' })
+const characters = once(() => new Intl.Segmenter('en', { granularity: 'grapheme' }))
 
 /** Fast path: most text has only single-width characters, and needs no Unicode width tables. */
 const isPlain = (text: string): boolean =>
@@ -17,7 +17,7 @@ export const columnsOf = (text: string): number => (isPlain(text) ? text.length 
 export function cellsOf(text: string): string[] {
   if (isPlain(text)) return [...text]
   const cells: string[] = []
-  for (const { segment } of characters.segment(withSigns(text))) {
+  for (const { segment } of characters().segment(withSigns(text))) {
     const columns = columnsOf(segment)
     if (columns === 0) cells[Math.max(0, cells.length - 1)] = (cells.at(-1) ?? '') + segment
     else cells.push(segment, ...Array.from({ length: columns - 1 }, () => ''))
