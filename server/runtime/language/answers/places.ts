@@ -79,7 +79,7 @@ export const changesIn = (text: string, changes: readonly ts.TextChange[]): Text
 
 /** Text of a file, from the program, an editor or the disk; `undefined` if it cannot be read. */
 export function textOf(program: NotebookProgram, path: string): string | undefined {
-  return program.program.getSourceFile(path)?.text ?? program.read(path)
+  return program.read(path)
 }
 
 /** Offset of a position. The inverse of {@link positionAt}. */

@@ -78,6 +78,7 @@ export class NotebookProgram {
   readonly #trees = new Map<string, { readonly version: string; readonly tree: ts.SourceFile | undefined }>()
   #sources: (Sources & { readonly version: number }) | undefined
   #native: NativeProject | undefined
+  #types: Types | undefined
   #service: ts.LanguageService | undefined
   #cells: readonly LinkedCell[] = []
   #system: ts.System
@@ -182,7 +183,16 @@ export class NotebookProgram {
       // Until now it has kept the libraries parsed.
       before?.dispose()
     }
-    return new Types(this.#native!.project, (path) => this.treeOf(path))
+    const { project } = this.#native!
+    if (this.#types?.project !== project) this.#types = new Types(project, (path) => this.treeOf(path))
+    return this.#types
+  }
+
+  /** @throws ts.OperationCanceledException if an urgent request has come meanwhile. The result is kept. */
+  diagnostics(path: string): ts.Diagnostic[] {
+    const found = this.types.errorsIn(path)
+    if (this.#shared.cancellation.isCancellationRequested()) throw new ts.OperationCanceledException()
+    return found
   }
 
   get sources(): Sources {
@@ -230,12 +240,8 @@ export class NotebookProgram {
   }
 
   /** Main files of the libraries that every notebook has, by their import names. */
-  get libraries(): ReadonlyMap<string, ts.SourceFile> {
-    const entries = Object.entries(this.#options.paths ?? {}).flatMap(([name, [path]]) => {
-      const file = this.program.getSourceFile(path)
-      return file ? [[name, file] as const] : []
-    })
-    return new Map(entries)
+  get libraries(): ReadonlyMap<string, string> {
+    return new Map(Object.entries(this.#resolver.libraries()))
   }
 
   /** Folders with Node's declarations, if the notebook's project has none that are as recent. */

@@ -1,10 +1,12 @@
 /** What TypeScript 7 knows about a notebook. Our code reads the syntax trees of TypeScript 6, so this translates nodes. */
 import type ts from 'typescript'
 import type { Expression, Node } from 'typescript-native/ast'
-import type { Checker, NodeHandle, Project, Type, Symbol as TypeSymbol } from 'typescript-native/sync'
+import type { Checker, Diagnostic, NodeHandle, Project, Type, Symbol as TypeSymbol } from 'typescript-native/sync'
+import { getOrMake } from '../../../common/wire/collections.js'
 
 export class Types {
   readonly checker: Checker
+  readonly #errors = new Map<string, ts.Diagnostic[]>()
 
   constructor(
     readonly project: Project,
@@ -15,6 +17,10 @@ export class Types {
 
   typeAt(node: ts.Node): Type {
     return this.checker.getTypeAtLocation(this.native(node))
+  }
+
+  typeOf(symbol: TypeSymbol): Type {
+    return this.checker.getTypeOfSymbol(symbol)
   }
 
   symbolAt(node: ts.Node): TypeSymbol | undefined {
@@ -35,7 +41,31 @@ export class Types {
     const tree = node && this.treeOf(node.getSourceFile().fileName)
     return tree && counterpart<ts.Node>(node, tree)
   }
+
+  errorsIn(path: string): ts.Diagnostic[] {
+    return getOrMake(this.#errors, path, () => this.#translated(this.project.program.getSemanticDiagnostics(path)))
+  }
+
+  suggestionsIn(path: string): ts.Diagnostic[] {
+    return this.#translated(this.project.program.getSuggestionDiagnostics(path))
+  }
+
+  #translated(diagnostics: readonly Diagnostic[] = []): ts.Diagnostic[] {
+    return diagnostics.map((each) => ({
+      ...(each as Pick<ts.Diagnostic, 'code' | 'category'>),
+      file: each.fileName && this.treeOf(each.fileName),
+      start: each.pos,
+      length: each.end - each.pos,
+      messageText: linesOf(each).join('\n'),
+      relatedInformation: this.#translated(each.relatedInformation),
+    }))
+  }
 }
+
+const linesOf = ({ text, messageChain = [] }: Diagnostic): string[] => [
+  text,
+  ...messageChain.flatMap(linesOf).map((line) => `  ${line}`),
+]
 
 /** The node in the same place of another tree of the same text. Nested nodes may have the same range. */
 function counterpart<N extends ts.Node | Node>(node: ts.Node | Node, root: N): N {

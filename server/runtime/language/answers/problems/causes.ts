@@ -3,6 +3,8 @@
  * has an error, TypeScript gives up inference, so the machine has no states and the protocol no properties.
  */
 import ts from 'typescript'
+import { SyntaxKind } from 'typescript-native/ast'
+import type { NodeHandle } from 'typescript-native/sync'
 import { nearest } from '../../../../../protocols/model/validation/nearest.js'
 import { isUnparsed, statementAt, withUsedStatements } from '../../statements.js'
 import { contains, containsName, keysAround, nodeAt } from '../../syntax.js'
@@ -14,7 +16,7 @@ import { linesOf, worded } from './wording.js'
 
 /** Type errors of a cell's module or of a file, with one short message per mistake. */
 export function errorsIn(program: NotebookProgram, path: string): ts.Diagnostic[] {
-  const all = program.service.getSemanticDiagnostics(path)
+  const all = program.diagnostics(path)
   const file = all[0]?.file
   if (!file) return all
   const files = [...filesAbove(program, path), file]
@@ -30,14 +32,12 @@ export function errorsIn(program: NotebookProgram, path: string): ts.Diagnostic[
 
 function filesAbove(program: NotebookProgram, path: string): ts.SourceFile[] {
   const paths = program.cells.map(({ id }) => program.module(id)!.path)
-  return paths.slice(0, Math.max(0, paths.indexOf(path))).flatMap((each) => program.program.getSourceFile(each) ?? [])
+  return paths.slice(0, Math.max(0, paths.indexOf(path))).flatMap((each) => program.treeOf(each) ?? [])
 }
 
 function errorsOf(program: NotebookProgram, statement: ts.Statement): ts.Diagnostic[] {
   const file = statement.getSourceFile()
-  return program.service
-    .getSemanticDiagnostics(file.fileName)
-    .filter(({ start = 0 }) => statementAt(file, start) === statement)
+  return program.diagnostics(file.fileName).filter(({ start = 0 }) => statementAt(file, start) === statement)
 }
 
 const infersTypes = (node: ts.Node): boolean => isCallOfLibrary(node) || isAsyncMaker(node)
@@ -109,26 +109,24 @@ function isUnknownOption(error: ts.Diagnostic): boolean {
 }
 
 /** An unknown member or key of a library's type, such as a node or the network. No inference decides its members. */
-function isOfFixedType({ program }: NotebookProgram, error: ts.Diagnostic): boolean {
+function isOfFixedType({ types }: NotebookProgram, error: ts.Diagnostic): boolean {
   const [message] = linesOf(error)
   if (!unknownMember.test(message) && !message.startsWith('Object literal may only')) return false
-  const checker = program.getTypeChecker()
   const { parent } = markedBy(error)
   const owner = ts.isPropertyAccessExpression(parent)
-    ? checker.getTypeAtLocation(parent.expression)
-    : ts.isObjectLiteralExpression(parent.parent) && checker.getContextualType(parent.parent)
+    ? types.typeAt(parent.expression)
+    : ts.isObjectLiteralExpression(parent.parent) && types.expectedAt(parent.parent)
   if (!owner) return false
-  const type = checker.getNonNullableType(owner)
+  const type = owner.getNonNullableType()
   // A failed inference falls back to a constraint, which has no type arguments or is one of XState's types.
-  const isGeneric = type.aliasTypeArguments !== undefined || (type as ts.TypeReference).typeArguments !== undefined
-  const parts = type.isIntersection() ? type.types : [type]
-  return isGeneric && parts.some((part) => part.getSymbol()?.declarations?.some(listsMembers))
+  const isGeneric = type.getAliasTypeArguments().length > 0 || type.isTypeReference()
+  const parts = type.isIntersectionType() ? type.getTypes() : [type]
+  return isGeneric && parts.some((part) => part.getSymbol()?.declarations.some(listsMembers))
 }
 
-function listsMembers(declaration: ts.Declaration): boolean {
-  const { isDeclarationFile, fileName } = declaration.getSourceFile()
-  const isListing = ts.isInterfaceDeclaration(declaration) || ts.isTypeLiteralNode(declaration)
-  return isListing && isDeclarationFile && !fileName.includes('/xstate/')
+function listsMembers({ kind, path }: NodeHandle): boolean {
+  const isListing = kind === SyntaxKind.InterfaceDeclaration || kind === SyntaxKind.TypeLiteral
+  return isListing && /\.d\.[mc]?ts$/.test(path) && !path.includes('/xstate/')
 }
 
 /** An unknown name or member within an action or a guard. It counts as `any`, so the machine keeps its types. */

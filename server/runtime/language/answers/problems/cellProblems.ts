@@ -53,7 +53,7 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
     if (span) problems.push(withPackageFault(problemOf(program, cell, diagnostic, span), module))
   }
   errorsIn(program, path).forEach(add)
-  for (const suggestion of errorsOnly ? [] : program.service.getSuggestionDiagnostics(path)) {
+  for (const suggestion of errorsOnly ? [] : program.types.suggestionsIn(path)) {
     // Only unused and deprecated code is reported, because the other suggestions propose rewritings. Half-typed code
     // does not show which names are used.
     const isUnused = suggestion.reportsUnnecessary && cell.syntax.length === 0

@@ -21,9 +21,9 @@ export function typeErrorsOf(program: NotebookProgram): TypeProblem[] {
       .filter(({ severity }) => severity === 'error')
       .map(({ start, end, code, message }) => ({ path, start, length: end - start, code, message, text }))
   })
-  const files = program.program
-    .getSourceFiles()
-    .filter(({ fileName }) => program.isAuthored(fileName) && program.isFile(fileName) && isCheckedAlike(fileName))
+  const files = [...program.sources.trees.values()].filter(
+    ({ fileName }) => program.isAuthored(fileName) && program.isFile(fileName) && isCheckedAlike(fileName),
+  )
   const inFiles = files.flatMap(({ fileName: path, text }) =>
     errorsIn(program, path)
       .filter(({ category, code }) => category === ts.DiagnosticCategory.Error && !isImplicitAny(code))

@@ -26,7 +26,7 @@ export function worded(program: NotebookProgram, diagnostic: ts.Diagnostic): ts.
   if (!node?.parent) return diagnostic
   const lines = linesOf(diagnostic)
   const found = {
-    checker: program.program.getTypeChecker(),
+    types: program.types,
     libraries: program.libraries,
     cells: program.cells.map(({ tree }) => tree),
     node,

@@ -1,5 +1,6 @@
 /** Errors in handlers, services and stores. */
 import ts from 'typescript'
+import { SymbolFlags } from 'typescript-native/sync'
 import { meantBy } from '../../../../../../protocols/model/validation/synonyms.js'
 import { calledName, isLiteralFunction, nodesIn, plainName } from '../../../syntax.js'
 import { advice } from './advice.js'
@@ -45,10 +46,10 @@ export function missingAsync({ node, cause }: Found): Worded {
  * its second parameter.
  */
 export function rejectedHandler(found: Found): Worded {
-  const { checker, node } = found
+  const { types, node } = found
   const event = isLiteralFunction(node) && isArgument(node, 'fromAsync', 1) && node.parameters[1]
   if (!event) return undefined
-  if (!checker.getTypeAtLocation(event).getProperty('type'))
+  if (!types.typeAt(event).getProperty('type'))
     return {
       at: event,
       message: 'This parameter is the event, an object with a `type`. Declare it as `{ type: string; ... }`.',
@@ -58,9 +59,9 @@ export function rejectedHandler(found: Found): Worded {
 }
 
 function wrongOption(found: Found, value: ts.Expression): Worded {
-  const { checker } = found
-  const expected = expectedAt(checker, value)
-  const known = namesOf(fieldsOf(checker, expected))
+  const { types } = found
+  const expected = expectedAt(types, value)
+  const known = namesOf(fieldsOf(types, expected))
   const options = ts.isObjectLiteralExpression(value) && known.length > 0 ? [...value.properties] : []
   for (const { name, initializer } of options.filter(ts.isPropertyAssignment)) {
     const key = plainName(name)
@@ -68,18 +69,18 @@ function wrongOption(found: Found, value: ts.Expression): Worded {
     const inner = wrongOption(found, initializer)
     if (inner) return inner
   }
-  const worded = expected && !fits(checker, value, expected) && wordValue(found, value)
+  const worded = expected && !fits(types, value, expected) && wordValue(found, value)
   return worded ? { ...worded, at: worded.at ?? value } : undefined
 }
 
 /** A client that a handler takes from its argument, although `fromAsync` has not got the service. */
-export function unlistedService({ checker, node, cause }: Found): Worded {
+export function unlistedService({ types, node, cause }: Found): Worded {
   const handler = cause.includes('does not exist on') && ts.isBindingElement(node.parent) && functionOf(node)
   const clients = node.parent.parent
   if (!handler || !isArgument(handler, 'fromAsync', 1) || handler.parameters[0]?.name !== clients) return undefined
   const name = node.getText()
-  const listed = keysOf(checker, checker.getTypeAtLocation(clients))
-  const isDeclared = checker.resolveName(name, handler.parent, ts.SymbolFlags.Variable, true)
+  const listed = keysOf(types.typeAt(clients))
+  const isDeclared = types.checker.resolveName(name, SymbolFlags.Variable, types.native(handler.parent), true)
   if (!isDeclared || meantBy(name, listed)) return undefined
   return {
     message: `This handler has no service '${name}'. Add it: \`fromAsync({ ${[...listed, name].join(', ')} }, ...)\`.`,
@@ -88,11 +89,11 @@ export function unlistedService({ checker, node, cause }: Found): Worded {
 
 /** A client that a handler has not taken from its argument, so that the name means the machine. */
 export function serviceAsClient(found: Found): Worded {
-  const { checker, node, cause } = found
+  const { types, node, cause } = found
   const owner =
     cause.includes('does not exist on') && ts.isPropertyAccessExpression(node.parent) && node.parent.expression
   if (!owner || !ts.isIdentifier(owner)) return undefined
-  const type = checker.getTypeAtLocation(owner)
+  const type = types.typeAt(owner)
   if (!type.getProperty('client') || !type.getProperty('provide')) return undefined
   const name = owner.text
   const fix =
@@ -110,18 +111,18 @@ export function untypedEvent({ node, cause }: Found): Worded {
 }
 
 /** `this.stock` in a method, as in a class. */
-export function thisAsState({ checker, node, cause }: Found): Worded {
+export function thisAsState({ types, node, cause }: Found): Worded {
   const method = cause.includes("does not exist on type 'ServiceCall'") && ts.findAncestor(node, isMethodOfService)
   if (!method) return undefined
   const [state] = ts.findAncestor(method, ts.isCallExpression)!.arguments
   const key = node.getText()
-  if (!checker.getTypeAtLocation(state).getProperty(key)) return undefined
+  if (!types.typeAt(state).getProperty(key)) return undefined
   const own = functionOf(method)!
   const first = own.parameters[0]?.name
   const lead = "The state is a method's first parameter, not `this`."
   if (first && ts.isObjectBindingPattern(first))
     return { message: `${lead} Name it \`state\`, and write \`state.${key}\`.` }
-  const isState = first && checker.getTypeAtLocation(first).getProperty(key) && isOnlyOwner(first, own)
+  const isState = first && types.typeAt(first).getProperty(key) && isOnlyOwner(first, own)
   if (isState) return { message: `${lead} Write \`${first.getText()}.${key}\`.` }
   return { message: `${lead} Add it: \`(${withState(own)})\`, and write \`state.${key}\`.` }
 }
@@ -141,11 +142,11 @@ const withState = ({ parameters }: ts.SignatureDeclaration): string =>
   ['state', ...parameters.map((each) => each.getText())].join(', ')
 
 /** Keys that the queries of Prisma have, and those of a `rowStore` do not. */
-export function keyOfPrisma({ checker, node, cause }: Found): Worded {
+export function keyOfPrisma({ types, node, cause }: Found): Worded {
   const value = valueAt(node)
   if (!cause.startsWith('Object literal may only') || value === node) return undefined
   const name = node.getText()
-  const known = namesOf(fieldsOf(checker, expectedAt(checker, node.parent.parent)))
+  const known = namesOf(fieldsOf(types, expectedAt(types, node.parent.parent)))
   if (name === 'decrement' && known.includes('increment')) {
     const amount = ts.isNumericLiteral(value) || ts.isIdentifier(value) ? value.text : `(${quoted(value)})`
     return { message: `There is no \`decrement\`. Write \`increment: -${amount}\`.` }
@@ -198,11 +199,11 @@ export function wrongTable({ node, lines }: Found): Worded {
 }
 
 /** A table that starts empty, so that nothing says which columns it has. */
-export function untypedTable({ checker, node, cause }: Found): Worded {
+export function untypedTable({ types, node, cause }: Found): Worded {
   const call = /\bnever\b/.test(cause) && ts.findAncestor(node.parent, ts.isCallExpression)
   const table = call && ts.isPropertyAccessExpression(call.expression) && call.expression.expression
   const name = table && ts.isPropertyAccessExpression(table) && table.name.text
-  if (!name || !checker.typeToString(checker.getTypeAtLocation(table)).endsWith('<never>')) return undefined
+  if (!name || !types.checker.typeToString(types.typeAt(table)).endsWith('<never>')) return undefined
   const declared = nodesIn(node.getSourceFile())
     .filter(ts.isPropertyAssignment)
     .find((each) => plainName(each.name) === name && isArgument(each.parent, 'rowStore', 0))

@@ -1,11 +1,13 @@
 /** Errors about the form of a call. */
 import ts from 'typescript'
+import { TypeFlags } from 'typescript-native/sync'
 import { calledName, isLiteralFunction, nodesIn } from '../../../syntax.js'
+import type { Types } from '../../../types/types.js'
 import { advice } from './advice.js'
 import { isInAsyncCode } from './asyncCode.js'
 import { documentedCall, examplesOf, fits } from './examples.js'
 import { calleeOf, type Found, keyOf, quoted, type Worded } from './found.js'
-import { argumentAt, expectedAt, fieldsOf, namesOf, signatureOf } from './types.js'
+import { argumentAt, expectedAt, fieldsOf, isOptionalParameter, namesOf, signatureOf } from './types.js'
 
 /** Calls of the functions whose types are too general to give an example. */
 const usages = new Map([
@@ -25,7 +27,7 @@ const fullCalls = new Map([
   ['matches', "node.matches('a') || node.matches('b')"],
 ])
 
-export function wrongArguments({ checker, node, lines: [first] }: Found): Worded {
+export function wrongArguments({ types, node, lines: [first] }: Found): Worded {
   const isOfCount = /^Expected .* arguments, but|^No overload expects/.test(first) && !first.includes('type arg')
   // For several surplus arguments, the code that is marked is the call itself.
   const isWhole = isOfCount && ts.isCallExpression(node) && node.arguments.length > 2
@@ -36,7 +38,7 @@ export function wrongArguments({ checker, node, lines: [first] }: Found): Worded
   const [head, second] = call.arguments
   const isArgument =
     node.parent === call && node !== call.expression && !isLiteralFunction(node) && !ts.isObjectLiteralExpression(node)
-  if (name === 'send' && node === head && checker.isArrayLikeType(checker.getTypeAtLocation(head)))
+  if (name === 'send' && node === head && types.checker.isArrayLikeType(types.typeAt(head)))
     return {
       message: `\`send\` takes one receiver. For several, write \`broadcast(message, { to: ${quoted(head)} })\`.`,
     }
@@ -57,7 +59,7 @@ export function wrongArguments({ checker, node, lines: [first] }: Found): Worded
     !(isArgument && usages.has(name) && /^Argument|^No overload|no properties in common/.test(first))
   )
     return undefined
-  const usage = usages.get(name) ?? fullCalls.get(name) ?? documentedCall(checker, call) ?? usageOf(checker, call)
+  const usage = usages.get(name) ?? fullCalls.get(name) ?? documentedCall(types, call) ?? usageOf(types, call)
   // The implementations of XState 4 come a whole machine below the name of the function.
   const isSurplus = name === 'createMachine' && node === second
   return {
@@ -66,20 +68,18 @@ export function wrongArguments({ checker, node, lines: [first] }: Found): Worded
   }
 }
 
-function usageOf(checker: ts.TypeChecker, call: ts.CallExpression): string {
-  const parameters = checker.getResolvedSignature(call)?.parameters ?? []
-  const written = parameters.flatMap((parameter, at) => {
-    const [given, type, declared] = [call.arguments[at], checker.getTypeOfSymbol(parameter), parameter.valueDeclaration]
+function usageOf(types: Types, call: ts.CallExpression): string {
+  const signature = types.checker.getResolvedSignature(types.native(call))
+  const written = signature.getParameters().flatMap((parameter, at, { length }) => {
+    const [given, type] = [call.arguments[at], types.typeOf(parameter)]
     // The client of a service has the parameters of a method as one tuple.
-    if (declared && ts.isParameter(declared) && declared.dotDotDotToken && checker.isTupleType(type))
-      return (
-        (type as ts.TupleTypeReference).target.labeledElementDeclarations?.map((each) => each?.name.getText()) ?? []
-      )
-    if (given && !isInAsyncCode(call) && fits(checker, given, type)) return quoted(given)
-    if (!given && declared && ts.isParameter(declared) && checker.isOptionalParameter(declared)) return []
-    return isInAsyncCode(call) || type.flags & (ts.TypeFlags.Number | ts.TypeFlags.String)
+    if (signature.hasRestParameter && at === length - 1 && type.isTupleType())
+      return type.getTarget().labeledElementDeclarations?.map((each) => each?.resolve()?.name.getText()) ?? []
+    if (given && !isInAsyncCode(call) && fits(types, given, type)) return quoted(given)
+    if (!given && isOptionalParameter(types, parameter)) return []
+    return isInAsyncCode(call) || type.flags & (TypeFlags.Number | TypeFlags.String)
       ? parameter.name
-      : examplesOf(checker, type, given)[0]
+      : examplesOf(types, type, given)[0]
   })
   const callee = /^\w+\.\w+$/.exec(call.expression.getText())?.[0] ?? calledName(call)
   return `${callee}(${written.join(', ')})`
@@ -90,7 +90,7 @@ export function needlessNew({ node, cause }: Found): Worded {
   return { at: node.expression, message: `\`${quoted(node.expression)}\` is not a class. Remove \`new\`.` }
 }
 
-export function needlessCall({ checker, node, lines: [first] }: Found): Worded {
+export function needlessCall({ types, node, lines: [first] }: Found): Worded {
   if (!first.startsWith('This expression is not callable')) return undefined
   if (ts.isCallExpression(node) && calledName(node) === 'setup')
     return {
@@ -101,17 +101,17 @@ export function needlessCall({ checker, node, lines: [first] }: Found): Worded {
     return {
       message: 'Choose a kind: `workload.open({ to, arrivals, event })` or `workload.closed({ to, think, event })`.',
     }
-  const members = fieldsOf(checker, checker.getTypeAtLocation(node))
-  if (members.length > 0 && members.every((each) => signatureOf(checker.getTypeOfSymbol(each))))
+  const members = fieldsOf(types, types.typeAt(node))
+  if (members.length > 0 && members.every((each) => signatureOf(types.typeOf(each))))
     return { message: `\`${quoted(node)}\` is not a function. Call one of its methods.${advice('', namesOf(members))}` }
   return { message: `\`${quoted(node)}\` is not a function. Remove the parentheses after it.` }
 }
 
 /** A function for one field of a message, as `assign` takes them. Nothing would call it. */
-export function functionInMessage({ checker, node, cause }: Found): Worded {
+export function functionInMessage({ types, node, cause }: Found): Worded {
   const field = cause.includes("implicitly has an 'any' type") && ts.findAncestor(node, isLiteralFunction)
   const key = field && keyOf(field)
-  if (!field || !key || signatureOf(expectedAt(checker, field)) || !argumentAt(checker, field.parent.parent))
+  if (!field || !key || signatureOf(expectedAt(types, field)) || !argumentAt(types, field.parent.parent))
     return undefined
   const type = nodesIn(field.parent.parent).find(ts.isStringLiteralLike)?.text ?? '...'
   return {

@@ -1,6 +1,8 @@
 /** Writes an example of a type as code. What the author has written is kept where it fits. */
 import ts from 'typescript'
+import { type Signature, type Type, TypeFlags, type Symbol as TypeSymbol } from 'typescript-native/sync'
 import { isName, nodesIn, propertyOf } from '../../../syntax.js'
+import type { Types } from '../../../types/types.js'
 import { either } from './advice.js'
 import { quoted } from './found.js'
 import { choicesOf, fieldsOf, isRecord, isRequired, namesOf, signatureOf } from './types.js'
@@ -20,8 +22,8 @@ const made: readonly (readonly [type: RegExp, examples: readonly string[]])[] = 
   [/^(?:OneOrMore<)?Workload</, ['workload.closed({ to, think, event })']],
 ]
 
-export function madeBy(checker: ts.TypeChecker, type: ts.Type): readonly string[] | undefined {
-  const text = checker.typeToString(type)
+export function madeBy(types: Types, type: Type): readonly string[] | undefined {
+  const text = types.checker.typeToString(type)
   return made.find(([pattern]) => pattern.test(text))?.[1]
 }
 
@@ -38,9 +40,9 @@ export const listed = (examples: readonly string[]): string =>
   )
 
 /** An example of each choice of a type. Those that contain `given` come first. */
-export function examplesOf(checker: ts.TypeChecker, type: ts.Type, given?: ts.Node, depth = 0): readonly string[] {
-  if (given && depth > 0 && fits(checker, given, type)) return [quoted(given)]
-  const known = madeBy(checker, type)
+export function examplesOf(types: Types, type: Type, given?: ts.Node, depth = 0): readonly string[] {
+  if (given && depth > 0 && fits(types, given, type)) return [quoted(given)]
+  const known = madeBy(types, type)
   if (known) return known
   if (depth > maxDepth) return ['...']
   const choices = choicesOf(type)
@@ -48,10 +50,10 @@ export function examplesOf(checker: ts.TypeChecker, type: ts.Type, given?: ts.No
   const isFunctionMeant = values.length === 0 || (given && ts.isFunctionLike(given))
   const tagged = values.filter((each) => {
     const tag = each.getProperty('type')
-    return given && tag && fits(checker, given, checker.getTypeOfSymbol(tag))
+    return given && tag && fits(types, given, types.typeOf(tag))
   })
   const all = (tagged.length > 0 ? tagged : isFunctionMeant ? choices : values).flatMap((each) =>
-    isRecord(checker, each) ? objectsOf(checker, each, given, depth) : exampleOf(checker, each, given, depth),
+    isRecord(types, each) ? objectsOf(types, each, given, depth) : exampleOf(types, each, given, depth),
   )
   const rank = (example: string) => (given && example.includes(quoted(given)) ? 0 : /^[{\d]/.test(example) ? 1 : 2)
   return all.length > 0
@@ -60,66 +62,61 @@ export function examplesOf(checker: ts.TypeChecker, type: ts.Type, given?: ts.No
 }
 
 /** True if a value may have a type. A literal is judged by its parts, because its own type depends on its place. */
-export function fits(checker: ts.TypeChecker, given: ts.Node, type: ts.Type): boolean {
-  if (checker.isTypeAssignableTo(checker.getTypeAtLocation(given), type)) return true
+export function fits(types: Types, given: ts.Node, type: Type): boolean {
+  if (types.checker.isTypeAssignableTo(types.typeAt(given), type)) return true
   return choicesOf(type).some((choice) => {
-    const item = checker.isArrayType(choice) && choice.getNumberIndexType()
-    if (ts.isArrayLiteralExpression(given)) return item && given.elements.every((each) => fits(checker, each, item))
-    if (!ts.isObjectLiteralExpression(given) || !isRecord(checker, choice)) return false
-    const fields = fieldsOf(checker, choice).filter((field) => isRequired(field) || propertyOf(given, field.name))
+    const item = types.checker.isArrayType(choice) && choice.getNumberIndexType()
+    if (ts.isArrayLiteralExpression(given)) return item && given.elements.every((each) => fits(types, each, item))
+    if (!ts.isObjectLiteralExpression(given) || !isRecord(types, choice)) return false
+    const fields = fieldsOf(types, choice).filter((field) => isRequired(field) || propertyOf(given, field.name))
     return (
       fields.length === given.properties.length &&
       fields.every((field) => {
         const value = propertyOf(given, field.name)
-        return value && fits(checker, value, checker.getTypeOfSymbol(field))
+        return value && fits(types, value, types.typeOf(field))
       })
     )
   })
 }
 
-function exampleOf(checker: ts.TypeChecker, type: ts.Type, given: ts.Node | undefined, depth: number): string {
-  const inner = (of: ts.Type, kept?: ts.Node) => examplesOf(checker, of, kept, depth + 1)[0]
-  if (type.isStringLiteral()) return `'${type.value}'`
-  if (type.flags & ts.TypeFlags.Literal) return checker.typeToString(type)
-  if (type.flags & ts.TypeFlags.TemplateLiteral) return `'${(type as ts.TemplateLiteralType).texts.join('1')}'`
-  if (type.flags & ts.TypeFlags.Number) return (given && /^['"[]([\d.]+)['"\]]$/.exec(given.getText())?.[1]) ?? '1'
-  if (type.flags & ts.TypeFlags.String) return "'...'"
+function exampleOf(types: Types, type: Type, given: ts.Node | undefined, depth: number): string {
+  const inner = (of: Type, kept?: ts.Node) => examplesOf(types, of, kept, depth + 1)[0]
+  if (type.isStringLiteralType()) return `'${type.value}'`
+  if (type.flags & TypeFlags.Literal) return types.checker.typeToString(type)
+  if (type.isTemplateLiteralType()) return `'${type.texts.join('1')}'`
+  if (type.flags & TypeFlags.Number) return (given && /^['"[]([\d.]+)['"\]]$/.exec(given.getText())?.[1]) ?? '1'
+  if (type.flags & TypeFlags.String) return "'...'"
   const signature = signatureOf(type)
   if (signature) {
     const returned = signature.getReturnType()
-    const result = returned.flags & ts.TypeFlags.Boolean ? '...' : inner(returned, given)
-    return `(${parametersOf(checker, signature)}) => ${result.startsWith('{') ? `(${result})` : result}`
+    const result = returned.flags & TypeFlags.Boolean ? '...' : inner(returned, given)
+    return `(${parametersOf(types, signature)}) => ${result.startsWith('{') ? `(${result})` : result}`
   }
-  const item = checker.isArrayLikeType(type) && type.getNumberIndexType()
+  const item = types.checker.isArrayLikeType(type) && type.getNumberIndexType()
   return item ? `[${inner(item, given)}]` : '...'
 }
 
 /** An object with its required keys. If `given` fits several optional ones, there is an example for each. */
-function objectsOf(checker: ts.TypeChecker, type: ts.Type, given: ts.Node | undefined, depth: number): string[] {
-  const inner = (of: ts.Type, kept?: ts.Node) => examplesOf(checker, of, kept, depth + 1)[0]
-  const collection = /^(?:Readonly)?(Set|Map)$/.exec(type.symbol?.name ?? '')
+function objectsOf(types: Types, type: Type, given: ts.Node | undefined, depth: number): string[] {
+  const inner = (of: Type, kept?: ts.Node) => examplesOf(types, of, kept, depth + 1)[0]
+  const collection = /^(?:Readonly)?(Set|Map)$/.exec(type.getSymbol()?.name ?? '')
   if (collection) return [`new ${collection[1]}()`]
-  const fields = fieldsOf(checker, type)
+  const fields = fieldsOf(types, type)
   const named = type.getStringIndexType()
   if (fields.length === 0) return [named ? `{ name: ${inner(named, given)} }` : '{ ... }']
   const required = fields.filter(isRequired)
   const holders = [...new Set([...required, ...fields])].filter((field) => {
-    const type = checker.getTypeOfSymbol(field)
+    const type = types.typeOf(field)
     // `crash: true` asks for crashes, and not for one of their flags.
     const isFlag = required.length > 0 && /^(?:true|false)$/.test(given?.getText() ?? '')
-    return given && !isFlag && fits(checker, given, type)
+    return given && !isFlag && fits(types, given, type)
   })
   const mentioned = fields.filter(({ name }) => given?.getText().includes(`'${name}'`))
   const names = (given ? nodesIn(given) : []).filter(ts.isStringLiteralLike).map(({ text }) => `'${text}'`)
-  const written = (holder?: ts.Symbol): string => {
+  const written = (holder?: TypeSymbol): string => {
     const shown = [...new Set([...required, ...(holder ? [holder] : mentioned)])]
     const entries = (shown.length > 0 ? shown : fields.slice(0, 1)).map((field) => {
-      const choices = examplesOf(
-        checker,
-        checker.getTypeOfSymbol(field),
-        field === holder ? given : undefined,
-        depth + 1,
-      )
+      const choices = examplesOf(types, types.typeOf(field), field === holder ? given : undefined, depth + 1)
       // To name a flag, as in `'NX'`, is to ask for it.
       const wanted = mentioned.includes(field) ? [...names, 'true'] : names
       const value = choices.find((choice) => wanted.some((name) => choice.includes(name))) ?? choices[0]
@@ -131,16 +128,17 @@ function objectsOf(checker: ts.TypeChecker, type: ts.Type, given: ts.Node | unde
 }
 
 /** A single parameter is destructured, as the manual does it. */
-function parametersOf(checker: ts.TypeChecker, { parameters }: ts.Signature): string {
+function parametersOf(types: Types, signature: Signature): string {
+  const parameters = signature.getParameters()
   const isSingle = parameters.length === 1 || parameters[1]?.name === 'params'
-  const keys = isSingle ? namesOf(fieldsOf(checker, checker.getTypeOfSymbol(parameters[0]))) : []
+  const keys = isSingle ? namesOf(fieldsOf(types, types.typeOf(parameters[0]))) : []
   const usual = keys.filter((key) => !/^(?:messages|stabilised|spawn|self|step)$/.test(key)).slice(0, 2)
   return usual.length > 0 ? `{ ${usual.join(', ')} }` : namesOf(parameters).join(', ')
 }
 
 /** The example in the documentation of the function that is called, if it is one line. */
-export function documentedCall(checker: ts.TypeChecker, call: ts.CallExpression): string | undefined {
-  const tags = signatureOf(checker.getTypeAtLocation(call.expression))?.getJsDocTags() ?? []
-  const examples = tags.filter(({ name }) => name === 'example').map(({ text }) => ts.displayPartsToString(text))
+export function documentedCall(types: Types, call: ts.CallExpression): string | undefined {
+  const tags = types.typeAt(call.expression).getSymbol()?.getJsDocTags(types.checker) ?? []
+  const examples = tags.filter(({ name }) => name === 'example').map(({ text = '' }) => text)
   return examples.find((each) => !each.includes('\n') && each.startsWith(call.expression.getText()))
 }

@@ -18,7 +18,7 @@ export function fallback(found: Found): Worded {
   return { message: short + (fix ?? '') }
 }
 
-function adviseOn({ checker, node, lines, cause }: Found): string | undefined {
+function adviseOn({ types, node, lines, cause }: Found): string | undefined {
   const text = quoted(node)
   if (/^Parameter .* implicitly has/.test(cause)) return ` Declare its type, as in \`${text}: string\`.`
   if (cause.endsWith("is of type 'unknown'."))
@@ -30,15 +30,15 @@ function adviseOn({ checker, node, lines, cause }: Found): string | undefined {
     return ' Both sides must be numbers. Read a field that is one, or convert a string with `Number(...)`.'
   if (cause.includes('is a read-only property')) return ' Make a changed copy instead: `{ ...old, key: value }`.'
   if (cause.startsWith('No index signature') && ts.isElementAccessExpression(node)) {
-    const keys = namesOf(fieldsOf(checker, checker.getTypeAtLocation(node.expression)))
+    const keys = namesOf(fieldsOf(types, types.typeAt(node.expression)))
     return ` Declare \`${quoted(node.expression)}\` as \`Record<string, ...>\`.${advice('', keys).replace(' Use', ' Or use')}`
   }
   if (!lines.some((line) => /not assignable|No overload|is missing/.test(line))) return undefined
   const value = valueAt(node)
-  const expected = expectedAt(checker, value)
-  const examples = expected ? examplesOf(checker, expected).filter((each) => each !== '...') : []
+  const expected = expectedAt(types, value)
+  const examples = expected ? examplesOf(types, expected).filter((each) => each !== '...') : []
   if (examples.length > 0) return ` Write ${listed(examples)}.`
   const call = ts.findAncestor(value.parent, ts.isCallExpression)
-  const usage = call && documentedCall(checker, call)
+  const usage = call && documentedCall(types, call)
   return usage && ` Compare with \`${usage}\`.`
 }

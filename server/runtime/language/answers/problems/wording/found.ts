@@ -1,12 +1,13 @@
 /** What a rewording gets and returns, and how it reads the code around an error. */
 import ts from 'typescript'
 import { calledName, isLiteralFunction } from '../../../syntax.js'
+import type { Types } from '../../../types/types.js'
 
 /** An error as TypeScript has found it. */
 export interface Found {
-  readonly checker: ts.TypeChecker
-  /** Main files of the libraries, by their import names. */
-  readonly libraries: ReadonlyMap<string, ts.SourceFile>
+  readonly types: Types
+  /** Paths of the main files of the libraries, by their import names. */
+  readonly libraries: ReadonlyMap<string, string>
   /** Syntax trees of all cells. */
   readonly cells: readonly ts.SourceFile[]
   /** The code that TypeScript marks. */

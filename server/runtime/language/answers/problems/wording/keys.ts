@@ -1,23 +1,33 @@
 /** Errors about a key that an object must not have. */
 import ts from 'typescript'
+import type { Symbol as TypeSymbol } from 'typescript-native/sync'
 import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/synonyms.js'
-import { literalsOf } from '../../../summary.js'
 import { calledName, plainName } from '../../../syntax.js'
 import { advice, either } from './advice.js'
 import { examplesOf, fits, listed, madeBy } from './examples.js'
 import { type Found, isCallOfLibrary, isInMachine, keyAround, keyOf, quoted, valueAt, type Worded } from './found.js'
-import { choicesOf, expectedAt, fieldsOf, isRecord, isRequired, libraryType, namesOf, pathTo } from './types.js'
+import {
+  choicesOf,
+  expectedAt,
+  fieldsOf,
+  isRecord,
+  isRequired,
+  libraryType,
+  literalsOf,
+  namesOf,
+  pathTo,
+} from './types.js'
 import { wordValue } from './values.js'
 
 export function unknownKey(found: Found): Worded {
-  const { checker, node, cause } = found
+  const { types, node, cause } = found
   const object = node.parent?.parent
   if (!cause.startsWith('Object literal may only') || !object || !ts.isObjectLiteralExpression(object)) return undefined
   const name = plainName(node as ts.PropertyName) ?? node.getText()
-  const type = checker.getContextualType(object)
-  const fields = fieldsOf(checker, type)
+  const type = types.expectedAt(object)
+  const fields = fieldsOf(types, type)
   const isAction = /^(?:actions|entry|exit)$/.test(keyAround(object) ?? '')
-  if (type && (fields.length === 0 || isAction || madeBy(checker, type))) {
+  if (type && (fields.length === 0 || isAction || madeBy(types, type))) {
     const worded = wordValue(found, object)
     if (worded) return worded
   }
@@ -35,63 +45,64 @@ export function unknownKey(found: Found): Worded {
   return { message: `Property '${name}' does not exist ${where}.${fix}` }
 }
 
-const unwritten = (fields: ts.Symbol[], object: ts.ObjectLiteralExpression): ts.Symbol[] =>
+const unwritten = (fields: TypeSymbol[], object: ts.ObjectLiteralExpression): TypeSymbol[] =>
   fields.filter((field) => !object.properties.some((each) => each.name?.getText() === field.name))
 
 /** Without `types.emitted`, XState lets `enqueue.emit` take nothing but a `type`. */
 function undeclaredInEmit(
-  { checker }: Found,
+  { types }: Found,
   event: ts.ObjectLiteralExpression,
   name: string,
-  fields: ts.Symbol[],
+  fields: TypeSymbol[],
 ): Worded {
   const lead = `Property '${name}' is not declared for \`emit\`.`
-  const isDeclared = fields.some(
-    (field) => field.name === 'type' && literalsOf(checker.getTypeOfSymbol(field)).length > 0,
-  )
+  const isDeclared = fields.some((field) => field.name === 'type' && literalsOf(types.typeOf(field)).length > 0)
   if (isDeclared) return { message: `${lead} Add it to this event in \`types.emitted\`.` }
-  const members = checker.getPropertiesOfType(checker.getTypeAtLocation(event)).map((field) => {
-    const written = field.valueDeclaration
-    const isTag = field.name === 'type' && written && ts.isPropertyAssignment(written)
-    if (isTag && ts.isStringLiteral(written.initializer)) return written.getText()
-    return `${field.name}: ${checker.typeToString(checker.getBaseTypeOfLiteralType(checker.getTypeOfSymbol(field)))}`
-  })
+  const members = types
+    .typeAt(event)
+    .getProperties()
+    .map((field) => {
+      const written = types.syntaxOf(field.valueDeclaration)
+      const isTag = field.name === 'type' && written && ts.isPropertyAssignment(written)
+      if (isTag && ts.isStringLiteral(written.initializer)) return written.getText()
+      return `${field.name}: ${types.checker.typeToString(types.checker.getBaseTypeOfLiteralType(types.typeOf(field)))}`
+    })
   return { message: `${lead} Add \`emitted: {} as { ${members.join('; ')} }\` to \`types\` in \`setup\`.` }
 }
 
 const maxOptionalKeys = 5
 
-function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: string, fields: ts.Symbol[]): string {
-  const { checker, node } = found
+function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: string, fields: TypeSymbol[]): string {
+  const { types, node } = found
   const value = valueAt(node)
-  const typeOf = (field: ts.Symbol) => checker.getTypeOfSymbol(field)
+  const typeOf = (field: TypeSymbol) => types.typeOf(field)
   const free = unwritten(fields, object)
   const instead = (meant: string | undefined): string | undefined => {
     const field = fields.find((each) => each.name === meant)
     if (!field) return undefined
-    const isReady = ts.isFunctionLike(value) || isInMachine(node) || fits(checker, value, typeOf(field))
-    return ` Did you mean '${meant}'?${isReady ? '' : ` Write \`${meant}: ${examplesOf(checker, typeOf(field), value)[0]}\`.`}`
+    const isReady = ts.isFunctionLike(value) || isInMachine(node) || fits(types, value, typeOf(field))
+    return ` Did you mean '${meant}'?${isReady ? '' : ` Write \`${meant}: ${examplesOf(types, typeOf(field), value)[0]}\`.`}`
   }
   const asValue = fields.find((field) => literalsOf(typeOf(field)).includes(name))
   const missing = free.filter(isRequired)
-  const expected = checker.getContextualType(object)
+  const expected = types.expectedAt(object)
   const others = namesOf(free.filter((field) => !isRequired(field)))
     .slice(0, maxOptionalKeys)
     .map((each) => `'${each}'`)
   const optional = others.length > 0 ? ` You may add ${either.format(others)}.` : ''
   const inMissing = (): string | undefined => {
-    const holder = missing.find((field) => fits(checker, object, typeOf(field)))
+    const holder = missing.find((field) => fits(types, object, typeOf(field)))
     const wrapper =
       ts.isCallExpression(object.parent) &&
       ts.isObjectLiteralExpression(value) &&
       missing.find((field) => field.name === 'nodes')
     if (wrapper) return ' Move the roles into `nodes: { ... }`.'
-    if (holder) return ` Write \`${examplesOf(checker, expected!, object)[0]}\`.`
+    if (holder) return ` Write \`${examplesOf(types, expected!, object)[0]}\`.`
     const only =
       missing.length === 1 &&
       !ts.isCallExpression(object.parent) &&
       !ts.isLiteralExpression(value) &&
-      fits(checker, value, typeOf(missing[0]))
+      fits(types, value, typeOf(missing[0]))
     return only ? ` Write \`${missing[0].name}: ${quoted(value)}\`.` : undefined
   }
   return (
@@ -101,8 +112,8 @@ function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: strin
     (missing.length > 0 && !ts.isCallExpression(object.parent) ? undefined : elsewhere(found, name)) ??
     instead(meantBy(name, namesOf(free))) ??
     (missing.length > 0 ? undefined : elsewhere(found, (names) => meantBy(name, names))) ??
-    (missing.length > 0 && choicesOf(expected).filter((each) => isRecord(checker, each)).length === 1
-      ? ` Write ${listed(examplesOf(checker, expected!, object))}.${optional}`
+    (missing.length > 0 && choicesOf(expected).filter((each) => isRecord(types, each)).length === 1
+      ? ` Write ${listed(examplesOf(types, expected!, object))}.${optional}`
       : undefined) ??
     (advice(name, namesOf(fields)) || ' Remove it.')
   )
@@ -117,7 +128,7 @@ const relatives = [
 
 /** Says where a misplaced key belongs: in another part of the same argument, or in that of another function. */
 function elsewhere(found: Found, pick: Parameters<typeof pathTo>[2]): string | undefined {
-  const { checker, node } = found
+  const { types, node } = found
   const argument = ts.findAncestor(node, ({ parent }) => !!parent && ts.isCallExpression(parent))
   if (!argument || !isCallOfLibrary(argument.parent)) return undefined
   const called = calledName(argument.parent)
@@ -140,15 +151,15 @@ function elsewhere(found: Found, pick: Parameters<typeof pathTo>[2]): string | u
   )
     return ` It belongs in the protocol: \`.with({ nodes: { ${keyAround(object)}: { ${quoted(node.parent)} } } })\`.`
   const nested = (path: readonly string[]) => path.reduceRight((inner, key) => `{ ${key}: ${inner} }`, '...')
-  const below = keyOf(object) && pathTo(checker, expectedAt(checker, object), pick, 2)
+  const below = keyOf(object) && pathTo(types, expectedAt(types, object), pick, 2)
   if (below) return ` Move it into \`${below[0]}\`: \`${nested(below)}\`.`
   const others = isInMachine(node) || typeof pick !== 'string' ? [] : relatives
   const places = [
-    [called, expectedAt(checker, argument)] as const,
+    [called, expectedAt(types, argument)] as const,
     ...others.map(([name, type]) => [name, libraryType(found, type)] as const),
   ]
   for (const [name, type] of places) {
-    const path = pathTo(checker, type, pick, name === called ? 3 : 2)
+    const path = pathTo(types, type, pick, name === called ? 3 : 2)
     if (path)
       return ` It belongs in \`${name}(${/^(?:protocol|with|setup)$/.test(name) ? '' : '..., '}${nested(path)})\`.`
   }

@@ -5,14 +5,14 @@ import { calledName, nodesIn, plainName } from '../../../syntax.js'
 import { advice } from './advice.js'
 import { ancestorsOf, type Found, isKey, keyOf, quoted, valueAt, type Worded } from './found.js'
 
-export function missingInput({ checker, node }: Found): Worded {
+export function missingInput({ types, node }: Found): Worded {
   const used = ts.isPropertyAccessExpression(node.parent) ? node.parent.expression : bindingAround(node)
   if (!used || !/^(?:\w+\.)?input$/.test(used.getText())) return undefined
-  const type = checker.getTypeAtLocation(ts.isBindingElement(used.parent) ? used.parent.name : used)
-  if (!/^(?:NonReducibleUnknown|unknown|\{\})$/.test(checker.typeToString(type))) return undefined
-  const types = declaredAround(node, 'types')
+  const type = types.typeAt(ts.isBindingElement(used.parent) ? used.parent.name : used)
+  if (!/^(?:NonReducibleUnknown|unknown|\{\})$/.test(types.checker.typeToString(type))) return undefined
+  const declared = declaredAround(node, 'types')
   return {
-    at: (types && keyOf(types)) ?? used,
+    at: (declared && keyOf(declared)) ?? used,
     message: 'The machine reads its input, which has no type. Add `input: {} as NodeInput` to `types` in `setup`.',
   }
 }
@@ -44,13 +44,13 @@ export function missingSender({ cells, node, cause }: Found): Worded {
 }
 
 /** Rewords the error for an action that needs something, such as a sender or peers, that is unavailable there. */
-export function misplacedAction({ checker, node, lines, cause }: Found): Worded {
+export function misplacedAction({ types, node, lines, cause }: Found): Worded {
   const text = lines.join('\n')
   const first = (type: RegExp) =>
     nodesIn(valueAt(node)).find(
       (each) =>
         (ts.isCallExpression(each) || (ts.isIdentifier(each) && !isKey(each))) &&
-        type.test(checker.typeToString(checker.getTypeAtLocation(each))),
+        type.test(types.checker.typeToString(types.typeAt(each))),
     )
   if (text.includes('Reply<') && /'from' is missing.*'Sender'/.test(cause)) {
     const message =

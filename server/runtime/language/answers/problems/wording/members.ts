@@ -1,7 +1,7 @@
 /** Errors about reading a member that a value does not have. */
 import ts from 'typescript'
+import { SymbolFlags, type Type } from 'typescript-native/sync'
 import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/synonyms.js'
-import { literalsOf } from '../../../summary.js'
 import { calledName, propertyOf } from '../../../syntax.js'
 import { advice } from './advice.js'
 import {
@@ -18,18 +18,20 @@ import { fromArgument } from './names.js'
 import {
   argumentAt,
   choicesOf,
+  declarationOf,
   expectedAt,
   exportsOf,
   fieldsOf,
   isMachine,
   keysOf,
+  literalsOf,
   namesOf,
   pathTo,
   signatureOf,
 } from './types.js'
 
 /** A promise in the place of its result. */
-export function missingAwait({ checker, node, lines }: Found): Worded {
+export function missingAwait({ types, node, lines }: Found): Worded {
   if (
     !lines.some((line) =>
       /^(?:Argument of type|Type) 'Promise<.*' (?:is|has|must) |(?:on|index) type 'Promise<|^(?:Operator|This comparison|This condition) .*'Promise<|side of an arithmetic/.test(
@@ -38,11 +40,10 @@ export function missingAwait({ checker, node, lines }: Found): Worded {
     )
   )
     return undefined
-  const isPromise = (value: ts.Node) => checker.getTypeAtLocation(value).getProperty('then')
+  const isPromise = (value: ts.Node) => types.typeAt(value).getProperty('then')
   const operands = ts.isBinaryExpression(node) ? [node.left, node.right] : []
   const used = operands.find(isPromise) ?? ownerOf(node) ?? valueAt(node)
-  const symbol = checker.getShorthandAssignmentValueSymbol(used.parent) ?? checker.getSymbolAtLocation(used)
-  const variable = ts.isObjectBindingPattern(used) ? used.parent : symbol?.valueDeclaration
+  const variable = ts.isObjectBindingPattern(used) ? used.parent : declarationOf(types, used)
   const source = (variable && ts.isVariableDeclaration(variable) && variable.initializer) || used
   if (!isPromise(source)) return undefined
   if (!ts.isCallExpression(source))
@@ -62,13 +63,13 @@ function ownerOf(node: ts.Node): ts.Node | undefined {
 }
 
 /** `(context, event) => ...` as in XState 4, or `(always) => ...`, where a function gets a single object. */
-export function positionalParameters({ checker, node }: Found): Worded {
+export function positionalParameters({ types, node }: Found): Worded {
   const used = ownerOf(node) ?? node
-  const declaration = checker.getSymbolAtLocation(used)?.valueDeclaration ?? used.parent
+  const declaration = declarationOf(types, used) ?? used.parent
   const around = functionsAround(node).find(({ parameters }) => parameters.some((each) => each === declaration))
   if (!around) return undefined
-  const type = argumentAt(checker, around)
-  const keys = namesOf(fieldsOf(checker, type))
+  const type = argumentAt(types, around)
+  const keys = namesOf(fieldsOf(types, type))
   const names = around.parameters.map(({ name }) => name.getText())
   const isSecond = around.parameters[1] === declaration
   const isOfXState4 =
@@ -76,7 +77,7 @@ export function positionalParameters({ checker, node }: Found): Worded {
     keys.includes('event') &&
     (isSecond
       ? /^(?:e|ev|evt|event|msg)$/.test(names[1])
-      : /^\w+$/.test(names[0]) && (names.length > 1 || pathTo(checker, type, node.getText(), 2)?.[0] === 'context'))
+      : /^\w+$/.test(names[0]) && (names.length > 1 || pathTo(types, type, node.getText(), 2)?.[0] === 'context'))
   const isMember = names.every((name) => keys.includes(name)) && !names.includes('message')
   if (!isOfXState4 && !isMember) return undefined
   const wanted = isMember ? names : ['context', 'event'].slice(0, names.length)
@@ -87,12 +88,11 @@ export function positionalParameters({ checker, node }: Found): Worded {
 }
 
 /** `({ id, peers }) => ...` or `(input) => input.peers`, where a function gets separate arguments. */
-export function destructuredParameters({ checker, node }: Found): Worded {
+export function destructuredParameters({ types, node }: Found): Worded {
   const owner = ownerOf(node)
-  const parameter =
-    owner && (ts.isObjectBindingPattern(owner) ? owner.parent : checker.getSymbolAtLocation(owner)?.valueDeclaration)
+  const parameter = owner && (ts.isObjectBindingPattern(owner) ? owner.parent : declarationOf(types, owner))
   if (!parameter || !ts.isParameter(parameter) || parameter.parent.parameters.length > 1) return undefined
-  const names = namesOf(signatureOf(expectedAt(checker, parameter.parent))?.parameters ?? [])
+  const names = namesOf(signatureOf(expectedAt(types, parameter.parent))?.getParameters() ?? [])
   if (names.length < 2 || !names.includes(node.getText()) || isInMachine(node)) return undefined
   if (ts.isCallExpression(parameter.parent.parent) && calledName(parameter.parent.parent) in Array.prototype)
     return undefined
@@ -103,17 +103,17 @@ export function destructuredParameters({ checker, node }: Found): Worded {
 export function outerName(found: Found): Worded {
   const owner = ownerOf(found.node)
   if (!owner || !ts.isIdentifier(owner)) return undefined
-  if (!isMachine(found.checker.getTypeAtLocation(owner))) return undefined
+  if (!isMachine(found.types.typeAt(owner))) return undefined
   const fix = fromArgument({ ...found, node: owner }, owner.text)
   return fix ? { at: owner, message: `\`${owner.text}\` is the machine here, not its nodes. ${fix}` } : undefined
 }
 
-const isListOfNodes = (type: ts.Type): boolean => !!type.getNumberIndexType()?.getProperty('matches')
+const isListOfNodes = (type: Type): boolean => !!type.getNumberIndexType()?.getProperty('matches')
 
 /** `server['server1']` or `server[id]`. */
-export function nodeAsIndex({ checker, node, cause }: Found): Worded {
+export function nodeAsIndex({ types, node, cause }: Found): Worded {
   const owner = cause.includes("index expression is not of type 'number'") && ownerOf(node)
-  if (!owner || !isListOfNodes(checker.getTypeAtLocation(owner))) return undefined
+  if (!owner || !isListOfNodes(types.typeAt(owner))) return undefined
   const list = quoted(owner)
   return {
     message: `\`${list}\` is a list. Write \`${list}[0]\` for the first node, or \`${list}.find((each) => each.id === ${quoted(node)})!\`.`,
@@ -135,33 +135,32 @@ export function absentOwner({ node, cause }: Found): Worded {
 }
 
 export function unknownMember(found: Found): Worded {
-  const { checker, node, cause } = found
+  const { types, node, cause } = found
   const [, name, type] = /^Property '(.+?)' does not exist on type '(.*)'\.(?: Did you mean .+\?)?$/.exec(cause) ?? []
   const owner = ownerOf(node)
   if (!name || !owner) return undefined
-  const ownerType = checker.getNonNullableType(checker.getTypeAtLocation(owner))
+  const ownerType = types.typeAt(owner).getNonNullableType()
   const text = ts.isObjectBindingPattern(owner) || quoted(owner) === '...' ? undefined : owner.getText()
-  const inNode =
-    /^(?:readonly )?NodeView<.*\[\]$/.test(type) && pathTo(checker, ownerType.getNumberIndexType(), name, 2)
+  const inNode = /^(?:readonly )?NodeView<.*\[\]$/.test(type) && pathTo(types, ownerType.getNumberIndexType(), name, 2)
   if (inNode && text)
     return {
       message: `\`${text}\` is a list of nodes, which has no '${name}'. Choose one, as in \`${text}[0].${inNode.join('.')}\`, or use \`every\` or \`some\`.`,
     }
   const group = /^View</.test(type) ? 'roles' : /^PropertyKinds</.test(type) ? 'kinds of properties' : undefined
-  const missing = group === 'roles' && !meantBy(name, keysOf(checker, ownerType)) && missingRole(found, name)
+  const missing = group === 'roles' && !meantBy(name, keysOf(ownerType)) && missingRole(found, name)
   if (missing) return missing
   const where = group ? `among the ${group}` : text ? `in \`${text}\`` : 'here'
   return { message: `Property '${name}' does not exist ${where}.${adviseMember(found, ownerType, text, name)}` }
 }
 
 /** A predicate asks for a role by the name of a machine, which `nodes` lacks or has under another name. */
-function missingRole({ checker, node }: Found, name: string): Worded {
+function missingRole({ types, node }: Found, name: string): Worded {
   const call = ts.findAncestor(node, isCallOfLibrary)
   if (!call || calledName(call) !== 'protocol') return undefined
-  const variable = checker.resolveName(name, call, ts.SymbolFlags.Value, false)
+  const variable = types.checker.resolveName(name, SymbolFlags.Value, types.native(call), false)
   const nodes = propertyOf(call.arguments[0], 'nodes')
   if (!nodes || !ts.isObjectLiteralExpression(nodes)) return undefined
-  if (!variable || !isMachine(checker.getTypeOfSymbol(variable))) return undefined
+  if (!variable || !isMachine(types.typeOf(variable))) return undefined
   const role = nodes.properties
     .filter(ts.isPropertyAssignment)
     .find(({ initializer }) => propertyOf(initializer, 'machine')?.getText().split('.')[0] === name)
@@ -172,9 +171,9 @@ function missingRole({ checker, node }: Found, name: string): Worded {
   }
 }
 
-function adviseMember(found: Found, type: ts.Type, owner: string | undefined, name: string): string {
-  const { checker, node } = found
-  const known = keysOf(checker, type)
+function adviseMember(found: Found, type: Type, owner: string | undefined, name: string): string {
+  const { types, node } = found
+  const known = keysOf(type)
   const access = (...path: string[]) => `\`${[...(owner ? [owner] : []), ...path].join('.')}\``
   if (owner?.endsWith('.context.error') && known.length === 0)
     return ` Anything can be thrown, so its type is unknown. Write \`Object(${owner}).${name}\`.`
@@ -183,16 +182,16 @@ function adviseMember(found: Found, type: ts.Type, owner: string | undefined, na
   const tag = choicesOf(type)
     .find((each) => each.getProperty(name))
     ?.getProperty('type')
-  const [kind] = tag ? literalsOf(checker.getTypeOfSymbol(tag)) : []
+  const [kind] = tag ? literalsOf(types.typeOf(tag)) : []
   if (kind) return ` Only some types have it. Test \`${owner ?? 'event'}.type === '${kind}'\` first.`
-  if (checker.isArrayLikeType(type) && name in Array.prototype)
+  if (types.checker.isArrayLikeType(type) && name in Array.prototype)
     return ` The list is read-only. Make a new one, as in \`[...${owner ?? 'list'}, item]\`${isInMachine(node) ? ', and store it with `assign`' : ''}.`
-  const path = pathTo(checker, type, name, 2)
+  const path = pathTo(types, type, name, 2)
   if (path && path.length > 1) return ` Write ${access(...path)}.`
   const [, role, number] = /^(.+?)(\d+)$/.exec(name) ?? []
   if (known.includes(role))
     return ` Take the list \`${role}\`, and write \`${role}[${Math.max(0, Number(number) - 1)}]\`.`
-  const firstRole = fieldsOf(checker, type).find((field) => isListOfNodes(checker.getTypeOfSymbol(field)))?.name
+  const firstRole = fieldsOf(types, type).find((field) => isListOfNodes(types.typeOf(field)))?.name
   if (firstRole && !owner && /^(?:nodes?|context|state)$/.test(name))
     return ` Each role is a list of nodes. Take the one that you need, as in \`({ ${firstRole} }) => ${firstRole}[0].context\`.`
   const outer = node.parent.parent
@@ -204,11 +203,11 @@ function adviseMember(found: Found, type: ts.Type, owner: string | undefined, na
   if (owner === 'enqueue' && exportsOf(found).some((each) => each.name === name))
     return ` Write \`enqueue(${name}(...))\`.`
   if (synonymOf(name, known)) return advice(name, known)
-  if (type.symbol?.name === 'Protocol' && exportsOf(found).some((each) => each.name === name))
+  if (type.getSymbol()?.name === 'Protocol' && exportsOf(found).some((each) => each.name === name))
     return ` It is a function of the library. Write \`await ${name}(${owner ?? '...'})\`.`
   if (known.includes('properties') && /^(?:verdict|trace|counterexample|holds|violations?)$/.test(name))
     return ` Each property has its own result. Write ${access("properties['...']", meantBy(name, ['trace']) ?? 'verdict')}.`
-  if (type.symbol?.name === 'EventObject')
+  if (type.getSymbol()?.name === 'EventObject')
     return ` Only \`type\` is known of it. Test \`'${name}' in ${owner ?? 'message'}\` first.`
   const declaredIn = /\bcontext$/.test(owner ?? '') ? 'context' : owner === 'event' && isInMachine(node) && 'events'
   if (!declaredIn || meantBy(name, known)) return advice(name, known)

@@ -1,9 +1,9 @@
 /** Errors about a name that is not declared, or not exported. */
 import ts from 'typescript'
+import { SymbolFlags } from 'typescript-native/sync'
 import { nearest } from '../../../../../../protocols/model/validation/nearest.js'
 import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/synonyms.js'
 import { firstResult } from '../../../../../common/wire/collections.js'
-import { literalsOf } from '../../../summary.js'
 import { isCallee, isLiteralFunction, nodesIn, plainName } from '../../../syntax.js'
 import { advice } from './advice.js'
 import {
@@ -18,7 +18,17 @@ import {
   type Worded,
 } from './found.js'
 import { implementedAround } from './machines.js'
-import { argumentAt, expectedAt, exportsOf, fieldsOf, isCallOfExport, libraryType, namesOf, pathTo } from './types.js'
+import {
+  argumentAt,
+  expectedAt,
+  exportsOf,
+  fieldsOf,
+  isCallOfExport,
+  libraryType,
+  literalsOf,
+  namesOf,
+  pathTo,
+} from './types.js'
 
 export const unknownNameIn = (message: string): string | undefined =>
   /^(?:Cannot find name|No value exists in scope for the shorthand property) '(.+?)'/.exec(message)?.[1]
@@ -39,9 +49,9 @@ export function laterBuiltIn({ cause }: Found): Worded {
 }
 
 /** The name is part of what a function around it gets. */
-export function fromArgument({ checker, node }: Found, name: string): string | undefined {
+export function fromArgument({ types, node }: Found, name: string): string | undefined {
   for (const around of functionsAround(node)) {
-    const path = pathTo(checker, argumentAt(checker, around), name, isCallee(node) ? 1 : 2)
+    const path = pathTo(types, argumentAt(types, around), name, isCallee(node) ? 1 : 2)
     if (!path) continue
     const first = around.parameters[0]?.name
     if (first && ts.isIdentifier(first)) return `Write \`${[first.text, ...path].join('.')}\`.`
@@ -59,11 +69,12 @@ function fromLibrary(found: Found, name: string): string | undefined {
 }
 
 /** The name of a state, a guard or a node, without its quotes. */
-function asText({ checker, node }: Found, name: string): string | undefined {
+function asText({ types, node }: Found, name: string): string | undefined {
   if (isCallee(node) && ['guards', 'actions'].some((group) => implementedAround(node, group).includes(name)))
     return `What \`setup\` declares is not called, but named: write \`'${name}'\` as the guard or the action.`
-  const expected = expectedAt(checker, node)
-  if (!expected || !checker.isTypeAssignableTo(checker.getStringLiteralType(name), expected)) return undefined
+  const expected = expectedAt(types, node)
+  if (!expected || !types.checker.isTypeAssignableTo(types.checker.getStringLiteralType(name), expected))
+    return undefined
   const isMentioned = nodesIn(node.getSourceFile()).some(
     (each) => ts.isPropertyAssignment(each) && each.name.getText() === name,
   )
@@ -72,9 +83,9 @@ function asText({ checker, node }: Found, name: string): string | undefined {
 }
 
 function asKindOfProperty(found: Found, name: string): string | undefined {
-  const { checker, node } = found
+  const { types, node } = found
   if (!isCallee(node) && !ts.isImportSpecifier(node.parent)) return undefined
-  const kinds = namesOf(fieldsOf(checker, libraryType(found, 'PropertyKinds')))
+  const kinds = namesOf(fieldsOf(types, libraryType(found, 'PropertyKinds')))
   const isProperty = isCallee(node) && keyOf(functionsAround(node)[0] ?? node)?.getText() === 'properties'
   const kind = isProperty || !isCallee(node) ? synonymOf(name, kinds) : kinds.find((each) => each === name)
   if (!kind) return isProperty ? advice(name, kinds).trim() : undefined
@@ -82,7 +93,7 @@ function asKindOfProperty(found: Found, name: string): string | undefined {
 }
 
 /** The name would be known if a value around it were a function. */
-function fromNewFunction({ checker, node }: Found, name: string): string | undefined {
+function fromNewFunction({ types, node }: Found, name: string): string | undefined {
   for (const value of ancestorsOf(node)) {
     if (isLiteralFunction(value) || ts.isSourceFile(value)) continue
     // XState infers the expected type of a machine's parts from what is written, which hides that a function is allowed.
@@ -91,7 +102,7 @@ function fromNewFunction({ checker, node }: Found, name: string): string | undef
         ? /^context$/
         : /^(?:context|event)$/.test(name) && /^(?:guard|actions|entry|exit|input|output|params)$/
     const isOfXState = keys && isInMachine(value) && keys.test(keyAround(value) ?? '')
-    const path = isOfXState ? [name] : pathTo(checker, argumentAt(checker, value), name, 2)
+    const path = isOfXState ? [name] : pathTo(types, argumentAt(types, value), name, 2)
     if (!path) continue
     const code = path.length > 1 ? `... ${path.join('.')} ...` : quoted(value)
     return `Only a function gets it. Write \`({ ${path[0]} }) => ${code.startsWith('{') ? `(${code})` : code}\`.`
@@ -101,12 +112,13 @@ function fromNewFunction({ checker, node }: Found, name: string): string | undef
 
 /** TypeScript misses swapped letters in short names, and names that are not imported yet. */
 function asTypo(found: Found, name: string): string | undefined {
-  const { checker, node, cause } = found
+  const { types, node, cause } = found
   if (/\. (?:Did you mean|Do you need)/.test(cause)) return undefined
-  const meaning = ts.isPartOfTypeNode(node) ? ts.SymbolFlags.Type : ts.SymbolFlags.Value
-  const own = checker
-    .getSymbolsInScope(node, meaning | ts.SymbolFlags.Alias)
-    .filter(({ declarations }) => declarations?.[0]?.getSourceFile() === node.getSourceFile())
+  const meaning = ts.isPartOfTypeNode(node) ? SymbolFlags.Type : SymbolFlags.Value
+  const { path } = types.native(node).getSourceFile()
+  const own = types.checker
+    .getSymbolsInScope(types.native(node), meaning | SymbolFlags.Alias)
+    .filter(({ declarations }) => declarations[0]?.path === path)
   const declared = nearest(name, namesOf(own).sort(), Math.floor(name.length / 4))
   if (declared) return `Did you mean '${declared}'?`
   if (!ts.findAncestor(node, (each) => isCallOfLibrary(each) || isCallOfExport(found, each)))

@@ -1,5 +1,6 @@
 /** Errors in the form of a protocol's `properties`. TypeScript infers their names, so it expects no type of each. */
 import ts from 'typescript'
+import { TypeFlags } from 'typescript-native/sync'
 import { calledName, isLiteralFunction, returnsOf, unwrapped } from '../../../syntax.js'
 import { ancestorsOf, type Found, quoted, type Worded } from './found.js'
 
@@ -9,13 +10,13 @@ const isProperties = (node: ts.Node): node is ts.PropertyAssignment =>
   ts.isCallExpression(node.parent.parent) &&
   /^(?:protocol|with)$/.test(calledName(node.parent.parent))
 
-export function wrongProperties({ checker, node }: Found): Worded {
+export function wrongProperties({ types, node }: Found): Worded {
   const properties = ancestorsOf(node).find(isProperties)
   if (!properties) return undefined
   const value = unwrapped(properties.initializer)
   if (ts.isIdentifier(value) || ts.isCallExpression(value)) return undefined
   const [returned] = isLiteralFunction(value) ? returnsOf(value).map(unwrapped) : []
-  if (!returned || ts.isArrayLiteralExpression(returned) || checker.getTypeAtLocation(returned).getProperty('kind'))
+  if (!returned || ts.isArrayLiteralExpression(returned) || types.typeAt(returned).getProperty('kind'))
     return {
       at: properties.name,
       message:
@@ -24,9 +25,8 @@ export function wrongProperties({ checker, node }: Found): Worded {
   for (const { name, initializer } of ts.isObjectLiteralExpression(returned)
     ? returned.properties.filter(ts.isPropertyAssignment)
     : []) {
-    const type = checker.getTypeAtLocation(initializer)
-    if (type.flags & ts.TypeFlags.Any || (type.getProperty('kind') && !ts.isObjectLiteralExpression(initializer)))
-      continue
+    const type = types.typeAt(initializer)
+    if (type.flags & TypeFlags.Any || (type.getProperty('kind') && !ts.isObjectLiteralExpression(initializer))) continue
     const [signature] = type.getCallSignatures()
     const text = quoted(initializer)
     if (signature?.getReturnType().getProperty('kind') && !isLiteralFunction(initializer))

@@ -1,8 +1,9 @@
 /** Errors about a value of the wrong shape. The advice comes from the type that is expected in its place. */
 import ts from 'typescript'
+import { type Type, TypeFlags } from 'typescript-native/sync'
 import { firstResult } from '../../../../../common/wire/collections.js'
-import { literalsOf } from '../../../summary.js'
 import { calledName, hasModifier, isLiteralFunction, plainName, returnsOf } from '../../../syntax.js'
+import type { Types } from '../../../types/types.js'
 import { advice } from './advice.js'
 import { examplesOf, fits, listed, madeBy } from './examples.js'
 import {
@@ -17,39 +18,44 @@ import {
   valueAt,
   type Worded,
 } from './found.js'
-import { choicesOf, expectedAt, fieldsOf, isMachine, namesOf, signatureOf } from './types.js'
+import {
+  choicesOf,
+  declarationOf,
+  expectedAt,
+  fieldsOf,
+  isMachine,
+  isOptionalParameter,
+  literalsOf,
+  namesOf,
+  signatureOf,
+} from './types.js'
 
 export function wrongValue(found: Found): Worded {
-  const { checker, node, lines } = found
+  const { types, node, lines } = found
   if (!lines.some((line) => /not assignable to|no properties in common|is missing|cannot be assigned/.test(line)))
     return undefined
   // `const cache = keyValueStore` is marked where it is used, as in `{ cache }`.
-  const variable = checker.getShorthandAssignmentValueSymbol(node.parent)?.valueDeclaration
+  const variable = ts.isShorthandPropertyAssignment(node.parent) && declarationOf(types, node)
   const alias = variable && ts.isVariableDeclaration(variable) && variable.initializer
-  if (
-    alias &&
-    ts.isIdentifier(alias) &&
-    signatureOf(checker.getTypeAtLocation(alias)) &&
-    !signatureOf(expectedAt(checker, node))
-  )
+  if (alias && ts.isIdentifier(alias) && signatureOf(types.typeAt(alias)) && !signatureOf(expectedAt(types, node)))
     return {
       at: alias.getSourceFile() === node.getSourceFile() ? alias : node,
       message: `\`${alias.text}\` is a function. Call it: \`${node.getText()} = ${alias.text}(...)\`.`,
     }
-  return wordValue(found, culpritIn(checker, valueAt(node)))
+  return wordValue(found, culpritIn(types, valueAt(node)))
 }
 
 /** The innermost part of a value that does not fit its place. */
-function culpritIn(checker: ts.TypeChecker, value: ts.Node): ts.Node {
+function culpritIn(types: Types, value: ts.Node): ts.Node {
   // The keys of an object in the place of a list are not the members of that list.
-  const choices = choicesOf(expectedAt(checker, value))
-  const isListWanted = choices.length > 0 && choices.every((each) => checker.isArrayLikeType(each))
+  const choices = choicesOf(expectedAt(types, value))
+  const isListWanted = choices.length > 0 && choices.every((each) => types.checker.isArrayLikeType(each))
   if (isListWanted && ts.isObjectLiteralExpression(value)) return value
   const wrong = partsOf(value).find((part) => {
-    const expected = expectedAt(checker, part)
-    return expected && !fits(checker, part, expected)
+    const expected = expectedAt(types, part)
+    return expected && !fits(types, part, expected)
   })
-  return wrong ? culpritIn(checker, wrong) : value
+  return wrong ? culpritIn(types, wrong) : value
 }
 
 function partsOf(value: ts.Node): readonly ts.Node[] {
@@ -63,16 +69,18 @@ function partsOf(value: ts.Node): readonly ts.Node[] {
 
 interface Mismatch extends Found {
   readonly value: ts.Node
-  readonly given: ts.Type
-  readonly expected: ts.Type
+  readonly given: Type
+  readonly expected: Type
 }
 
 export function wordValue(found: Found, value: ts.Node): Worded {
-  const { checker } = found
+  const { types } = found
   // After a failed inference, the guards and actions of `setup` have no expected type, except in the message.
-  const named = found.cause.endsWith("to type 'boolean'.") ? checker.getBooleanType() : checker.getUnknownType()
-  const expected = expectedAt(checker, value) ?? named
-  const mismatch = { ...found, value, expected, given: checker.getTypeAtLocation(value) }
+  const named = found.cause.endsWith("to type 'boolean'.")
+    ? types.checker.getBooleanType()
+    : types.checker.getUnknownType()
+  const expected = expectedAt(types, value) ?? named
+  const mismatch = { ...found, value, expected, given: types.typeAt(value) }
   const known = literalsOf(expected)
   if (ts.isStringLiteralLike(value) && known.length > 0 && !known.includes(value.text))
     return { at: value, message: `'${value.text}' is not known here.${adviseText(value, known)}` }
@@ -90,35 +98,35 @@ function adviseText({ text, parent }: ts.StringLiteralLike, known: readonly stri
 }
 
 /** A comparison with a string that the other side never is. */
-export function wrongComparison({ checker, node, cause }: Found): Worded {
+export function wrongComparison({ types, node, cause }: Found): Worded {
   if (!cause.startsWith('This comparison appears') || !ts.isBinaryExpression(node)) return undefined
   const [text, other] = ts.isStringLiteralLike(node.left) ? [node.left, node.right] : [node.right, node.left]
-  const type = checker.getTypeAtLocation(other)
+  const type = types.typeAt(other)
   const known = literalsOf(type)
   if (!ts.isStringLiteralLike(text))
     return {
-      message: `\`${quoted(other)}\` is ${kindOf(checker, type)}. Compare it with ${checker.isArrayLikeType(type) ? 'a list, or compare its `length`' : listed(examplesOf(checker, type))}.`,
+      message: `\`${quoted(other)}\` is ${kindOf(types, type)}. Compare it with ${types.checker.isArrayLikeType(type) ? 'a list, or compare its `length`' : listed(examplesOf(types, type))}.`,
     }
   const owner = ts.isPropertyAccessExpression(other) && other.name.text === 'status' ? other.expression : other
-  const isOfNode = checker.getTypeAtLocation(owner).getProperty('matches')
+  const isOfNode = types.typeAt(owner).getProperty('matches')
   const fix = isOfNode
     ? ` For a state, write \`${quoted(owner)}.matches('${text.text}')\`.`
-    : advice(text.text, known) || ` Compare it with ${kindOf(checker, type)}.`
+    : advice(text.text, known) || ` Compare it with ${kindOf(types, type)}.`
   return { at: text, message: `\`${quoted(other)}\` is never '${text.text}'.${fix}` }
 }
 
 /** A collection in the place of its size, as in `messages <= 3`. */
-export function wrongOperand({ checker, node, cause }: Found): Worded {
+export function wrongOperand({ types, node, cause }: Found): Worded {
   if (!/^Operator '[<>]=?' cannot be applied|side of an arithmetic operation must/.test(cause)) return undefined
   for (const at of ts.isBinaryExpression(node) ? [node.left, node.right] : [node]) {
-    const type = checker.getTypeAtLocation(at)
-    const size = checker.isArrayLikeType(type) ? 'length' : type.getProperty('size')?.name
+    const type = types.typeAt(at)
+    const size = types.checker.isArrayLikeType(type) ? 'length' : type.getProperty('size')?.name
     if (size) return { at, message: `This is a collection, not a number. Add \`.${size}\` to count its items.` }
   }
   return undefined
 }
 
-function wrongFunction({ checker, value, given, expected, lines, cause }: Mismatch): string | undefined {
+function wrongFunction({ types, value, given, expected, lines, cause }: Mismatch): string | undefined {
   const [around] = functionsAround(value)
   if (around && hasModifier(around, ts.SyntaxKind.AsyncKeyword) && lines.some((line) => line.includes('Promise<')))
     return 'This function must return its result at once. Remove `async`.'
@@ -127,11 +135,11 @@ function wrongFunction({ checker, value, given, expected, lines, cause }: Mismat
   if (!isLiteralFunction(value)) {
     const isUncalled =
       !ts.isCallExpression(value) &&
-      !(expected.flags & ts.TypeFlags.Unknown) &&
-      checker.isTypeAssignableTo(signature.getReturnType(), expected)
+      !(expected.flags & TypeFlags.Unknown) &&
+      types.checker.isTypeAssignableTo(signature.getReturnType(), expected)
     if (!isUncalled) return undefined
-    const needed = signature.getDeclaration()?.parameters.filter((each) => !checker.isOptionalParameter(each)) ?? []
-    const written = needed.map((each) => examplesOf(checker, checker.getTypeAtLocation(each))[0])
+    const needed = signature.getParameters().filter((each) => !isOptionalParameter(types, each))
+    const written = needed.map((each) => examplesOf(types, types.typeOf(each))[0])
     return `\`${quoted(value)}\` is a function. Call it: \`${quoted(value)}(${written.join(', ')})\`.`
   }
   if (!ts.isBlock(value.body) || !/^Type '(?:void|undefined)'/.test(cause)) return undefined
@@ -144,10 +152,10 @@ function wrongFunction({ checker, value, given, expected, lines, cause }: Mismat
 }
 
 /** Machines, roles, protocols and properties that are mistaken for each other. */
-function wrongLibraryValue({ checker, value, given, expected }: Mismatch): string | undefined {
+function wrongLibraryValue({ types, value, given, expected }: Mismatch): string | undefined {
   const [is, wanted] = [given, expected].map((type) =>
     // A list of machines is printed as `StateMachine<...>[]`.
-    checker.isArrayType(type) ? 'Array' : /^(?:Any)?(\w*)/.exec(checker.typeToString(type))?.[1],
+    types.checker.isArrayType(type) ? 'Array' : /^(?:Any)?(\w*)/.exec(types.checker.typeToString(type))?.[1],
   )
   if (
     [value, value.parent].some(
@@ -167,7 +175,7 @@ function wrongLibraryValue({ checker, value, given, expected }: Mismatch): strin
     !isInMachine(value)
   )
     return `\`input\` is a function. Write \`(id, peers, nodes) => (${quoted(value)})\`.`
-  if (ts.isStringLiteralLike(value) && namesOf(fieldsOf(checker, expected)).includes('only'))
+  if (ts.isStringLiteralLike(value) && namesOf(fieldsOf(types, expected)).includes('only'))
     return `The options are an object. To check one property, write \`{ only: [${quoted(value)}] }\`.`
   if (is?.endsWith('Report') && wanted === 'Protocol') return 'This is a report. Pass the protocol itself.'
   if (is === 'Scenario' && wanted === 'Protocol')
@@ -175,7 +183,7 @@ function wrongLibraryValue({ checker, value, given, expected }: Mismatch): strin
   if (is === 'StateMachine' && wanted === 'Protocol')
     return 'This is a machine, not a protocol. Put it into `protocol({ name, nodes })`.'
   if (is === 'StateMachine' && wanted === 'Role') return `A role is an object. Write \`{ machine: ${quoted(value)} }\`.`
-  if (ts.isArrayLiteralExpression(value) && wanted === 'Role') return wordListAsRole(checker, value)
+  if (ts.isArrayLiteralExpression(value) && wanted === 'Role') return wordListAsRole(types, value)
   if (is === 'StateMachine' && literalsOf(expected).length > 0)
     return `This needs the name of a role, in quotes.${advice(value.getText(), literalsOf(expected))}`
   if (is === 'SetupReturn' && wanted === 'StateMachine')
@@ -189,38 +197,38 @@ function wrongLibraryValue({ checker, value, given, expected }: Mismatch): strin
   return undefined
 }
 
-function wordListAsRole(checker: ts.TypeChecker, { elements }: ts.ArrayLiteralExpression): string {
+function wordListAsRole(types: Types, { elements }: ts.ArrayLiteralExpression): string {
   const [first] = elements
-  const machine = first && isMachine(checker.getTypeAtLocation(first)) ? quoted(first) : undefined
+  const machine = first && isMachine(types.typeAt(first)) ? quoted(first) : undefined
   if (machine && elements.some((each) => each.getText() !== first.getText()))
     return `A role has one machine. Write \`{ machine: ${machine} }\`, and give each other machine its own role.`
   return `A role is an object, not a list. Write \`{ machine: ${machine ?? '...'}, count: ${elements.length || 1} }\`.`
 }
 
-function wrongCondition({ checker, value, given, expected }: Mismatch): string | undefined {
-  if (!(expected.flags & ts.TypeFlags.Boolean) || (keyOf(value) && !isLiteralFunction(value))) return undefined
+function wrongCondition({ types, value, given, expected }: Mismatch): string | undefined {
+  if (!(expected.flags & TypeFlags.Boolean) || (keyOf(value) && !isLiteralFunction(value))) return undefined
   if (ts.isBinaryExpression(value) && value.operatorToken.kind === ts.SyntaxKind.EqualsToken)
     return '`=` assigns. To compare, write `===`.'
-  if (given.flags & ts.TypeFlags.Void)
+  if (given.flags & TypeFlags.Void)
     return 'This call returns nothing. Return the condition itself; for a list, use `every` or `some`.'
-  if (checker.isArrayLikeType(given))
+  if (types.checker.isArrayLikeType(given))
     return 'This is a list, not a condition. Use `every` or `some`, or compare its `length`.'
-  const example = given.flags & ts.TypeFlags.NumberLike ? `${quoted(value)} > 0` : `Boolean(${quoted(value)})`
+  const example = given.flags & TypeFlags.NumberLike ? `${quoted(value)} > 0` : `Boolean(${quoted(value)})`
   return `A condition must be \`true\` or \`false\`. Write a test, such as \`${example}\`.`
 }
 
-function missingKeys({ checker, value, expected, cause }: Mismatch): string | undefined {
+function missingKeys({ types, value, expected, cause }: Mismatch): string | undefined {
   const [, one, several] =
     /^Property '(.+?)' is missing in type|is missing the following properties from type '.*': (.+)$/.exec(cause) ?? []
-  if (!ts.isObjectLiteralExpression(value) || madeBy(checker, expected)) return undefined
-  const fields = fieldsOf(checker, expected)
+  if (!ts.isObjectLiteralExpression(value) || madeBy(types, expected)) return undefined
+  const fields = fieldsOf(types, expected)
   const missing = (one ?? several ?? '').split(', ').flatMap((name) => fields.find((each) => each.name === name) ?? [])
   if (missing.length === 0) return undefined
   const entries = missing.map((field) => {
-    const type = checker.getTypeOfSymbol(field)
+    const type = types.typeOf(field)
     // A made-up item in a context would change what the machine does.
-    const startsEmpty = isInMachine(value) && checker.isArrayType(type)
-    return `${field.name}: ${startsEmpty ? '[]' : examplesOf(checker, type)[0]}`
+    const startsEmpty = isInMachine(value) && types.checker.isArrayType(type)
+    return `${field.name}: ${startsEmpty ? '[]' : examplesOf(types, type)[0]}`
   })
   const subject = one ? `Property '${one}' is` : `Properties ${missing.map(({ name }) => `'${name}'`).join(', ')} are`
   return `${subject} missing here. Add \`${entries.join(', ')}\`.`
@@ -272,18 +280,18 @@ function wrongPartOfMachine({ value }: Mismatch): string | undefined {
   return wanted && `\`${key}\` takes ${wanted}.`
 }
 
-function wrongShape({ checker, value, given, expected, cause }: Mismatch): string | undefined {
+function wrongShape({ types, value, given, expected, cause }: Mismatch): string | undefined {
   if (cause.includes("is 'readonly' and cannot be assigned"))
     return `This list is read-only. Declare its place as \`readonly\`, or copy it: \`[...${quoted(value)}]\`.`
-  if (cause.endsWith("to type 'never'.") || checker.typeToString(expected) === 'null')
+  if (cause.endsWith("to type 'never'.") || types.checker.typeToString(expected) === 'null')
     return isInMachine(value)
       ? 'The type of this key is inferred from its empty first value. Declare it in `types.context`.'
       : undefined
-  if (expected.flags & (ts.TypeFlags.Unknown | ts.TypeFlags.Any)) return undefined
+  if (expected.flags & (TypeFlags.Unknown | TypeFlags.Any)) return undefined
   const key = keyOf(value)
   const subject = key ? `\`${plainName(key) ?? key.getText()}\`` : 'This'
   const absent = /^Type '(undefined|null)' is not assignable/.exec(cause)?.[1]
-  const [is, wanted] = [kindOf(checker, given), kindOf(checker, expected)]
+  const [is, wanted] = [kindOf(types, given), kindOf(types, expected)]
   if (is === 'a string' && wanted === 'a number' && !ts.isLiteralExpression(value) && !isInMachine(value))
     return `${subject} must be a number, but is a string. Write \`Number(${quoted(value)})\`.`
   if (absent && choicesOf(given).length > 0)
@@ -294,37 +302,37 @@ function wrongShape({ checker, value, given, expected, cause }: Mismatch): strin
   if (ts.isCallExpression(value) && calledName(value) === 'push')
     return '`push` changes a list and returns its length. Make a new list: `[...list, item]`.'
   const item = is === 'a list' && !ts.isArrayLiteralExpression(value) && given.getNumberIndexType()
-  if (item && checker.isTypeAssignableTo(item, expected))
+  if (item && types.checker.isTypeAssignableTo(item, expected))
     return `${subject} cannot be a list. Choose one item, as in \`${quoted(value)}[0]\`.`
   const [part, ...otherParts] = ts.isObjectLiteralExpression(value) ? partsOf(value) : []
-  if (part && otherParts.length === 0 && /^a (?:string|number)$/.test(wanted) && fits(checker, part, expected))
+  if (part && otherParts.length === 0 && /^a (?:string|number)$/.test(wanted) && fits(types, part, expected))
     return `${subject} cannot be an object. Write only \`${quoted(part)}\`.`
   const problem = is === wanted ? 'has the wrong shape' : `cannot be ${is}`
-  const examples = examplesOf(checker, expected, value)
+  const examples = examplesOf(types, expected, value)
   if (/^\{ max: 0?\.\d/.test(examples[0]))
-    return `${subject} takes a count, not a probability: a check tries every case. Write ${listed(examplesOf(checker, expected))}.`
-  return `${subject} ${problem}. Write ${examples[0] === '1' ? 'a number' : listed(examples)}.${meaningOf(checker, value, wanted)}`
+    return `${subject} takes a count, not a probability: a check tries every case. Write ${listed(examplesOf(types, expected))}.`
+  return `${subject} ${problem}. Write ${examples[0] === '1' ? 'a number' : listed(examples)}.${meaningOf(types, value, wanted)}`
 }
 
 /** The first sentence of a number's documentation, which gives its unit. */
-function meaningOf(checker: ts.TypeChecker, value: ts.Node, wanted: string): string {
+function meaningOf(types: Types, value: ts.Node, wanted: string): string {
   const key = keyOf(value)?.getText()
   if (!key || wanted !== 'a number') return ''
-  const field = fieldsOf(checker, expectedAt(checker, value.parent.parent)).find(({ name }) => name === key)
-  if (key.endsWith('Ms') || field?.valueDeclaration?.getText().includes('Milliseconds'))
+  const field = fieldsOf(types, expectedAt(types, value.parent.parent)).find(({ name }) => name === key)
+  if (key.endsWith('Ms') || field?.valueDeclaration?.resolve()?.getText().includes('Milliseconds'))
     return ' It counts milliseconds, as does `seconds(10)`.'
-  const [sentence] = ts.displayPartsToString(field?.getDocumentationComment(checker)).split(/(?<=\.)\s/)
+  const [sentence] = (field?.getDocumentationComment(types.checker) ?? '').split(/(?<=\.)\s/)
   return sentence && ` ${sentence.replace(/\s+/g, ' ')}`
 }
 
-function kindOf(checker: ts.TypeChecker, type: ts.Type): string {
+function kindOf(types: Types, type: Type): string {
   const [first] = choicesOf(type)
-  if (!first) return `\`${checker.typeToString(type)}\``
-  if (first.flags & ts.TypeFlags.StringLike) return 'a string'
-  if (first.flags & ts.TypeFlags.NumberLike) return 'a number'
-  if (first.flags & ts.TypeFlags.BooleanLike) return 'a boolean'
-  if (!(first.flags & ts.TypeFlags.StructuredType)) return `\`${checker.typeToString(first)}\``
-  return signatureOf(first) ? 'a function' : checker.isArrayLikeType(first) ? 'a list' : 'an object'
+  if (!first) return `\`${types.checker.typeToString(type)}\``
+  if (first.flags & TypeFlags.StringLike) return 'a string'
+  if (first.flags & TypeFlags.NumberLike) return 'a number'
+  if (first.flags & TypeFlags.BooleanLike) return 'a boolean'
+  if (!(first.flags & TypeFlags.StructuredType)) return `\`${types.checker.typeToString(first)}\``
+  return signatureOf(first) ? 'a function' : types.checker.isArrayLikeType(first) ? 'a list' : 'an object'
 }
 
 /** The steps of `replay` have so many forms that the type suggests wrong ones. */
