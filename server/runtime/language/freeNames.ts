@@ -26,10 +26,16 @@ function freeReference(identifier: ts.Identifier): Reference | undefined {
   if (name === '' || !isReference(identifier)) return undefined
   const hasArguments = (node: ts.Node) => ts.isFunctionLike(node) && !ts.isArrowFunction(node) && !ts.isTypeNode(node)
   if (name === 'arguments' && ts.findAncestor(identifier, hasArguments)) return undefined
-  const wanted = useOf(identifier)
-  const fits = (meaning: Meaning) => meaning === 'both' || wanted.meaning === 'both' || meaning === wanted.meaning
-  const isDeclared = lookUpName(identifier, (declared) => declared.map(declaredMeaning).some(fits))
-  return isDeclared ? undefined : { name, ...wanted, start: identifier.getStart(), end }
+  return declarationMeantBy(identifier) ? undefined : { name, ...useOf(identifier), start: identifier.getStart(), end }
+}
+
+export function declarationMeantBy(reference: ts.Identifier): ts.Identifier | undefined {
+  const { meaning, typeOnly } = useOf(reference)
+  const fits = (name: ts.Identifier) =>
+    meaning === 'both' ||
+    ['both', meaning].includes(declaredMeaning(name)) ||
+    (typeOnly && ts.isTypeOnlyImportDeclaration(name.parent))
+  return lookUpName(reference, (declared) => declared.find(fits))
 }
 
 function useOf(identifier: ts.Identifier): { meaning: Meaning; typeOnly: boolean } {

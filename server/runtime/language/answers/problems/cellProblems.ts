@@ -59,7 +59,7 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
     const isUnused = suggestion.reportsUnnecessary && cell.syntax.length === 0
     if (isUnused || suggestion.reportsDeprecated) add(suggestion)
   }
-  if (!errorsOnly) problems.push(...unusedImportsOf(program, id))
+  if (!errorsOnly) problems.push(...unusedImportsOf(program, cell))
   const distinct = new Map(problems.map((problem) => [`${problem.start} ${problem.code} ${problem.message}`, problem]))
   return [...distinct.values()].sort((a, b) => a.start - b.start || a.end - b.end)
 }

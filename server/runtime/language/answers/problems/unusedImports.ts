@@ -1,28 +1,34 @@
 /** Imports that no cell of the notebook uses. */
 import ts from 'typescript'
 import { usedElsewhere } from '../../affectedCells.js'
+import type { LinkedCell } from '../../cell.js'
+import { declarationMeantBy } from '../../freeNames.js'
 import type { CellProblem } from '../../questions.js'
+import { namesDeclaredBy } from '../../scopes.js'
+import { isReference, nodesIn } from '../../syntax.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
-import { barePath, bareService } from './bare.js'
 
-/**
- * Problems of a cell's unused imports. In the cell's module every import counts as used, because the module exports it.
- * So the cell's own text is examined, with exports of the names that other cells use.
- */
-export function unusedImportsOf(program: NotebookProgram, id: string): CellProblem[] {
-  const cell = program.module(id)?.cell
-  if (!cell?.declarations.some(({ imported }) => imported) || cell.syntax.length > 0) return []
-  const service = bareService(withExports(program, id))
-  const imports = service.getProgram()?.getSourceFile(barePath)?.statements.filter(ts.isImportDeclaration) ?? []
-  return service
-    .getSuggestionDiagnostics(barePath)
-    .flatMap(({ start, length, messageText, code, reportsUnnecessary }) => {
-      const isImport = reportsUnnecessary && imports.some(({ pos, end }) => pos <= start && start + length <= end)
-      if (!isImport) return []
-      const message = ts.flattenDiagnosticMessageText(messageText, '\n')
-      const problem = { start, end: start + length, code, message, unnecessary: true, deprecated: false, related: [] }
-      return [{ ...problem, severity: 'suggestion' as const }]
-    })
+/** TypeScript cannot tell, because a cell's module exports all its imports. Its quick fixes need its codes and spans. */
+export function unusedImportsOf(program: NotebookProgram, { id, tree, syntax }: LinkedCell): CellProblem[] {
+  const imports = tree.statements.filter(ts.isImportDeclaration)
+  if (imports.length === 0 || syntax.length > 0) return []
+  const elsewhere = usedElsewhere(program.cells).get(id)
+  const used = new Set(nodesIn(tree).filter(ts.isIdentifier).filter(isReference).map(declarationMeantBy))
+  return imports.flatMap((statement) => {
+    const names = namesDeclaredBy(statement)
+    const unused = names.filter((name) => !used.has(name) && !elsewhere?.has(name.text) && !name.text.startsWith('_'))
+    if (names.length > 1 && unused.length === names.length)
+      return hintAt(statement, 6192, 'All imports in import declaration are unused.')
+    return unused.map((name) =>
+      hintAt(names.length > 1 ? name : statement, 6133, `'${name.text}' is declared but its value is never read.`),
+    )
+  })
+}
+
+const hint = { severity: 'suggestion', unnecessary: true, deprecated: false, related: [] } as const
+
+function hintAt(node: ts.Node, code: number, message: string): CellProblem {
+  return { ...hint, start: node.getStart(), end: node.end, code, message }
 }
 
 /** Text of a cell, followed by an export of the names that other cells use. */
