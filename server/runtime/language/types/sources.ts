@@ -49,5 +49,6 @@ function moduleNameIn(node: ts.Node): ts.Node | undefined {
   if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return node.argument.literal
   if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) return node.arguments[0]
   if (ts.isExternalModuleReference(node)) return node.expression
-  return ts.isModuleDeclaration(node) ? node.name : specifierOf(node)
+  // In a script, `declare module` declares a new module. Searching the disk for it is slow, and in vain.
+  return ts.isModuleDeclaration(node) && ts.isExternalModule(node.getSourceFile()) ? node.name : specifierOf(node)
 }
