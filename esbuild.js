@@ -1,7 +1,12 @@
 /**
- * Bundles what is shipped into dist/: `node esbuild.js [--production] [--watch]`. `npm run build` first writes the
- * declarations of the API, which this copies. `--production` makes the bundles small and leaves out the source maps.
+ * Bundles what is shipped into dist/. It checks no types.
+ *
+ *     --production      makes the bundles small, and leaves out the source maps
+ *     --watch           bundles again after each change
+ *     --editor FOLDER   builds into FOLDER/dist, and leaves out the library that programs import
+ *     --platform NAME   takes the TypeScript 7 of another platform, such as win32-x64
  */
+import { execFile } from 'node:child_process'
 import {
   chmodSync,
   copyFileSync,
@@ -14,16 +19,30 @@ import {
 } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { parseArgs, promisify } from 'node:util'
 import { build, context } from 'esbuild'
-import { writeDeclarations } from './publicApi.js'
 import { importSource } from './scripts/importSource.mjs'
+import { copyCompiler, ownPlatform, tsc } from './scripts/nativeCompiler.mjs'
 import { noticesFor } from './scripts/notices/notices.mjs'
 import { usedDeclarations } from './scripts/usedDeclarations.mjs'
 
 const root = dirname(fileURLToPath(import.meta.url))
-const declarations = join(root, 'out/api')
-const production = process.argv.includes('--production')
-const watch = process.argv.includes('--watch')
+const {
+  production = false,
+  watch,
+  editor,
+  platform,
+} = parseArgs({
+  options: {
+    production: { type: 'boolean' },
+    watch: { type: 'boolean' },
+    editor: { type: 'string' },
+    platform: { type: 'string', default: ownPlatform },
+  },
+}).values
+const dist = join(editor ?? root, 'dist')
+// The tests run both kinds of build at once.
+const declarations = join(root, editor ? 'out/editor-api' : 'out/api')
 
 /** Node evaluates these; `import.meta` has no meaning in CommonJS until we give it one. */
 const node = { platform: 'node', target: 'node20' }
@@ -188,7 +207,7 @@ function optionsOf({ file, entry, options, names, startsQuickly, isForeign }) {
     ...options,
     ...((startsQuickly || file === 'drivers.cjs') && withoutDynamicImports),
     entryPoints: [join(root, entry)],
-    outfile: join(root, startsQuickly ? 'dist/code' : 'dist', file),
+    outfile: join(dist, startsQuickly ? 'code' : '', file),
     absWorkingDir: root,
     bundle: true,
     plugins: [shareTypeScript, deferStringWidth, preferProjectXState, shareModel, bundleLua, loadOnDemand],
@@ -215,12 +234,26 @@ function escapeLetters(file) {
 /** The declarations of what programs import, by the name of its files in dist/. */
 const entryPoints = { api: 'server/api.d.ts', drivers: 'protocols/drivers/index.d.ts' }
 
+/** Further threads would each compute XState's types again. */
+function emitDeclarations() {
+  const args = [tsc, '-p', 'server/tsconfig.api.json', '--outDir', declarations, '--singleThreaded']
+  return promisify(execFile)(process.execPath, args, { cwd: root })
+}
+
+/** Only npm's package needs the declarations in one file, which takes API Extractor longer than all bundles take. */
+async function writeEntryTypes(name, types) {
+  const file = join(dist, `${name}.d.ts`)
+  if (production && !editor) (await import('./publicApi.js')).writeDeclarations(join(declarations, types), file)
+  else writeFileSync(file, `export * from './types/protocol-notebook/${types.replace('.d.ts', '.js')}'\n`)
+  copyFileSync(file, join(dist, `${name}.d.cts`))
+}
+
 /** Packages whose declarations every notebook has. */
 const typedPackages = ['xstate', '@types/node', '@types-22/node', '@types-24/node', '@types-26/node', 'undici-types']
 
 /** Writes the declarations of the libraries for the language service, in the folders of server/runtime/language/types/typesLayout.ts. */
 function copyTypes() {
-  const types = join(root, 'dist/types')
+  const types = join(dist, 'types')
   const lib = join(root, 'node_modules/typescript/lib')
   for (const name of readdirSync(lib)) {
     if (/^lib\.(es|decorators).*\.d\.ts$/.test(name) && !name.endsWith('.full.d.ts'))
@@ -258,8 +291,8 @@ try {
  * program would not accept each other's protocols. VS Code starts the extension by `main`. npm's package has no
  * extension, and there old tools, which do not know `exports`, find the API by it.
  */
-function writeEntries() {
-  const entry = (name) => join(root, 'dist', name)
+async function writeEntries() {
+  const entry = (name) => join(dist, name)
   for (const { file, v8Flags } of bundles.filter(({ startsQuickly }) => startsQuickly)) {
     const flags = v8Flags ? `, '${v8Flags}'` : ''
     writeFileSync(entry(file), `require('./quick-start.cjs').quickStart(module${flags})\n`)
@@ -269,9 +302,8 @@ function writeEntries() {
   const choice = "require('node:fs').existsSync(__dirname + '/extension.cjs') ? './extension.cjs' : './api.cjs'"
   writeFileSync(entry('main.cjs'), `module.exports = require(${choice})\n`)
   for (const [name, types] of Object.entries(entryPoints)) {
-    writeFileSync(entry(`${name}.js`), `export * from './${name}.cjs'\n`)
-    writeDeclarations(join(declarations, types), entry(`${name}.d.ts`))
-    copyFileSync(entry(`${name}.d.ts`), entry(`${name}.d.cts`))
+    if (!editor) writeFileSync(entry(`${name}.js`), `export * from './${name}.cjs'\n`)
+    await writeEntryTypes(name, types)
   }
 }
 
@@ -279,7 +311,7 @@ function writeEntries() {
 async function writeSnippets() {
   const { snippets } = await importSource('server/runtime/language/snippets.ts')
   const entries = snippets.map(({ name, description, body }) => [name, { description, body }])
-  writeFileSync(join(root, 'dist/snippets.json'), JSON.stringify(Object.fromEntries(entries)))
+  writeFileSync(join(dist, 'snippets.json'), JSON.stringify(Object.fromEntries(entries)))
 }
 
 function copy(from, name, to) {
@@ -288,10 +320,13 @@ function copy(from, name, to) {
   copyFileSync(join(from, name), target)
 }
 
-rmSync(join(root, 'dist'), { recursive: true, force: true })
+// esbuild is a Go program, and would spend much of its time on collecting garbage. So would TypeScript 7.
+process.env.GOGC ??= '400'
+rmSync(dist, { recursive: true, force: true })
 const missing = bundles.filter(({ entry }) => !existsSync(join(root, entry)))
-const present = bundles.filter((bundle) => !missing.includes(bundle))
+const present = bundles.filter((bundle) => !missing.includes(bundle) && !(editor && bundle.file === 'api.cjs'))
 const faults = missing.map(({ file, entry }) => `dist/${file} was not built: its entry ${entry} does not exist`)
+const emitted = emitDeclarations().catch((error) => faults.push(error.stdout || error.message))
 if (watch) {
   for (const bundle of present) await (await context(optionsOf(bundle))).watch()
 } else {
@@ -302,14 +337,16 @@ if (watch) {
   if (faults.length === 0)
     for (const bundle of bundles) if (bundle.startsQuickly) escapeLetters(optionsOf(bundle).outfile)
   const inputs = built.flatMap(({ value }) => Object.keys(value?.metafile.inputs ?? {}))
-  writeFileSync(join(root, 'dist/third-party-notices.txt'), noticesFor(inputs, [...typedPackages, 'typescript']))
+  writeFileSync(join(dist, 'third-party-notices.txt'), noticesFor(inputs, [...typedPackages, 'typescript']))
 }
 try {
+  await emitted
   copyTypes()
+  await copyCompiler(platform, join(dist, 'compiler'))
   // Their packages look for these beside the bundle.
-  copy(join(root, 'node_modules/libpg-query/wasm'), 'libpg-query.wasm', join(root, 'dist'))
-  copy(join(root, 'node_modules/lua-redis-wasm/dist'), 'redis_lua.wasm', join(root, 'dist'))
-  writeEntries()
+  copy(join(root, 'node_modules/libpg-query/wasm'), 'libpg-query.wasm', dist)
+  copy(join(root, 'node_modules/lua-redis-wasm/dist'), 'redis_lua.wasm', dist)
+  await writeEntries()
   await writeSnippets()
 } catch (error) {
   faults.push(error.message)

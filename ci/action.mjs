@@ -43,7 +43,8 @@ writeFileSync(argumentsFile, args.map((word) => `${word}\0`).join(''))
 
 const outputs = {
   dist: join(root, 'dist'),
-  'build-key': `protocol-notebook-${digestOfSources(root).slice(0, 32)}`,
+  // The build contains a native program.
+  'build-key': `protocol-notebook-${process.platform}-${process.arch}-${digestOfSources(root).slice(0, 32)}`,
   // Each job, and each use of the action in a job, has results of its own.
   'results-key': `protocol-results-${digest(JSON.stringify([GITHUB_JOB, part, RESULTS, NOTEBOOKS])).slice(0, 16)}`,
   arguments: argumentsFile,

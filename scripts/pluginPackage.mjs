@@ -16,6 +16,7 @@ export function addPluginPackage(extension) {
     "module.exports = require('../../dist/typescript-plugin.cjs').plugin\n",
   )
   // All other packages are in the bundles.
-  for (const field of ['devDependencies', 'peerDependencies', 'workspaces', 'overrides']) delete manifest[field]
+  for (const field of ['devDependencies', 'optionalDependencies', 'peerDependencies', 'workspaces', 'overrides'])
+    delete manifest[field]
   fs.writeFileSync(manifestFile, JSON.stringify({ ...manifest, dependencies: { [name]: version } }, null, 2))
 }

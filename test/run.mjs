@@ -19,7 +19,9 @@ async function run(part) {
 async function build() {
   const needsPackage = ['short', 'long'].includes(options.suite)
   if (needsPackage) fs.rmSync(vsixFile(), { force: true }) // so that no old package is tested
-  const steps = needsPackage ? [setUp.compile, setUp.package, setUp.programs] : [setUp.compile, setUp.bundle]
+  const steps = needsPackage
+    ? [setUp.compile, setUp.library, setUp.package, setUp.programs]
+    : [setUp.compile, setUp.bundle]
   await Promise.all(steps.map(run))
 }
 

@@ -24,8 +24,7 @@ address above. We only bundle and minify it. It is compiled from Java, and conta
   esbuild: 'The bundles contain its helper functions.',
   typescript: `Copyright (c) Microsoft Corporation. All rights reserved.
 
-We ship the compiler and its declarations of JavaScript. We have changed the compiler: it keeps the variances of type
-parameters from one program to the next.`,
+We ship the compiler and its declarations of JavaScript. We only bundle and minify those parts that are JavaScript.`,
 }
 
 /**

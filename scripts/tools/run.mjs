@@ -1,4 +1,4 @@
-/** `node run.mjs TOOL ARGUMENTS...` runs tsc, biome, depcruise or knip, and installs it first if it is missing. */
+/** `node run.mjs TOOL ARGUMENTS...` runs biome, depcruise or knip, and installs it first if it is missing. */
 import spawn from 'cross-spawn'
 import { toolFile } from './tools.mjs'
 

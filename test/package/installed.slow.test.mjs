@@ -18,7 +18,7 @@ import '../promises/notebookCheckpoints.mjs'
 import '../promises/storedFiles.mjs'
 
 test('the package has no files that only the extension or a debugger needs', () => {
-  const needless = /\.map$|^l10n|nls|templates|walkthrough|dist\/(extension|server)\.cjs$/
+  const needless = /\.map$|^l10n|nls|templates|walkthrough|dist\/compiler|dist\/(extension|server)\.cjs$/
   assert.deepEqual(
     files.filter((each) => needless.test(each.path)),
     [],
@@ -108,7 +108,8 @@ longTest('TypeScript checks a program, and all declarations of the package', () 
   // These come from Node's types or from those of browsers, whose own check takes longer than all the rest.
   fs.writeFileSync(file('globals.d.ts'), 'interface AbortSignal {}\ninterface URL {}\n')
   const { out } = run(
-    path.join(repository, 'node_modules', '.bin', 'tsc'),
+    'node',
+    path.join(repository, 'node_modules/typescript/bin/tsc'),
     ...['--noEmit', '--strict', '--skipLibCheck', 'false', '--target', 'es2022', '--lib', 'es2022'],
     ...['--module', 'nodenext', 'globals.d.ts', 'program.mts'],
   )

@@ -1,4 +1,4 @@
-/** Repeats the tests of the installed package on later versions of Node.js. They need `npm run package`. */
+/** Repeats the tests of the installed package on later versions of Node.js. They need `npm run prepack`. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'

@@ -10,7 +10,7 @@ import { addPluginPackage } from '../../scripts/pluginPackage.mjs'
 
 const scratch = scratchFolder('protocol-notebook-plugin')
 const extension = path.join(scratch, 'extension')
-for (const part of ['package.json', 'dist/typescript-plugin.cjs', 'dist/api.d.ts', 'dist/types/node_modules/xstate'])
+for (const part of ['package.json', 'dist/typescript-plugin.cjs', 'dist/api.d.ts', 'dist/types'])
   fs.cpSync(path.join(repository, part), path.join(extension, part), { recursive: true })
 addPluginPackage(extension)
 

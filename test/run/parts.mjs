@@ -13,6 +13,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { globSync } from 'glob'
 import { repository } from '../../scripts/locations.mjs'
+import { tsc } from '../../scripts/nativeCompiler.mjs'
 import { vsixFile } from '../../scripts/vsix.mjs'
 import { faults } from '../faults/faults.mjs'
 import { optimisingLater } from './command.mjs'
@@ -22,8 +23,9 @@ const tool = ['node', 'scripts/tools/run.mjs']
 
 export const setUp = {
   // Each further checker would compute XState's types again, on cores that the other steps need.
-  compile: step('compile', ...tool, 'tsc', '-b', '--checkers', '1'),
+  compile: step('compile', 'node', tsc, '-b', '--checkers', '1'),
   package: step('vsix', 'npm', 'run', '--silent', 'package'),
+  library: step('library', 'npm', 'run', '--silent', 'prepack'),
   programs: step('programs', 'node', 'test/host/setUp.mjs'),
   bundle: step('bundle', 'npm', 'run', '--silent', 'build'),
 }

@@ -7,11 +7,12 @@ import { unlessThrown } from '../../../common/wire/errors.js'
 
 const require = createRequire(import.meta.url)
 
+/** A build has the program beside its bundles. npm's package leaves it out, and depends on that of its makers. */
 function compilerPath(): string | undefined {
   const manifest = `@typescript/typescript-${process.platform}-${process.arch}/package.json`
   const name = process.platform === 'win32' ? 'tsc.exe' : 'tsc'
-  const path = unlessThrown(() => join(require.resolve(manifest), '../lib', name))
-  return path && existsSync(path) ? path : undefined
+  const built = join(import.meta.dirname, 'compiler', name)
+  return existsSync(built) ? built : unlessThrown(() => join(require.resolve(manifest), '../lib', name))
 }
 
 export function startCompiler(): API {
