@@ -1,6 +1,6 @@
 /** The quick fix that writes `resolves` and `sends` for the actors of a node that have none. */
 import ts from 'typescript'
-import { isWanted } from '../../runtime/language/answers/actions.js'
+import { isExplicit, isWanted } from '../../runtime/language/answers/actions.js'
 import { changesOf } from '../../runtime/language/answers/edits.js'
 import type { Action, Asked } from '../../runtime/language/questions.js'
 import { plainName, propertyNamed, valueNode } from '../../runtime/language/syntax.js'
@@ -14,6 +14,8 @@ import { machineCalls } from './reading/machineParts.js'
 export function outcomeActions(program: NotebookProgram, cell: string, asked: Asked<'actions'>): Action[] {
   const fileName = program.module(cell)?.path
   if (!fileName || !isWanted(asked, 'quickfix')) return []
+  // The analysis starts TypeScript 6.
+  if (!isExplicit(asked) || !nodeOptionsAt(program.treeOf(fileName)!, asked.span.start)) return []
   const textChanges = outcomesFix(program.program, fileName, asked.span.start)
   const changes = textChanges && changesOf(program, [{ fileName, textChanges }])
   return changes ? [{ title: 'Propose outcomes for the actors', kind: 'quickfix', changes }] : []

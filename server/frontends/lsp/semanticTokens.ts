@@ -8,7 +8,6 @@ import {
 import { over } from './ask.js'
 import type { Server } from './server.js'
 
-/** Token types, in the order of TypeScript's classifier with the format `2020`. */
 const tokenTypes = [
   'class',
   'enum',
@@ -35,8 +34,10 @@ export function registerSemanticTokens({ connection, asker }: Server): void {
   const tokensIn = async (textDocument: TextDocumentIdentifier, range: Range | undefined, token: CancellationToken) => {
     const found = await asker.askOfText('tokens', textDocument, range ? over(range) : () => ({}), token)
     const builder = new SemanticTokensBuilder()
-    for (const { line, character, length, type, modifiers } of found ?? [])
-      builder.push(line, character, length, type, modifiers)
+    for (const { line, character, length, type, modifiers } of found ?? []) {
+      const bits = tokenModifiers.reduce((sum, name, bit) => (modifiers[name] ? sum | (1 << bit) : sum), 0)
+      builder.push(line, character, length, tokenTypes.indexOf(type), bits)
+    }
     // Omit `resultId`, which would tell the editor that the server can send token deltas.
     return { data: builder.build().data }
   }

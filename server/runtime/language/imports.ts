@@ -22,11 +22,11 @@ export const originalName = ({ name, propertyName }: ListedName): string => (pro
 export const importsFrom = (file: ts.SourceFile, module: string): ts.ImportDeclaration[] =>
   file.statements.filter(ts.isImportDeclaration).filter((each) => specifierOf(each)?.text === module)
 
+export const importedValues = (file: ts.SourceFile, module: string): ListedName[] =>
+  importsFrom(file, module).flatMap((each) => (each.importClause?.phaseModifier ? [] : (listedBy(each) ?? [])))
+
 /** The insertion that imports names. It extends the file's import of `module`, if there is one. */
 export function importInsertion(file: ts.SourceFile, module: string, names: string): { at: number; text: string } {
-  const last = importsFrom(file, module)
-    .filter(({ importClause }) => !importClause?.phaseModifier)
-    .flatMap((each) => listedBy(each) ?? [])
-    .at(-1)
+  const last = importedValues(file, module).at(-1)
   return last ? { at: last.end, text: `, ${names}` } : { at: 0, text: `import { ${names} } from '${module}'\n` }
 }

@@ -122,12 +122,13 @@ export interface ActionDone {
   readonly rename?: Position & { readonly uri: string }
 }
 
-export interface Token extends Position {
-  readonly length: number
-  /** Index in `tokenTypes`. The bits of `modifiers` have the order of `tokenModifiers`. */
-  readonly type: number
-  readonly modifiers: number
+export interface TokenClass {
+  readonly type: string
+  /** Those with a truthy value apply. */
+  readonly modifiers: Record<string, boolean | number>
 }
+
+export type Token = Position & TokenClass & { readonly length: number }
 
 interface At {
   readonly offset: number

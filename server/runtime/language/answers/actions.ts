@@ -2,9 +2,11 @@
 import ts from 'typescript'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
+import { isIdentifier } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import { importables, importOf } from './autoImports.js'
 import { changesOf, ownChanges } from './edits.js'
-import { changesIn, positionAt, spanOf } from './places.js'
+import { changesIn, positionAt, spanOf, tsSpan } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 import { problemsOf } from './problems/cellProblems.js'
 import { withExports } from './problems/unusedImports.js'
@@ -13,6 +15,9 @@ import { formatOfNew, preferencesOf } from './style.js'
 
 export const isWanted = ({ only }: Asked<'actions'>, kind: string): boolean =>
   !only || only.some((each) => each === '' || kind === each || kind.startsWith(`${each}.`))
+
+/** False if the caret only moved, which must not start the whole program of TypeScript 6. */
+export const isExplicit = ({ invoked, only }: Asked<'actions'>): boolean => invoked || only !== undefined
 
 export function actionsIn(program: NotebookProgram, module: CellModule, asked: Asked<'actions'>): Action[] {
   const wants = (kind: string) => isWanted(asked, kind)
@@ -57,16 +62,13 @@ export function actionDone(
   return { changes, rename: { uri: module.cell.id, ...positionAt(textAfter(module, own.textChanges), rename) } }
 }
 
-function quickFixes(
-  program: NotebookProgram,
-  { path, cell }: CellModule,
-  { problems, style }: Asked<'actions'>,
-): Action[] {
+function quickFixes(program: NotebookProgram, module: CellModule, asked: Asked<'actions'>): Action[] {
+  const { problems, style } = asked
   const actions: Action[] = []
   const fixIds = new Set<string>()
-  const all = problems.length > 0 ? problemsOf(program, cell.id) : []
+  const all = problems.length > 0 ? problemsOf(program, module.cell.id) : []
   for (const { code, span } of problems) {
-    const fixes = fixesAt(program, path, code, span, style)
+    const fixes = (isExplicit(asked) ? fixesAt : commonFixesAt)(program, module, code, span, style)
     for (const fix of fixes) {
       const { description, changes, commands, fixId, fixAllDescription } = fix
       const mapped = commands?.length ? undefined : changesOf(program, changes)
@@ -87,7 +89,7 @@ function quickFixes(
 /** TypeScript's fixes for a problem, with the imports from our library and from XState first. */
 function fixesAt(
   program: NotebookProgram,
-  path: string,
+  { path }: CellModule,
   code: number,
   { start, end }: TextSpan,
   style?: Style,
@@ -96,6 +98,30 @@ function fixesAt(
     .getCodeFixesAtPosition(path, start, end, [code], formatOfNew(program, style), preferencesOf(program, style))
     .filter(({ fixName, changes }) => fixName !== 'import' || !reachesInside(program, changes))
     .sort((one, other) => rankOfModule(moduleOf(one)) - rankOfModule(moduleOf(other)))
+}
+
+/** Codes of the problems whose fixes need no types: unused or unreachable code, a missing `async`, a changed constant. */
+const untypedProblems = [6133, 6192, 6196, 6198, 7027, 1308, 2588]
+const unknownNames = [2304, 2552, 18004]
+const misspellings = [2551, 2552, 2561, 2724]
+
+/** The fixes of the light bulb. */
+const commonFixesAt: typeof fixesAt = (program, module, code, span, style) => {
+  const { path: fileName, text } = module
+  if (untypedProblems.includes(code))
+    return bareService(text)
+      .getCodeFixesAtPosition(barePath, span.start, span.end, [code], formatOfNew(program, style), {})
+      .map((fix) => ({ ...fix, changes: fix.changes.map((change) => ({ ...change, fileName })) }))
+  const word = text.slice(span.start, span.end)
+  const fixes: ts.CodeFixAction[] = []
+  const offer = (fixName: string, description: string, change: ts.TextChange) =>
+    fixes.push({ fixName, description, changes: [{ fileName, textChanges: [change] }] })
+  for (const each of unknownNames.includes(code) ? importables(program, module) : [])
+    if (each.name === word) offer('import', `Add import from "${each.source}"`, importOf(program, module, each, style))
+  const error = program.types.errorsIn(fileName).find((each) => each.code === code && each.start === span.start)
+  const newText = misspellings.includes(code) && isIdentifier(word) && /'([^']+)'\?$/.exec(`${error?.messageText}`)?.[1]
+  if (newText) offer('spelling', `Change spelling to '${newText}'`, { span: tsSpan(span), newText })
+  return fixes
 }
 
 /** The module that a fix imports from. If the fix extends an import, only its description names the module. */
@@ -131,13 +157,11 @@ const preferredFixes = new Set([
   'unusedIdentifier',
 ])
 
-function refactorings(
-  program: NotebookProgram,
-  { path }: CellModule,
-  { span, invoked, only, style }: Asked<'actions'>,
-): Action[] {
+function refactorings(program: NotebookProgram, module: CellModule, asked: Asked<'actions'>): Action[] {
+  const { span, invoked, only, style } = asked
   if (only && !only.some((kind) => kind === '' || kind.startsWith('refactor'))) return []
-  const found = program.service.getApplicableRefactors(
+  const [service, path] = isExplicit(asked) ? [program.service, module.path] : [bareService(module.text), barePath]
+  const found = service.getApplicableRefactors(
     path,
     { pos: span.start, end: span.end },
     preferencesOf(program, style),
@@ -192,11 +216,11 @@ function combined(...fixIds: readonly string[]): SourceAction['changes'] {
   }
 }
 
-function fixAll(program: NotebookProgram, { path }: CellModule, fixId: string, style?: Style): Changes | undefined {
-  const scope = { type: 'file', fileName: path } as const
+function fixAll(program: NotebookProgram, module: CellModule, fixId: string, style?: Style): Changes | undefined {
+  const scope = { type: 'file', fileName: module.path } as const
   const format = formatOfNew(program, style)
   const preferences = preferencesOf(program, style)
-  const rivals = fixId === 'fixMissingImport' ? rivalModules(program, path, style) : []
+  const rivals = fixId === 'fixMissingImport' ? rivalModules(program, module, style) : []
   const autoImportSpecifierExcludeRegexes = [
     ...(preferences.autoImportSpecifierExcludeRegexes ?? []),
     ...rivals.map((module) => `^${module.replace(/\W/g, '\\$&')}$`),
@@ -209,9 +233,9 @@ function fixAll(program: NotebookProgram, { path }: CellModule, fixId: string, s
 }
 
 /** Other modules that export a missing name of the libraries, as `process` does with `send`. */
-function rivalModules(program: NotebookProgram, path: string, style?: Style): string[] {
-  return program.service.getSemanticDiagnostics(path).flatMap(({ code, start = 0, length = 0 }) => {
-    const modules = fixesAt(program, path, code, spanOf({ start, length }), style).flatMap((fix) => moduleOf(fix) ?? [])
+function rivalModules(program: NotebookProgram, cell: CellModule, style?: Style): string[] {
+  return program.service.getSemanticDiagnostics(cell.path).flatMap(({ code, start = 0, length = 0 }) => {
+    const modules = fixesAt(program, cell, code, spanOf({ start, length }), style).flatMap((fix) => moduleOf(fix) ?? [])
     return modules.some(isLibrary) ? modules.filter((module) => !isLibrary(module)) : []
   })
 }

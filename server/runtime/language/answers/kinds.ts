@@ -1,5 +1,35 @@
 /** Maps TypeScript's kinds of names, and their modifiers, to LSP's. */
+import { findKey } from 'es-toolkit'
+import { type Node, SyntaxKind } from 'typescript-native/ast'
+import type { Symbol as TypeSymbol } from 'typescript-native/sync'
 import { CompletionItemKind, SymbolKind, SymbolTag } from 'vscode-languageserver-types'
+
+/** The main declaration of a symbol. For a name in a pattern, that of the whole variable or parameter. */
+export function declarationOf({ declarations, valueDeclaration }: TypeSymbol, isType: boolean): Node | undefined {
+  const asType = declarations.find((each) => isType && /^(interface|type)$/.test(kindOf(each) ?? ''))
+  let node: Node | undefined = (asType ?? valueDeclaration ?? declarations[0])?.resolve()
+  while (node?.kind === SyntaxKind.BindingElement) node = node.parent.parent
+  return node
+}
+
+/** What a node declares, as the type of a semantic token. */
+export const kindOf = (node: Pick<Node, 'kind'> | undefined): string | undefined =>
+  node && findKey(declarationKinds, (pattern) => pattern.test(SyntaxKind[node.kind]))
+
+const declarationKinds = {
+  property: /Property|Accessor/,
+  variable: /^Variable/,
+  parameter: /^Parameter/,
+  function: /^Function/,
+  method: /^Method/,
+  class: /^Class/,
+  interface: /^Interface/,
+  type: /^TypeAlias/,
+  typeParameter: /^TypeParameter/,
+  enum: /^EnumDeclaration/,
+  enumMember: /^EnumMember/,
+  namespace: /^Module/,
+}
 
 export const symbolKindOf = (kind: string): SymbolKind => symbolKinds[kind] ?? SymbolKind.Variable
 

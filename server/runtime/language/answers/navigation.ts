@@ -15,9 +15,11 @@ import {
 import { distinctBy } from '../../../common/wire/collections.js'
 import { filePath } from '../../../common/wire/editor/fileAddress.js'
 import type { Asked } from '../questions.js'
+import { assignedBy, nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { symbolKindOf, tagsOf } from './kinds.js'
-import { extentOf, offsetAt, placeOf, rangeIn, textOf, within } from './places.js'
+import { extentOf, offsetAt, placeOf, rangeIn, textOf, tsSpan, within } from './places.js'
+import { barePath, bareService } from './problems/bare.js'
 
 export function definitionAt(
   program: NotebookProgram,
@@ -67,14 +69,33 @@ export function highlightsAt(
   module: CellModule,
   { offset }: Asked<'highlights'>,
 ): DocumentHighlight[] {
-  const found = program.service.getDocumentHighlights(module.path, within(module, offset), [module.path])
-  const spans = (found ?? []).flatMap(({ highlightSpans }) => highlightSpans)
-  return spans.flatMap(({ textSpan, kind }) => {
-    const range = rangeIn(module, textSpan)
-    return range
-      ? { range, kind: kind === 'writtenReference' ? DocumentHighlightKind.Write : DocumentHighlightKind.Read }
-      : []
+  const { types } = program
+  const name = nodeAt(program.treeOf(module.path)!, within(module, offset))
+  const highlight = (span: ts.TextSpan, isWritten = false) => {
+    const range = rangeIn(module, span)
+    return range ? { range, kind: isWritten ? DocumentHighlightKind.Write : DocumentHighlightKind.Read } : []
+  }
+  if (!isWord(name)) {
+    // Keywords that belong together, such as `if` and `else`.
+    const [found] = bareService(module.text).getDocumentHighlights(barePath, within(module, offset), [barePath]) ?? []
+    return found?.highlightSpans.flatMap(({ textSpan }) => highlight(textSpan)) ?? []
+  }
+  const node = types.native(name)
+  const found = types.project.languageService.getReferencedSymbolsForNode(node, name.getStart())
+  const own = found.flatMap(({ references }) => references).filter(({ path }) => path === node.getSourceFile().path)
+  const uses = new Set(own.flatMap((each) => types.syntaxOf(each) ?? []).filter(isWord))
+  return [...uses].flatMap((use) => {
+    const quote = ts.isStringLiteralLike(use) ? 1 : 0
+    return highlight(tsSpan({ start: use.getStart() + quote, end: use.end - quote }), isWritten(use))
   })
+}
+
+const isWord = (node: ts.Node): boolean => ts.isMemberName(node) || ts.isStringLiteralLike(node)
+
+function isWritten(node: ts.Node): boolean {
+  const { parent } = node
+  if ((parent as ts.NamedDeclaration).name !== node) return assignedBy(parent) === node
+  return ts.isPropertyAccessExpression(parent) ? isWritten(parent) : !ts.isTypeElement(parent)
 }
 
 const isSame = (a: ts.DocumentSpan, b: ts.DocumentSpan): boolean =>

@@ -57,7 +57,7 @@ function usesSemicolons(program: NotebookProgram): boolean {
   let balance = 0
   for (const { id, text } of program.cells) {
     const module = program.module(id)
-    const file = module && program.program.getSourceFile(module.path)
+    const file = module && program.treeOf(module.path)
     for (const statement of file?.statements ?? []) {
       if (statement.end > text.length) break
       if (

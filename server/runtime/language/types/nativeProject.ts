@@ -29,6 +29,8 @@ export class NativeProject {
     this.#snapshot = api.createSnapshot({
       fileSystem: createFileSystemLayer([...sources.trees].map(([path, { text }]) => [path, text])),
       createPrograms: [{ rootFiles, compilerOptions, options: { moduleResolver: this.#resolver } }],
+      // It would index all packages, and still miss our libraries. See `answers/autoImports.ts`.
+      userPreferences: { includeCompletionsForModuleExports: false, includeCompletionsForImportStatements: false },
     })
   }
 

@@ -42,7 +42,8 @@ export function sourcesFrom(roots: readonly string[], project: Project): Sources
 const specifiersIn = bySyntax((tree: ts.SourceFile): ts.StringLiteralLike[] =>
   nodesIn(tree)
     .flatMap((node) => moduleNameIn(node) ?? [])
-    .filter(ts.isStringLiteralLike),
+    .filter(ts.isStringLiteralLike)
+    .filter(({ text }) => text !== ''),
 )
 
 function moduleNameIn(node: ts.Node): ts.Node | undefined {

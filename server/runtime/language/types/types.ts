@@ -2,6 +2,7 @@
 import type ts from 'typescript'
 import type { Expression, Node } from 'typescript-native/ast'
 import type { Checker, Diagnostic, NodeHandle, Project, Type, Symbol as TypeSymbol } from 'typescript-native/sync'
+import { SymbolFlags } from 'typescript-native/sync'
 import { getOrMake } from '../../../common/wire/collections.js'
 
 export class Types {
@@ -25,6 +26,10 @@ export class Types {
 
   symbolAt(node: ts.Node): TypeSymbol | undefined {
     return this.checker.getSymbolAtLocation(this.native(node))
+  }
+
+  unaliased(symbol: TypeSymbol): TypeSymbol {
+    return symbol.flags & SymbolFlags.Alias ? this.checker.getAliasedSymbol(symbol) : symbol
   }
 
   expectedAt(node: ts.Expression): Type | undefined {
