@@ -39,7 +39,7 @@ export class Asker {
   ): Promise<Answer<K> | undefined> {
     const found = this.notebooks.findCell(textDocument.uri)
     if (!found) return undefined
-    if (inPassing.has(kind)) await this.notebooks.drawn(found.notebook)
+    if (inPassing.has(kind)) await this.notebooks.foreground.idle()
     const place = { notebook: found.notebook, cell: textDocument.uri }
     try {
       return await this.types.ask(kind, place, asked(found.document), signalOf(token))

@@ -1,17 +1,18 @@
 /**
- * Checks protocols while the user types. A short check follows after a pause, and a longer one when the editor is idle.
+ * Checks protocols while the user types: the cell nearest to the edit at once, and the others when the keyboard rests.
  * All other work comes first.
  */
-import { getOrMake } from '../../common/wire/collections.js'
-import { LookAhead } from '../../runtime/execution/lookAhead.js'
+import { setTimeout } from 'node:timers/promises'
+import { type CellStanding, LookAhead, type Scope } from '../../runtime/execution/lookAhead.js'
 import type { Server } from './server.js'
 import { violationsIn } from './violations.js'
 
-/** Pause in typing before a check starts. Longer than the pause for type checking, which has priority. */
-const debounceMs = 500
-/** Idle time after which undecided checks are repeated, with their time limit multiplied by `deeper`. */
-const idleMs = 3000
-const deeper = 10
+/** The checks after an edit. Each waits for a pause after the one before, and multiplies the time limit by `factor`. */
+const passes: readonly { scope: Scope; pauseMs: number; factor: number }[] = [
+  { scope: 'nearest', pauseMs: 250, factor: 1 },
+  { scope: 'all', pauseMs: 1000, factor: 1 },
+  { scope: 'all', pauseMs: 3000, factor: 10 },
+]
 /** Time until an unused kernel is ended, in milliseconds. */
 const kernelKeepAliveMs = 60_000
 const defaultBudgetMs = 300
@@ -21,21 +22,24 @@ const maxMemoryBytes = 512 * 2 ** 20
 /** @returns a function that stops all background checks */
 export function register(server: Server): () => void {
   const { notebooks, texts, unsaved } = server
-  const watches = new Map<string, Watch | undefined>()
+  const watches = new Map<string, Watch>()
   notebooks.onChange((notebook) => {
     // Opening a notebook starts no check.
-    if (!watches.has(notebook)) watches.set(notebook, undefined)
-    else getOrMake(watches, notebook, () => new Watch(server, notebook))!.edited()
+    if (watches.has(notebook)) watches.get(notebook)!.edited()
+    else watches.set(notebook, new Watch(server, notebook))
   })
   const end = (notebook: string) => {
     watches.get(notebook)?.end()
     watches.delete(notebook)
   }
   notebooks.onClose(end)
-  unsaved.onChange((notebook) => watches.get(notebook)?.edited())
+  unsaved.onChange((notebook) => watches.get(notebook)?.restart())
+  notebooks.foreground.onBegin(() => {
+    for (const watch of watches.values()) watch.restart()
+  })
   texts.onChange((where) => {
     if (where === 'editor') return
-    for (const watch of watches.values()) watch?.filesChanged()
+    for (const watch of watches.values()) watch.filesChanged()
   })
   return () => {
     for (const notebook of [...watches.keys()]) end(notebook)
@@ -44,8 +48,8 @@ export function register(server: Server): () => void {
 
 class Watch {
   readonly #lookAhead: LookAhead
-  #running = new AbortController()
-  #timer: NodeJS.Timeout | undefined
+  /** Cancels the checks of the latest edit; `undefined` before the first edit. */
+  #running: AbortController | undefined
 
   constructor(
     readonly server: Server,
@@ -54,69 +58,58 @@ class Watch {
     const { kernel, notebooks } = server
     const folder = notebooks.folderOf(notebook)
     const memoryLimitBytes = Math.min(kernel.memoryLimitBytes, maxMemoryBytes)
-    this.#lookAhead = new LookAhead({ ...kernel, notebook, folder, memoryLimitBytes, background: true })
+    this.#lookAhead = new LookAhead(
+      { ...kernel, notebook, folder, memoryLimitBytes, background: true },
+      notebooks.cellsOf(notebook),
+    )
   }
 
-  /** Cancels the running check, and checks again after a pause in typing. */
+  /** Cancels the running check, removes the outdated results, and checks again after a pause in typing. */
   edited(): void {
-    this.#running.abort()
+    this.#running?.abort()
     this.#running = new AbortController()
-    if (this.server.typedReports.of(this.notebook).length > 0) this.#showStandings()
-    this.#after(debounceMs, (signal) => this.#check(1, signal))
+    // Errors are ignored here. The user sees them when the cell runs.
+    this.#check(this.#running.signal).catch(() => {})
+  }
+
+  restart(): void {
+    if (this.#running) this.edited()
   }
 
   filesChanged(): void {
-    if (this.#lookAhead.forgetIfOutdated()) this.edited()
+    if (this.#lookAhead.forgetIfOutdated()) this.restart()
   }
 
   end(): void {
-    this.#running.abort()
-    clearTimeout(this.#timer)
+    this.#running?.abort()
     this.#lookAhead.rest()
-    this.server.typedReports.set(this.notebook, [])
-    this.server.publisher.setInFiles('check', this.notebook, new Map())
+    this.#show([])
   }
 
-  #after(milliseconds: number, act: (signal: AbortSignal) => void | Promise<void>): void {
-    clearTimeout(this.#timer)
-    const { signal } = this.#running
-    // Errors are ignored here. The user sees them when the cell runs.
-    this.#timer = setTimeout(() => Promise.resolve(act(signal)).catch(() => {}), milliseconds)
-    // The timer does not keep a server alive that is about to end.
-    this.#timer.unref()
-  }
-
-  async #check(times: number, signal: AbortSignal): Promise<void> {
-    const { settings, kernel, unsaved, notebooks, machines } = this.server
-    const { checkAsYouType = {} } = await settings.section('protocolNotebook')
-    const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
+  async #check(signal: AbortSignal): Promise<void> {
+    const { settings, kernel, unsaved, notebooks, typedReports } = this.server
+    this.#lookAhead.update(notebooks.cellsOf(this.notebook))
     // A kernel would check the saved text of an imported file, which is not the one that the user sees.
-    if (!enabled || !kernel.trusted() || unsaved.of(this.notebook).length > 0) {
-      this.server.typedReports.set(this.notebook, [])
-      this.#publish(new Map())
-      return
+    const isSaved = unsaved.of(this.notebook).length === 0
+    if (typedReports.of(this.notebook).length > 0) this.#show(isSaved ? this.#lookAhead.standings : [])
+    for (const { scope, pauseMs, factor } of passes) {
+      await setTimeout(pauseMs, undefined, { signal, ref: false })
+      await notebooks.foreground.idle()
+      const { checkAsYouType = {} } = await settings.section('protocolNotebook')
+      const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
+      signal.throwIfAborted()
+      if (!enabled || !kernel.trusted() || !isSaved) this.#show([])
+      else await this.#lookAhead.check(scope, budget * factor, signal, () => this.#show(this.#lookAhead.standings))
     }
-    if (signal.aborted) return
-    // No watcher reports the saving of a file outside the workspace.
-    this.#lookAhead.forgetIfOutdated()
-    const cells = notebooks.cellsOf(this.notebook)
-    const checking = this.#lookAhead.check(cells, budget * times, times > 1, signal)
-    this.#showStandings()
-    const known = await checking
-    if (!known || signal.aborted) return
-    this.#showStandings()
-    const isWrong = known.some(({ reports, failure }) => failure || reports.some(({ asExpected }) => !asExpected))
-    this.#publish(isWrong ? violationsIn(machines, this.notebook, this.#lookAhead.cells, known) : new Map())
-    if (times === 1 && this.#lookAhead.isOpen) this.#after(idleMs, (later) => this.#check(deeper, later))
-    else this.#after(kernelKeepAliveMs, () => this.#lookAhead.rest())
+    await setTimeout(kernelKeepAliveMs, undefined, { signal, ref: false })
+    this.#lookAhead.rest()
   }
 
-  #showStandings(): void {
-    const { typedReports, notebooks } = this.server
-    typedReports.set(this.notebook, this.#lookAhead.standings(notebooks.cellsOf(this.notebook)))
-  }
-
-  #publish(found: ReturnType<typeof violationsIn>): void {
-    this.server.publisher.setAll('check', this.notebook, found)
+  #show(standings: readonly CellStanding[]): void {
+    const { typedReports, machines, publisher } = this.server
+    typedReports.set(this.notebook, standings)
+    const isWrong = standings.some(({ reports, failure }) => failure || reports.some(({ asExpected }) => !asExpected))
+    const found = isWrong ? violationsIn(machines, this.notebook, this.#lookAhead.cells, standings) : new Map()
+    publisher.setAll('check', this.notebook, found)
   }
 }

@@ -21,6 +21,10 @@ export function registerCodeActions(
 ): void {
   connection.onCodeAction(async (params, token) => {
     const { textDocument, range, context } = params
+    const invoked = context.triggerKind !== CodeActionTriggerKind.Automatic
+    // A request with `only` comes from a save, which must not wait.
+    if (!invoked && !context.only) await asker.notebooks.foreground.idle()
+    if (token.isCancellationRequested) return []
     const contributed = contributors.flatMap((each) => each.codeActions?.(params) ?? [])
     const style = await settings.style()
     const found = await asker.askOfText(
@@ -29,7 +33,7 @@ export function registerCodeActions(
       (document) => ({
         span: spanIn(document, range),
         problems: problemsIn(document, params),
-        invoked: context.triggerKind !== CodeActionTriggerKind.Automatic,
+        invoked,
         style,
         ...(context.only && { only: context.only }),
       }),

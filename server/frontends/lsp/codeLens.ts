@@ -47,25 +47,22 @@ export function register(server: Server, translations: Translations = {}): void 
   notebooks.onClose((notebook) => indexing.delete(notebook))
   const indexLater = async (notebook: string) => {
     indexing.set(notebook, 'waiting')
-    await notebooks.drawn(notebook)
+    await notebooks.foreground.idle()
     if (!notebooks.has(notebook)) return
     indexing.set(notebook, 'done')
     machines.of(notebook)
     refresh()
   }
-  connection.onCodeLens(async ({ textDocument }) => {
-    const asked = notebooks.findCell(textDocument.uri)?.notebook
-    if (asked === undefined) return l10n.within(translations, () => lensesInFile(machines, textDocument.uri))
+  connection.onCodeLens(({ textDocument }) => {
+    const found = notebooks.findCell(textDocument.uri)
+    if (!found) return l10n.within(translations, () => lensesInFile(machines, textDocument.uri))
+    const { document, notebook } = found
     // After an edit, VS Code delays its request by as long as earlier responses took, and shows the old verdict
     // meanwhile. So the first response does not wait for the notebook to be rendered.
-    if (canRefresh && indexing.get(asked) !== 'done') {
-      if (!indexing.has(asked)) indexLater(asked).catch(() => {})
+    if (canRefresh && indexing.get(notebook) !== 'done') {
+      if (!indexing.has(notebook)) indexLater(notebook).catch(() => {})
       return []
     }
-    await notebooks.drawn(asked)
-    const found = notebooks.findCell(textDocument.uri)
-    if (!found) return null
-    const { document, notebook } = found
     const { index } = machines.of(notebook)
     const isHere = ({ source }: Place) => source === document.uri
     const lens = (place: Place, command: Command): CodeLens => ({ range: rangeOf(document, place), command })
@@ -73,6 +70,13 @@ export function register(server: Server, translations: Translations = {}): void 
     const properties = new Map(
       index.protocols.flatMap((each) => each.properties).map((each) => [placeKey(each.name), each]),
     )
+    // A type error would take the check mark away.
+    const standings = typed
+      .of(notebook)
+      .map(
+        (each): CellStanding =>
+          publisher.awaitsTypes(document.uri) ? { ...each, state: 'checking', reports: [] } : each,
+      )
     const holding = [
       ...reports.of(notebook).filter(({ stale }) => !stale),
       ...typed.of(notebook).flatMap(({ cell, reports }) => reports.map((report) => ({ cell, report }))),
@@ -90,13 +94,7 @@ export function register(server: Server, translations: Translations = {}): void 
         .flatMap((property) => {
           const command = unsavedFile
             ? unsavedLens(unsavedFile)
-            : verdictLens(
-                property,
-                index,
-                reports.of(notebook),
-                typed.of(notebook),
-                hasTypeError(property, index, typeErrors),
-              )
+            : verdictLens(property, index, reports.of(notebook), standings, hasTypeError(property, index, typeErrors))
           return command ? [lens(property.name, command)] : []
         }),
     ])
@@ -224,7 +222,6 @@ function verdictLens(
   }
   const current = ran.filter(({ stale }) => !stale)
   const tried = typed.filter(({ cell }) => !current.some((each) => each.cell === cell) && triedIn(cell).some(has))
-  if (tried.some(({ state }) => state === 'checking')) return { title: `$(sync) ${l10n.t('checking…')}`, command: '' }
   const lens = lensOf([
     ...current.flatMap(({ cell, report }) => saidBy(report, checkedIn(cell))),
     ...tried.flatMap(({ cell, state, reports }) => {
@@ -234,6 +231,8 @@ function verdictLens(
       return [{ ...unknown(protocol.title?.name ?? '', reasonOf('seconds')), isVariant: inherits(protocol, property) }]
     }),
   ])
+  if (tried.some(({ state }) => state === 'checking'))
+    return { ...lens, title: `${lens ? `${lens.title} · ` : ''}$(sync) ${l10n.t('checking…')}`, command: '' }
   if (lens || tried.length === 0) return lens
   // The lens stays while the code is half typed, so that the lines below it do not jump.
   const tooltip =

@@ -10,11 +10,11 @@ import { getOrMake } from '../../common/wire/collections.js'
 import { affectedCells } from '../../runtime/language/affectedCells.js'
 import { analyseCells, type LinkedCell } from '../../runtime/language/cells.js'
 import type { CellProblem } from '../../runtime/language/questions.js'
-import { firstDelayMs, rangeOf } from './notebooks.js'
+import { rangeOf } from './notebooks.js'
 import type { Server } from './server.js'
 
 /** Time without typing before a notebook is checked, in milliseconds. */
-const debounceMs = 200
+const debounceMs = 150
 /** Number of retries for cells without a response, which happens while TypeScript is being restarted. */
 const maxTries = 3
 
@@ -72,12 +72,12 @@ class NotebookCheck {
     const failing = before.findIndex(({ id }) => this.#failing.has(id))
     const below = failing < 0 ? [] : before.slice(failing + 1).flatMap(({ id }) => (present.has(id) ? id : []))
     this.#outdated = new Set([...affectedCells(before, this.#cells), ...waiting, ...below])
-    this.#schedule(before.length === 0 ? firstDelayMs : debounceMs)
+    this.#schedule()
   }
 
   filesChanged(): void {
     this.#outdated = new Set(this.#cells.map(({ id }) => id))
-    this.#schedule(debounceMs)
+    this.#schedule()
   }
 
   close(): void {
@@ -86,13 +86,16 @@ class NotebookCheck {
     for (const { id } of this.#cells) this.server.publisher.forget(id)
   }
 
-  #schedule(delay: number, tries = 0): void {
-    this.#revision++
+  #schedule(tries = 0): void {
+    const revision = ++this.#revision
     this.#tries = tries
     clearTimeout(this.#timer)
-    this.#timer = setTimeout(() => {
-      for (const cell of this.#outdated) void this.#check(cell, this.#revision)
-    }, delay)
+    this.#timer = setTimeout(async () => {
+      for (const cell of this.#outdated) {
+        await this.server.notebooks.foreground.idle()
+        if (revision === this.#revision) await this.#check(cell, revision)
+      }
+    }, debounceMs)
   }
 
   async #check(cell: string, revision: number): Promise<void> {
@@ -101,7 +104,7 @@ class NotebookCheck {
       const found = this.server.notebooks.findCell(cell)
       if (!found || revision !== this.#revision) return
       if (!problems) {
-        if (this.#tries < maxTries) this.#schedule(debounceMs, this.#tries + 1)
+        if (this.#tries < maxTries) this.#schedule(this.#tries + 1)
         return
       }
       this.#outdated.delete(cell)

@@ -14,13 +14,14 @@ import type { MachineIndex } from '../../runtime/language/machines/machineIndex.
 import { brokenImportsIn } from './brokenImports.js'
 import type { Contributor } from './contributor.js'
 import { type Edited, editOrReason } from './edits.js'
+import type { Foreground } from './foreground.js'
 import type { Machines } from './machines.js'
-import { firstDelayMs, rangeOf } from './notebooks.js'
+import { rangeOf } from './notebooks.js'
 import type { Hides } from './publisher.js'
 import type { Server } from './server.js'
 
 /** Time without typing before the lint runs, in milliseconds. */
-const debounceMs = 300
+const debounceMs = 200
 
 const source = 'protocol'
 
@@ -75,10 +76,11 @@ export function register(
     return Boolean(isOwn) && !isIgnored(files.get(problem.source)?.text ?? '', problem)
   }
   const publish = async (notebook: string, signal: AbortSignal): Promise<void> => {
+    await notebooks.foreground.idle()
     const severities = severitiesFrom((await settings.section('protocolNotebook')).lint)
     if (signal.aborted) return
     const { index } = machines.of(notebook)
-    const problems = await inSlices(lookForProblems(index, severities), signal)
+    const problems = await inSlices(lookForProblems(index, severities), notebooks.foreground, signal)
     if (!problems) return
     const heeded = problems.filter((each) => isHeeded(notebook, index, each)).map((each) => inEditor(each, severities))
     found.set(notebook, { index, causes: new Causes(index, heeded) })
@@ -122,7 +124,7 @@ export function register(
     else errorsInFiles.delete(uri)
     for (const [notebook, { index }] of found) if (index.ownFiles.has(uri)) show(notebook)
   })
-  notebooks.onChange((notebook) => schedule(notebook, runs.has(notebook) ? debounceMs : firstDelayMs))
+  notebooks.onChange((notebook) => schedule(notebook, debounceMs))
   notebooks.onClose((notebook) => {
     end(notebook)
     followClosed()
@@ -220,7 +222,11 @@ const sliceMs = 5
  * @param work work that can be interrupted where it yields
  * @returns `undefined` if the signal has aborted the work
  */
-async function inSlices<T>(work: Generator<undefined, T>, signal: AbortSignal): Promise<T | undefined> {
+async function inSlices<T>(
+  work: Generator<undefined, T>,
+  foreground: Foreground,
+  signal: AbortSignal,
+): Promise<T | undefined> {
   for (;;) {
     const end = performance.now() + sliceMs
     while (performance.now() < end) {
@@ -228,6 +234,7 @@ async function inSlices<T>(work: Generator<undefined, T>, signal: AbortSignal): 
       if (done) return value
     }
     await setImmediate()
+    await foreground.idle()
     if (signal.aborted) return undefined
   }
 }

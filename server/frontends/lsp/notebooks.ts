@@ -15,6 +15,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument'
 import { documentName, filePath } from '../../common/wire/editor/fileAddress.js'
 import { languageId } from '../../common/wire/editor/messages.js'
 import type { CellSource, TextSpan } from '../../runtime/language/cells.js'
+import { Foreground } from './foreground.js'
 
 /** Document of a cell, and URI of its notebook. */
 interface CellDocument {
@@ -22,11 +23,8 @@ interface CellDocument {
   readonly notebook: string
 }
 
-/**
- * Time that an editor probably needs to draw a notebook after opening it, in milliseconds. Work that nobody waits for
- * starts later, so that the editor can use the processors.
- */
-export const firstDelayMs = 1500
+/** Time that an editor probably needs to draw a notebook after opening it. */
+const drawingMs = 1500
 
 // The NotebookDocuments of vscode-languageserver are not used, because they report no change when cells only move.
 export class OpenNotebooks {
@@ -35,7 +33,7 @@ export class OpenNotebooks {
   readonly #changed = new Emitter<string>()
   readonly #closed = new Emitter<string>()
   readonly #revisions = new Map<string, number>()
-  readonly #drawn = new Map<string, Promise<void>>()
+  readonly foreground = new Foreground()
   #workspace = homedir()
 
   /** Fires with the URI of a notebook that was opened, or whose code cells were edited, added, removed or moved. */
@@ -53,7 +51,7 @@ export class OpenNotebooks {
     const { synchronization } = connection.notebooks
     synchronization.onDidOpenNotebookDocument(({ notebookDocument: { uri, cells }, cellTextDocuments }) => {
       this.#notebooks.set(uri, [...cells])
-      this.#drawn.set(uri, new Promise((resolve) => setTimeout(resolve, firstDelayMs).unref()))
+      this.foreground.begin(drawingMs)
       for (const item of cellTextDocuments) this.#open(uri, item)
       this.#fire(uri)
     })
@@ -62,16 +60,10 @@ export class OpenNotebooks {
     })
     synchronization.onDidCloseNotebookDocument(({ notebookDocument: { uri }, cellTextDocuments }) => {
       this.#notebooks.delete(uri)
-      this.#drawn.delete(uri)
       this.#revisions.set(uri, this.revisionOf(uri) + 1)
       for (const cell of cellTextDocuments) this.#documents.delete(cell.uri)
       this.#closed.fire(uri)
     })
-  }
-
-  /** Resolves when the editor has probably drawn the notebook. Work that nobody waits for should wait for this. */
-  async drawn(notebook: string): Promise<void> {
-    await this.#drawn.get(notebook)
   }
 
   /** URIs of the open notebooks. */
@@ -136,7 +128,10 @@ export class OpenNotebooks {
       if (known) TextDocument.update(known.document, changes, document.version)
     }
     // Ignore an event that has only `data`: it carries execution results, not a change of the code.
-    if (structure || textContent) this.#fire(notebook)
+    if (!structure && !textContent) return
+    // A user who types is waiting for diagnostics.
+    this.foreground.endAll()
+    this.#fire(notebook)
   }
 }
 

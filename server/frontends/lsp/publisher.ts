@@ -63,8 +63,9 @@ export class DiagnosticPublisher {
     const before = published.get(source)
     const wasEmpty = !before?.diagnostics.length && !before?.hides
     if (source !== 'typescript' && diagnostics.length === 0 && !hides && wasEmpty) return
+    const wasAwaited = this.awaitsTypes(cell)
     published.set(source, { version, diagnostics, hides })
-    if (source === 'typescript' && [...diagnostics, ...(before?.diagnostics ?? [])].some(isError))
+    if (source === 'typescript' && (wasAwaited || [...diagnostics, ...(before?.diagnostics ?? [])].some(isError)))
       for (const listener of this.#typeErrorListeners) listener(cell)
     this.#send(cell)
     if (staticSources.includes(source)) this.#causesChanged(cell)
@@ -156,6 +157,11 @@ export class DiagnosticPublisher {
   /** TypeScript's errors in the present text of a cell, including the hidden ones. */
   typeErrorsOf(cell: string): Diagnostic[] {
     return this.#current(cell, 'typescript')?.diagnostics.filter(isError) ?? []
+  }
+
+  /** True if a cell has been edited since its types were checked. */
+  awaitsTypes(cell: string): boolean {
+    return this.#published.get(cell)?.get('typescript') !== this.#current(cell, 'typescript')
   }
 
   /** Adds a function that is called when {@link typeErrorsOf} a cell may have changed. */

@@ -1,7 +1,7 @@
 /**
  * Runs cells. Passes requests of the editor to the session of the notebook, and events of the session to the editor.
  */
-import { type Connection, ErrorCodes, ResponseError } from 'vscode-languageserver/node'
+import { ErrorCodes, ResponseError } from 'vscode-languageserver/node'
 import { getOrMake } from '../../common/wire/collections.js'
 import {
   cellEnded,
@@ -22,12 +22,15 @@ import { kernelGone, NotebookSession, type SessionListener } from '../../runtime
 import { answer } from './requests.js'
 import type { Server } from './server.js'
 
+/** How long background work waits for a run's first output. A longer run must not starve the diagnostics. */
+const firstOutputMs = 5000
+
 /**
  * @param ran called after each run
  * @returns a function that ends all sessions, to be called when the server ends
  */
 export function register(server: Server, ran: () => void): () => void {
-  const { connection, notebooks, texts, reports, kernel, types, machines } = server
+  const { connection, notebooks, texts, unsaved, reports, kernel, types, machines } = server
   const sessions = new Map<string, NotebookSession>()
   const listeners = new WeakMap<NotebookSession, { passed(): Promise<void> }>()
 
@@ -38,8 +41,8 @@ export function register(server: Server, ran: () => void): () => void {
         throw new ResponseError(ErrorCodes.InvalidParams, message)
       }
       const folder = notebooks.folderOf(notebook)
-      const listener = heedingTypes(reports.listening(notebook, listenerFor(connection, notebook)), {
-        errors: async () => (await types.ask('typeErrors', { notebook, cell: '' }, {})) ?? [],
+      const listener = heedingTypes(reports.listening(notebook, listenerFor(server, notebook)), {
+        errors: async (cell) => (await types.ask('typeErrors', { notebook, cell }, {})) ?? [],
         index: () => machines.of(notebook).index,
       })
       const session = new NotebookSession({ ...kernel, notebook, folder, background: true, lingers: true }, listener)
@@ -51,8 +54,10 @@ export function register(server: Server, ran: () => void): () => void {
   answer(connection, runCells, async ({ notebook, cells, lines }) => {
     const all = notebooks.cellsOf(notebook).map((cell) => ({ ...cell, line: lines?.[cell.id] }))
     const session = sessionOf(notebook)
+    const endWait = notebooks.foreground.begin(firstOutputMs)
     await session.run(all, cells)
     await listeners.get(session)?.passed()
+    endWait()
     ran()
     return null
   })
@@ -70,6 +75,7 @@ export function register(server: Server, ran: () => void): () => void {
 
   const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.cellsOf(notebook))
   notebooks.onChange(update)
+  unsaved.onChange(update)
   // The kernel reads the files that cells import from the disk.
   texts.onChange((where) => {
     if (where === 'disk') for (const notebook of sessions.keys()) update(notebook)
@@ -85,12 +91,15 @@ export function register(server: Server, ran: () => void): () => void {
   }
 }
 
-function listenerFor(connection: Connection, notebook: string): SessionListener {
+function listenerFor({ connection, notebooks }: Server, notebook: string): SessionListener {
   const notify = <Params>({ method }: NotificationOf<Params>, params: Params) =>
     void connection.sendNotification(method, params)
   return {
     started: (cell, order, key) => notify(cellStarted, { notebook, cell, order, key }),
-    output: (cell, output) => notify(cellOutput, { notebook, cell, output }),
+    output: (cell, output) => {
+      notify(cellOutput, { notebook, cell, output })
+      notebooks.foreground.endAll()
+    },
     progress: (cell, progress) => notify(cellProgress, { notebook, cell, progress }),
     ended: (cell, success, files) => notify(cellEnded, { notebook, cell, success, files }),
     status: (status, text) => notify(kernelStatus, { notebook, status, ...(text !== undefined && { text }) }),

@@ -24,7 +24,7 @@ export function register({ connection, notebooks, machines }: Server, thread: Ch
     const cell = notebooks.findCell(uri)
     // Any of the notebooks may import the file.
     for (const notebook of cell ? [cell.notebook] : machines.all) {
-      await notebooks.drawn(notebook)
+      await notebooks.foreground.idle()
       const found = isIndexed(notebook) && chartAt(machines, notebook, uri, position)
       if (found) return found
     }

@@ -21,7 +21,7 @@ import type { Server } from './server.js'
 export function register({ connection, notebooks, machines, reports }: Server): void {
   answer(connection, testsIn, async ({ notebook }) => {
     await opened(notebooks, notebook)
-    await notebooks.drawn(notebook)
+    await notebooks.foreground.idle()
     return notebooks.has(notebook) ? declaredTests(machines, notebook) : []
   })
   answer(connection, coverageOf, ({ notebook, cells }) => {

@@ -6,6 +6,7 @@
 import { join } from 'node:path'
 import { type CellError, isNotice } from '../../common/wire/output.js'
 import type { CheckReport } from '../../common/wire/report.js'
+import { affectedCells } from '../language/affectedCells.js'
 import type { CellSource } from '../language/cell.js'
 import { factsOf } from '../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../language/cells.js'
@@ -16,7 +17,7 @@ import { harmlessCells } from '../language/sideEffects/harmless.js'
 import { withUsedCells } from '../language/sideEffects/neededCells.js'
 import { isName } from '../language/syntax.js'
 import { codeKeys } from './freshness.js'
-import { NotebookSession, type SessionOptions } from './session.js'
+import { NotebookSession, type SessionOptions, silence } from './session.js'
 
 /** Reports of the checks of a cell. */
 export interface CellReports {
@@ -37,6 +38,9 @@ export interface CellStanding extends CellReports {
   readonly state: 'checking' | 'checked' | 'givenUp' | 'skipped'
 }
 
+/** `nearest`: the cells that edits have touched, up to the first one with a result. */
+export type Scope = 'nearest' | 'all'
+
 interface Known {
   /** Key of the cell's text and of everything that the cell uses. */
   readonly key: string
@@ -56,7 +60,10 @@ export class LookAhead {
   /** The files that the known reports may depend on, with their stamps from before they were first read. */
   readonly #files = new Map<string, string>()
   #session: NotebookSession | undefined
-  #cells: readonly LinkedCell[] = []
+  #cells: readonly LinkedCell[]
+  /** Ids of the cells that edits have touched: those of the latest edit first, and of them the nearest. */
+  #touched: ReadonlySet<string> = new Set()
+  #latestRun: Promise<void> | undefined
   /** Ids of the cells that have been part of any background check. */
   readonly #watched = new Set<string>()
   /** Keys of the cells that the latest check left out. */
@@ -70,53 +77,60 @@ export class LookAhead {
   #milliseconds = 0
   #asked: ReadonlySet<string> = new Set()
 
-  constructor(readonly options: Omit<SessionOptions, 'trial'>) {}
+  constructor(
+    readonly options: Omit<SessionOptions, 'trial'>,
+    cells: readonly CellSource[],
+  ) {
+    this.#cells = analyseCells(cells)
+  }
+
+  /** Takes the cells after an edit. A running check must be aborted first. */
+  update(cells: readonly CellSource[]): void {
+    const before = this.#cells
+    this.#cells = analyseCells(cells, before)
+    this.#touched = new Set([...affectedCells(before, this.#cells), ...this.#touched])
+    // No watcher reports the saving of a file outside the workspace.
+    this.forgetIfOutdated()
+  }
 
   /**
-   * Checks the cells that have changed since their last check.
+   * Checks the cells that have changed since their last check, or that a smaller time limit has left open.
    * @param milliseconds time limit for each check
-   * @param repeatsOpen true to repeat also checks that a smaller time limit left open
-   * @returns all known reports of these cells; `undefined` if the signal has aborted the check
+   * @param changed called whenever the standings may have changed
    */
-  async check(
-    cells: readonly CellSource[],
-    milliseconds: number,
-    repeatsOpen: boolean,
-    signal: AbortSignal,
-  ): Promise<CellReports[] | undefined> {
-    this.#cells = analyseCells(cells, this.#cells)
+  async check(scope: Scope, milliseconds: number, signal: AbortSignal, changed?: () => void): Promise<void> {
+    this.forgetIfOutdated()
     this.#noteFiles()
     const keys = keysOf(this.#cells)
     const harmless = harmlessCells(this.#cells, this.options.folder)
     const wanted = this.#cells.filter((cell) => harmless.has(cell.id) && mayHaveProtocol(cell))
     for (const { id } of wanted) this.#watched.add(id)
     this.#skipped = new Map([...keys].filter(([id]) => !wanted.some((cell) => cell.id === id)))
-    const open = wanted.filter(({ id }) => {
-      const known = this.#known.get(id)
-      if (!known || known.key !== keys.get(id)) return true
-      return repeatsOpen && known.milliseconds < milliseconds && isOpen(known)
-    })
-    // A cell that times out gets its kernel killed, so run the remaining cells in a new kernel.
-    for (let left = open; left.length > 0; ) {
-      if (!(await this.#run(left, milliseconds, signal))) return undefined
-      const ended = left.filter(({ id }) => this.#ended.has(id))
-      for (const { id } of ended.length > 0 ? ended : left) {
-        // A cell that failed has no reports.
+    const open = new Set(wanted.map(({ id }) => id))
+    for (const [id, known] of this.#known)
+      if (known.key === keys.get(id) && (known.milliseconds >= milliseconds || !isOpen(known))) open.delete(id)
+    changed?.()
+    const lost = new Set<string>()
+    for (const cell of scope === 'all' ? [...this.#touched, ...open] : this.#touched) {
+      if (!open.has(cell)) continue
+      // A cell that times out would do so again for each cell that needs it.
+      const isBlocked = withUsedCells(this.#cells, [{ id: cell, text: '' }]).some(({ id }) => lost.has(id))
+      await this.#run(isBlocked ? [] : [cell], milliseconds, signal)
+      if (signal.aborted) return
+      for (const id of [...this.#ended, cell]) {
         const reports = this.#reports.get(id) ?? []
-        const givenUp = this.#givenUp.has(id) || ended.length === 0
-        this.#known.set(id, { key: keys.get(id) ?? '', milliseconds, reports, failure: this.#failureOf(id), givenUp })
+        const givenUp = this.#givenUp.has(id) || !this.#ended.has(id)
+        if (givenUp) lost.add(id)
+        if (open.delete(id))
+          this.#known.set(id, { key: keys.get(id) ?? '', milliseconds, reports, failure: this.#failureOf(id), givenUp })
       }
-      left = ended.length > 0 ? left.filter(({ id }) => !this.#ended.has(id)) : []
+      changed?.()
+      if (scope === 'nearest' && (this.#reports.has(cell) || this.#failureOf(cell))) return
     }
-    return wanted.flatMap(({ id }) => {
-      const known = this.#known.get(id)
-      return known?.key === keys.get(id) && known ? [{ cell: id, reports: known.reports, failure: known.failure }] : []
-    })
   }
 
   /** What is known about the present text of the cells that are checked. Reports about other text are left out. */
-  standings(cells: readonly CellSource[]): CellStanding[] {
-    this.#cells = analyseCells(cells, this.#cells)
+  get standings(): CellStanding[] {
     const keys = keysOf(this.#cells)
     return this.#cells
       .filter(({ id }) => this.#watched.has(id))
@@ -131,11 +145,6 @@ export class LookAhead {
   /** The cells as they were last given. */
   get cells(): readonly LinkedCell[] {
     return this.#cells
-  }
-
-  /** True if a larger time limit may decide some checks. */
-  get isOpen(): boolean {
-    return [...this.#known.values()].some(isOpen)
   }
 
   /** Ends the kernel. The next check starts another one. The known reports stay. */
@@ -181,9 +190,10 @@ export class LookAhead {
     return isCut ? undefined : { cell, error }
   }
 
-  /** @returns false if the signal has aborted the run */
-  async #run(cells: readonly LinkedCell[], milliseconds: number, signal: AbortSignal): Promise<boolean> {
-    if (signal.aborted) return false
+  async #run(cells: readonly string[], milliseconds: number, signal: AbortSignal): Promise<void> {
+    // An aborted run may still send reports, which are about an earlier text.
+    await Promise.allSettled([this.#latestRun])
+    if (signal.aborted) return
     this.#milliseconds = milliseconds
     this.#asked = checkedNames(this.#cells)
     this.#reports = new Map()
@@ -193,16 +203,12 @@ export class LookAhead {
     const session = (this.#session ??= this.#start())
     const stop = () => void session.interrupt()
     signal.addEventListener('abort', stop, { once: true })
-    await session.run(
-      this.#cells,
-      cells.map(({ id }) => id),
-    )
+    this.#latestRun = session.run(this.#cells, cells)
+    await this.#latestRun
     signal.removeEventListener('abort', stop)
-    return !signal.aborted
   }
 
   #start(): NotebookSession {
-    const ignore = () => {}
     let running = ''
     // The timer does not run while the kernel starts, because the start of a background process may take long.
     const wind = (starting: boolean) => {
@@ -223,13 +229,12 @@ export class LookAhead {
         }),
       },
       {
+        ...silence,
         started: (cell) => {
           running = cell
           wind(false)
         },
-        progress: ignore,
         status: (status) => wind(status === 'starting'),
-        stale: ignore,
         output: (cell, output) => {
           if (output.type === 'error') this.#errors.set(cell, output.error)
           if (output.type === 'check') this.#reports.set(cell, [...(this.#reports.get(cell) ?? []), output.report])

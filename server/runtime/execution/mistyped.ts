@@ -13,7 +13,8 @@ export type ErrorPlace = Pick<TypeProblem, 'uri' | 'line' | 'character'>
 
 /** The type errors of a notebook, and its index, which is only asked for if there are any. */
 export interface NotebookTypes {
-  errors(): Promise<readonly ErrorPlace[]>
+  /** At least the errors of this cell, of the cells that it needs, and of imported files. */
+  errors(cell: string): Promise<readonly ErrorPlace[]>
   index(): MachineIndex
 }
 
@@ -30,7 +31,7 @@ export function withTypeError(found: PropertyReport): PropertyReport {
 }
 
 async function withTypeErrors(output: ReportOutput<'check'>, cell: string, types: NotebookTypes): Promise<CellOutput> {
-  const errors = await types.errors()
+  const errors = await types.errors(cell)
   if (errors.length === 0) return output
   const index = types.index()
   const properties = { ...output.report.properties }

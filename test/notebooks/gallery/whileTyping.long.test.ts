@@ -11,17 +11,20 @@ import { fileOf } from './notebooks.js'
 for (const lesson of ['two-generals', 'primary-backup', 'map-reduce', 'raft', 'two-balancers']) {
   test(`checks while typing find no unexpected violation in ${lesson}`, async (context) => {
     const notebook = fileOf(lesson)
-    const lookAhead = new LookAhead({
-      kernelPath,
-      notebook,
-      folder: dirname(notebook),
-      memoryLimitBytes: 2 ** 29,
-      trusted: () => true,
-    })
-    context.after(() => lookAhead.rest())
     const cells = cellsIn(readFileSync(notebook, 'utf8'))
-    const known = await lookAhead.check(cells, 1000, false, new AbortController().signal)
-    const reports = known?.flatMap(({ reports }) => reports) ?? []
+    const lookAhead = new LookAhead(
+      {
+        kernelPath,
+        notebook,
+        folder: dirname(notebook),
+        memoryLimitBytes: 2 ** 29,
+        trusted: () => true,
+      },
+      cells,
+    )
+    context.after(() => lookAhead.rest())
+    await lookAhead.check('all', 1000, new AbortController().signal)
+    const reports = lookAhead.standings.flatMap(({ reports }) => reports)
     assert.ok(reports.length > 0)
     const unexpected = reports.flatMap(({ protocol, properties }) =>
       Object.entries(properties)

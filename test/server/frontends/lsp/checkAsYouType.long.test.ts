@@ -3,8 +3,9 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import type { CodeAction, Diagnostic } from 'vscode-languageserver-protocol'
+import type { CodeAction, CodeLens, Diagnostic } from 'vscode-languageserver-protocol'
 import { TextDocument } from 'vscode-languageserver-textdocument'
+import { unsavedImports } from '../../../../server/common/wire/editor/importedFiles.js'
 import { cellStarted, runCells } from '../../../../server/common/wire/editor/messages.js'
 import { slips, trip, withSlip } from '../../runtime/execution/trip.js'
 import { type EditedNotebook, Editor } from './editor.js'
@@ -100,6 +101,46 @@ test('a violation appears on its property, each step linked to its transition, a
   await notebook.type(0, machines.replace('context.executed + 1', '1'))
   assert.deepEqual(await shown(editor, notebook, 1, none), [])
   await notebook.close()
+})
+
+test('a violation goes with the edit of a cell or a file that it depends on, before any new check', async () => {
+  const file = join(editor.folder, 'limit.ts')
+  writeFileSync(file, 'export const LIMIT = 1')
+  const importing = `import { LIMIT } from './limit.js'\n${machines}`
+  const notebook = await editor.open('outdated.protocol.md', [machines, request])
+  const setUnsaved = (...paths: string[]) => editor.connection.sendRequest(unsavedImports.method, { paths })
+  const violations = async () => {
+    const textDocument = { uri: notebook.cell(1) }
+    const lenses = await editor.connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument })
+    const inLenses = lenses.filter(({ command }) => command?.title.includes('violated'))
+    return inLenses.length + ofChecks(editor.latest(notebook.cell(1))).length
+  }
+  const violate = async () => {
+    await notebook.type(0, importing)
+    await shown(editor, notebook, 1, some)
+    assert.equal(await violations(), 2)
+  }
+  await violate()
+  await notebook.type(0, importing.replace('context.executed + 1', 'context.executed'))
+  assert.equal(await violations(), 0)
+  await violate()
+  await setUnsaved(file)
+  assert.equal(await violations(), 0)
+  writeFileSync(file, 'export const LIMIT = 30')
+  await setUnsaved()
+  assert.equal(await violations(), 0)
+  await notebook.close()
+})
+
+test('a run without any output does not starve the diagnostics', async () => {
+  const notebook = await editor.open('silent.protocol.md', [
+    'await new Promise(() => setInterval(() => {}, 1000))',
+    'const wrong: 4 = 42',
+  ])
+  const running = editor.connection.sendRequest(runCells.method, { notebook: notebook.uri, cells: [notebook.cell(0)] })
+  assert.equal((await notebook.diagnostics(1))[0].code, 2322)
+  await notebook.close()
+  await running
 })
 
 test('the quick fix at a violated property accepts its finding', async () => {

@@ -3,8 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import { LookAhead } from '../../../../server/runtime/execution/lookAhead.js'
+import type { CellSource } from '../../../../server/runtime/language/cell.js'
 import { kernelPath } from '../../../bundles.js'
+
+const lookAheadOf = (cells: readonly CellSource[], folder = os.tmpdir()): LookAhead =>
+  new LookAhead({ kernelPath, notebook: 'notebook', folder, memoryLimitBytes: 2 ** 29, trusted: () => true }, cells)
+const { signal } = new AbortController()
 
 /**
  * Three clocks that strike at any time. The state in which all have struck 30 times is 90 steps and 30,000 states away,
@@ -28,33 +34,26 @@ const clocks = protocol({
 })`
 
 test('an unfinished check is repeated with more time, and an endless cell does not stop other cells', async () => {
-  const lookAhead = new LookAhead({
-    kernelPath,
-    notebook: 'notebook',
-    folder: os.tmpdir(),
-    memoryLimitBytes: 2 ** 29,
-    trusted: () => true,
-  })
   const cells = [
     { id: 'endless', text: 'const protocol = 1\nwhile (true) {}' },
     { id: 'clocks', text: striking },
   ]
-  const { signal } = new AbortController()
-  const look = async (budget: number, onlyOpen: boolean) => {
-    const known = await lookAhead.check(cells, budget, onlyOpen, signal)
-    return known?.flatMap(({ cell, reports }) => reports.map(({ verdict }) => `${cell}: ${verdict}`))
+  const lookAhead = lookAheadOf(cells)
+  const look = async (budget: number) => {
+    await lookAhead.check('all', budget, signal)
+    return lookAhead.standings.flatMap(({ cell, reports }) => reports.map(({ verdict }) => `${cell}: ${verdict}`))
   }
   // The test blocks its own process, so that it receives the kernel's results late. The check must end by its own
   // limit.
   const late = setInterval(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400), 1)
   try {
-    let found = await look(0.3, false)
+    let found = await look(0.3)
     clearInterval(late)
-    assert.ok(!found?.includes('clocks: violated'))
-    assert.ok(lookAhead.isOpen)
+    assert.ok(!found.includes('clocks: violated'))
+    assert.equal(lookAhead.standings[0].state, 'givenUp')
     // A busy machine may need several budgets. The endless cell uses up each of them.
-    for (let budget = 150; !found?.includes('clocks: violated') && budget < 20_000; budget *= 4) {
-      found = await look(budget, true)
+    for (let budget = 150; !found.includes('clocks: violated') && budget < 20_000; budget *= 4) {
+      found = await look(budget)
     }
     assert.deepEqual(found, ['clocks: violated'])
   } finally {
@@ -65,16 +64,10 @@ test('an unfinished check is repeated with more time, and an endless cell does n
 
 test('reports are forgotten only for files that the cells import, or would import', async () => {
   const folder = mkdtempSync(join(os.tmpdir(), 'protocol-notebook-'))
-  const lookAhead = new LookAhead({
-    kernelPath,
-    notebook: 'notebook',
-    folder,
-    memoryLimitBytes: 2 ** 29,
-    trusted: () => true,
-  })
+  const lookAhead = lookAheadOf([{ id: 'cell', text: "import './outer'" }], folder)
   const forgetsAfter = async (name: string) => {
     // The aborted signal keeps the cell from running.
-    await lookAhead.check([{ id: 'cell', text: "import './outer'" }], 1, false, AbortSignal.abort())
+    await lookAhead.check('all', 1, AbortSignal.abort())
     writeFileSync(join(folder, name), '// written')
     return lookAhead.forgetIfOutdated()
   }
@@ -84,4 +77,59 @@ test('reports are forgotten only for files that the cells import, or would impor
     forgets.push(await forgetsAfter(name))
   rmSync(folder, { recursive: true })
   assert.deepEqual(forgets, [false, true, false, true, true, false])
+})
+
+/** Three checks, of which the last two use the limit. */
+const withLimit = (limit: number): CellSource[] => [
+  { id: 'imports', text: "import { createMachine } from 'xstate'\nimport { protocol } from 'protocol-notebook'" },
+  below('untouched', '1'),
+  { id: 'limit', text: `const limit = ${limit}` },
+  below('near', 'limit'),
+  below('far', 'limit'),
+]
+
+const below = (id: string, limit: string): CellSource => ({
+  id,
+  text: `const ${id} = protocol({
+  name: '${id}',
+  nodes: { node: { machine: createMachine({ context: { count: 0 } }) } },
+  properties: ({ always }) => ({ small: always(({ node }) => node[0].context.count < ${limit}) }),
+})`,
+})
+
+const verdictsOf = ({ standings }: LookAhead): string =>
+  standings
+    .slice(-3)
+    .map(({ state, reports }) => reports[0]?.verdict ?? state)
+    .join(' ')
+
+test('the nearest cell comes first, then the other touched cells, and each result is shown at once', async (context) => {
+  const lookAhead = lookAheadOf(withLimit(1))
+  context.after(() => lookAhead.rest())
+  lookAhead.update(withLimit(0))
+  await lookAhead.check('nearest', 20_000, signal)
+  const shown = new Set<string>()
+  await lookAhead.check('all', 20_000, signal, () => shown.add(verdictsOf(lookAhead)))
+  assert.deepEqual([...shown], ['checking violated checking', 'checking violated violated', 'holds violated violated'])
+  lookAhead.update(withLimit(2))
+  assert.equal(verdictsOf(lookAhead), 'holds checking checking')
+})
+
+test('the late report of an aborted check does not count for the new text', async (context) => {
+  const lookAhead = lookAheadOf([])
+  context.after(() => lookAhead.rest())
+  const typeLimit = (limit: string) => lookAhead.update([withLimit(0)[0], below('typed', limit)])
+  typeLimit('2')
+  await lookAhead.check('all', 20_000, signal)
+  typeLimit('1')
+  const typing = new AbortController()
+  const aborted = lookAhead.check('all', 20_000, typing.signal)
+  await setImmediate()
+  typing.abort()
+  typeLimit('0')
+  await Promise.all([aborted, lookAhead.check('all', 20_000, signal)])
+  assert.deepEqual(
+    lookAhead.standings.flatMap(({ reports }) => reports.map(({ verdict }) => verdict)),
+    ['violated'],
+  )
 })
