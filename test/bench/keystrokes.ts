@@ -19,6 +19,7 @@
  *
  * The exit code is 1 if a time or the memory exceeds its limit.
  */
+
 import { readFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { performance } from 'node:perf_hooks'
@@ -33,6 +34,7 @@ import {
   statechartAt,
 } from '../../server/common/wire/editor/messages.js'
 import { type EditedNotebook, Editor } from '../server/frontends/lsp/editor.js'
+import { megabytesOf } from './editing/processes.js'
 
 const checkout = resolve(import.meta.dirname, '../../..')
 const [path = resolve(checkout, 'notebooks/gallery/raft.protocol.md'), server] = process.argv.slice(2)
@@ -79,11 +81,10 @@ tell(busy, ', while a check, a simulation and layouts go on', () => longestWait)
 await end()
 
 for (let count = 2; count <= notebooks; count++) await allDiagnostics(await editor.open(`${count}.protocol.md`, texts))
-const { server: own, kernels } = await editor.memoryBytes()
-const megabytes = (bytes: number) => Math.round(bytes / 2 ** 20)
+const { own, children } = megabytesOf(editor.pid)
 judged(
-  megabytes(own) < mostMemory,
-  `memory of the server with ${notebooks} notebooks open: ${megabytes(own)} MB (less than ${mostMemory}); of kernels: ${megabytes(kernels)} MB`,
+  own < mostMemory,
+  `memory of the server with ${notebooks} notebooks open: ${own} MB (less than ${mostMemory}); of its children: ${children} MB`,
 )
 await editor.close()
 

@@ -4,30 +4,41 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { builds, otherBuild, settings } from '../checks/arguments.js'
+import { builds, isSelected, otherBuild, settings } from '../checks/arguments.js'
 import { printHeader, printRow } from '../checks/table.js'
 import { secondsOfTimes } from '../peers.js'
+import { replayRaft } from './raftSession.js'
 import { replaySession, workspace } from './session.js'
 
-/** Each goal is the most that this build may take, as a share of what 7dde59a7 takes. */
+/** Each goal is the most that this build may take, as a share of what 0.5.0 takes. */
 const rows = [
-  { key: 'wall', text: "the README's example in a terminal, wall s", goal: 0.5 },
-  { key: 'cpu', text: 'the same, CPU s' },
+  { key: 'cpu', text: "the README's example in a terminal, CPU s", must: 0.35, aim: 0.15 },
+  { key: 'wall', text: 'the same, wall s' },
   { key: 'untyped', text: 'the same without types, CPU s' },
-  { key: 'first', text: 'starting the server and opening a notebook, CPU s', goal: 0.5 },
-  { key: 'another', text: 'opening another notebook, CPU s', goal: 0.25 },
-  { key: 'save', text: 'a save, CPU s', goal: 0.25 },
-  { key: 'unrelated', text: 'a new file that nothing imports, CPU s', goal: 0.25 },
-  { key: 'keystroke', text: 'a keystroke, with its diagnostics and its check, CPU s' },
-  { key: 'megabytes', text: 'memory with four notebooks that have run, MB', goal: 0.7 },
+  { key: 'output', text: "Raft's first output, from a cold server, CPU s", must: 0.5, aim: 0.2 },
+  {
+    key: 'firstVerdict',
+    text: "the first keystroke in Raft's election until its verdict, CPU s",
+    must: 0.35,
+    aim: 0.1,
+  },
+  { key: 'verdict', text: 'a later keystroke until its verdict, CPU s', must: 0.35, aim: 0.1 },
+  { key: 'allVerdicts', text: 'the same until the other cells have followed, CPU s' },
+  { key: 'typeError', text: 'a keystroke until its type error, CPU s', must: 0.4, aim: 0.2 },
+  { key: 'completion', text: 'a keystroke until its completions, CPU s', must: 0.4, aim: 0.2 },
+  { key: 'first', text: 'starting the server and opening a notebook, CPU s' },
+  { key: 'another', text: 'opening another notebook, CPU s' },
+  { key: 'save', text: 'a save, CPU s' },
+  { key: 'unrelated', text: 'a new file that nothing imports, CPU s' },
+  { key: 'megabytes', text: 'memory with four notebooks that have run, MB', must: 0.8, aim: 0.5 },
 ] as const
 
-type Costs = Record<(typeof rows)[number]['key'], number>
+type Costs = Partial<Record<(typeof rows)[number]['key'], number>>
 
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-editing-'))
 cpSync(workspace, folder, { recursive: true })
 // Builds must not find each other's code in V8's cache.
-const use = (index: number) => Object.assign(process.env, { XDG_CACHE_HOME: join(folder, `cache${index}`) })
+const useCache = (name: string) => Object.assign(process.env, { XDG_CACHE_HOME: join(folder, `cache-${name}`) })
 
 function runExample(build: string, ...flags: string[]): { wall: number; cpu: number } {
   const command = [process.execPath, join(build, 'dist/cli.js'), 'run', '--no-cache', ...flags, 'hello.protocol.md']
@@ -42,11 +53,17 @@ function runExample(build: string, ...flags: string[]): { wall: number; cpu: num
 const measured = builds.map((): Costs[] => [])
 for (let round = 0; round < (settings.rounds ?? 3); round++) {
   for (const [index, build] of builds.entries()) {
-    use(index)
-    // As for a user, the first run after the installation fills the cache of code.
-    if (round === 0) runExample(build)
-    const untyped = runExample(build, '--types', 'ignore').cpu
-    measured[index].push({ untyped, ...runExample(build), ...(await replaySession(build)) })
+    const costs: Costs = {}
+    useCache(`${index}`)
+    if (isSelected('terminal')) {
+      // As for a user, the first run after the installation fills the cache of code.
+      if (round === 0) runExample(build)
+      Object.assign(costs, { untyped: runExample(build, '--types', 'ignore').cpu }, runExample(build))
+    }
+    if (isSelected('four-notebooks')) Object.assign(costs, await replaySession(build))
+    useCache(`empty-${index}-${round}`)
+    if (isSelected('typing')) Object.assign(costs, await replayRaft(build))
+    measured[index].push(costs)
   }
 }
 rmSync(folder, { recursive: true })
@@ -56,11 +73,13 @@ const median = (values: readonly number[]): number => values.toSorted((a, b) => 
 printHeader('Editing: medians of the rounds', [
   'step',
   'this build',
-  ...(otherBuild ? [otherBuild, 'ratio', 'goal'] : []),
+  ...(otherBuild ? [otherBuild, 'ratio', 'must; aim'] : []),
 ])
-for (const row of rows) {
-  const [own, other] = measured.map((rounds) => median(rounds.map((costs) => costs[row.key])))
+for (const row of rows.filter(({ key }) => key in measured[0][0])) {
+  const [own, other] = measured.map((rounds) => median(rounds.map((costs) => costs[row.key]!)))
   const shown = (value: number) => value.toFixed(row.key === 'megabytes' ? 0 : 2)
-  const compared = otherBuild ? [shown(other), (own / other).toFixed(2), 'goal' in row ? String(row.goal) : ''] : []
+  const compared = otherBuild
+    ? [shown(other), (own / other).toFixed(2), 'must' in row ? `${row.must}; ${row.aim}` : '']
+    : []
   printRow([row.text, shown(own), ...compared])
 }

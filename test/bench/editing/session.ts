@@ -4,18 +4,18 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { FileChangeType } from 'vscode-languageserver-protocol'
-import { parseNotebook } from '../../../notebooks/format/index.js'
 import { fileAddress } from '../../../server/common/wire/editor/fileAddress.js'
-import { cellOutput, runCells, testsIn } from '../../../server/common/wire/editor/messages.js'
+import { cellOutput, runCells } from '../../../server/common/wire/editor/messages.js'
 import type { CellOutput } from '../../../server/common/wire/output.js'
-import { type EditedNotebook, Editor } from '../../server/frontends/lsp/editor.js'
-import { cpuSecondsAtRest } from './processes.js'
+import type { EditedNotebook, Editor } from '../../server/frontends/lsp/editor.js'
+import { cpuSecondsAtRest, megabytesOf } from './processes.js'
+import { Screen, startEditor } from './screen.js'
 
 /** The files of the session. This module runs in out/, where the notebooks are not copied. */
 export const workspace: string = join(import.meta.dirname, '../../../../test/bench/editing/workspace')
 
-/** CPU seconds of the server and its kernels for each step, and their memory at the end. */
-export type SessionCosts = Record<'first' | 'another' | 'keystroke' | 'save' | 'unrelated' | 'megabytes', number>
+/** CPU seconds of the server and its children for each step, and their memory at the end. */
+export type SessionCosts = Record<'first' | 'another' | 'save' | 'unrelated' | 'megabytes', number>
 
 /** Short steps are repeated, because the system counts CPU time in hundredths of a second. */
 const repeats = 3
@@ -24,7 +24,7 @@ const readingMs = 5000
 
 /** @param build folder of a built checkout */
 export async function replaySession(build: string): Promise<SessionCosts> {
-  const editor = await Editor.start({ trusted: true }, join(build, 'dist/server.cjs'))
+  const editor = await startEditor(build)
   cpSync(workspace, editor.folder, { recursive: true })
   let spent = 0
   /** The cost of a step includes all that it causes later, such as collecting garbage. */
@@ -41,7 +41,6 @@ export async function replaySession(build: string): Promise<SessionCosts> {
   const others = ['chain', 'hello', 'upload']
   const another = await costOf((round) => open(editor, `${others[round]}.protocol.md`), others.length)
   const notebooks = [...editor.openNotebooks]
-  const [blank] = notebooks
   const saved = readFileSync(join(workspace, 'blank.protocol.md'), 'utf8')
   const save = await costOf(() => write(editor, 'blank.protocol.md', saved, FileChangeType.Changed), repeats)
   const unrelated = await costOf(
@@ -51,30 +50,16 @@ export async function replaySession(build: string): Promise<SessionCosts> {
 
   await runAll(editor, notebooks)
   await setTimeout(readingMs)
-  const { server, kernels } = await editor.memoryBytes()
-
-  await costOf(async () => {})
-  const keystroke = await costOf(async () => blank.diagnostics(0, await blank.edit(0, 0, 0, ' ')), repeats)
+  const { own, children } = megabytesOf(editor.pid)
   await editor.close()
-  return { first, another, keystroke, save, unrelated, megabytes: (server + kernels) / 2 ** 20 }
+  return { first, another, save, unrelated, megabytes: own + children }
 }
 
 /** Opens a notebook, asks for what VS Code shows in its cells, and waits for its diagnostics. */
 async function open(editor: Editor, name: string): Promise<void> {
-  const { cells } = parseNotebook(readFileSync(join(editor.folder, name), 'utf8'))
-  const notebook = await editor.open(
-    name,
-    cells.flatMap(({ kind, text }) => (kind === 'code' ? text : [])),
-  )
-  const { connection } = editor
-  const shown = notebook.cells.flatMap(({ document: uri }, index) => {
-    const lines = notebook.texts[index].split('\n').length
-    const range = { start: { line: 0, character: 0 }, end: { line: lines, character: 0 } }
-    return ['documentSymbol', 'foldingRange', 'codeLens', 'inlayHint', 'semanticTokens/full'].map((request) =>
-      connection.sendRequest(`textDocument/${request}`, { textDocument: { uri }, range }),
-    )
-  })
-  await Promise.all([...shown, connection.sendRequest(testsIn.method, { notebook: notebook.uri })])
+  const screen = await Screen.open(editor, name)
+  const { notebook } = screen
+  await screen.show([...notebook.cells.keys()])
   const diagnostics = await Promise.all(notebook.cells.map((_, index) => notebook.diagnostics(index)))
   assert.deepEqual(
     diagnostics.flat().filter(({ source }) => source === 'ts'),

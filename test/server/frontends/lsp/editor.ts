@@ -1,11 +1,12 @@
 /** An editor for tests: it starts the real language server over stdio, and opens notebooks in it. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import type { Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
+  type ClientCapabilities,
   type CompletionItem,
   type CompletionList,
   type ConfigurationParams,
@@ -42,12 +43,14 @@ export class Editor {
    * @param server file of the server
    * @param settings settings of the user, by section
    * @param documentChanges does the editor accept edits with versions of documents, as VS Code does?
+   * @param workspace further capabilities of the editor
    */
   static async start(
     options: ServerOptions = { trusted: true },
     server = languageServer,
     settings: { readonly [section: string]: unknown } = {},
     documentChanges = false,
+    workspace: ClientCapabilities['workspace'] = {},
   ): Promise<Editor> {
     const folder = await mkdtemp(join(tmpdir(), 'protocol-notebook-'))
     const child = spawn(process.execPath, [server, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit'] })
@@ -66,7 +69,7 @@ export class Editor {
       rootUri: uri,
       capabilities: {
         notebookDocument: { synchronization: {} },
-        workspace: { configuration: true, workspaceEdit: { documentChanges } },
+        workspace: { configuration: true, workspaceEdit: { documentChanges }, ...workspace },
       },
       workspaceFolders: [{ uri, name: 'workspace' }],
       initializationOptions: options,
@@ -153,14 +156,6 @@ export class Editor {
   /** Id of the server's process. */
   get pid(): number {
     return this.#process.pid ?? 0
-  }
-
-  /** Resident memory (VmRSS) of the server and of its kernels. Linux only. */
-  async memoryBytes(): Promise<{ server: number; kernels: number }> {
-    const { pid } = this
-    const started = await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')
-    const kernels = await Promise.all(started.split(' ').filter(Boolean).map(Number).map(memoryOf))
-    return { server: await memoryOf(pid), kernels: kernels.reduce((sum, bytes) => sum + bytes, 0) }
   }
 
   /** Ends the server as an editor does. */
@@ -319,9 +314,4 @@ export class EditedNotebook {
       change: { cells },
     })
   }
-}
-
-async function memoryOf(pid: number): Promise<number> {
-  const status = await readFile(`/proc/${pid}/status`, 'utf8')
-  return Number(/^VmRSS:\s+(\d+)/m.exec(status)?.[1] ?? Number.NaN) * 1024
 }

@@ -1,0 +1,82 @@
+/** The first minutes after `npm start`: Raft's first cells run, and the reader breaks the election. */
+import assert from 'node:assert/strict'
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { cellFacts } from '../../../server/common/wire/editor/cellFacts.js'
+import { cellOutput, runCells } from '../../../server/common/wire/editor/messages.js'
+import type { CellOutput } from '../../../server/common/wire/output.js'
+import { cpuSeconds, cpuSecondsAtRest } from './processes.js'
+import { Screen, startEditor } from './screen.js'
+
+const gallery = join(import.meta.dirname, '../../../../notebooks/gallery')
+const [machineCell, electionCell] = [2, 3]
+
+/** CPU seconds of the server and its children, from an action until its result. */
+export type RaftCosts = Record<
+  'output' | 'firstVerdict' | 'verdict' | 'allVerdicts' | 'typeError' | 'completion',
+  number
+>
+
+/** @param build folder of a built checkout */
+export async function replayRaft(build: string): Promise<RaftCosts> {
+  const editor = await startEditor(build)
+  const { connection, folder, pid } = editor
+  for (const file of ['raft.protocol.md', 'raft.ts']) cpSync(join(gallery, file), join(folder, file))
+  const screen = await Screen.open(editor, 'raft.protocol.md')
+  const { notebook } = screen
+  void screen.show([0])
+  await connection.sendRequest(cellFacts.method, { texts: notebook.texts })
+  let output = 0
+  connection.onNotification(cellOutput.method, (shown: { output: CellOutput }) => {
+    if (shown.output.type === 'check' && shown.output.report.verdict === 'violated') output ||= cpuSeconds(pid)
+  })
+  const cells = [0, 1, machineCell].map((index) => notebook.cell(index))
+  await connection.sendRequest(runCells.method, { notebook: notebook.uri, cells })
+  assert.ok(output > 0, 'the first cell shows a counterexample')
+  await screen.show([machineCell, electionCell])
+  await notebook.diagnostics(notebook.cells.length - 1)
+
+  let spent = await cpuSecondsAtRest(pid)
+  /** Replaces the letter that follows a text in the machine. */
+  const keystroke = async (after: string, letter: string, result: (caret: number) => Promise<unknown>) => {
+    const before = spent
+    const offset = notebook.texts[machineCell].indexOf(after) + after.length
+    await screen.overwrite(machineCell, offset, letter)
+    await result(offset + 1)
+    const untilResult = cpuSeconds(pid) - before
+    spent = await cpuSecondsAtRest(pid)
+    return { untilResult, untilRest: spent - before }
+  }
+  const divideVotesBy = (digit: string, expected: string) =>
+    keystroke('(context.peers.length + 1) / ', digit, async () => {
+      const verdict = await until(() => /holds|violated|unknown/.exec(screen.lensesOf(electionCell))?.[0])
+      if (verdict === 'unknown') console.error(`${build}: a check while typing ran out of time.`)
+      else assert.equal(verdict, expected)
+    })
+  const first = await divideVotesBy('4', 'violated')
+  const fixed = await divideVotesBy('2', 'holds')
+  const broken = await divideVotesBy('5', 'violated')
+  const typeError = await keystroke('context.votes.siz', 'z', () =>
+    until(() => editor.latest(notebook.cell(machineCell)).some(({ source }) => source === 'ts')),
+  )
+  const completion = await keystroke('context.votes.si', 's', async (caret) => {
+    const { items } = await notebook.completeAt(machineCell, caret)
+    assert.ok(items.some(({ label }) => label === 'size'))
+  })
+  await editor.close()
+  return {
+    output,
+    firstVerdict: first.untilResult,
+    verdict: (fixed.untilResult + broken.untilResult) / 2,
+    allVerdicts: (fixed.untilRest + broken.untilRest) / 2,
+    typeError: typeError.untilResult,
+    completion: completion.untilResult,
+  }
+}
+
+async function until<T>(probe: () => T): Promise<T> {
+  const signal = AbortSignal.timeout(300_000)
+  while (!probe()) await setTimeout(10, undefined, { signal })
+  return probe()
+}
