@@ -178,7 +178,7 @@ longTest(
         await new Promise((resolve) => setTimeout(resolve, 50))
       }
     }
-    const mended = declaration.replace("!one.matches('green')", "!one.matches('green') || true")
+    const mended = declaration.replace("10: 'green'", "10: 'amber' } }, amber: { after: { 10: 'red'")
     assert.equal(await title(), undefined)
     assert.equal(await verdictAfter(mended), '$(pass) holds')
     assert.equal(await verdictAfter(declaration), '$(error) violated in 1 step')

@@ -5,6 +5,7 @@
 import ts from 'typescript'
 import { tsconfigOf } from '../../project/tsconfigs.js'
 import type { TypeProblem } from '../../questions.js'
+import { withUsedCells } from '../../sideEffects/neededCells.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
 import { placeOf } from '../places.js'
 import { errorsIn, isImplicitAny } from './causes.js'
@@ -13,9 +14,11 @@ import { problemsOf } from './cellProblems.js'
 /**
  * Type errors of the cells, then of the files. Syntax errors are left out, because running the code reports them.
  * Errors about missing declarations of installed modules are left out, because a run does not need declarations.
+ * @param cell limits the cells to this one and those that it needs; empty for all
  */
-export function typeErrorsOf(program: NotebookProgram): TypeProblem[] {
-  const inCells = program.cells.flatMap(({ id, text }) => {
+export function typeErrorsOf(program: NotebookProgram, cell = ''): TypeProblem[] {
+  const cells = cell ? withUsedCells(program.cells, [{ id: cell, text: '' }]) : program.cells
+  const inCells = cells.flatMap(({ id, text }) => {
     const { path } = program.module(id)!
     return problemsOf(program, id, true)
       .filter(({ severity }) => severity === 'error')
