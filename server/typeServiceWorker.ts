@@ -41,6 +41,8 @@ const shared: Shared = {
   compiler: once(startCompiler),
 }
 
+/** The notebook that was closed last. It keeps the libraries parsed for the next one. */
+let closed: NotebookProgram | undefined
 let scheduled = false
 port.on('message', (message: ToWorker) => {
   receive(message)
@@ -73,7 +75,8 @@ function receive(message: ToWorker): void {
       break
     case 'close':
       queue.closed(message.notebook)
-      programs.get(message.notebook)?.program.dispose()
+      closed?.dispose()
+      closed = programs.get(message.notebook)?.program
       programs.delete(message.notebook)
       break
     case 'filesChanged':
@@ -84,6 +87,8 @@ function receive(message: ToWorker): void {
       for (const { program } of programs.values()) program.filesEdited()
       break
     case 'releaseMemory':
+      closed?.dispose()
+      closed = undefined
       releaseMemory()
       break
     case 'request':

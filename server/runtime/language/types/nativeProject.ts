@@ -1,33 +1,27 @@
 /** Keeps a program of TypeScript 7 up to date with the sources of a notebook. */
 import { isDeepStrictEqual } from 'node:util'
-import { createFileSystemLayer } from 'typescript-native/fs'
-import type {
-  API,
-  CreateSnapshotParams,
-  ModuleResolver,
-  Project,
-  RawCompilerOptions,
-  Snapshot,
-} from 'typescript-native/sync'
+import { createFileSystemLayer, type RequestFileSystem } from 'typescript-native/fs'
+import type { API, ModuleResolver, Project, RawCompilerOptions, Snapshot } from 'typescript-native/sync'
 import type { Sources } from './sources.js'
 
 export class NativeProject {
   #sources: Sources
+  #isExpired = false
   #snapshot: Snapshot
   readonly #resolver: ModuleResolver
 
   /** @param libraries paths by import names, which mean the same in all files */
-  constructor(api: API, compilerOptions: RawCompilerOptions, libraries: Record<string, string>, sources: Sources) {
-    const everywhere = Object.entries(libraries).map(([moduleName, resolvedFileName]) => ({
+  constructor(api: API, compilerOptions: RawCompilerOptions, libraries: ReadonlyMap<string, string>, sources: Sources) {
+    const everywhere = [...libraries].map(([moduleName, resolvedFileName]) => ({
       moduleName,
       result: { resolvedFileName },
     }))
     const entries = [...sources.imports, ...everywhere]
-    const rootFiles = [...Object.values(libraries), ...sources.trees.keys()]
+    const rootFiles = [...new Set([...sources.roots, ...sources.trees.keys()])]
     this.#sources = sources
     this.#resolver = api.createModuleResolver(compilerOptions, { moduleResolutions: { fallback: 'resolve', entries } })
     this.#snapshot = api.createSnapshot({
-      fileSystem: createFileSystemLayer([...sources.trees].map(([path, { text }]) => [path, text])),
+      fileSystem: layerOf([...sources.trees]),
       createPrograms: [{ rootFiles, compilerOptions, options: { moduleResolver: this.#resolver } }],
       // It would index all packages, and still miss our libraries. See `answers/autoImports.ts`.
       userPreferences: { includeCompletionsForModuleExports: false, includeCompletionsForImportStatements: false },
@@ -40,24 +34,29 @@ export class NativeProject {
 
   /** Passes on the changed texts. @returns false if files or imports have changed, which needs a new program */
   follow(sources: Sources): boolean {
-    const shapeOf = ({ trees, imports }: Sources) => [[...trees.keys()], imports]
+    const shapeOf = ({ roots, trees, imports }: Sources) => [roots, [...trees.keys()], imports]
     if (sources === this.#sources) return true
-    if (!isDeepStrictEqual(shapeOf(sources), shapeOf(this.#sources))) return false
+    if (this.#isExpired || !isDeepStrictEqual(shapeOf(sources), shapeOf(this.#sources))) return false
     const changed = [...sources.trees].filter(([path, { text }]) => text !== this.#sources.trees.get(path)!.text)
-    if (changed.length > 0)
-      this.#update({ fileSystem: createFileSystemLayer(changed.map(([path, { text }]) => [path, text])) })
+    if (changed.length > 0) {
+      const before = this.#snapshot
+      this.#snapshot = before.update({ fileSystem: layerOf(changed), ensurePrograms: true })
+      before.dispose()
+    }
     this.#sources = sources
     return true
+  }
+
+  expire(): void {
+    this.#isExpired = true
   }
 
   dispose(): void {
     this.#snapshot.dispose()
     this.#resolver.dispose()
   }
-
-  #update(changes: CreateSnapshotParams): void {
-    const before = this.#snapshot
-    this.#snapshot = before.update({ ...changes, ensurePrograms: true })
-    before.dispose()
-  }
 }
+
+/** TypeScript 7 takes UTF-8, which cannot hold half an emoji. Its replacement keeps all offsets. */
+const layerOf = (files: readonly (readonly [string, { readonly text: string }])[]): RequestFileSystem =>
+  createFileSystemLayer(files.map(([path, { text }]) => [path, text.replace(/\p{Surrogate}/gu, '\ufffd')]))

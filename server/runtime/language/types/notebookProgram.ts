@@ -1,40 +1,24 @@
 /** A notebook as a TypeScript program. Each cell is a virtual module beside the notebook's file. */
 import { createHash } from 'node:crypto'
 import { dirname, posix, resolve, sep } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import ts from 'typescript'
 import type { API, RawCompilerOptions } from 'typescript-native/sync'
 import { analyseCells, type CellSource, type LinkedCell, moduleText } from '../cells.js'
 import { fileKey } from '../fileKey.js'
 import { isNotebook } from '../notebookFile.js'
-import { assetExtensions } from '../project/assets.js'
 import { stampOf } from '../project/fileStamp.js'
 import { findImport } from '../project/findImport.js'
 import { systemFor } from '../project/projectSystem.js'
 import type { EditedFiles } from './editedFiles.js'
-import { baseLib, hostLibs, hostTypeRoot } from './hostLibs.js'
+import { bundlerDeclarations, compilerOptions, nodeTypesFor } from './environment.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
 import { ModuleResolver } from './moduleResolver.js'
 import { NativeProject } from './nativeProject.js'
 import { OpenedFiles } from './openedFiles.js'
+import { serviceHost } from './serviceHost.js'
 import { type Sources, sourcesFrom } from './sources.js'
 import { Types } from './types.js'
 import type { TypesLayout } from './typesLayout.js'
-
-const declared = (patterns: readonly string[], type: string): string =>
-  patterns.map((pattern) => `declare module '*${pattern}' { const value: ${type}; export default value }\n`).join('')
-
-const endings = (extensions: readonly string[]): string[] => extensions.map((extension) => `.${extension}`)
-
-/**
- * Ambient declarations for the bundler features that the kernel emulates, such as asset imports and `import.meta.env`.
- */
-const bundlerDeclarations = [
-  'interface ImportMetaEnv { readonly [name: string]: any }\n',
-  'interface ImportMeta { url: string; readonly env: ImportMetaEnv }\n',
-  declared(endings(assetExtensions.style), '{ readonly [name: string]: string }'),
-  declared([...endings(assetExtensions.url), '?raw', '?url', '?inline'], 'string'),
-].join('')
 
 /** A cell and its virtual module. */
 export interface CellModule {
@@ -65,13 +49,10 @@ export class NotebookProgram {
   readonly #shared: Shared
   readonly #path: string
   readonly #resolver: ModuleResolver
-  #options: ts.CompilerOptions
+  readonly #nodeTypes: string
   readonly #modules = new Map<string, CellModule>()
   readonly #ids = new Map<string, string>()
   readonly #bundlerPath: string
-  readonly #lib: string
-  readonly #edited: EditedFiles
-  readonly #libraries: readonly string[]
   readonly #imported = new ImportedNotebooks((path) => this.read(path))
   readonly #included: string[] = []
   readonly #opened = new OpenedFiles((path) => this.read(path))
@@ -81,27 +62,25 @@ export class NotebookProgram {
   #types: Types | undefined
   #service: ts.LanguageService | undefined
   #cells: readonly LinkedCell[] = []
-  #system: ts.System
+  system: ts.System
   #focused: string | undefined
   #version = 0
 
   /** @param path path of the notebook on disk. It need not exist. */
   constructor(path: string, shared: Shared) {
-    const { layout, edited } = shared
+    const { layout } = shared
     this.#shared = shared
     this.#path = withSlashes(path)
-    this.#lib = withSlashes(layout.lib)
-    this.#edited = edited
-    this.#system = systemFor(dirname(path))
-    const options = optionsFor(this.#path, layout)
-    this.#bundlerPath = posix.join(this.#lib, 'protocol-notebook.bundlers.d.ts')
+    this.system = systemFor(dirname(path))
+    this.#bundlerPath = posix.join(withSlashes(layout.lib), 'protocol-notebook.bundlers.d.ts')
     this.#resolver = new ModuleResolver(this.#path, layout)
-    const libraries = this.#resolver.libraries()
-    this.#libraries = Object.values(libraries)
-    // If the libraries are not installed beside the notebook, TypeScript knows their import names only from `paths`.
-    const paths = Object.fromEntries(Object.entries(libraries).map(([name, path]) => [name, [path]]))
-    // It ignores those on another drive than their base, which by default is the notebook's folder.
-    this.#options = { ...options, paths, pathsBasePath: withSlashes(layout.packages) }
+    this.#nodeTypes = nodeTypesFor(this.#path, withSlashes(layout.packages))
+  }
+
+  get options(): ts.CompilerOptions {
+    // A package that refers to Node's declarations must get the same ones as the cells.
+    const typeRoots = [posix.join(this.#nodeTypes, '../..')]
+    return { ...compilerOptions, typeRoots, allowJs: this.#included.some(isJavaScript) }
   }
 
   /** Replaces the code cells. They are in the order of the notebook. */
@@ -113,7 +92,9 @@ export class NotebookProgram {
       this.#setModule(cell)
     }
     for (const id of removed) {
-      this.#ids.delete(this.#modules.get(id)?.path ?? '')
+      const { path } = this.#modules.get(id)!
+      this.#ids.delete(path)
+      this.#trees.delete(path)
       this.#modules.delete(id)
     }
     this.#version++
@@ -148,15 +129,16 @@ export class NotebookProgram {
   /** Adds a file that no cell imports. If it is JavaScript, TypeScript then infers the types of JavaScript files. */
   include(path: string): void {
     this.#included.push(withSlashes(path))
-    if (/\.[mc]?jsx?$/.test(path)) this.#options = { ...this.#options, allowJs: true }
     this.#version++
   }
 
   /** To be called when files beside the notebook have been created, deleted or changed. */
   filesChanged(): void {
-    this.#system = systemFor(dirname(this.#path))
+    this.system = systemFor(dirname(this.#path))
     this.#resolver.forget()
     this.#imported.forget()
+    // Only TypeScript 7 knows what the project's packages import, and an installation may have added that.
+    if (this.#sources?.installed.some((path) => !this.#resolver.isBundled(path))) this.#native?.expire()
     this.filesEdited()
   }
 
@@ -177,9 +159,12 @@ export class NotebookProgram {
   get types(): Types {
     const before = this.#native
     if (!before?.follow(this.sources)) {
-      const { paths, pathsBasePath, ...options } = this.#options
-      const libraries = this.#resolver.libraries()
-      this.#native = new NativeProject(this.#shared.compiler(), options as RawCompilerOptions, libraries, this.sources)
+      this.#native = new NativeProject(
+        this.#shared.compiler(),
+        this.options as RawCompilerOptions,
+        this.libraries,
+        this.sources,
+      )
       // Until now it has kept the libraries parsed.
       before?.dispose()
     }
@@ -195,11 +180,12 @@ export class NotebookProgram {
     return found
   }
 
-  get sources(): Sources {
+  get sources(): Sources & { readonly version: number } {
     if (this.#sources?.version !== this.#version) {
-      const sources = sourcesFrom([this.#bundlerPath, ...this.#ids.keys(), ...this.#included], {
+      const given = [this.#bundlerPath, this.#nodeTypes, ...this.libraries.values()]
+      const sources = sourcesFrom([...given, ...this.#ids.keys(), ...this.#included], {
         treeOf: (path) => (this.#isLeftToCompiler(path) ? undefined : this.treeOf(path)),
-        resolve: (literal, from) => this.#resolve(literal, from, ts.ModuleKind.ESNext)?.resolvedFileName,
+        resolve: (literal, from) => this.resolve(literal, from, ts.ModuleKind.ESNext)?.resolvedFileName,
         isCopy: (path) => this.#opened.moduleAt(path) !== undefined,
       })
       this.#sources = { ...sources, version: this.#version }
@@ -209,7 +195,7 @@ export class NotebookProgram {
 
   /** The syntax tree of a module or a file. */
   treeOf(path: string): ts.SourceFile | undefined {
-    const version = this.#versionOf(path)
+    const version = this.versionOf(path)
     if (this.#trees.get(path)?.version !== version) {
       const text = this.read(path)
       const tree = text === undefined ? undefined : ts.createSourceFile(path, text, ts.ScriptTarget.ESNext, true)
@@ -220,15 +206,15 @@ export class NotebookProgram {
 
   /** TypeScript 6, for what the API of 7 cannot answer. Its first answer takes seconds. */
   get service(): ts.LanguageService {
-    this.#service ??= ts.createLanguageService(this.#host(this.#shared.cancellation), this.#shared.registry)
+    const { layout, registry } = this.#shared
+    const [notebook, lib, packages] = [dirname(this.#path), layout.lib, layout.packages].map(withSlashes)
+    this.#service ??= ts.createLanguageService(serviceHost(this, { notebook, lib, packages }), registry)
     return this.#service
   }
 
   /** The program of {@link service}, with the files of the latest update. */
   get program(): ts.Program {
-    const program = this.service.getProgram()
-    if (!program) throw new Error('a language service without a program')
-    return program
+    return this.service.getProgram()!
   }
 
   /**
@@ -246,13 +232,14 @@ export class NotebookProgram {
 
   /** Folders with Node's declarations, if the notebook's project has none that are as recent. */
   get lentTypes(): readonly string[] {
-    return (this.#options.typeRoots ?? []).flatMap((root) => [`${root}/node`, posix.join(root, '../undici-types')])
+    const folder = posix.dirname(this.#nodeTypes)
+    return this.#resolver.isBundled(folder) ? [folder, posix.join(folder, '../../undici-types')] : []
   }
 
   /** True if a path leads to an inner file of the library, which no user imports directly. */
   isInsideLibrary(path: string): boolean {
     const file = fileKey(resolve(dirname(this.#path), path))
-    return this.#resolver.isInside(file) && !this.#libraries.some((library) => fileKey(library) === file)
+    return this.#resolver.isInside(file) && ![...this.libraries.values()].some((library) => fileKey(library) === file)
   }
 
   /** True for a user file, which a refactoring may change. False for cells and libraries. */
@@ -283,7 +270,7 @@ export class NotebookProgram {
 
   /** Text of a file from an editor, or else from the disk. */
   read(path: string): string | undefined {
-    return this.#textInMemory(path) ?? this.#system.readFile(path)
+    return this.#textInMemory(path) ?? this.system.readFile(path)
   }
 
   dispose(): void {
@@ -291,54 +278,7 @@ export class NotebookProgram {
     this.#native?.dispose()
   }
 
-  /** Folder whose `node_modules` contains xstate. */
-  get #packages(): string | undefined {
-    return this.#libraries.map((path) => /^(.*?)\/node_modules\/xstate\//.exec(path)?.[1]).find((found) => found)
-  }
-
-  #host(cancellation: ts.HostCancellationToken): ts.LanguageServiceHost {
-    let resolved: Sources['imports'] | undefined
-    let haveMoved = false
-    const host = {
-      getCompilationSettings: () => this.#options,
-      getCurrentDirectory: () => posix.dirname(this.#path),
-      getDefaultLibFileName: () => posix.join(this.#lib, baseLib),
-      getProjectVersion: () => {
-        // TypeScript notices a changed text, but not that an import has come to mean another file.
-        haveMoved = !isDeepStrictEqual(resolved, this.sources.imports)
-        resolved = this.sources.imports
-        return String(this.#version)
-      },
-      getScriptFileNames: () => [
-        this.#bundlerPath,
-        // The libraries are listed even if no cell imports them, so that completion proposes their exports.
-        ...this.#libraries,
-        ...this.#ids.keys(),
-        ...this.#included,
-      ],
-      getScriptVersion: (path) => this.#versionOf(path),
-      getScriptSnapshot: (path) => this.#snapshotOf(path),
-      getCancellationToken: () => cancellation,
-      resolveModuleNameLiterals: (literals, from, _redirect, options, file) =>
-        literals.map((literal) => ({
-          resolvedModule: this.#resolve(literal, from, ts.getModeForUsageLocation(file, literal, options)),
-        })),
-      useCaseSensitiveFileNames: () => ts.sys.useCaseSensitiveFileNames,
-      fileExists: (path) => this.#exists(path),
-      readFile: (path) => this.read(path),
-      directoryExists: (path) => this.#system.directoryExists(path),
-      getDirectories: ts.sys.getDirectories,
-      readDirectory: ts.sys.readDirectory,
-      realpath: (path) => this.#system.realpath?.(path) ?? path,
-      // TypeScript's types do not declare these methods, but TypeScript calls them.
-      hasInvalidatedResolutions: () => haveMoved,
-      // A folder whose packages can be imported from anywhere.
-      getGlobalTypingsCacheLocation: () => this.#packages,
-    } satisfies ts.LanguageServiceHost & Record<'hasInvalidatedResolutions' | 'getGlobalTypingsCacheLocation', unknown>
-    return host
-  }
-
-  #resolve(literal: ts.StringLiteralLike, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {
+  resolve(literal: ts.StringLiteralLike, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {
     const path =
       this.moduleAt(posix.join(posix.dirname(this.#path), `${literal.text}.ts`))?.path ??
       this.#imported.resolve(notebookPath(literal.text, from))
@@ -353,32 +293,23 @@ export class NotebookProgram {
     return opened ? { ...found, resolvedFileName: opened } : found
   }
 
-  /** TypeScript asks for every file after each edit, but takes the text only of those with a new version. */
-  #snapshotOf(path: string): ts.IScriptSnapshot | undefined {
-    if (!this.#exists(path)) return undefined
-    let known: string | undefined
-    const text = () => (known ??= this.read(path) ?? '')
-    return {
-      getText: (start, end) => text().slice(start, end),
-      getLength: () => text().length,
-      getChangeRange: () => undefined,
-    }
-  }
-
-  /** TypeScript 7 reads installed files by itself, unless Yarn keeps them in a zip file. JavaScript has no types. */
+  /** TypeScript 7 reads installed files by itself, unless only Yarn can find them. JavaScript has no types. */
   #isLeftToCompiler(path: string): boolean {
-    if (/\.[mc]?jsx?$/.test(path)) return !this.#options.allowJs
-    const isOnDisk = this.#textInMemory(path) === undefined && !/\.zip\/|\/__virtual__\//.test(path)
-    return this.#isInstalled(path) && isOnDisk
+    if (isJavaScript(path)) return !this.options.allowJs
+    return path !== this.#bundlerPath && (this.#resolver.isBundled(path) || this.#isInNodeModules(path))
   }
 
-  #exists(path: string): boolean {
-    return this.#textInMemory(path) !== undefined || this.#system.fileExists(path)
+  #isInNodeModules(path: string): boolean {
+    return this.system === ts.sys && path.includes('/node_modules/') && this.#textInMemory(path) === undefined
+  }
+
+  exists(path: string): boolean {
+    return this.#textInMemory(path) !== undefined || this.system.fileExists(path)
   }
 
   #textInMemory(path: string): string | undefined {
     if (path === this.#bundlerPath) return bundlerDeclarations
-    return (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#edited.get(path)?.text
+    return (this.moduleAt(path) ?? this.importedAt(path))?.text ?? this.#shared.edited.get(path)?.text
   }
 
   /** Installed files do not change while the server runs. The user's files may. */
@@ -386,37 +317,17 @@ export class NotebookProgram {
     return path.includes('/node_modules/') || this.#resolver.isBundled(path)
   }
 
-  #versionOf(path: string): string {
+  versionOf(path: string): string {
     const module = this.moduleAt(path)
     if (module) return String(module.version)
     const notebook = this.importedAt(path)?.notebook
-    if (notebook !== undefined) return this.#versionOf(notebook)
+    if (notebook !== undefined) return this.versionOf(notebook)
     if (this.#isInstalled(path)) return 'installed'
-    return this.#edited.get(path)?.version ?? stampOf(path)
+    return this.#shared.edited.get(path)?.version ?? stampOf(path)
   }
 }
 
-function optionsFor(path: string, { packages }: TypesLayout): ts.CompilerOptions {
-  const options: ts.CompilerOptions = {
-    strict: true,
-    target: ts.ScriptTarget.ESNext,
-    lib: hostLibs(),
-    module: ts.ModuleKind.ESNext,
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    moduleDetection: ts.ModuleDetectionKind.Force,
-    allowImportingTsExtensions: true,
-    resolveJsonModule: true,
-    jsx: ts.JsxEmit.Preserve,
-    noEmit: true,
-    skipLibCheck: true,
-    types: ['node'],
-  }
-  const host = { ...systemFor(dirname(path)), getCurrentDirectory: () => posix.dirname(path) }
-  const own = ts.resolveTypeReferenceDirective('node', path, options, host).resolvedTypeReferenceDirective
-  // Declarations that are no package have no version, and stay.
-  const root = own && !own.packageId ? undefined : hostTypeRoot(own?.packageId?.version)
-  return root ? { ...options, typeRoots: [posix.join(withSlashes(packages), 'node_modules', root)] } : options
-}
+const isJavaScript = (path: string): boolean => /\.[mc]?jsx?$/.test(path)
 
 /** Absolute path of an import, if it means a notebook or a part of one. */
 function notebookPath(specifier: string, importer: string): string {

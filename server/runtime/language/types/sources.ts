@@ -4,8 +4,12 @@ import ts from 'typescript'
 import type { ModuleResolutionEntry } from 'typescript-native/sync'
 import { specifierOf } from '../imports.js'
 import { bySyntax, nodesIn } from '../syntax.js'
+import { referencedTypes } from './environment.js'
 
 export interface Sources {
+  readonly roots: readonly string[]
+  /** The files that are left to TypeScript. */
+  readonly installed: readonly string[]
   readonly trees: ReadonlyMap<string, ts.SourceFile>
   readonly imports: readonly ModuleResolutionEntry[]
 }
@@ -27,6 +31,8 @@ export function sourcesFrom(roots: readonly string[], project: Project): Sources
     trees.set(path, tree)
     const containingDirectory = posix.dirname(path)
     for (const { fileName } of tree.referencedFiles) paths.add(posix.join(containingDirectory, fileName))
+    for (const { fileName } of tree.typeReferenceDirectives)
+      if (fileName !== 'node') paths.add(referencedTypes(fileName, path)?.resolvedFileName ?? path)
     for (const literal of specifiersIn(tree)) {
       const resolvedFileName = project.resolve(literal, path)
       if (resolvedFileName) paths.add(resolvedFileName)
@@ -36,7 +42,7 @@ export function sourcesFrom(roots: readonly string[], project: Project): Sources
         imports.set(key, { moduleName: literal.text, containingDirectory, result: { resolvedFileName } })
     }
   }
-  return { trees, imports: [...imports.values()] }
+  return { roots, trees, installed: [...paths].filter((path) => !trees.has(path)), imports: [...imports.values()] }
 }
 
 const specifiersIn = bySyntax((tree: ts.SourceFile): ts.StringLiteralLike[] =>
