@@ -14,7 +14,9 @@ import type { Answers } from './runtime/language/answers/answers.js'
 import type { CellSource } from './runtime/language/cells.js'
 import type { QuestionKind } from './runtime/language/questions.js'
 import { startCompiler } from './runtime/language/types/compiler.js'
+import { CompilerProcess, throwIfCompilerEnded } from './runtime/language/types/compilerProcess.js'
 import { EditedFiles } from './runtime/language/types/editedFiles.js'
+import type { NativeProject } from './runtime/language/types/nativeProject.js'
 import { NotebookProgram, type Shared } from './runtime/language/types/notebookProgram.js'
 import { canWait, type QueuedRequest, RequestQueue } from './runtime/language/types/requestQueue.js'
 import type { ToWorker, TypeRequest, TypeServiceStart } from './runtime/language/types/typeService.js'
@@ -23,7 +25,7 @@ import { typesLayout } from './runtime/language/types/typesLayout.js'
 const port = parentPort
 if (!port) throw new Error('typeServiceWorker is the entry of a worker thread; start it with new TypeService()')
 
-const { typesRoot, urgent } = workerData as TypeServiceStart
+const { typesRoot, urgent, compilerId } = workerData as TypeServiceStart
 const urgentCount = new Int32Array(urgent)
 const programs = new Map<string, { program: NotebookProgram; cells: Map<string, CellSource> }>()
 const queue = new RequestQueue((id) => send({ type: 'answer', id, result: undefined }))
@@ -38,11 +40,11 @@ const shared: Shared = {
   registry: ts.createDocumentRegistry(ts.sys.useCaseSensitiveFileNames),
   cancellation,
   edited: new EditedFiles(),
-  compiler: once(startCompiler),
+  compiler: once(() => new CompilerProcess(compilerId).watch(startCompiler)),
 }
 
-/** The notebook that was closed last. It keeps the libraries parsed for the next one. */
-let closed: NotebookProgram | undefined
+/** That of the notebook that was closed last. It keeps the libraries parsed for the next one. */
+let closed: NativeProject | undefined
 let scheduled = false
 port.on('message', (message: ToWorker) => {
   receive(message)
@@ -76,7 +78,7 @@ function receive(message: ToWorker): void {
     case 'close':
       queue.closed(message.notebook)
       closed?.dispose()
-      closed = programs.get(message.notebook)?.program
+      closed = programs.get(message.notebook)?.program.close()
       programs.delete(message.notebook)
       break
     case 'filesChanged':
@@ -119,6 +121,7 @@ function answer(queued: QueuedRequest, count: number): void {
     if (request.kind === 'diagnostics' || request.kind === 'typeErrors') storeCode()
     send({ type: 'answer', id, result })
   } catch (error) {
+    throwIfCompilerEnded(error)
     if (error instanceof ts.OperationCanceledException) queue.putBack(queued)
     else send({ type: 'failed', id, message: error instanceof Error ? (error.stack ?? error.message) : String(error) })
   } finally {

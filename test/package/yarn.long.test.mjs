@@ -15,6 +15,7 @@ const project = new Project('a project', {
     dependencies: {
       '@tsconfig/strictest': '2.0.5',
       '@types/ms': '2.1.0',
+      '@types/node': '26.6.12',
       limits: 'workspace:*',
       ms: '2.1.3',
       nanoid: '5.1.5',

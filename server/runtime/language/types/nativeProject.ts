@@ -1,6 +1,6 @@
 /** Keeps a program of TypeScript 7 up to date with the sources of a notebook. */
 import { isDeepStrictEqual } from 'node:util'
-import { createFileSystemLayer, type RequestFileSystem } from 'typescript-native/fs'
+import { createFileSystemLayer } from 'typescript-native/fs'
 import type { API, ModuleResolver, Project, RawCompilerOptions, Snapshot } from 'typescript-native/sync'
 import type { Sources } from './sources.js'
 
@@ -58,5 +58,7 @@ export class NativeProject {
 }
 
 /** TypeScript 7 takes UTF-8, which cannot hold half an emoji. Its replacement keeps all offsets. */
-const layerOf = (files: readonly (readonly [string, { readonly text: string }])[]): RequestFileSystem =>
+const layerOf = (
+  files: readonly (readonly [string, { readonly text: string }])[],
+): ReturnType<typeof createFileSystemLayer> =>
   createFileSystemLayer(files.map(([path, { text }]) => [path, text.replace(/\p{Surrogate}/gu, '\ufffd')]))

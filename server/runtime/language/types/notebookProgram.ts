@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { dirname, posix, resolve, sep } from 'node:path'
 import ts from 'typescript'
 import type { API, RawCompilerOptions } from 'typescript-native/sync'
-import { analyseCells, type CellSource, type LinkedCell, moduleText } from '../cells.js'
+import { analyseCells, type CellSource, type LinkedCell, moduleText, tooDeep } from '../cells.js'
 import { fileKey } from '../fileKey.js'
 import { isNotebook } from '../notebookFile.js'
 import { stampOf } from '../project/fileStamp.js'
@@ -120,7 +120,10 @@ export class NotebookProgram {
     const before = this.#modules.get(cell.id)
     const path = before?.path ?? `${this.#path}${cellSuffix(cell.id)}.ts`
     const specifierOf = (id: string) => `./${posix.basename(this.#path)}${cellSuffix(id)}`
-    const text = moduleText(cell, specifierOf, this.#isSmall || cell.id === this.#focused)
+    const text =
+      cell.syntax[0]?.message === tooDeep
+        ? ''
+        : moduleText(cell, specifierOf, this.#isSmall || cell.id === this.#focused)
     const version = before ? before.version + (before.text === text ? 0 : 1) : this.#version
     this.#modules.set(cell.id, { cell, path, text, version })
     this.#ids.set(path, cell.id)
@@ -273,9 +276,10 @@ export class NotebookProgram {
     return this.#textInMemory(path) ?? this.system.readFile(path)
   }
 
-  dispose(): void {
+  /** @returns the program of TypeScript 7, for the caller to dispose */
+  close(): NativeProject | undefined {
     this.#service?.dispose()
-    this.#native?.dispose()
+    return this.#native
   }
 
   resolve(literal: ts.StringLiteralLike, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {

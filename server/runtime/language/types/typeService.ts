@@ -52,4 +52,5 @@ export interface TypeServiceStart {
    * while type-checking, because it cannot receive messages then.
    */
   readonly urgent: SharedArrayBuffer
+  readonly compilerId: Int32Array
 }

@@ -2,6 +2,7 @@
 import { Thread } from '../../../common/threads/thread.js'
 import { errorMessage } from '../../../common/wire/errors.js'
 import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
+import { CompilerProcess } from './compilerProcess.js'
 import { canWait } from './requestQueue.js'
 import type { CellPlace, NotebookSource, ToWorker, TypeRequest, TypeServiceStart } from './typeService.js'
 
@@ -36,6 +37,7 @@ export class TypeService {
   /** Texts of the files that are open in an editor, by their paths. */
   readonly #files = new Map<string, string>()
   #thread: Thread<TypeRequest, unknown>
+  readonly #compiler = new CompilerProcess()
   #starts = 0
   #disposed = false
 
@@ -102,18 +104,26 @@ export class TypeService {
 
   async dispose(): Promise<void> {
     this.#disposed = true
+    this.#compiler.kill()
     await this.#thread.worker.terminate()
   }
 
   #start(): Thread<TypeRequest, unknown> {
     this.#starts++
-    const workerData: TypeServiceStart = { typesRoot: this.#options.typesRoot, urgent: this.#urgent }
+    const workerData: TypeServiceStart = {
+      typesRoot: this.#options.typesRoot,
+      urgent: this.#urgent,
+      compilerId: this.#compiler.id,
+    }
     const thread = new Thread<TypeRequest, unknown>(this.#options.worker, { workerData, resourceLimits })
     let reason = ''
     thread.worker.on('error', (error) => {
       reason = errorMessage(error)
     })
+    process.on('exit', this.#compiler.kill)
     thread.worker.on('exit', () => {
+      process.off('exit', this.#compiler.kill)
+      this.#compiler.kill()
       if (!this.#disposed) this.#restart(reason)
     })
     return thread
