@@ -275,6 +275,16 @@ function copyTypes() {
   }
 }
 
+/** For extension/fallbackTypes.ts. Each name is a pattern, because a pattern gives way to an installed package. */
+function writeFallbackTypes() {
+  const specifiers = ['.', 'node_modules/xstate'].flatMap((folder) => {
+    const { name, exports } = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'))
+    return Object.keys(exports).flatMap((path) => (path.endsWith('.json') ? [] : name + path.slice(1)))
+  })
+  const declared = (name) => `declare module '${name.replace(/.$/, '*$&')}' { export * from '${name}' }\n`
+  writeFileSync(join(dist, 'types/fallback.d.ts'), specifiers.map(declared).join(''))
+}
+
 /** Node.js would end a damaged installation with exit code 1, which means a violation. */
 const cliEntry = `#!/usr/bin/env node
 import { createRequire } from 'node:module'
@@ -342,7 +352,8 @@ if (watch) {
 try {
   await emitted
   copyTypes()
-  await copyCompiler(platform, join(dist, 'compiler'))
+  writeFallbackTypes()
+  copyCompiler(platform, join(dist, 'compiler'))
   // Their packages look for these beside the bundle.
   copy(join(root, 'node_modules/libpg-query/wasm'), 'libpg-query.wasm', dist)
   copy(join(root, 'node_modules/lua-redis-wasm/dist'), 'redis_lua.wasm', dist)

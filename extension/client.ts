@@ -27,6 +27,7 @@ import {
   trustChanged,
 } from '../server/common/wire/editor/messages.js'
 import { errorMessage } from '../server/common/wire/errors.js'
+import { supplyFallbackTypes } from './fallbackTypes.js'
 import { informServer, newCompletions } from './importedFiles.js'
 import { targetsInCells } from './notebook/cellPlaces.js'
 import { PromptLenses } from './promptLenses.js'
@@ -69,6 +70,7 @@ export function startServer(context: ExtensionContext): Server {
   }
   let started: Promise<void> | undefined
   const start = () => {
+    if (!started) context.subscriptions.push(supplyFallbackTypes(file('types/fallback.d.ts')))
     started ??= startClient(client)
     return started
   }

@@ -4,8 +4,11 @@
  * this renames nothing, so messages name the types as the source does.
  */
 import { existsSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import ts from 'typescript'
+
+// An import would first search all of TypeScript for the names of its exports, which takes a second.
+const ts = createRequire(import.meta.url)('typescript')
 
 /** Stands for all exports of a file, in the place of a name. */
 const all = '*'

@@ -1,6 +1,7 @@
 /** The language server. This file only connects its parts. */
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { once } from 'es-toolkit'
 import {
   createConnection,
   type InitializeParams,
@@ -51,6 +52,7 @@ import * as tracePlaces from './frontends/lsp/tracePlaces.js'
 import * as transitionCounts from './frontends/lsp/transitionCounts.js'
 import { followTrust } from './frontends/lsp/trust.js'
 import { UnsavedImports } from './frontends/lsp/unsavedImports.js'
+import { compilerPath, typesAreOff } from './runtime/language/types/compilerPath.js'
 import { TypeService } from './runtime/language/types/typeServiceThread.js'
 import { typesLayout } from './runtime/language/types/typesLayout.js'
 
@@ -88,6 +90,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     advice: 'Reload the window to restore type checking in cells.',
   })
   const notebooks = new OpenNotebooks()
+  notebooks.onChange(once(() => compilerPath() ?? void connection.window.showWarningMessage(typesAreOff)))
   // Register this listener first, so that the type service has the new text before any feature queries it.
   notebooks.onChange((uri) => types.update({ uri, path: notebooks.pathOf(uri), cells: notebooks.cellsOf(uri) }))
   const chartThread = new ChartThread(places.chartWorker)

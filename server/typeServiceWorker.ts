@@ -3,7 +3,7 @@
  * channel itself, not through `serve`, because it reorders and drops requests.
  */
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
-import { once } from 'es-toolkit'
+import { memoize } from 'es-toolkit'
 import ts from 'typescript'
 import type { Response } from './common/threads/channel.js'
 import { releaseMemory } from './common/threads/idleMemory.js'
@@ -14,6 +14,7 @@ import type { Answers } from './runtime/language/answers/answers.js'
 import type { CellSource } from './runtime/language/cells.js'
 import type { QuestionKind } from './runtime/language/questions.js'
 import { startCompiler } from './runtime/language/types/compiler.js'
+import { typesAreOff } from './runtime/language/types/compilerPath.js'
 import { CompilerProcess, throwIfCompilerEnded } from './runtime/language/types/compilerProcess.js'
 import { EditedFiles } from './runtime/language/types/editedFiles.js'
 import type { NativeProject } from './runtime/language/types/nativeProject.js'
@@ -40,7 +41,7 @@ const shared: Shared = {
   registry: ts.createDocumentRegistry(ts.sys.useCaseSensitiveFileNames),
   cancellation,
   edited: new EditedFiles(),
-  compiler: once(() => new CompilerProcess(compilerId).watch(startCompiler)),
+  compiler: memoize(() => new CompilerProcess(compilerId).watch(startCompiler)),
 }
 
 /** That of the notebook that was closed last. It keeps the libraries parsed for the next one. */
@@ -123,6 +124,7 @@ function answer(queued: QueuedRequest, count: number): void {
   } catch (error) {
     throwIfCompilerEnded(error)
     if (error instanceof ts.OperationCanceledException) queue.putBack(queued)
+    else if ((error as Error).message === typesAreOff) send({ type: 'answer', id, result: undefined })
     else send({ type: 'failed', id, message: error instanceof Error ? (error.stack ?? error.message) : String(error) })
   } finally {
     countAtStart = undefined

@@ -50,4 +50,4 @@ jobs:
       - run: npm ci
       - run: npm run test:quick
       - run: npm run package
-      - run: node dist/cli.js run notebooks/gallery/two-generals.protocol.md
+      - run: node dist/cli.js run --types fail notebooks/gallery/two-generals.protocol.md

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { installOnce, run } from '../../scripts/install.mjs'
 import { repository } from '../../scripts/locations.mjs'
+import { compilerPackage } from '../../scripts/nativeCompiler.mjs'
 import { installProgram } from '../../scripts/programs.mjs'
 import { installWine } from './install.mjs'
 
@@ -30,6 +31,7 @@ const stamp = path.join(prefix, `.installed-${version}`)
  */
 export function nodeUnderWine(folder) {
   const wine = installWine()
+  compilerPackage('win32-x64')
   installOnce(prefix, () => fs.existsSync(stamp), install)
   for (const name of ['system.reg', 'user.reg', 'userdef.reg', '.update-timestamp'])
     fs.copyFileSync(path.join(prefix, name), path.join(folder, name))

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { after } from 'node:test'
 import spawn from 'cross-spawn'
 import { repository, scratchFolder } from '../../scripts/locations.mjs'
+import { compilerPackage, ownPlatform } from '../../scripts/nativeCompiler.mjs'
 
 export const project = scratchFolder('protocol-notebook-installed')
 after(() => fs.rmSync(project, { recursive: true, force: true, maxRetries: 3 }))
@@ -22,9 +23,10 @@ const { out: packed } = run('npm', 'pack', repository, '--ignore-scripts', '--js
 // Wine's cmd.exe first echoes a comment of npm.cmd.
 export const [{ filename, files }] = JSON.parse(packed.slice(packed.search(/^\[/m)))
 const xstate = path.join(repository, 'node_modules', 'xstate')
-// Wine has no links, so there npm has to copy XState.
+const compiler = compilerPackage(ownPlatform)
+// Wine has no links, so there npm has to copy them.
 const flags = ['--offline', '--no-audit', '--no-fund', ...(process.platform === 'win32' ? ['--install-links'] : [])]
-const { code, errors } = run('npm', 'install', ...flags, `./${filename}`, xstate)
+const { code, errors } = run('npm', 'install', ...flags, `./${filename}`, xstate, compiler)
 assert.equal(code, 0, errors)
 
 export const cli = file('node_modules/protocol-notebook/dist/cli.js')

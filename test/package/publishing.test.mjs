@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
 import { repository } from '../../scripts/locations.mjs'
+import { compilerPackage, ownPlatform } from '../../scripts/nativeCompiler.mjs'
 import { noticesFor } from '../../scripts/notices/notices.mjs'
 import { toolFile } from '../../scripts/tools/tools.mjs'
 
@@ -24,6 +25,7 @@ test('the notices say where the source of each package is, as the licence of elk
 test("the notices hold the packages' own notices, and those of declarations and of the core's runtime", () => {
   const files = [
     ...['LICENSE.txt', 'ThirdPartyNoticeText.txt'].map((file) => `node_modules/typescript/${file}`),
+    ...['LICENSE', 'NOTICE.txt'].map((file) => path.join(compilerPackage(ownPlatform), file)),
     ...['@types/node', 'undici-types', 'xstate'].map((name) => `node_modules/${name}/LICENSE`),
     ...['LICENSE', 'NOTICE'].map((file) => toolFile('development', `assemblyscript/${file}`)),
   ]
@@ -32,6 +34,11 @@ test("the notices hold the packages' own notices, and those of declarations and 
     files.filter((file) => !text.includes(read(file))),
     [],
   )
+})
+
+test('the package depends on the programs of exactly that TypeScript 7 whose client it bundles', () => {
+  const programsOf = (manifest) => JSON.parse(read(manifest)).optionalDependencies
+  assert.deepEqual(programsOf('package.json'), programsOf('node_modules/typescript-native/package.json'))
 })
 
 test('a package without a licence file is not shipped', () => {

@@ -72,8 +72,12 @@ test("the project's own package wins, also in the library's declarations", async
   })
   assert.deepEqual(await errorsIn(file), [mistake])
   const { fileNames } = await ask('projectInfo', { file, needFileNameList: true })
-  const bundled = fileNames.filter((name) => name.includes('/extension/')).map((name) => path.basename(name))
-  assert.deepEqual(bundled, ['api.d.ts'])
+  const bundled = fileNames.filter((name) => name.includes('/extension/'))
+  assert.ok(bundled.some((name) => name.endsWith('/api.d.ts')))
+  assert.deepEqual(
+    bundled.filter((name) => name.includes('/xstate/')),
+    [],
+  )
 })
 
 test('an automatic import names the package, and no path into the extension', async () => {

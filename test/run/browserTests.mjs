@@ -1,6 +1,6 @@
 /**
  * `node browserTests.mjs FILE... [--grep PATTERN]` runs files of mocha tests, which share one browser. The pattern
- * selects tests by title. They need `tsc -b` and `npm run package`.
+ * selects tests by title. They need `npm run compile`, `npm run build` and `npm run package`.
  */
 import path from 'node:path'
 import { parseArgs } from 'node:util'

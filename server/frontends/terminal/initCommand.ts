@@ -6,6 +6,7 @@ import { listed } from '../../common/wire/text/amounts.js'
 import { printable, printableLines } from '../../common/wire/text/printable.js'
 import { writeNew } from '../../runtime/execution/files.js'
 import { tooDeep } from '../../runtime/language/cells.js'
+import { compilerPath, typesAreOff } from '../../runtime/language/types/compilerPath.js'
 import { TypeService } from '../../runtime/language/types/typeServiceThread.js'
 import { proposeNotebook, type TrialOptions } from '../init/firstNotebook.js'
 import { proposeFunctionNotebook } from '../init/functions/functionNotebook.js'
@@ -50,7 +51,7 @@ export async function init(
       : proposeNotebook(service, { path, ...(machine !== undefined && { machine }) }, options)
     const answer = await proposal.finally(() => service.dispose())
     if (signal.aborted) return 130
-    if (!answer) throw new Error(`TypeScript ended while it read ${file}.`)
+    if (!answer) throw new Error(compilerPath() ? `TypeScript ended while it read ${file}.` : typesAreOff)
     if ('machines' in answer) throw new Error(refusal(file, machine, answer.machines))
     if ('functions' in answer) throw new Error(functionRefusal(file, name, answer.functions))
     if ('install' in answer)

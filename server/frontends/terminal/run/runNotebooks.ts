@@ -1,6 +1,7 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
 import { appendTo } from '../../../common/wire/collections.js'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
+import { compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
 import { ResultCache } from '../cache/resultCache.js'
 import type { CommandLineOptions, DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
@@ -36,7 +37,10 @@ export async function runNotebooks(
     return services[job]
   }
   const runOptions = runOptionsOf(command, options)
-  const hasTypes = command.type === 'run' && command.types !== 'ignore'
+  // With `--types fail`, a missing compiler is an error of each notebook.
+  const skipsTypes = command.type === 'run' && command.types === 'report' && !compilerPath()
+  if (skipsTypes) screen.notice(`warning: ${typesAreOff}`)
+  const hasTypes = command.type === 'run' && command.types !== 'ignore' && !skipsTypes
   const turns = new InTurn()
   let count = 0
   const heartbeat = new Heartbeat(screen.heartbeatMs, (place, seconds) =>

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
 import type { ErrorPlace } from '../../../runtime/execution/mistyped.js'
+import { compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import type { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
 import { until } from '../ending/ending.js'
 import { isTooDeep, tooDeepIn } from '../machineIndexOf.js'
@@ -22,6 +23,7 @@ export async function typeErrors(
   staysOpen = false,
 ): Promise<readonly ErrorResult[]> {
   if (stop.aborted) return []
+  if (!compilerPath()) return [{ file, name: 'TypeScript', message: typesAreOff }]
   const path = resolve(file)
   types.update({ uri: path, path, cells })
   const ask = async () =>

@@ -11,6 +11,7 @@ import { isXState } from '../../project/xstateCopy.js'
 import type { CellProblem, RelatedPlace } from '../../questions.js'
 import { nodesAround } from '../../syntax.js'
 import { bareObjectIn, syntaxFaultOf } from '../../syntaxFault.js'
+import { compilerPath } from '../../types/compilerPath.js'
 import type { CellModule, NotebookProgram } from '../../types/notebookProgram.js'
 import { errorsIn } from './causes.js'
 import { unusedImportsOf } from './unusedImports.js'
@@ -46,6 +47,7 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
   if (otherXState) return [otherXState]
   const fault = syntaxFaultOf(cell)
   const problems: CellProblem[] = fault ? [{ ...fault, ...plainError }] : []
+  if (!compilerPath()) return problems
   // TypeScript would complain about the labels and commas of the block.
   if (bareObjectIn(cell)) return problems
   const add = (diagnostic: ts.Diagnostic) => {

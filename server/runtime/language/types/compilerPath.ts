@@ -1,0 +1,25 @@
+/** Finds TypeScript 7, which is a native program. */
+import { spawnSync } from 'node:child_process'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { once } from 'es-toolkit'
+import { unlessThrown } from '../../../common/wire/errors.js'
+
+const platform = `${process.platform}-${process.arch}`
+
+export const typesAreOff =
+  `Types are off, because TypeScript for ${platform} is missing or cannot start. ` +
+  'Install the VSIX for this platform, or the npm package with its optional dependencies.'
+
+/**
+ * A build has the program beside its bundles. npm's package leaves it out, and depends on that of its makers.
+ * @returns `undefined` if neither can be executed
+ */
+export const compilerPath = once((): string | undefined => {
+  const name = process.platform === 'win32' ? 'tsc.exe' : 'tsc'
+  const manifest = `@typescript/typescript-${platform}/package.json`
+  const installed = unlessThrown(() => join(createRequire(import.meta.url).resolve(manifest), '../lib', name))
+  return [join(import.meta.dirname, 'compiler', name), installed].find(
+    (path) => path && spawnSync(path, ['--version'], { stdio: 'ignore', windowsHide: true }).status === 0,
+  )
+})
