@@ -10,6 +10,7 @@ import { execFile } from 'node:child_process'
 import {
   chmodSync,
   copyFileSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -282,7 +283,15 @@ function writeFallbackTypes() {
     return Object.keys(exports).flatMap((path) => (path.endsWith('.json') ? [] : name + path.slice(1)))
   })
   const declared = (name) => `declare module '${name.replace(/.$/, '*$&')}' { export * from '${name}' }\n`
-  writeFileSync(join(dist, 'types/fallback.d.ts'), specifiers.map(declared).join(''))
+  const folder = join(dist, 'types/fallback')
+  // Outside `node_modules`, an automatic import would name a path into this version of the extension.
+  const library = join(folder, 'node_modules/protocol-notebook')
+  cpSync(join(dist, 'types/protocol-notebook'), library, { recursive: true })
+  const exports = { '.': `./${entryPoints.api}`, './drivers': `./${entryPoints.drivers}` }
+  writeFileSync(join(library, 'package.json'), JSON.stringify({ type: 'module', exports }))
+  // Without a manifest here, `protocol-notebook` would mean the enclosing package.
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module' }))
+  writeFileSync(join(folder, 'index.d.ts'), specifiers.map(declared).join(''))
 }
 
 /** Node.js would end a damaged installation with exit code 1, which means a violation. */

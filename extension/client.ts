@@ -70,7 +70,7 @@ export function startServer(context: ExtensionContext): Server {
   }
   let started: Promise<void> | undefined
   const start = () => {
-    if (!started) context.subscriptions.push(supplyFallbackTypes(file('types/fallback.d.ts')))
+    if (!started) context.subscriptions.push(supplyFallbackTypes(file('types/fallback/index.d.ts')))
     started ??= startClient(client)
     return started
   }

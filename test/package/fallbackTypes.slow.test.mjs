@@ -58,7 +58,7 @@ const mistake = "Type 'string' is not assignable to type 'number'."
 test('a file has the types of both packages once the declarations are open', async () => {
   const file = await open(write('bare/a.ts', machine))
   assert.match((await errorsIn(file)).join(), /Cannot find module 'xstate'/)
-  assert.deepEqual(await errorsIn(await open(path.join(extension, 'dist/types/fallback.d.ts'))), [])
+  assert.deepEqual(await errorsIn(await open(path.join(extension, 'dist/types/fallback/index.d.ts'))), [])
   assert.deepEqual(await errorsIn(file), [mistake])
 })
 

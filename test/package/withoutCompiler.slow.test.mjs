@@ -25,7 +25,8 @@ for (const name of ['a', 'b']) fs.writeFileSync(file(`${name}.protocol.md`), `\`
 function assertSaysOnce(code, ...args) {
   const options = { cwd: scratch, encoding: 'utf8' }
   const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/cli.js', ...args], options)
-  assert.equal((stdout + stderr).match(/Types are off/g)?.length, 1, stdout + stderr)
+  // The summary repeats each error, but without the full stop.
+  assert.equal((stdout + stderr).match(/Types are off.*\.$/gm)?.length, 1, stdout + stderr)
   assert.equal(status, code, stdout + stderr)
   return stdout
 }
