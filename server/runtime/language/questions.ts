@@ -80,9 +80,8 @@ export interface ItemOrigin {
   readonly cell: string
   readonly offset: number
   readonly name: string
-  /** With `data`, distinguishes entries with the same name. */
+  /** The module from which the name is imported. */
   readonly source?: string
-  readonly data?: object
 }
 
 /** Declaration and documentation of a name. */

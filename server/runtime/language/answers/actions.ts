@@ -116,7 +116,7 @@ const commonFixesAt: typeof fixesAt = (program, module, code, span, style) => {
   const fixes: ts.CodeFixAction[] = []
   const offer = (fixName: string, description: string, change: ts.TextChange) =>
     fixes.push({ fixName, description, changes: [{ fileName, textChanges: [change] }] })
-  for (const each of unknownNames.includes(code) ? importables(program, module) : [])
+  for (const each of unknownNames.includes(code) ? importables(program, module, style) : [])
     if (each.name === word) offer('import', `Add import from "${each.source}"`, importOf(program, module, each, style))
   const error = program.types.errorsIn(fileName).find((each) => each.code === code && each.start === span.start)
   const newText = misspellings.includes(code) && isIdentifier(word) && /'([^']+)'\?$/.exec(`${error?.messageText}`)?.[1]

@@ -1,10 +1,13 @@
 /** The names that a cell could import. TypeScript 7 would offer only those of packages that are installed beside it. */
 import { posix } from 'node:path'
+import { escapeRegExp, union } from 'es-toolkit'
 import type ts from 'typescript'
-import type { Symbol as TypeSymbol } from 'typescript-native/sync'
+import { InternalSymbolName } from 'typescript-native/ast'
+import { SymbolFlags, type Symbol as TypeSymbol } from 'typescript-native/sync'
 import { importedValues } from '../imports.js'
 import type { Style } from '../questions.js'
 import { isIdentifier } from '../syntax.js'
+import { notebookOf } from '../types/importedNotebooks.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { formatOfNew, preferencesOf } from './style.js'
 
@@ -15,25 +18,42 @@ export interface Importable {
 }
 
 /** The exports of the libraries, of all that the notebook and its files import, and optionally of Node's modules. */
-export function importables(program: NotebookProgram, { path }: CellModule, withNode = true): Importable[] {
+export function importables(
+  program: NotebookProgram,
+  { path }: CellModule,
+  style?: Style,
+  withNode = true,
+): Importable[] {
   const { checker, project } = program.types
+  const excluded = preferencesOf(program, style).autoImportFileExcludePatterns!.map(patternOf)
   const files = new Map([...program.libraries].map(([source, file]) => [file, source]))
   for (const { moduleName, containingDirectory, result } of program.sources.imports) {
     const file = result.resolvedFileName as string | undefined
-    if (!file || files.has(file) || program.moduleAt(file) || !project.program.getSourceFileMetadata(file)) continue
+    if (!file || files.has(file) || notebookOf(`${moduleName}.ts`) || !project.program.getSourceFileMetadata(file))
+      continue
     const relative = posix.relative(posix.dirname(path), `${containingDirectory}/${moduleName}`)
     files.set(file, moduleName.startsWith('.') ? relative.replace(/^(?!\.\.\/)/, './') : moduleName)
   }
+  for (const file of files.keys()) if (excluded.some((pattern) => pattern.test(file))) files.delete(file)
   const ambient = withNode ? checker.getAmbientModules().filter(({ name }) => name.startsWith('"node:')) : []
   const sources = [...files.values(), ...ambient.map(({ name }) => name.slice(1, -1))]
+  const exportsOf = (module: TypeSymbol) => {
+    const assigned = ambient.includes(module) && module.getExports().get(InternalSymbolName.ExportEquals)
+    return union(checker.getExportsOfModule(module), assigned ? program.types.typeOf(assigned).getProperties() : [])
+  }
   return [...checker.getSymbolOfSourceFile([...files.keys()]), ...ambient].flatMap((module, index) =>
-    (module ? checker.getExportsOfModule(module) : [])
+    (module ? exportsOf(module) : [])
       .map((symbol) => {
         const name = symbol.name === 'default' ? checker.symbolToString(program.types.unaliased(symbol)) : symbol.name
         return { name, source: sources[index], symbol }
       })
       .filter(({ name }) => name !== 'default' && isIdentifier(name)),
   )
+}
+
+function patternOf(glob: string): RegExp {
+  const parts = glob.replace(/^\.\//, '').split(/\*\*\/?/)
+  return new RegExp(`(^|/)${parts.map((part) => escapeRegExp(part).replaceAll('\\*', '[^/]*')).join('.*')}(/|$)`)
 }
 
 /** The change of a cell's module that imports a name. A sorted list of names stays sorted. */
@@ -45,11 +65,14 @@ export function importOf(
 ): ts.TextChange {
   const insertion = (start: number, newText: string) => ({ span: { start, length: 0 }, newText })
   const isDefault = symbol.name === 'default'
+  const { quotePreference, preferTypeOnlyAutoImports } = preferencesOf(program, style)
+  const isType = preferTypeOnlyAutoImports && !(program.types.unaliased(symbol).flags & SymbolFlags.Value)
+  const added = isType ? `type ${name}` : name
   const listed = isDefault ? [] : importedValues(program.treeOf(path)!, source)
   const next = listed.find((each) => each.name.text.localeCompare(name) > 0)
-  if (next) return insertion(next.getStart(), `${name},${/\r?\n[ \t]*/.exec(next.getFullText())?.[0] ?? ' '}`)
-  if (listed.length > 0) return insertion(listed.at(-1)!.end, `, ${name}`)
-  const from = preferencesOf(program, style).quotePreference === 'double' ? `"${source}"` : `'${source}'`
+  if (next) return insertion(next.getStart(), `${added},${/\r?\n[ \t]*/.exec(next.getFullText())?.[0] ?? ' '}`)
+  if (listed.length > 0) return insertion(listed.at(-1)!.end, `, ${added}`)
+  const from = quotePreference === 'double' ? `"${source}"` : `'${source}'`
   const end = formatOfNew(program, style).semicolons === 'insert' ? ';' : ''
-  return insertion(text.length, `import ${isDefault ? name : `{ ${name} }`} from ${from}${end}`)
+  return insertion(text.length, `import ${isDefault ? added : `{ ${added} }`} from ${from}${end}`)
 }

@@ -1,155 +1,141 @@
-/** Completions, hovers and signature help of a cell. All ranges are in the cell's own text. */
-
+/** Hovers and signature help. The API of TypeScript 7 has neither, so they are built from its symbols and types. */
+import { lowerCase } from 'es-toolkit'
 import ts from 'typescript'
+import { getJSDocCommentsAndTags, isJSDoc, type Node } from 'typescript-native/ast'
 import {
-  type CompletionItem,
-  type CompletionList,
+  type Signature,
+  SymbolFlags,
+  type Type,
+  TypeFormatFlags,
+  type Symbol as TypeSymbol,
+} from 'typescript-native/sync'
+import {
   type MarkupContent,
   MarkupKind,
   type SignatureHelp,
   type SignatureInformation,
 } from 'vscode-languageserver-types'
+import { firstResult } from '../../../common/wire/collections.js'
+import { plural } from '../../../common/wire/text/amounts.js'
 import { abridged, hasInnerTypes } from '../abridged.js'
-import type { Asked, HoverDescription, ItemOrigin } from '../questions.js'
-import { snippetsAt } from '../snippetOffers.js'
+import type { Asked, HoverDescription } from '../questions.js'
 import { summaryOfType } from '../summary.js'
-import { nodeAt } from '../syntax.js'
+import { isIdentifier, lastName, nodeAt, nodesAround } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
-import { ownChanges } from './edits.js'
-import { itemKindOf, tagsOf } from './kinds.js'
-import { changesIn, rangeWithin, spanOf, within } from './places.js'
-import { orderOfEntry } from './ranking.js'
-import { formatOfNew, preferencesOf } from './style.js'
-
-export function completionsAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset, trigger, style }: Asked<'completion'>,
-): CompletionList {
-  const triggerCharacter = trigger as ts.CompletionsTriggerCharacter | undefined
-  const preferences = preferencesOf(program, style)
-  // Exclude Node's two thousand names, which would bury the libraries' completions. A quick fix still imports them.
-  const autoImportFileExcludePatterns = [...(preferences.autoImportFileExcludePatterns ?? []), ...program.lentTypes]
-  const found = program.service.getCompletionsAtPosition(
-    module.path,
-    within(module, offset),
-    { ...preferences, autoImportFileExcludePatterns, ...(triggerCharacter && { triggerCharacter }) },
-    formatOfNew(program, style),
-  )
-  const file = program.program.getSourceFile(module.path)
-  const snippets = file && !trigger ? snippetsAt(module.cell, file, within(module, offset)) : []
-  if (!found) return { isIncomplete: false, items: snippets }
-  const prefixes = snippets.map(({ label }) => label)
-  const items = found.entries
-    // Entries of kind `warning` are only guesses from the words in the file, as TypeScript makes for JavaScript.
-    .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
-    .filter((entry) => !isHidden(program, entry))
-    .map((entry) => itemOf(module, offset, entry, found.optionalReplacementSpan, orderOfEntry(entry, prefixes)))
-  return { isIncomplete: found.isIncomplete === true, items: [...items, ...snippets] }
-}
-
-export function completionDetailsAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { item, style }: Asked<'completionDetails'>,
-): CompletionItem | null {
-  const { offset, name, source, data } = item.data as ItemOrigin
-  const found = program.service.getCompletionEntryDetails(
-    module.path,
-    within(module, offset),
-    name,
-    formatOfNew(program, style),
-    source,
-    preferencesOf(program, style),
-    data as ts.CompletionEntryData | undefined,
-  )
-  if (!found) return null
-  const textChanges = (found.codeActions ?? []).flatMap(({ changes }) =>
-    changes.flatMap((change) => (change.fileName === module.path ? change.textChanges : [])),
-  )
-  const checker = program.program.getTypeChecker()
-  const symbol = program.service.getCompletionEntrySymbol(module.path, within(module, offset), name, source)
-  const signature = declarationOf(module, name, found.displayParts)
-  const summary = symbol && summaryOfType(checker, checker.getTypeOfSymbol(symbol))
-  const changes = changesIn(module.cell.text, ownChanges(module, textChanges) ?? [])
-  return {
-    ...item,
-    detail: source !== undefined || data ? `${item.labelDetails?.description ?? ''}\n${signature}`.trim() : signature,
-    ...documented([summary, documentationOf(found)].filter((part) => part).join('\n\n')),
-    ...(changes.length > 0 && { additionalTextEdits: changes }),
-  }
-}
+import type { Types } from '../types/types.js'
+import { declarationOf, kindOf } from './kinds.js'
+import { rangeWithin, within } from './places.js'
+import { choicesOf } from './problems/wording/types.js'
 
 export function hoverAt(
   program: NotebookProgram,
   module: CellModule,
   { offset }: Asked<'hover'>,
 ): HoverDescription | null {
-  const infoOf = (length?: number) =>
-    program.service.getQuickInfoAtPosition(module.path, within(module, offset), length)
-  const first = infoOf()
-  // XState's internal types would exhaust the length limit, and TypeScript would truncate what follows them.
-  const found = hasInnerTypes(ts.displayPartsToString(first?.displayParts)) ? infoOf(20_000) : first
-  if (!found) return null
-  const span = spanOf(found.textSpan)
-  const checker = program.program.getTypeChecker()
-  const file = program.program.getSourceFile(module.path)
+  const { types } = program
+  const node = nodeAt(program.treeOf(module.path)!, within(module, offset))
+  const isThis = node.kind === ts.SyntaxKind.ThisKeyword
+  if (!ts.isMemberName(node) && !ts.isStringLiteralLike(node) && !isThis) return null
+  if (ts.isConstTypeReference(node.parent)) return null
+  const range = rangeWithin(module, { start: node.getStart(), end: node.end })
+  const [expected, other] = expectedKeys(types, node)
+  const symbol = expected && !other ? expected : types.symbolAt(node)
+  const isKey = symbol && (symbol === expected || !ts.isIdentifier(node))
+  const type = isKey ? types.typeOf(symbol) : types.typeAt(node)
+  const summary = summaryOfType(types, types.typeAt(node))
+  if (symbol && !isThis && node.getText() !== 'undefined')
+    return { ...described(types, symbol, type, node), summary, range }
+  return ts.isStringLiteralLike(node)
+    ? null
+    : { signature: typeText(types, type, node), summary, documentation: '', range }
+}
+
+/** For a key of an object literal, the properties of that name in the expected type. */
+function expectedKeys(types: Types, key: ts.Node): TypeSymbol[] {
+  const { name, parent } = key.parent as ts.NamedDeclaration
+  if (name !== key || !ts.isObjectLiteralExpression(parent)) return []
+  const choices = choicesOf(types.expectedAt(parent))
+  return [...new Set(choices.flatMap((each) => each.getProperty((key as ts.Identifier).text) ?? []))]
+}
+
+/** An imported name is shown as it was declared, and a called one with the overload that the call takes. */
+export function described(types: Types, given: TypeSymbol, type: Type, at: ts.Node): Omit<HoverDescription, 'range'> {
+  const symbol = types.unaliased(given)
+  const declaration = declarationOf(symbol, ts.isPartOfTypeNode(at))
+  const kind = kindOf(declaration) ?? (symbol.flags & SymbolFlags.Module ? 'namespace' : 'property')
+  const call = (at.parent && ts.isPropertyAccessExpression(at.parent) && at.parent.name === at ? at.parent : at).parent
+  const isCalled = call && ts.isCallOrNewExpression(call) && call.expression.end === at.end
+  const isFunction = kind === 'function' || kind === 'method'
+  const declared = isFunction ? type.getNonNullableType().getCallSignatures() : []
+  const here = declared.findIndex((each) => each.declaration?.resolve() === types.native(at).parent)
+  const { all, active } = isCalled ? overloadsOf(types, call) : { all: declared, active: Math.max(here, 0) }
+  const signature = all.at(active)
+  const more = all.length > 1 ? ` (+${plural(all.length - 1, 'overload')})` : ''
+  const style = isFunction ? TypeFormatFlags.WriteTypeArgumentsOfSignature : TypeFormatFlags.WriteArrowStyleSignature
+  const rest = signature
+    ? `${isFunction ? '' : ': '}${printed((flags) => types.checker.signatureToString(signature, types.native(at), flags | style))}${more}`
+    : afterName(types, symbol, declaration, type, at)
+  const declarations = [signature?.declaration, ...symbol.declarations]
+  const comment = firstResult(declarations, (each) => commentOf(each?.resolve()))
   return {
-    range: rangeWithin(module, span),
-    summary: file ? summaryOfType(checker, checker.getTypeAtLocation(nodeAt(file, span.start))) : '',
-    signature: declarationOf(module, module.text.slice(span.start, span.end), found.displayParts),
-    documentation: documentationOf(found),
+    signature: abridged(`${keywordOf(kind, declaration)} ${nameOf(given)}${rest}`),
+    summary: summaryOfType(types, type),
+    documentation: markdownOf(comment ?? symbol.getDocumentationComment(types.checker)),
   }
 }
 
-/**
- * True if a completion would import an internal file of the library. Names that are added to an existing import also
- * report such a file, as the place of their declaration.
- */
-const isHidden = (program: NotebookProgram, { data }: ts.CompletionEntry): boolean =>
-  data?.fileName !== undefined && data.moduleSpecifier !== 'protocol-notebook' && program.isInsideLibrary(data.fileName)
-
-/** @param word the word at the offset */
-function itemOf(
-  module: CellModule,
-  offset: number,
-  entry: ts.CompletionEntry,
-  word: ts.TextSpan | undefined,
-  sortText: string,
-): CompletionItem {
-  const { name, kind, kindModifiers, insertText, replacementSpan, source, data } = entry
-  const isOptional = kindModifiers?.split(',').includes(ts.ScriptElementKindModifier.optionalModifier)
-  // Only the word before the position is replaced. The text after the position stays.
-  const replaced = replacementSpan ? spanOf(replacementSpan) : word && { start: word.start, end: offset }
-  // When `a.b` becomes `a?.b`, the dot is replaced, too. The editor compares the whole replaced text with the filter
-  // text.
-  const replacesDot =
-    replaced && insertText !== undefined && module.cell.text.slice(replaced.start, replaced.end).startsWith('.')
-  const from = ts.displayPartsToString(entry.sourceDisplay)
-  return {
-    label: isOptional ? `${name}?` : name,
-    kind: itemKindOf(kind),
-    sortText,
-    ...((insertText !== undefined || isOptional) && { insertText: insertText ?? name }),
-    ...(replaced && { textEdit: { range: rangeWithin(module, replaced), newText: insertText ?? name } }),
-    ...((replacesDot || isOptional) && { filterText: replacesDot ? `.${name}` : name }),
-    ...tagsOf(kindModifiers),
-    ...(from !== '' && { labelDetails: { description: from } }),
-    data: { cell: module.cell.id, offset, name, source, data } satisfies ItemOrigin,
-  }
+function nameOf(symbol: TypeSymbol): string {
+  const { name, flags } = symbol
+  const owner = flags & (SymbolFlags.ClassMember | SymbolFlags.EnumMember) ? symbol.getParent()?.name : undefined
+  const qualified = owner && !owner.startsWith('__') ? `${owner}.${name}` : name
+  return (
+    (isIdentifier(name) || /^["#]/.test(name) ? qualified : `"${name}"`) + (flags & SymbolFlags.Optional ? '?' : '')
+  )
 }
 
-/**
- * Declaration of a name. A name from an earlier cell is shown as that cell declares it, without the generated import.
- */
-function declarationOf({ cell }: CellModule, name: string, parts: ts.SymbolDisplayPart[] | undefined): string {
-  const whole = ts.displayPartsToString(parts)
-  const shown = abridged(whole)
-  if (shown === whole && cell.declarations.some((declaration) => declaration.name === name && declaration.imported))
-    return shown
-  const signature = shown.replace(/^\(alias\) /, '').replace(/\nimport [\w$]+$/, '')
-  const isBareCall = signature !== shown && signature.startsWith(name) && /^[(<]/.test(signature.slice(name.length))
-  return isBareCall ? `function ${signature}` : signature
+function keywordOf(kind: string, declaration: Node | undefined): string {
+  if (kind === 'variable') return /^(const|let|using)\b/.exec(declaration!.parent.getText())?.[0] ?? 'var'
+  return /property|method|parameter|member/i.test(kind) ? `(${lowerCase(kind)})` : kind
+}
+
+function afterName(types: Types, symbol: TypeSymbol, declaration: Node | undefined, type: Type, at: ts.Node): string {
+  const kind = kindOf(declaration)
+  if (kind ? /^(variable|parameter|property)$/.test(kind) : !(symbol.flags & SymbolFlags.Module))
+    return `: ${typeText(types, type, at)}`
+  if (kind === 'enumMember') return ` = ${JSON.stringify(types.checker.getConstantValue(declaration!))}`
+  const names = typeParametersOf(declaration)
+  const parameters = names.length > 0 ? `<${names.join(', ')}>` : ''
+  if (kind !== 'type') return parameters
+  return `${parameters} = ${typeText(types, types.checker.getDeclaredTypeOfSymbol(symbol), at, TypeFormatFlags.InTypeAlias)}`
+}
+
+const typeText = (types: Types, type: Type, at: ts.Node, style = TypeFormatFlags.None): string =>
+  printed((flags) => types.checker.typeToString(type, types.native(at), flags | style))
+
+/** A type that is longer than this, even if abridged, is truncated. */
+const maxTypeCharacters = 1000
+
+/** TypeScript's own limit comes second, because XState's internal types would exhaust it. */
+function printed(print: (flags: TypeFormatFlags) => string): string {
+  const flags = TypeFormatFlags.UseAliasDefinedOutsideCurrentScope | TypeFormatFlags.MultilineObjectLiterals
+  const whole = print(flags | TypeFormatFlags.NoTruncation)
+  return hasInnerTypes(whole) || whole.length <= maxTypeCharacters ? whole : print(flags)
+}
+
+type Call = ts.CallExpression | ts.NewExpression
+
+/** The signatures of a callee. The one that the call takes has its type arguments filled in. */
+function overloadsOf(types: Types, call: Call): { all: readonly Signature[]; active: number } {
+  const callee = types.typeAt(call.expression).getNonNullableType()
+  const constructs = ts.isNewExpression(call) || call.expression.kind === ts.SyntaxKind.SuperKeyword
+  const all = constructs ? callee.getConstructSignatures() : callee.getCallSignatures()
+  const taken = types.checker.getResolvedSignature(types.native(call))
+  const active = all.findIndex(({ declaration }) => declaration?.resolve() === taken.declaration?.resolve())
+  // If no overload fits, TypeScript merges those that are not generic.
+  return {
+    all: all.map((each, index) => (index === active && each.typeParameters?.length ? taken : each)),
+    active: Math.max(active, 0),
+  }
 }
 
 /** `trigger` is the typed character, if typing it caused the request. `again` is true if help is already shown. */
@@ -158,70 +144,101 @@ export function signatureHelpAt(
   module: CellModule,
   { offset, trigger, again }: Asked<'signatureHelp'>,
 ): SignatureHelp | null {
-  const character = trigger as ts.SignatureHelpTriggerCharacter | undefined
-  const triggerReason: ts.SignatureHelpTriggerReason = again
-    ? { kind: 'retrigger', ...(character && { triggerCharacter: character }) }
-    : character
-      ? { kind: 'characterTyped', triggerCharacter: character }
-      : { kind: 'invoked' }
-  const found = program.service.getSignatureHelpItems(module.path, within(module, offset), { triggerReason })
-  if (!found) return null
-  const active = found.items[found.selectedItemIndex]
-  const last = (active?.parameters.length ?? 1) - 1
+  const { types } = program
+  const at = within(module, offset)
+  const ofType = typeArgumentHelp(types, program.treeOf(module.path)!, at)
+  if (ofType) return ofType
+  const signsOf = (call: Call) =>
+    call
+      .getChildren()
+      .flatMap((child) => (child.pos === call.arguments?.pos && !ts.isToken(child) ? child.getChildren() : child))
+      .filter(({ end }) => end <= at)
+  const isOpen = (node: ts.Node): node is Call =>
+    ts.isCallOrNewExpression(node) &&
+    node.arguments !== undefined &&
+    node.arguments.pos <= at &&
+    signsOf(node).at(-1)!.getText() !== ')'
+  // A call without its closing parenthesis ends before the spaces that follow it.
+  const end = module.text.slice(0, at).trimEnd().length
+  const around = nodesAround(program.treeOf(module.path)!, { start: end - 1, end })
+  const call = around.slice(again ? around.findLastIndex(ts.isBlock) + 1 : 0).findLast(isOpen)
+  if (!call || (trigger && !again && (around.at(-1) !== call || signsOf(call).at(-1)!.end !== at))) return null
+  const { all, active } = overloadsOf(types, call)
+  const index = signsOf(call).filter(({ kind }) => kind === ts.SyntaxKind.CommaToken).length
+  const fits = ({ parameters, hasRestParameter }: Signature) => hasRestParameter || index < parameters.length
+  const shown = [all[active], ...all].find((each) => each && fits(each)) ?? all[active]
+  if (!shown) return null
   return {
-    signatures: found.items.map(signatureOf),
-    activeSignature: found.selectedItemIndex,
-    activeParameter: active?.isVariadic ? Math.min(found.argumentIndex, last) : found.argumentIndex,
+    signatures: all.map((each) => signatureOf(types, each, call)),
+    activeSignature: all.indexOf(shown),
+    activeParameter: shown.hasRestParameter ? Math.min(index, shown.parameters.length - 1) : index,
   }
 }
 
-function signatureOf(item: ts.SignatureHelpItem): SignatureInformation {
-  const words = (parts: ts.SymbolDisplayPart[]) => abridged(ts.displayPartsToString(parts))
-  let label = words(item.prefixDisplayParts)
-  const parameters = item.parameters.map((parameter, index) => {
-    if (index > 0) label += words(item.separatorDisplayParts)
+/** Unfinished type arguments parse as a comparison, so they are found in the text. */
+function typeArgumentHelp(types: Types, file: ts.SourceFile, at: number): SignatureHelp | undefined {
+  const open = /\b<[^<>(){}\n]*$/.exec(file.text.slice(0, at))
+  const symbol = open && types.symbolAt(nodeAt(file, open.index))
+  const names = symbol ? typeParametersOf(declarationOf(types.unaliased(symbol), true)) : []
+  if (names.length === 0) return undefined
+  const signatures = [labelled(`${symbol!.name}<`, names, '>')]
+  return { signatures, activeSignature: 0, activeParameter: open![0].split(',').length - 1 }
+}
+
+const typeParametersOf = (declaration: (Node & { typeParameters?: readonly Node[] }) | undefined): string[] =>
+  Array.from(declaration?.typeParameters ?? [], (each) => each.getText())
+
+function signatureOf(types: Types, signature: Signature, call: Call): SignatureInformation {
+  const flags =
+    TypeFormatFlags.UseAliasDefinedOutsideCurrentScope |
+    TypeFormatFlags.NoTruncation |
+    TypeFormatFlags.OmitThisParameter
+  const text = `function f${types.checker.signatureToString(signature, types.native(call), flags).replace(/^[\w ]+/, '')}`
+  const [parsed] = ts.createSourceFile('', text, ts.ScriptTarget.ESNext, true).statements
+  const list = (parsed as ts.FunctionDeclaration).parameters
+  const comments = signature.getParameters().map((each) => each.getDocumentationComment(types.checker))
+  const prefix = (lastName(call.expression) ?? '') + text.slice('function f'.length, list.pos)
+  const parts = list.map((each) => each.getText())
+  const documentation = markdownOf(commentOf(signature.declaration?.resolve()) ?? '', 'param')
+  return { ...labelled(prefix, parts, text.slice(list.end), comments), ...documented(documentation) }
+}
+
+function labelled(prefix: string, parts: string[], suffix: string, comments: string[] = []): SignatureInformation {
+  let label = abridged(prefix)
+  const parameters = parts.map((part, index) => {
+    if (index > 0) label += ', '
     const start = label.length
-    label += words(parameter.displayParts)
-    return { label: [start, label.length] as [number, number], ...documented(documentationOf(parameter)) }
+    label += abridged(part)
+    return { label: [start, label.length] as [number, number], ...documented(markdownOf(comments[index] ?? '')) }
   })
-  return {
-    label: label + words(item.suffixDisplayParts),
-    ...documented(documentationOf({ ...item, tags: item.tags.filter(({ name }) => name !== 'param') })),
-    parameters,
-  }
+  return { label: label + abridged(suffix), parameters }
 }
 
-const documented = (value: string): { documentation?: MarkupContent } =>
+export const documented = (value: string): { documentation?: MarkupContent } =>
   value === '' ? {} : { documentation: { kind: MarkupKind.Markdown, value } }
 
-interface Documented {
-  readonly documentation?: readonly ts.SymbolDisplayPart[]
-  readonly tags?: readonly ts.JSDocTagInfo[]
+/** The documentation comment of a declaration, without its stars. */
+function commentOf(declaration: Node | undefined): string | undefined {
+  const comment = declaration && getJSDocCommentsAndTags(declaration).findLast(isJSDoc)
+  return comment?.getText().replace(/^\/\*\*|\*\/$|^[ \t]*\*(?!\/) ?/gm, '')
 }
 
-/**
- * Converts documentation comments to Markdown.
- * A description and its tags; `''` if there is neither.
- */
-function documentationOf({ documentation, tags }: Documented): string {
-  const lines = (tags ?? []).map(({ name, text }) => {
-    const words = plain(text)
+/** A description and its tags in Markdown. `{@link name}` becomes code. */
+function markdownOf(comment: string, omittedTag?: string): string {
+  const [description, ...tags] = comment
+    .replace(/\{@link(?:code|plain)?\s+([^}|\s]+)(?:[|\s]+([^}]*))?\}/g, (_, target: string, text?: string) =>
+      text?.trim() ? text.trim() : `\`${target}\``,
+    )
+    .split(/(?:^|\s)@(?=\w+(?:\s|$))/)
+  const lines = tags.flatMap((tag) => {
+    const [, name, words] = /^(\w+)\s*(.*)$/s.exec(tag.trim())!
+    if (name === omittedTag) return []
     if (name === 'example') return `*@example*\n\n${words.includes('```') ? words : `\`\`\`ts\n${words}\n\`\`\``}`
     if (name === 'param' || name === 'template') {
-      const [, parameter, rest] = /^(\S+)\s*(?:-\s*)?([\s\S]*)$/.exec(words) ?? []
+      const [, parameter, rest] = /^(?:\{.*?\}\s+)?(\S+)\s*(?:-\s*)?([\s\S]*)$/.exec(words) ?? []
       return `*@${name}* \`${parameter ?? ''}\`${rest ? ` — ${rest}` : ''}`
     }
     return `*@${name}*${words ? ` — ${words}` : ''}`
   })
-  return [plain(documentation), ...lines].filter((part) => part !== '').join('\n\n')
-}
-
-/** Plain text of documentation. `{@link name}` becomes code. */
-function plain(parts: readonly ts.SymbolDisplayPart[] | undefined): string {
-  return ts
-    .displayPartsToString(parts?.slice())
-    .replace(/\{@link(?:code|plain)?\s+([^}|\s]+)(?:[|\s]+([^}]*))?\}/g, (_, target: string, text?: string) =>
-      text?.trim() ? text.trim() : `\`${target}\``,
-    )
-    .trim()
+  return [description.trim(), ...lines].join('\n\n').trim()
 }

@@ -1,8 +1,8 @@
 /** Maps TypeScript's kinds of names, and their modifiers, to LSP's. */
 import { findKey } from 'es-toolkit'
 import { type Node, SyntaxKind } from 'typescript-native/ast'
-import type { Symbol as TypeSymbol } from 'typescript-native/sync'
-import { CompletionItemKind, SymbolKind, SymbolTag } from 'vscode-languageserver-types'
+import { CompletionItemKind, SymbolFlags, type Symbol as TypeSymbol } from 'typescript-native/sync'
+import { SymbolKind, SymbolTag } from 'vscode-languageserver-types'
 
 /** The main declaration of a symbol. For a name in a pattern, that of the whole variable or parameter. */
 export function declarationOf({ declarations, valueDeclaration }: TypeSymbol, isType: boolean): Node | undefined {
@@ -33,9 +33,12 @@ const declarationKinds = {
 
 export const symbolKindOf = (kind: string): SymbolKind => symbolKinds[kind] ?? SymbolKind.Variable
 
-export const itemKindOf = (kind: string): CompletionItemKind => itemKinds[kind] ?? CompletionItemKind.Text
+export function itemKindOf(flags: SymbolFlags): CompletionItemKind {
+  const kind = (['Class', 'Enum', 'Function', 'Variable', 'Module'] as const).find((each) => flags & SymbolFlags[each])
+  return CompletionItemKind[kind ?? 'Interface']
+}
 
-/** The field `tags` of a symbol or a completion item, if it has any. */
+/** The field `tags` of a symbol, if it has any. */
 export const tagsOf = (modifiers = ''): { tags?: SymbolTag[] } =>
   /\bdeprecated\b/.test(modifiers) ? { tags: [SymbolTag.Deprecated] } : {}
 
@@ -57,36 +60,4 @@ const symbolKinds: { readonly [kind: string]: SymbolKind | undefined } = {
   setter: SymbolKind.Property,
   type: SymbolKind.Interface,
   'type parameter': SymbolKind.TypeParameter,
-}
-
-const itemKinds: { readonly [kind: string]: CompletionItemKind | undefined } = {
-  alias: CompletionItemKind.Reference,
-  call: CompletionItemKind.Method,
-  class: CompletionItemKind.Class,
-  const: CompletionItemKind.Constant,
-  construct: CompletionItemKind.Constructor,
-  constructor: CompletionItemKind.Constructor,
-  directory: CompletionItemKind.Folder,
-  enum: CompletionItemKind.Enum,
-  'enum member': CompletionItemKind.EnumMember,
-  'external module name': CompletionItemKind.Module,
-  function: CompletionItemKind.Function,
-  getter: CompletionItemKind.Property,
-  interface: CompletionItemKind.Interface,
-  keyword: CompletionItemKind.Keyword,
-  let: CompletionItemKind.Variable,
-  'local class': CompletionItemKind.Class,
-  'local function': CompletionItemKind.Function,
-  'local var': CompletionItemKind.Variable,
-  method: CompletionItemKind.Method,
-  module: CompletionItemKind.Module,
-  parameter: CompletionItemKind.Variable,
-  'primitive type': CompletionItemKind.Keyword,
-  property: CompletionItemKind.Field,
-  script: CompletionItemKind.File,
-  setter: CompletionItemKind.Property,
-  string: CompletionItemKind.Constant,
-  type: CompletionItemKind.Interface,
-  'type parameter': CompletionItemKind.TypeParameter,
-  var: CompletionItemKind.Variable,
 }

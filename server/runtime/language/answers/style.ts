@@ -28,11 +28,6 @@ export function preferencesOf(program: NotebookProgram, style: Style = defaultSt
   const { quotePreference = 'auto' } = preferences
   return {
     includeCompletionsForModuleExports: true,
-    includeCompletionsForImportStatements: true,
-    includeCompletionsWithInsertText: true,
-    includeAutomaticOptionalChainCompletions: true,
-    includeCompletionsWithObjectLiteralMethodSnippets: false,
-    allowIncompleteCompletions: true,
     allowRenameOfImportPath: false,
     providePrefixAndSuffixTextForRename: true,
     provideRefactorNotApplicableReason: true,

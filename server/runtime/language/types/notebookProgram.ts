@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { dirname, posix, resolve, sep } from 'node:path'
 import ts from 'typescript'
-import type { API, RawCompilerOptions } from 'typescript-native/sync'
+import type { API, APIRequestGenerator, RawCompilerOptions } from 'typescript-native/sync'
 import { analyseCells, type CellSource, type LinkedCell, moduleText, tooDeep } from '../cells.js'
 import { fileKey } from '../fileKey.js'
 import { isNotebook } from '../notebookFile.js'
@@ -233,10 +233,14 @@ export class NotebookProgram {
     return new Map(Object.entries(this.#resolver.libraries()))
   }
 
-  /** Folders with Node's declarations, if the notebook's project has none that are as recent. */
-  get lentTypes(): readonly string[] {
-    const folder = posix.dirname(this.#nodeTypes)
-    return this.#resolver.isBundled(folder) ? [folder, posix.join(folder, '../../undici-types')] : []
+  /** True if the notebook's project has no declarations of Node that are as recent as ours. */
+  get borrowsNodeTypes(): boolean {
+    return this.#resolver.isBundled(this.#nodeTypes)
+  }
+
+  /** Sends many requests to TypeScript 7 in one message. */
+  batch<T>(requests: readonly APIRequestGenerator<T>[]): T[] {
+    return this.#shared.compiler().batch(...requests) as T[]
   }
 
   /** True if a path leads to an inner file of the library, which no user imports directly. */

@@ -1,0 +1,147 @@
+/** What an editor asks by itself is answered without the program of TypeScript 6. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, afterEach } from 'node:test'
+import ts from 'typescript'
+import { TextDocument } from 'vscode-languageserver-textdocument'
+import type { TextEdit } from 'vscode-languageserver-types'
+import { allAnswers as answers } from '../../../../server/frontends/init/answers.js'
+import { startCompiler } from '../../../../server/runtime/language/types/compiler.js'
+import { EditedFiles } from '../../../../server/runtime/language/types/editedFiles.js'
+import { NotebookProgram } from '../../../../server/runtime/language/types/notebookProgram.js'
+import { typesLayout } from '../../../../server/runtime/language/types/typesLayout.js'
+import { typeService } from '../../../bundles.js'
+import { test } from '../../../effort.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
+writeFileSync(
+  join(folder, 'own.ts'),
+  'export const size = 1, quorum = 2\nexport interface Ballot {}\nexport default function elect() {}',
+)
+const compiler = startCompiler()
+const registry = ts.createDocumentRegistry()
+const program = new NotebookProgram(join(folder, 'test.protocol.md'), {
+  layout: typesLayout(typeService.typesRoot),
+  registry,
+  cancellation: { isCancellationRequested: () => false },
+  edited: new EditedFiles(),
+  compiler: () => compiler,
+})
+afterEach(() => assert.deepEqual(JSON.parse(registry.reportStats()), [], 'TypeScript 6 has loaded files'))
+after(() => {
+  compiler.close()
+  rmSync(folder, { recursive: true })
+})
+
+const above = `import { size } from './own'
+declare const node: { term?: 1; 'voted for': 'no one' | 'me' } | undefined
+function add(a: number, ...more: unknown[]) {}`
+
+/** Sets the text of the cell, in which `¦` is the caret. */
+function write(marked: string): { offset: number } {
+  program.update([
+    { id: 'above', text: above },
+    { id: 'cell', text: marked.replace('¦', '') },
+  ])
+  return { offset: marked.indexOf('¦') }
+}
+
+const edited = (edits: TextEdit[]): string =>
+  TextDocument.applyEdits(TextDocument.create('', '', 0, program.cells[1].text), edits)
+const styleOf = (preferences: object) => ({ tabSize: 2, insertSpaces: true, preferences: { ...preferences } })
+
+function completed(marked: string, label: string, preferences = {}): string | undefined {
+  const style = styleOf(preferences)
+  const item = answers
+    .completion(program, 'cell', { ...write(marked), style })!
+    .items.find((each) => each.label === label)
+  const details = item && answers.completionDetails(program, 'cell', { item, style })
+  return item && edited([...(details?.additionalTextEdits ?? []), item.textEdit as TextEdit])
+}
+
+test('the caret moves through a cell', () => {
+  const text =
+    "import { protocol } from 'protocol-notebook'\nif (size) protocol({ nodes: { a: { machine: add(node?. } } })"
+  write(text)
+  const span = { start: 0, end: text.length }
+  const style = styleOf({
+    includeInlayParameterNameHints: 'none',
+    includeInlayVariableTypeHintsWhenTypeMatchesName: true,
+  })
+  assert.deepEqual(answers.inlayHints(program, 'cell', { span, style }), [])
+  for (const kind of ['diagnostics', 'tokens', 'outline', 'folding'] as const)
+    assert.ok(answers[kind](program, 'cell', {}))
+  for (const { index: offset } of text.matchAll(/\b|$/g)) {
+    for (const kind of ['hover', 'highlights', 'signatureHelp', 'completion'] as const)
+      answers[kind](program, 'cell', { offset })
+    answers.actions(program, 'cell', { span: { start: offset, end: offset }, problems: [], invoked: false })
+  }
+})
+
+test('a completion replaces the word, the dot or the string, and imports its name', () => {
+  for (const [marked, label, expected] of [
+    ['node.te¦', 'term?', 'node?.term'],
+    ['node!.vo¦', 'voted for', "node!['voted for']"],
+    ['node?.¦', 'voted for', "node?.['voted for']"],
+    ["node!['voted for'] = 'no ¦x'", 'no one', "node!['voted for'] = 'no one'"],
+    ["node!['voted for'] = 'no ¦", 'no one', "node!['voted for'] = 'no one"],
+    ['const n: typeof node = { ¦ }', "'voted for'", "const n: typeof node = { 'voted for' }"],
+    ["import './o¦'", 'own', "import './own'"],
+    ["import {} from '¦'", 'node:fs', "import {} from 'node:fs'"],
+    ["import {} from 'x¦'", 'xstate', "import {} from 'xstate'"],
+    ['import quo¦', 'quorum', "import { quorum } from './own'"],
+    ['quo¦', 'quorum', "import { quorum } from './own'\n\nquorum"],
+    ['el¦', 'elect', "import elect from './own'\n\nelect"],
+    ['let b: Ba¦', 'Ballot', "import { Ballot } from './own'\n\nlet b: Ballot"],
+    ['Ba¦', 'Ballot', undefined],
+    ['globalThis.¦', 'quorum', undefined],
+  ] as const)
+    assert.equal(completed(marked, label), expected, marked)
+})
+
+test('imports follow the settings', () => {
+  assert.equal(completed('quo¦', 'quorum', { includeCompletionsForModuleExports: false }), undefined)
+  assert.equal(completed('quo¦', 'quorum', { autoImportFileExcludePatterns: ['**/o*.ts'] }), undefined)
+  assert.match(completed('let b: Ba¦', 'Ballot', { preferTypeOnlyAutoImports: true })!, /{ type Ballot }/)
+})
+
+test('the light bulb offers the common fixes, and refactorings', () => {
+  for (const [text, expected] of [
+    ['send', "import { send } from 'protocol-notebook'\n\nsend"],
+    ['hostname()', "import { hostname } from 'node:os'\n\nhostname()"],
+    ['extname("")', 'import { extname } from \'node:path\'\n\nextname("")'],
+    ['[].lenght', '[].length'],
+    ['function f() { await fetch("") }', 'async function f() { await fetch("") }'],
+    ["import { and, or } from 'xstate'\nor", "import { or } from 'xstate'\nor"],
+  ]) {
+    write(text)
+    const [span] = answers.diagnostics(program, 'cell', {})!
+    const [fix] = answers.actions(program, 'cell', { span, problems: [{ code: span.code, span }], invoked: false })!
+    assert.equal(edited(fix.changes!.cell.changes), expected)
+  }
+  write('add(size + 1)')
+  const actions = answers.actions(program, 'cell', { span: { start: 4, end: 12 }, problems: [], invoked: false })!
+  assert.ok(actions.some(({ kind }) => kind === 'refactor.extract.constant'))
+})
+
+test('signature help finds the parameter, also in an unfinished call', () => {
+  for (const [marked, expected, trigger] of [
+    ['add(¦', 'a: number', '('],
+    ['add(1,¦)', '...more: unknown[]', ','],
+    ['add(1, 2, ¦', '...more: unknown[]'],
+    ['add(isNaN(1)¦)', 'a: number'],
+    ['add(isNaN(¦))', 'number: number'],
+    ['add(1)¦', undefined],
+    ["add('a,¦')", undefined, ','],
+    ['add([1,¦])', undefined, ','],
+    ['new Map<string, ¦', 'V'],
+    ['let r: Record<¦', 'K extends keyof any', '<'],
+    ['size<¦', undefined, '<'],
+  ] as const) {
+    const help = answers.signatureHelp(program, 'cell', { ...write(marked), trigger })
+    const shown = help?.signatures[help.activeSignature!]
+    assert.equal(shown?.label.slice(...(shown.parameters![help!.activeParameter!].label as number[])), expected, marked)
+  }
+})
