@@ -23,7 +23,7 @@ import { answer } from './requests.js'
 import type { Server } from './server.js'
 
 /** How long background work waits for a run's first output. A longer run must not starve the diagnostics. */
-const firstOutputMs = 5000
+const firstOutputMs = 10_000
 
 /**
  * @param ran called after each run

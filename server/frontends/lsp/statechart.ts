@@ -20,11 +20,10 @@ export function register({ connection, notebooks, machines }: Server, thread: Ch
   answer(connection, layoutChart, (chart) => thread.layout(chart).catch(logFailure('A statechart')))
   answer(connection, layoutGraph, (graph) => thread.layoutGraph(graph).catch(logFailure('A graph')))
 
-  answer(connection, statechartAt, async ({ uri, position }) => {
+  answer(connection, statechartAt, ({ uri, position }) => {
     const cell = notebooks.findCell(uri)
     // Any of the notebooks may import the file.
     for (const notebook of cell ? [cell.notebook] : machines.all) {
-      await notebooks.foreground.idle()
       const found = isIndexed(notebook) && chartAt(machines, notebook, uri, position)
       if (found) return found
     }
