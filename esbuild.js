@@ -60,10 +60,10 @@ const esm = { ...node, format: 'esm' }
 const browser = { platform: 'browser', format: 'esm', target: 'es2022', jsx: 'automatic', jsxImportSource: 'preact' }
 
 /**
- * TypeScript has thousands of warm functions and no hot loop. With its usual inlining, V8 spends more time on optimising
- * them than they take to run.
+ * A kernel's flags have sized its heap by the time that it runs. With the defaults back, V8 accepts the compiled code of
+ * Node's own modules, and one code cache serves every memory limit.
  */
-const lessInlining = '--max-inlined-bytecode-size-cumulative=100 --max-inlined-bytecode-size-absolute=300'
+const defaultHeapFlags = '--max-semi-space-size=0 --initial-old-space-size=0 --max-old-space-size=0'
 
 /**
  * Every bundle: its file in dist/, its entry, and how it differs from the others. They find one another as siblings.
@@ -74,11 +74,12 @@ const bundles = [
   { file: 'extension.cjs', entry: 'extension/extension.ts', options: { ...cjs, external: ['vscode'] } },
   { file: 'typescript-plugin.cjs', entry: 'server/typeScriptPlugin.ts', options: cjs },
   { file: 'quick-start.cjs', entry: 'server/quickStart.ts', options: cjs },
-  { file: 'server.cjs', entry: 'server/main.ts', options: cjs, startsQuickly: true, v8Flags: lessInlining },
+  { file: 'server.cjs', entry: 'server/main.ts', options: cjs, startsQuickly: true },
   { file: 'type-service.cjs', entry: 'server/typeServiceWorker.ts', options: cjs, startsQuickly: true },
   { file: 'chart-worker.cjs', entry: 'server/common/charts/chartWorker.ts', options: cjs, startsQuickly: true },
-  { file: 'kernel.cjs', entry: 'server/kernel.ts', options: cjs, startsQuickly: true },
+  { file: 'kernel.cjs', entry: 'server/kernel.ts', options: cjs, startsQuickly: true, v8Flags: defaultHeapFlags },
   { file: 'cli.cjs', entry: 'server/cli.ts', options: cjs, startsQuickly: true },
+  { file: 'run-cli.cjs', entry: 'server/cli.ts', options: cjs, startsQuickly: true },
   { file: 'mcp.js', entry: 'server/frontends/assistants/mcp.ts', options: esm, names: 'short' },
   { file: 'api.cjs', entry: 'server/api.ts', options: { ...cjs, external: ['xstate', 'xstate/*'] } },
   { file: 'drivers.cjs', entry: 'protocols/drivers/index.ts', options: { ...cjs, external: ['xstate', 'xstate/*'] } },
@@ -126,16 +127,28 @@ const shareTypeScript = {
   },
 }
 
-/** string-width compiles the list of all emoji when V8 reads it. Few texts need it, so it is loaded at its first call. */
-const deferStringWidth = {
-  name: 'defer string-width',
+/** These packages build large tables when they are loaded, of emoji and of HTML's entities. That waits for their first call. */
+const deferTables = {
+  name: 'defer tables',
   setup({ initialOptions, onResolve, onLoad }) {
+    // V8 would compile such an expression as soon as it reads the bundle.
     initialOptions.supported = { ...initialOptions.supported, 'regexp-set-notation': false }
-    onResolve({ filter: /^string-width$/, namespace: 'file' }, ({ path }) => ({ path, namespace: 'deferred' }))
-    onLoad({ filter: /^/, namespace: 'deferred' }, () => ({
-      contents: "export default (...args) => require('string-width').default(...args)",
+    onResolve({ filter: /^(string-width|markdown-it)$/ }, ({ path }) => ({ path, namespace: 'deferred' }))
+    onLoad({ filter: /^/, namespace: 'deferred' }, ({ path }) => ({
+      contents: `export default (...args) => require(${JSON.stringify(fileURLToPath(import.meta.resolve(path)))}).default(...args)`,
       resolveDir: root,
     }))
+  },
+}
+
+/** `run` starts from a bundle without the other commands. They contain the engines, which it leaves to its kernels. */
+const onlyRun = {
+  name: 'only run',
+  setup({ initialOptions, onResolve }) {
+    if (!initialOptions.outfile.endsWith('run-cli.cjs')) return
+    onResolve({ filter: /(Command|commandEnd)\.js$/ }, ({ path, importer }) =>
+      importer.endsWith('commandLine.ts') && !path.startsWith('./run/') ? { path, external: true } : undefined,
+    )
   },
 }
 
@@ -211,7 +224,7 @@ function optionsOf({ file, entry, options, names, startsQuickly, isForeign }) {
     outfile: join(dist, startsQuickly ? 'code' : '', file),
     absWorkingDir: root,
     bundle: true,
-    plugins: [shareTypeScript, deferStringWidth, preferProjectXState, shareModel, bundleLua, loadOnDemand],
+    plugins: [shareTypeScript, deferTables, onlyRun, preferProjectXState, shareModel, bundleLua, loadOnDemand],
     metafile: true,
     // ours keep their names: users send us stacks
     minifyWhitespace: isSmall,
@@ -298,7 +311,7 @@ function writeFallbackTypes() {
 const cliEntry = `#!/usr/bin/env node
 import { createRequire } from 'node:module'
 try {
-  createRequire(import.meta.url)('./cli.cjs')
+  createRequire(import.meta.url)(process.argv[2] === 'run' ? './run-cli.cjs' : './cli.cjs')
 } catch (error) {
   console.error('protocol-notebook: The program cannot start: ' + String(error?.message).split('\\n')[0])
   process.exit(2)

@@ -7,6 +7,7 @@ import { patchProcess } from './engine/confinement/index.js'
 import { startKernel } from './runtime/execution/kernel/startKernel.js'
 import { startThread } from './runtime/execution/kernel/thread.js'
 
+Error.stackTraceLimit = 50
 patchProcess()
 if (isMainThread) startKernel()
 else startThread()

@@ -1,26 +1,28 @@
 /**
  * Starts a large bundle from V8's code cache, which takes a quarter of the time. An earlier start writes the cache to
- * the user's cache folder.
+ * the user's cache folder. It only saves time, so errors are ignored.
  */
+import { isAscii } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import type { EventEmitter } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { url as debuggerUrl } from 'node:inspector'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8'
 import { constants, Script } from 'node:vm'
-import { readCached, writeCached } from './frontends/terminal/cache/userCache.js'
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
+import { once } from 'es-toolkit'
+import { warmedUp } from './common/threads/storeCode.js'
+import { unlessThrown } from './common/wire/errors.js'
+import { userCacheFolder } from './frontends/terminal/cache/cacheFolder.js'
+import { makeFolder, writeWhole } from './runtime/execution/files.js'
 
-/** Delay before the code cache is written, in milliseconds. By then V8 has compiled most of the startup code. */
-const settledMs = 1000
+/** A process that has neither ended nor called `storeCode` writes its code cache after this long. */
+const settledMs = 10_000
+const maxAgeMs = 30 * 86_400_000
 
-/** An event of `process`, because the bundles and their launcher each have a copy of this module. */
-const warmedUp: string = 'protocol-notebook:warmedUp'
-
-/** Writes a missing code cache now. For a thread that has just done its typical work, and may be ended at any moment. */
-export function storeCode(): void {
-  ;(process as EventEmitter).emit(warmedUp)
-}
+/** Names the first bundle of this process. Each program calls other functions of TypeScript, so it has its own caches. */
+const program = 'protocol-notebook:program'
 
 /**
  * Runs the bundle `code/NAME.js` in place of its launcher module `NAME.js`.
@@ -29,26 +31,37 @@ export function storeCode(): void {
 export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   if (v8Flags) setFlagsFromString(v8Flags)
   const { filename } = module
-  const folder = dirname(filename)
-  const file = join(folder, 'code', basename(filename))
-  const bytes = readFileSync(file)
-  const require = createRequire(filename)
-  // Each program that loads the bundle calls other functions of it.
-  const stored = `code/${basename(filename)}-${identity(`${file} ${require.main?.filename}`, bytes)}`
-  const cachedData = readCached(stored)
+  const [folder, name] = [dirname(filename), basename(filename)]
+  const bytes = readFileSync(join(folder, 'code', name))
+  // A cache keeps the script's name, so that is the same in every installation. Only a debugger needs the file.
+  const scriptName = join(debuggerUrl() ? folder : 'protocol-notebook/dist', 'code', name)
+  setEnvironmentData(program, getEnvironmentData(program) ?? name)
+  const key = identity(scriptName, bytes)
+  const stored = unlessThrown(() => join(userCacheFolder(), 'code', `${name}-${key}`))
+  const cachedData = stored && unlessThrown(() => readFileSync(stored))
   const head = '(function (exports, require, module, __filename, __dirname) {'
-  const script = new Script(`${head}${bytes}\n})`, {
-    ...{ filename: file, columnOffset: -head.length },
+  const source = Buffer.concat([Buffer.from(head), bytes, Buffer.from('\n})')])
+  // Node.js keeps a long Latin-1 text outside the heap, and need not decode it.
+  const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), {
+    ...{ filename: scriptName, columnOffset: -head.length },
     ...(cachedData && { cachedData }),
     importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
   })
   allowImports()
-  const store = () => writeCached(stored, () => script.createCachedData())
-  if (!cachedData || script.cachedDataRejected) {
+  if (stored && (!cachedData || script.cachedDataRejected)) {
+    const store = once(() => unlessThrown(() => writeCache(stored, script)))
     setTimeout(store, settledMs).unref()
-    process.once(warmedUp, store)
+    process.on('exit', store).on(warmedUp, (bundle = name) => bundle === name && store())
   }
-  script.runInThisContext().call(module.exports, module.exports, require, module, filename, folder)
+  script.runInThisContext().call(module.exports, module.exports, createRequire(filename), module, filename, folder)
+}
+
+/** Also deletes old caches, which earlier versions leave behind. One that is still in use is simply written again. */
+function writeCache(file: string, script: Script): void {
+  makeFolder(dirname(file), 0o700)
+  writeWhole(file, script.createCachedData())
+  for (const other of readdirSync(dirname(file)).map((name) => join(dirname(file), name)))
+    if (Date.now() - statSync(other).mtimeMs > maxAgeMs) rmSync(other, { force: true })
 }
 
 /** Suppresses Node 20's warning that `import()` in a `vm.Script` is experimental. Users can do nothing about it. */
@@ -59,11 +72,14 @@ function allowImports(): void {
   }
 }
 
-/**
- * Cache key: Node version, architecture, source, and V8's flags, which `NODE_OPTIONS` may have set, too. The path
- * counts as well, because the cache keeps it for stack traces, and a check tells our frames from the user's by it.
- */
-function identity(file: string, source: Buffer): string {
-  const context = [process.version, process.arch, cachedDataVersionTag(), file].join(' ')
+/** Cache key. The tag covers V8's version and flags, which `NODE_OPTIONS` may have set, too. */
+function identity(scriptName: string, source: Buffer): string {
+  const context = [
+    process.version,
+    process.arch,
+    cachedDataVersionTag(),
+    getEnvironmentData(program),
+    scriptName,
+  ].join()
   return createHash('sha1').update(context).update('\n').update(source).digest('hex')
 }

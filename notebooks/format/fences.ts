@@ -1,5 +1,6 @@
 /** Finds the top-level fences in Markdown. Cells need no more of its block structure. */
-import MarkdownIt from 'markdown-it'
+import { once } from 'es-toolkit'
+import markdownIt, { type Token } from 'markdown-it'
 
 /** Line ends of Markdown. They separate the lines that `Fence` counts. */
 export const lineEnds = /\r\n?|\n/g
@@ -22,7 +23,7 @@ export interface OpeningLine {
 }
 
 // HTML is enabled, as in Markdown viewers, because a fence inside raw HTML does not start a code block.
-const markdown = new MarkdownIt({ html: true })
+const markdown = once(() => markdownIt({ html: true }))
 
 /** Top-level fenced blocks of a text, in order. */
 export function topLevelFences(text: string): Fence[] {
@@ -89,7 +90,7 @@ const rawHtml = [
 /** Blocks of a text, as tokens of markdown-it, with the lines of the text. */
 export function parseBlocks(text: string) {
   const source = text.replace(lineEnds, '\n')
-  const tokens: ReturnType<typeof markdown.parse> = []
-  markdown.block.parse(source, markdown, {}, tokens)
+  const tokens: Token[] = []
+  markdown().block.parse(source, markdown(), {}, tokens)
   return { tokens, lines: source.split('\n') }
 }

@@ -3,11 +3,9 @@
  * (server/quickStart.ts), where Node.js 20 refuses a plain `import()`.
  */
 import assert from 'node:assert/strict'
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
+import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { setTimeout as delay } from 'node:timers/promises'
 import { transformSync } from 'esbuild'
 import { commandNames } from '../../out/server/frontends/terminal/arguments/table.js'
 import { effort, isLong } from '../../out/test/effort.js'
@@ -63,19 +61,11 @@ const starts = {
   worker: { code: 2, prints: /PROTOCOL_NOTEBOOK_REDIS/ },
 }
 
-// A process stores its code only if it lives long enough, and `mcp` lives until its input ends.
-async function fillCache() {
-  const server = spawn(process.execPath, [cli, 'mcp'], { ...options, stdio: ['pipe', 'ignore', 'inherit'] })
-  const closed = once(server, 'close')
-  const folder = file('cache/protocol-notebook/code')
-  const isStored = () => fs.existsSync(folder) && fs.readdirSync(folder).some((name) => /^cli\.cjs-\w+$/.test(name))
-  while (!isStored() && server.exitCode === null) await delay(100)
-  server.stdin.end()
-  assert.deepEqual(await closed, [0, null])
-}
-
 export async function testSecondStarts(context) {
-  await fillCache()
+  // `run` has a bundle of its own.
+  for (const args of [['--help'], ['run', '--help']]) spawnSync(process.execPath, [cli, ...args], options)
+  const stored = fs.readdirSync(file('cache/protocol-notebook/code')).map((name) => name.split('.')[0])
+  assert.ok(stored.includes('cli') && stored.includes('run-cli'))
   // `types` takes as long as all other commands together.
   for (const name of commandNames.filter((each) => isLong || each !== 'types')) {
     await context.test(name, () => {

@@ -2,6 +2,7 @@
  * Threads that share a simulation, a check or a doubt: in a kernel, on a cluster worker, or in a Node program. Machines
  * are functions, which cannot be sent to a thread. So the first request to a thread makes it load the protocol itself.
  */
+import { getHeapStatistics } from 'node:v8'
 import { parentPort } from 'node:worker_threads'
 import { type Channel, type Handler, serve } from './channel.js'
 import { Thread } from './thread.js'
@@ -31,9 +32,12 @@ interface PoolOptions {
 export function createPool<Task, Result>(options: PoolOptions): Pool<Task, Result> {
   const { file, data, maxThreads, maxLoadMs, onFailure } = options
   const threads: Channel<Task, Result>[] = []
+  // Each gets a heap as large as this thread's, with the young generation of a kernel.
+  const maxOldGenerationSizeMb = getHeapStatistics().heap_size_limit / 2 ** 20
+  const resourceLimits = { maxOldGenerationSizeMb, maxYoungGenerationSizeMb: 96 }
   const startThread = async (workerData: unknown): Promise<Channel<Task, Result>> => {
     // The thread evaluates the user's code a second time, so its output is discarded.
-    const thread = new Thread<Task | 'load', Result>(file, { workerData, stdout: true, stderr: true })
+    const thread = new Thread<Task | 'load', Result>(file, { workerData, resourceLimits, stdout: true, stderr: true })
     thread.worker.stdout.resume()
     thread.worker.stderr.resume()
     threads.push(thread)

@@ -1,9 +1,11 @@
 /** The scripts that run in this thread: their syntax, positions in them, and the expressions being evaluated. */
+
 import type { Debugger } from 'node:inspector'
 // biome-ignore lint/style/noRestrictedImports: these URLs come from Node's inspector
 import { fileURLToPath } from 'node:url'
 import { Script } from 'node:vm'
 import { type AnyNode, parse } from 'acorn'
+import { once } from 'es-toolkit'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { type AnyFunction, sourceOf, syntaxOf } from './functions.js'
 import { closureOf, sourceOfScript, urlOf } from './inspector.js'
@@ -66,14 +68,16 @@ export const pathOfScript = (url: string): string =>
 
 /** Is this script our bundle, that of the drivers or, where there is none, one of our modules? */
 export function isOfEngine(url: string): boolean {
-  ownPath ??= pathOfScript(callersOf(callersOf, 1)[0]?.getFileName() ?? '')
-  const root = /^(.*\/)server\/engine\/code\/scripts\.js$/.exec(ownPath)?.[1]
+  const root = /^(.*\/)server\/engine\/code\/scripts\.js$/.exec(ownScript())?.[1]
   const path = pathOfScript(url)
   if (root) return ['server/', 'protocols/'].some((folder) => path.startsWith(root + folder))
-  return path === ownPath || path === ownPath.replace(/(code\/)?[^/]*$/, 'drivers.cjs')
+  return path === ownScript() || path === driversScript()
 }
 
-let ownPath: string | undefined
+const ownScript = once(() => pathOfScript(callersOf(callersOf, 1)[0]?.getFileName() ?? ''))
+
+/** The name of the drivers' bundle in stack traces. Like that of ours, it need not be a file: see `quickStart.ts`. */
+export const driversScript = (): string => ownScript().replace(/(code\/)?[^/]*$/, 'drivers.cjs')
 
 /** The line of a stack trace for a position. Whatever maps stack traces to sources maps it, too. */
 export function stackFrameAt({ url, line, column }: Omit<ScriptPosition, 'script'>): string {

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { readText } from '../../../notebooks/format/index.js'
+import { readText } from '../../../notebooks/format/encoding.js'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { readLog } from '../../common/exchange/logs/readLog.js'
 import { recordedStart, recordedSteps } from '../../common/exchange/recorded.js'

@@ -119,6 +119,9 @@ export class Minimiser {
       const after = { from: end, to: levelEnds[level + 1] ?? states.size, labels: ahead }
       const targets = this.#targets.filter((target) => target.level === level)
       for (const [state, label] of labels) {
+        // Faults and acting nodes only grow along a run.
+        const mayImprove = (target: Target) => label.paths.some((path) => improves(target, path, label.faults))
+        if (!ahead && !targets.some(mayImprove)) continue
         this.#expand(state, label, targets, after)
         if (++count % statesPerYield === 0) yield
       }
@@ -225,9 +228,9 @@ export class Minimiser {
   }
 }
 
+const improves = ({ best }: Target, path: Path, faults: number): boolean =>
+  !best || faults < best.faults || (faults === best.faults && nodesOf(path) < best.nodes)
+
 function offer(target: Target, path: Path, faults: number, configuration: number): void {
-  const { best } = target
-  const nodes = nodesOf(path)
-  if (!best || faults < best.faults || (faults === best.faults && nodes < best.nodes))
-    target.best = { path, faults, nodes, configuration }
+  if (improves(target, path, faults)) target.best = { path, faults, nodes: nodesOf(path), configuration }
 }

@@ -88,7 +88,8 @@ export class ResultCache {
   runOf(file: string, cells: readonly FileCell[], asked: readonly FileCell[]): KnownRun {
     // The versions of Node.js and V8 also decide which types the cells have.
     const { versions, arch, platform } = process
-    const { locale } = new Intl.NumberFormat().resolvedOptions()
+    // The other classes of `Intl` take 30 ms to list their locales.
+    const { locale } = new Intl.PluralRules().resolvedOptions()
     const host = [this.#program, versions.node, versions.v8, arch, platform, locale, availableParallelism()]
     const chosen = asked.map((cell) => cells.indexOf(cell))
     return new KnownRun(this.#folder, JSON.stringify(host), chosen, file, cells)

@@ -1,5 +1,6 @@
 /** Runs a notebook from a file, without an editor. */
 import { dirname, resolve } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { withChangingCells } from '../../../runtime/language/sideEffects/neededCells.js'
 import type { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
 import type { ResultCache } from '../cache/resultCache.js'
@@ -107,7 +108,8 @@ async function runInto(
   let knownTypeErrors: readonly ErrorResult[] | undefined
   const reportTypes = async (service: () => TypeService, mayPrint: Promise<void>) => {
     if (run.stopped.aborted) return
-    foundTypeErrors = knownTypeErrors ?? typeErrors(service(), file, cells, run.stopped)
+    // The first cell is compiled first, so that the kernel has work, and TypeScript's code cache has the compiler.
+    foundTypeErrors = knownTypeErrors ?? setImmediate().then(() => typeErrors(service(), file, cells, run.stopped))
     const errors = await foundTypeErrors
     lacksTypes = run.stopped.aborted
     if (!lacksTypes && !knownTypeErrors) withCache(() => known?.storeTypeErrors(errors))
@@ -133,7 +135,6 @@ async function runInto(
   const prepare = () => {
     run.prepare()
     knownTypeErrors = types && known?.typeErrors()
-    if (!knownTypeErrors) types?.()
   }
   const outputs = withCache(() => known?.outputs(types !== undefined, prepare))
   if (outputs) {

@@ -67,7 +67,8 @@ export class KernelProcess {
       execArgv: [
         '--max-semi-space-size=32',
         `--max-old-space-size=${Math.ceil(memoryLimitBytes / 2 ** 20)}`,
-        '--stack-trace-limit=50',
+        // Without a full collection while the kernel starts.
+        '--initial-old-space-size=32',
       ],
       // The kernel has a process group of its own, so that Ctrl+C in a terminal reaches only the program that runs the
       // notebook. That program then interrupts the kernel.

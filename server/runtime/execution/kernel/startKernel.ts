@@ -1,5 +1,6 @@
 /** The process of a kernel. It receives cells from its parent, and ends together with it. */
 import { idleMs, releaseMemory, whenIdle } from '../../../common/threads/idleMemory.js'
+import { storeCode } from '../../../common/threads/storeCode.js'
 import { watchTemporaryFiles } from '../../../engine/checker/index.js'
 import { lacksGlobal, reasonOf } from '../modules/failedModule.js'
 import { isTopLevel } from '../modules/topLevelActors.js'
@@ -21,10 +22,14 @@ export function startKernel(): void {
   mapStackTraces()
   let lastSent = Promise.resolve()
   let hasProgress = false
+  let hasReported = false
   let isEnding = false
 
   function send(message: FromKernel): void {
     hasProgress ||= message.type === 'progress'
+    hasReported ||= message.type === 'output' && 'report' in message.output
+    // The report has left, and V8 has compiled an engine. After this message, the kernel may be killed.
+    if (hasReported && message.type === 'ended') storeCode()
     tellWatchdog(message)
     if (lingers && endsOfWork.includes(message.type)) releaseIn(idleMs.afterRun)
     if (process.connected)

@@ -1,7 +1,7 @@
 /** Reads a text file line by line, so that it is never in memory as a whole. */
 import { createReadStream } from 'node:fs'
 import { TextDecoder } from 'node:util'
-import { decodeFile, EncodingError } from '../../../../notebooks/format/index.js'
+import { decodeFile, EncodingError } from '../../../../notebooks/format/encoding.js'
 
 /** A line that is complete. Its number counts from 1. */
 export interface FileLine {

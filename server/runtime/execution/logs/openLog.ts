@@ -2,7 +2,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { inspect } from 'node:util'
-import { readText } from '../../../../notebooks/format/index.js'
+import { readText } from '../../../../notebooks/format/encoding.js'
 import { GrowingEntries } from '../../../common/exchange/logs/growingEntries.js'
 import { checkBytes } from '../../../common/exchange/logs/limits.js'
 import { readLog } from '../../../common/exchange/logs/readLog.js'

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { compileFunction } from 'node:vm'
 import { projectFolder } from '../../../../protocols/drivers/project.js'
+import { driversScript } from '../../../engine/code/scripts.js'
 import { importerIn } from '../bundles.js'
 import { type Exports, viewOf } from './packages.js'
 
@@ -24,7 +25,9 @@ export async function loadDrivers(own: ReadonlyMap<string, Exports>, folder: str
   const require = (specifier: string): unknown =>
     own.get(specifier === './api.cjs' ? 'protocol-notebook' : specifier) ?? createRequire(filename)(specifier)
   const names = { module, exports: module.exports, require, __filename: filename, __dirname: dirname(filename) }
-  compileFunction(readFileSync(filename, 'utf8'), Object.keys(names), { filename })(...Object.values(names))
+  compileFunction(readFileSync(filename, 'utf8'), Object.keys(names), { filename: driversScript() })(
+    ...Object.values(names),
+  )
   drivers = module.exports
   return drivers
 }

@@ -56,7 +56,7 @@ export class ModuleResolver {
     // machine of a cell would have another type than a machine of the library.
     this.#hasXState ??= isSupported(xstateAt(dirname(this.#notebook))?.version ?? '0.0.0')
     const own = this.#hasXState ? this.#find(specifier, this.#notebook, mode) : undefined
-    return own ?? this.#find(specifier, join(this.#layout.packages, 'x.ts'), mode)
+    return own ?? this.#find(specifier, join(this.#layout.packages, 'node_modules/x.ts'), mode)
   }
 
   /** Main files of the libraries that every notebook has, by their import names. */

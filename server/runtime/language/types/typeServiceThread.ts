@@ -1,4 +1,6 @@
-/** Runs TypeScript in a thread of its own. The calling thread only passes messages. */
+/** Runs TypeScript in a thread of its own, which starts with the first request. The calling thread only passes messages. */
+
+import { storeCode } from '../../../common/threads/storeCode.js'
 import { Thread } from '../../../common/threads/thread.js'
 import { errorMessage } from '../../../common/wire/errors.js'
 import type { Answer, Asked, CellProblem, QuestionKind } from '../questions.js'
@@ -30,21 +32,17 @@ const resourceLimits = { maxOldGenerationSizeMb: 1024 }
  * aborted it, or, for diagnostics, if the text has changed.
  */
 export class TypeService {
-  readonly #options: TypeServiceOptions
   readonly #urgent = new SharedArrayBuffer(4)
   readonly #urgentCount = new Int32Array(this.#urgent)
   readonly #notebooks = new Map<string, NotebookSource>()
   /** Texts of the files that are open in an editor, by their paths. */
   readonly #files = new Map<string, string>()
-  #thread: Thread<TypeRequest, unknown>
+  #thread: Thread<TypeRequest, unknown> | undefined
   readonly #compiler = new CompilerProcess()
   #starts = 0
   #disposed = false
 
-  constructor(options: TypeServiceOptions) {
-    this.#options = options
-    this.#thread = this.#start()
-  }
+  constructor(readonly options: TypeServiceOptions) {}
 
   /** Opens a notebook or updates its cells. */
   update(notebook: NotebookSource): void {
@@ -71,7 +69,7 @@ export class TypeService {
 
   /** Lets the thread give its garbage back to the system. That takes a moment, so call it when nobody is waiting. */
   releaseMemory(): void {
-    this.#thread.worker.postMessage({ type: 'releaseMemory' } satisfies ToWorker)
+    this.#thread?.worker.postMessage({ type: 'releaseMemory' } satisfies ToWorker)
   }
 
   /** Sets the text of a file in an editor, saved or not. Without a text: the editor has closed the file. */
@@ -95,8 +93,8 @@ export class TypeService {
     asked: Asked<K>,
     signal?: AbortSignal,
   ): Promise<Answer<K> | undefined> {
-    if (signal?.aborted) return Promise.resolve(undefined)
-    const thread = this.#thread
+    if (signal?.aborted || this.#disposed) return Promise.resolve(undefined)
+    const thread = this.#thread ?? this.#start()
     const answer = thread.ask({ kind, notebook, cell, asked }, signal && { signal }) as Promise<Answer<K> | undefined>
     if (!canWait.has(kind)) this.#interrupt()
     return answer.catch((error) => (thread.isClosed ? undefined : Promise.reject(error)))
@@ -105,17 +103,20 @@ export class TypeService {
   async dispose(): Promise<void> {
     this.#disposed = true
     this.#compiler.kill()
-    await this.#thread.worker.terminate()
+    await this.#thread?.worker.terminate()
   }
 
+  /** Starts a thread, and gives it all texts. If it dies, for example from lack of memory, another takes over. */
   #start(): Thread<TypeRequest, unknown> {
     this.#starts++
+    // The thread then need not compile it again.
+    storeCode('typescript.cjs')
     const workerData: TypeServiceStart = {
-      typesRoot: this.#options.typesRoot,
+      typesRoot: this.options.typesRoot,
       urgent: this.#urgent,
       compilerId: this.#compiler.id,
     }
-    const thread = new Thread<TypeRequest, unknown>(this.#options.worker, { workerData, resourceLimits })
+    const thread = new Thread<TypeRequest, unknown>(this.options.worker, { workerData, resourceLimits })
     let reason = ''
     thread.worker.on('error', (error) => {
       reason = errorMessage(error)
@@ -124,32 +125,24 @@ export class TypeService {
     thread.worker.on('exit', () => {
       process.off('exit', this.#compiler.kill)
       this.#compiler.kill()
-      if (!this.#disposed) this.#restart(reason)
+      if (this.#disposed) return
+      const { failed, advice = '' } = this.options
+      if (this.#starts >= maxStarts) return failed?.(`TypeScript ended again (${reason}). ${advice}`.trim())
+      failed?.(`TypeScript ended unexpectedly (${reason}) and was started again.`)
+      this.#start()
     })
-    return thread
-  }
-
-  /**
-   * Starts a new thread after the old one has died, for example from lack of memory. The new thread gets all texts
-   * again.
-   */
-  #restart(reason: string): void {
-    if (this.#starts >= maxStarts) {
-      this.#options.failed?.(`TypeScript ended again (${reason}). ${this.#options.advice ?? ''}`.trim())
-      return
-    }
-    this.#options.failed?.(`TypeScript ended unexpectedly (${reason}) and was started again.`)
-    this.#thread = this.#start()
+    this.#thread = thread
     for (const [path, text] of this.#files) this.#notify({ type: 'file', path, text })
     for (const notebook of [...this.#notebooks.values()]) {
       this.#notebooks.delete(notebook.uri)
       this.update(notebook)
     }
+    return thread
   }
 
   /** Sends a change, which has no answer. */
   #notify(message: ToWorker): void {
-    this.#thread.worker.postMessage(message)
+    this.#thread?.worker.postMessage(message)
     this.#interrupt()
   }
 

@@ -1,7 +1,8 @@
 /** Sentences that say what to write for an unknown name. */
 import { meantBy } from '../../../../../../protocols/model/validation/synonyms.js'
 
-export const either = new Intl.ListFormat('en-GB', { type: 'disjunction' })
+export const either = (names: Iterable<string>): string =>
+  new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names)
 
 const maxListedNames = 16
 
@@ -15,7 +16,7 @@ export function advice(name: string, known: readonly string[]): string {
   const names = [...new Set(known)].map((each) => `'${each}'`)
   if (names.length > maxListedNames)
     return ` Use ${names.slice(0, maxListedNames - 4).join(', ')} or another that completion lists.`
-  return names.length > 0 ? ` Use ${either.format(names.sort())}.` : ''
+  return names.length > 0 ? ` Use ${either(names.sort())}.` : ''
 }
 
 /** Words for the negation of a known name. Suggesting that name alone would invert the meaning. */

@@ -33,7 +33,7 @@ const maxDepth = 3
 
 /** Examples as the end of a sentence. */
 export const listed = (examples: readonly string[]): string =>
-  either.format(
+  either(
     examples
       .filter((_, at) => at === 0 || (at < maxExamples && examples.slice(0, at + 1).join().length <= maxCharacters))
       .map((each) => `\`${each}\``),

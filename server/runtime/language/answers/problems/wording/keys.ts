@@ -89,7 +89,7 @@ function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: strin
   const others = namesOf(free.filter((field) => !isRequired(field)))
     .slice(0, maxOptionalKeys)
     .map((each) => `'${each}'`)
-  const optional = others.length > 0 ? ` You may add ${either.format(others)}.` : ''
+  const optional = others.length > 0 ? ` You may add ${either(others)}.` : ''
   const inMissing = (): string | undefined => {
     const holder = missing.find((field) => fits(types, object, typeOf(field)))
     const wrapper =
