@@ -362,13 +362,15 @@ const emitted = emitDeclarations().catch((error) => faults.push(error.stdout || 
 if (watch) {
   for (const bundle of present) await (await context(optionsOf(bundle))).watch()
 } else {
-  const built = await Promise.allSettled(present.map((bundle) => build(optionsOf(bundle))))
-  built.forEach(({ status }, index) => {
-    if (status === 'rejected') faults.push(`dist/${present[index].file} was not built: see above`)
-  })
+  const inputs = []
+  // Each build uses all cores. Several at once need much more memory, and half as much CPU time again.
+  for (const bundle of present)
+    await build(optionsOf(bundle)).then(
+      ({ metafile }) => inputs.push(...Object.keys(metafile.inputs)),
+      () => faults.push(`dist/${bundle.file} was not built: see above`),
+    )
   if (faults.length === 0)
     for (const bundle of bundles) if (bundle.startsQuickly) escapeLetters(optionsOf(bundle).outfile)
-  const inputs = built.flatMap(({ value }) => Object.keys(value?.metafile.inputs ?? {}))
   writeFileSync(join(dist, 'third-party-notices.txt'), noticesFor(inputs, [...typedPackages, 'typescript']))
 }
 try {

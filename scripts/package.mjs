@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import spawn from 'cross-spawn'
+import { globSync } from 'glob'
 import { repository, scratchFolder } from './locations.mjs'
 import { withoutAddresses } from './marketplacePage.mjs'
 import { addPluginPackage } from './pluginPackage.mjs'
@@ -21,22 +22,17 @@ function fail(message) {
   process.exit(1)
 }
 
-// vsce matches every file against .vscodeignore, also those of the installed tools. A copy without them packs much faster.
-const unshipped = [
-  '.git',
-  '.programs',
-  '.vscode-test',
-  'artifacts',
-  'dist',
-  'node_modules',
-  'out',
-  'scripts',
-  'server',
-  'test',
-]
+// vsce compiles some fifty patterns for each file that it sees. So it gets a copy with only those that are shipped.
+const page = 'extension/README.md'
+const shipped = fs.readFileSync(path.join(repository, '.vscodeignore'), 'utf8').match(/(?<=^!)(?!dist\/).+/gm)
 const copy = scratchFolder('protocol-notebook-package')
 process.once('exit', () => fs.rmSync(copy, { recursive: true, force: true }))
-fs.cpSync(repository, copy, { recursive: true, filter: (file) => !unshipped.includes(path.relative(repository, file)) })
+for (const file of globSync([...shipped, page, 'package.json', '.vscodeignore'], {
+  cwd: repository,
+  nodir: true,
+  dot: true,
+}))
+  fs.cpSync(path.join(repository, file), path.join(copy, file))
 addPluginPackage(copy)
 
 const flags = ['--production', '--editor', copy, ...(target ? ['--platform', platforms[target]] : [])]
@@ -45,7 +41,6 @@ const vsce = toolFile('packaging', '.bin/vsce') // installed beside the build
 const [status] = await once(build, 'exit')
 if (status !== 0) process.exit(1)
 
-const page = 'extension/README.md'
 const read = (file) => fs.readFileSync(path.join(copy, file), 'utf8')
 if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(copy, page), withoutAddresses(read(page)))
 

@@ -14,7 +14,7 @@ import type { Answers } from './runtime/language/answers/answers.js'
 import type { CellSource } from './runtime/language/cells.js'
 import type { QuestionKind } from './runtime/language/questions.js'
 import { startCompiler } from './runtime/language/types/compiler.js'
-import { typesAreOff } from './runtime/language/types/compilerPath.js'
+import { compilerPath, typesAreOff } from './runtime/language/types/compilerPath.js'
 import { CompilerProcess, throwIfCompilerEnded } from './runtime/language/types/compilerProcess.js'
 import { EditedFiles } from './runtime/language/types/editedFiles.js'
 import type { NativeProject } from './runtime/language/types/nativeProject.js'
@@ -41,7 +41,10 @@ const shared: Shared = {
   registry: ts.createDocumentRegistry(ts.sys.useCaseSensitiveFileNames),
   cancellation,
   edited: new EditedFiles(),
-  compiler: memoize(() => new CompilerProcess(compilerId).watch(startCompiler)),
+  compiler: memoize(() => {
+    if (!compilerPath()) throw new Error(typesAreOff)
+    return new CompilerProcess(compilerId).watch(startCompiler)
+  }),
 }
 
 /** That of the notebook that was closed last. It keeps the libraries parsed for the next one. */

@@ -19,7 +19,6 @@ export class CompilerProcess {
   watch<T>(start: () => T): T {
     let child: ChildProcess | undefined
     const note = (message: unknown) => (child = (message as { process: ChildProcess }).process)
-    process.env.GOTRACEBACK ??= 'none'
     subscribe('child_process', note)
     const started = start()
     unsubscribe('child_process', note)
