@@ -1,8 +1,12 @@
 /** Type errors in the code of notebooks. */
 import { basename, dirname, join } from 'node:path'
 import ts from 'typescript'
+import type { API, Project, RawCompilerOptions } from 'typescript-native/sync'
 import { analyseCells, moduleText } from '../../server/runtime/language/cells.js'
+import { startCompiler } from '../../server/runtime/language/types/compiler.js'
 import { ImportedNotebooks } from '../../server/runtime/language/types/importedNotebooks.js'
+import { NativeProject } from '../../server/runtime/language/types/nativeProject.js'
+import { sourcesFrom } from '../../server/runtime/language/types/sources.js'
 import { clientsFolder } from '../protocols/drivers/clients.js'
 import { type Block, root } from './pages.js'
 
@@ -19,22 +23,21 @@ export function typeErrors(notebooks: readonly (readonly Block[])[]): string[] {
       moduleText(cell, (id) => `./${basename(fileOf(id))}`),
     )
   }
-  const program = programOf(texts)
-  return notebooks.flatMap((cells) => {
+  const compiler = startCompiler()
+  const { program } = projectOf(compiler, texts)
+  const errors = notebooks.flatMap((cells) => {
     const { id } = cells.at(-1)!
     const [page, first] = id.split(':')
-    const source = program.getSourceFile(fileOf(id))!
-    return [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)].map(
-      ({ start = 0, messageText }) => {
-        const line = source.getLineAndCharacterOfPosition(start).line + Number(first)
-        return `${page}:${line}: ${ts.flattenDiagnosticMessageText(messageText, '\n')}`
-      },
+    return [...program.getSyntacticDiagnostics(fileOf(id)), ...program.getSemanticDiagnostics(fileOf(id))].map(
+      ({ startPosition, text }) => `${page}:${startPosition!.line + Number(first)}: ${text}`,
     )
   })
+  compiler.close()
+  return errors
 }
 
 /** @param texts texts of files that exist in memory only, by path */
-function programOf(texts: ReadonlyMap<string, string>): ts.Program {
+function projectOf(compiler: API, texts: ReadonlyMap<string, string>): Project {
   const options: ts.CompilerOptions = {
     target: ts.ScriptTarget.ESNext,
     lib: ['lib.es2023.d.ts'],
@@ -46,6 +49,7 @@ function programOf(texts: ReadonlyMap<string, string>): ts.Program {
     noEmit: true,
     skipLibCheck: true,
     types: ['node'],
+    typeRoots: [join(root, 'node_modules/@types')],
     paths: {
       'protocol-notebook': [join(root, 'out/server/api.d.ts')],
       'protocol-notebook/drivers': [join(root, 'out/protocols/drivers/index.d.ts')],
@@ -54,20 +58,17 @@ function programOf(texts: ReadonlyMap<string, string>): ts.Program {
       'drizzle-orm/*': [join(clientsFolder(), 'node_modules/drizzle-orm/*')],
     },
   }
-  const host = ts.createCompilerHost(options)
-  // Comments are most of the text of the libraries.
-  host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone
-  const { readFile, fileExists } = host
-  const notebooks = new ImportedNotebooks(readFile)
-  host.readFile = (file) => texts.get(file) ?? notebooks.moduleAt(file)?.text ?? readFile(file)
-  host.fileExists = (file) => texts.has(file) || fileExists(file)
-  host.resolveModuleNameLiterals = (literals, from) =>
-    literals.map(({ text }) => {
-      const resolvedFileName = notebooks.resolve(join(dirname(from), text))
-      return resolvedFileName === undefined
-        ? ts.resolveModuleName(text, from, options, host)
-        : { resolvedModule: { resolvedFileName, extension: ts.Extension.Ts } }
-    })
-  host.getCurrentDirectory = () => root
-  return ts.createProgram({ rootNames: [...texts.keys()], options, host })
+  const notebooks = new ImportedNotebooks(ts.sys.readFile)
+  const host = { ...ts.sys, fileExists: (file: string) => texts.has(file) || ts.sys.fileExists(file) }
+  const sources = sourcesFrom([...texts.keys()], {
+    treeOf: (file) => {
+      const text = texts.get(file) ?? notebooks.moduleAt(file)?.text
+      return text === undefined ? undefined : ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true)
+    },
+    resolve: ({ text }, from) =>
+      notebooks.resolve(join(dirname(from), text)) ??
+      ts.resolveModuleName(text, from, options, host).resolvedModule?.resolvedFileName,
+    isCopy: () => false,
+  })
+  return new NativeProject(compiler, options as RawCompilerOptions, new Map(), sources).project
 }

@@ -1,5 +1,6 @@
 /** Runs TypeScript in a thread of its own, which starts with the first request. The calling thread only passes messages. */
 
+import { once } from 'es-toolkit'
 import { storeCode } from '../../../common/threads/storeCode.js'
 import { Thread } from '../../../common/threads/thread.js'
 import { errorMessage } from '../../../common/wire/errors.js'
@@ -117,12 +118,8 @@ export class TypeService {
       compilerId: this.#compiler.id,
     }
     const thread = new Thread<TypeRequest, unknown>(this.options.worker, { workerData, resourceLimits })
-    let reason = ''
-    thread.worker.on('error', (error) => {
-      reason = errorMessage(error)
-    })
-    process.on('exit', this.#compiler.kill)
-    thread.worker.on('exit', () => {
+    // An error comes before the exit, and whoever has lost an answer may ask again in between.
+    const ended = once((reason: string) => {
       process.off('exit', this.#compiler.kill)
       this.#compiler.kill()
       if (this.#disposed) return
@@ -131,6 +128,8 @@ export class TypeService {
       failed?.(`TypeScript ended unexpectedly (${reason}) and was started again.`)
       this.#start()
     })
+    thread.worker.on('error', (error) => ended(errorMessage(error))).on('exit', () => ended(''))
+    process.on('exit', this.#compiler.kill)
     this.#thread = thread
     for (const [path, text] of this.#files) this.#notify({ type: 'file', path, text })
     for (const notebook of [...this.#notebooks.values()]) {
