@@ -55,8 +55,9 @@ const launchers = {
   'yarn protocol-notebook': ['yarn', 'protocol-notebook'],
   'a CLI from outside': ['node', outsideCli],
 }
+// Without Node's declarations or those of nanoid, the second item would be `any`.
 const mistyped =
-  "import ms from 'ms'\nimport { nanoid } from 'nanoid'\nconst wrong: boolean[] = [ms(1), nanoid()]\nwrong.length"
+  "import ms from 'ms'\nimport { nanoid } from 'nanoid'\nconst wrong: boolean[] = [ms(1), process.title ?? nanoid()]\nwrong.length"
 const typeError = /Type 'string' is not assignable to type 'boolean'/g
 
 for (const [name, launcher] of Object.entries(launchers)) {

@@ -22,15 +22,15 @@ const witnesses = {
   'es2025.iterator': 'Iterator.from',
   'es2025.promise': 'Promise.try',
   'es2025.regexp': 'RegExp.escape',
-  'esnext.array': 'Array.fromAsync',
-  'esnext.collection': 'Map.prototype.getOrInsert',
+  'es2026.array': 'Array.fromAsync',
+  'es2026.collection': 'Map.prototype.getOrInsert',
   'esnext.date': 'Date.prototype.toTemporalInstant',
   'esnext.disposable': 'DisposableStack',
-  'esnext.error': 'Error.isError',
+  'es2026.error': 'Error.isError',
   'esnext.sharedmemory': 'Atomics.pause',
   // V8's earlier draft, behind a flag, has `timeZone` instead.
   'esnext.temporal': 'Temporal.Now.timeZoneId',
-  'esnext.typedarrays': 'Uint8Array.fromBase64',
+  'es2026.typedarrays': 'Uint8Array.fromBase64',
 }
 
 /** Does the object have a member at this path? The member itself is not read, because it may be a getter. */
@@ -56,10 +56,10 @@ export function hostTypeRoot(ownVersion: string | undefined): string | undefined
   return ownVersion && Number.parseInt(ownVersion, 10) >= major ? undefined : folder
 }
 
-/** The value of the compiler option `lib`. */
-export function hostLibs(): string[] {
-  // A new context has no polyfills of this process, and neither has a kernel.
-  const builtIns: object = runInNewContext('globalThis')
+/** The compiler option `lib`. A new context has no polyfills of this process, and neither has a kernel. */
+export function hostLibs(builtIns: object = runInNewContext('globalThis')): string[] {
   const present = Object.entries(witnesses).filter(([, path]) => has(builtIns, path.split('.')))
   return [baseLib, ...present.map(([name]) => `lib.${name}.d.ts`)]
 }
+
+export const libOfVersion6 = (name: string): string => name.replace('es2026', 'esnext')

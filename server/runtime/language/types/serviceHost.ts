@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { once } from 'es-toolkit'
 import ts from 'typescript'
-import { baseLib } from './hostLibs.js'
+import { baseLib, libOfVersion6 } from './hostLibs.js'
 import type { NotebookProgram } from './notebookProgram.js'
 import type { Sources } from './sources.js'
 
@@ -16,10 +16,11 @@ export function serviceHost(
   // It ignores those on another drive than their base.
   const paths = Object.fromEntries([...program.libraries].map(([name, path]) => [name, [path]]))
   const packages = /^(.*?)\/node_modules\/xstate\//.exec(program.libraries.get('xstate') ?? '')?.[1]
+  const lib = program.options.lib!.map(libOfVersion6)
   let resolved: Sources['imports'] | undefined
   let haveMoved = false
   const host: ts.LanguageServiceHost = {
-    getCompilationSettings: () => ({ ...program.options, paths, pathsBasePath: folders.packages }),
+    getCompilationSettings: () => ({ ...program.options, lib, paths, pathsBasePath: folders.packages }),
     getCurrentDirectory: () => folders.notebook,
     getDefaultLibFileName: () => posix.join(folders.lib, baseLib),
     getProjectVersion: () => {

@@ -7,6 +7,7 @@ import { getOrMake } from '../../../common/wire/collections.js'
 
 export class Types {
   readonly checker: Checker
+  readonly #exports = new Map<string, readonly TypeSymbol[]>()
   readonly #errors = new Map<string, ts.Diagnostic[]>()
 
   constructor(
@@ -45,6 +46,11 @@ export class Types {
     const node = handle?.resolve()
     const tree = node && this.treeOf(node.getSourceFile().fileName)
     return tree && counterpart<ts.Node>(node, tree)
+  }
+
+  exportsIn(path: string): readonly TypeSymbol[] {
+    const module = this.checker.getSymbolOfSourceFile(path)
+    return module ? getOrMake(this.#exports, path, () => this.checker.getExportsOfModule(module)) : []
   }
 
   errorsIn(path: string): ts.Diagnostic[] {

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { runInNewContext } from 'node:vm'
+import { hostLibs, libOfVersion6 } from '../../../../server/runtime/language/types/hostLibs.js'
 import { TypeService } from '../../../../server/runtime/language/types/typeServiceThread.js'
 import { typeService } from '../../../bundles.js'
 
@@ -52,6 +53,15 @@ test('a call of a recent built-in has a type error exactly if it fails in this N
     assert.equal(messages.length > 0, fails(call), `${call}: ${messages}`)
     assert.doesNotMatch(messages.join(), /compiler option/)
   }
+})
+
+test('both versions of TypeScript have the declarations that any Node.js needs', () => {
+  const everything: object = new Proxy({}, { has: () => true, get: () => everything })
+  const files = hostLibs(everything).flatMap((name) => [`../compiler/${name}`, `typescript-lib/${libOfVersion6(name)}`])
+  assert.deepEqual(
+    files.filter((file) => !fs.existsSync(join(typeService.typesRoot, file))),
+    [],
+  )
 })
 
 test("Node's modules have the types of this Node.js, also in a project with earlier ones", async (context) => {

@@ -90,14 +90,7 @@ const opaque = new Set(['machine', 'self', 'system', 'signal', 'scenario'])
 export const exportsOf = ({ types, libraries }: Found): { from: string; name: string; symbol: TypeSymbol }[] =>
   [...libraries]
     .sort(([a], [b]) => a.localeCompare(b))
-    .flatMap(([from, file]) => {
-      const module = types.checker.getSymbolOfSourceFile(file)
-      return (module ? types.checker.getExportsOfModule(module) : []).map((symbol) => ({
-        from,
-        name: symbol.name,
-        symbol,
-      }))
-    })
+    .flatMap(([from, file]) => types.exportsIn(file).map((symbol) => ({ from, name: symbol.name, symbol })))
 
 /** A type that the library exports. */
 export function libraryType(found: Found, name: string): Type | undefined {
