@@ -363,7 +363,7 @@ if (watch) {
   for (const bundle of present) await (await context(optionsOf(bundle))).watch()
 } else {
   const inputs = []
-  // Each build uses all cores. Several at once need much more memory, and half as much CPU time again.
+  // Each build uses all cores. Several at once need much more memory, and more CPU time.
   for (const bundle of present)
     await build(optionsOf(bundle)).then(
       ({ metafile }) => inputs.push(...Object.keys(metafile.inputs)),

@@ -1,7 +1,13 @@
-/** `npm run package [-- OPTIONS OF VSCE]` builds the extension and makes the VSIX of this machine, or of `--target`. */
+/**
+ * `npm run package` builds the extension and makes the VSIX of this machine. `--local` neither compresses it nor
+ * searches it for secrets. The other options are those of `vsce package`.
+ */
+
 import { once } from 'node:events'
 import fs from 'node:fs'
+import { createRequire } from 'node:module'
 import path from 'node:path'
+import { pipeline } from 'node:stream/promises'
 import { parseArgs } from 'node:util'
 import spawn from 'cross-spawn'
 import { globSync } from 'glob'
@@ -11,23 +17,27 @@ import { addPluginPackage } from './pluginPackage.mjs'
 import { toolFile } from './tools/tools.mjs'
 import { ownTarget, platforms, vsixFile } from './vsix.mjs'
 
-const { values } = parseArgs({ options: { target: { type: 'string', short: 't' } }, strict: false })
-const { target = ownTarget } = values
-if (target && !Object.hasOwn(platforms, target)) fail(`--target must be one of ${Object.keys(platforms).join(', ')}.`)
-if (process.platform === 'win32' && target?.startsWith('win32') === false)
-  fail(`Windows cannot mark TypeScript as executable. Build the VSIX for ${target} on Linux or macOS.`)
-
-function fail(message) {
-  console.error(message)
+const { values } = parseArgs({
+  options: {
+    target: { type: 'string', short: 't' },
+    out: { type: 'string', short: 'o' },
+    baseContentUrl: { type: 'string' },
+    baseImagesUrl: { type: 'string' },
+    'pre-release': { type: 'boolean' },
+    local: { type: 'boolean' },
+  },
+})
+const { target = ownTarget, out = vsixFile(target), local } = values
+if (target && !Object.hasOwn(platforms, target)) {
+  console.error(`--target must be one of ${Object.keys(platforms).join(', ')}.`)
   process.exit(1)
 }
 
-// vsce compiles some fifty patterns for each file that it sees. So it gets a copy with only those that are shipped.
 const page = 'extension/README.md'
 const shipped = fs.readFileSync(path.join(repository, '.vscodeignore'), 'utf8').match(/(?<=^!)(?!dist\/).+/gm)
 const copy = scratchFolder('protocol-notebook-package')
 process.once('exit', () => fs.rmSync(copy, { recursive: true, force: true }))
-for (const file of globSync([...shipped, page, 'package.json', '.vscodeignore'], {
+for (const file of globSync([...shipped, page, 'package.json'], {
   cwd: repository,
   nodir: true,
   dot: true,
@@ -37,16 +47,38 @@ addPluginPackage(copy)
 
 const flags = ['--production', '--editor', copy, ...(target ? ['--platform', platforms[target]] : [])]
 const build = spawn(process.execPath, ['esbuild.js', ...flags], { cwd: repository, stdio: 'inherit' })
-const vsce = toolFile('packaging', '.bin/vsce') // installed beside the build
+const requireOfVsce = createRequire(toolFile('packaging', '@vscode/vsce/package.json')) // installed beside the build
 const [status] = await once(build, 'exit')
 if (status !== 0) process.exit(1)
 
 const read = (file) => fs.readFileSync(path.join(copy, file), 'utf8')
 if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(copy, page), withoutAddresses(read(page)))
 
+// vsce validates the files, and writes the manifests. Its own search and zip would take as long as the bundles.
+const vsce = requireOfVsce('./out/package.js')
 // Otherwise vsce would make links to issues of the numbers in a trace, such as #1.
-const unlinked = ['--no-gitHubIssueLinking', '--no-gitLabIssueLinking']
-const options = ['--dependencies', '--no-yarn', '--allow-missing-repository', ...unlinked, '--readme-path', page]
-if (target) options.push('--target', target)
-const args = ['package', ...options, '--out', vsixFile(target), ...process.argv.slice(2)]
-process.exitCode = spawn.sync(vsce, args, { cwd: copy, stdio: 'inherit' }).status ?? 1
+const unlinked = { gitHubIssueLinking: false, gitLabIssueLinking: false }
+const options = {
+  ...values,
+  ...unlinked,
+  target,
+  preRelease: values['pre-release'],
+  readmePath: page,
+  allowMissingRepository: true,
+}
+const names = globSync('**', { cwd: copy, nodir: true, dot: true, posix: true, ignore: '**/.DS_Store' }).sort()
+const files = await vsce.processFiles(
+  vsce.createDefaultProcessors(await vsce.readManifest(copy), options),
+  names.map((name) => ({ path: `extension/${name}`, localPath: path.join(copy, name) })),
+)
+if (!local) await vsce.scanFilesForSecrets(files, undefined, options)
+
+const zip = new (requireOfVsce('yazl').ZipFile)()
+for (const { path: name, localPath, contents } of files) {
+  // VS Code gives each file the mode of its entry.
+  const mode = /dist\/(compiler\/tsc|cli\.js)$/.test(name) ? 0o100755 : 0o100644
+  zip.addBuffer(contents ? Buffer.from(contents) : fs.readFileSync(localPath), name, { mode, compress: !local })
+}
+zip.end()
+await pipeline(zip.outputStream, fs.createWriteStream(out))
+console.log(`Packaged ${out}`)

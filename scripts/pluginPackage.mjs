@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 
-/** Writes that package into a copy of the extension, as its only dependency, because vsce packs just those. */
+/** Writes that package into a copy of the extension, as its only dependency. */
 export function addPluginPackage(extension) {
   const manifestFile = path.join(extension, 'package.json')
   const manifest = JSON.parse(fs.readFileSync(manifestFile, 'utf8'))

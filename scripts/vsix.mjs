@@ -32,9 +32,7 @@ export function vsixFile(target = ownTarget ?? ownPlatform) {
 
 /** Builds and packages the extension for this machine, and returns the path of the package. */
 export async function packageVsix() {
-  // The search for secrets takes half of the time of packing, and this package is not published.
-  const unpublished = ['--allow-package-all-secrets', '--allow-package-env-file']
-  const child = spawn('npm', ['run', '--silent', 'package', '--', ...unpublished], {
+  const child = spawn('npm', ['run', '--silent', 'package', '--', '--local'], {
     cwd: repository,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
