@@ -45,7 +45,7 @@ export function completionsAt(
   const items = all.map((entry: Entry): CompletionItem => {
     const { name, kind, insertText = name, filterText, sortText, source, symbol } = entry
     // When `a.b` becomes `a?.b`, the dot is replaced, too. The text after the position stays.
-    const start = offset - (/^(\?\.|\[)/.test(insertText) ? access : word).length
+    const start = offset - (/^\??\./.test(filterText ?? '') ? access : word).length
     const range = rangeWithin(module, string ? replacedIn(string, entry, offset) : { start, end: offset })
     return {
       label: quoted(name),

@@ -18,6 +18,7 @@ import {
 import { firstResult } from '../../../common/wire/collections.js'
 import { plural } from '../../../common/wire/text/amounts.js'
 import { abridged, hasInnerTypes } from '../abridged.js'
+import { specifierOf } from '../imports.js'
 import type { Asked, HoverDescription } from '../questions.js'
 import { summaryOfType } from '../summary.js'
 import { isIdentifier, lastName, nodeAt, nodesAround } from '../syntax.js'
@@ -38,10 +39,12 @@ export function hoverAt(
   if (!ts.isMemberName(node) && !ts.isStringLiteralLike(node) && !isThis) return null
   if (ts.isConstTypeReference(node.parent)) return null
   const range = rangeWithin(module, { start: node.getStart(), end: node.end })
+  if (specifierOf(node.parent)) return { signature: `module ${node.getText()}`, summary: '', documentation: '', range }
   const [expected, other] = expectedKeys(types, node)
   const symbol = expected && !other ? expected : types.symbolAt(node)
-  const isKey = symbol && (symbol === expected || !ts.isIdentifier(node))
-  const type = isKey ? types.typeOf(symbol) : types.typeAt(node)
+  const isPatternKey = ts.isBindingElement(node.parent) && node.parent.propertyName === node
+  const isKey = symbol === expected || isPatternKey || !ts.isIdentifier(node)
+  const type = symbol && isKey && !isThis ? types.typeOf(symbol) : types.typeAt(node)
   const summary = summaryOfType(types, types.typeAt(node))
   if (symbol && !isThis && node.getText() !== 'undefined')
     return { ...described(types, symbol, type, node), summary, range }

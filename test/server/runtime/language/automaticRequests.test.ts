@@ -126,6 +126,20 @@ test('the light bulb offers the common fixes, and refactorings', () => {
   assert.ok(actions.some(({ kind }) => kind === 'refactor.extract.constant'))
 })
 
+test('a hover shows the declaration, with the type at that place', () => {
+  for (const [marked, expected] of [
+    ['const { te¦rm: t } = node!', '(property) term?: 1 | undefined'],
+    ['const n: typeof node = { te¦rm: 1 }', '(property) term?: 1 | undefined'],
+    ['(a?: string) => a && ¦a', '(parameter) a: string'],
+    ["import './o¦wn'", "module './own'"],
+    ['type Li¦st<T> = T[]', 'type List<T> = T[]'],
+    ['class A { #n = 1; m = this.#¦n }', '(property) A.#n: number'],
+    ['class A { m = th¦is }', 'this'],
+    ['declare function f(a: 1): 1\ndeclare function f(a: 2): 2\n¦f(2)', 'function f(a: 2): 2 (+1 overload)'],
+  ])
+    assert.equal(answers.hover(program, 'cell', write(marked))?.signature, expected)
+})
+
 test('signature help finds the parameter, also in an unfinished call', () => {
   for (const [marked, expected, trigger] of [
     ['add(¦', 'a: number', '('],
