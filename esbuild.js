@@ -105,7 +105,7 @@ const bundles = [
     options: { ...esm, jsx: 'automatic', jsxImportSource: 'preact' },
     names: 'short',
   },
-]
+].filter(({ file }) => !editor || !['api.cjs', 'run-cli.cjs'].includes(file))
 
 /**
  * TypeScript is several times the size of all the rest: one file of it serves every bundle. One module of each loads
@@ -311,7 +311,7 @@ function writeFallbackTypes() {
 const cliEntry = `#!/usr/bin/env node
 import { createRequire } from 'node:module'
 try {
-  createRequire(import.meta.url)(process.argv[2] === 'run' ? './run-cli.cjs' : './cli.cjs')
+  createRequire(import.meta.url)(${editor ? '' : "process.argv[2] === 'run' ? './run-cli.cjs' : "}'./cli.cjs')
 } catch (error) {
   console.error('protocol-notebook: The program cannot start: ' + String(error?.message).split('\\n')[0])
   process.exit(2)
@@ -356,7 +356,7 @@ function copy(from, name, to) {
 process.env.GOGC ??= '400'
 rmSync(dist, { recursive: true, force: true })
 const missing = bundles.filter(({ entry }) => !existsSync(join(root, entry)))
-const present = bundles.filter((bundle) => !missing.includes(bundle) && !(editor && bundle.file === 'api.cjs'))
+const present = bundles.filter((bundle) => !missing.includes(bundle))
 const faults = missing.map(({ file, entry }) => `dist/${file} was not built: its entry ${entry} does not exist`)
 const emitted = emitDeclarations().catch((error) => faults.push(error.stdout || error.message))
 if (watch) {
