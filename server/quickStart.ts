@@ -12,7 +12,7 @@ import { cachedDataVersionTag, setFlagsFromString } from 'node:v8'
 import { constants, Script } from 'node:vm'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import { once } from 'es-toolkit'
-import { editorFlags } from './common/threads/editorFlags.js'
+import { editorFlag } from './common/threads/editorFlag.js'
 import { warmedUp } from './common/threads/storeCode.js'
 import { unlessThrown } from './common/wire/errors.js'
 import { userCacheFolder } from './frontends/terminal/cache/cacheFolder.js'
@@ -33,7 +33,7 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   if (v8Flags) setFlagsFromString(v8Flags)
   const { filename } = module
   const [folder, name] = [dirname(filename), basename(filename)]
-  if (name === 'server.cjs') for (const flag of editorFlags) setFlagsFromString(flag)
+  if (name === 'server.cjs' && editorFlag) setFlagsFromString(editorFlag)
   const bytes = readFileSync(join(folder, 'code', name))
   // A cache keeps the script's name, so that is the same in every installation. Only a debugger needs the file.
   const scriptName = join(debuggerUrl() ? folder : 'protocol-notebook/dist', 'code', name)

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { editorFlags } from '../../../common/threads/editorFlags.js'
+import { editorFlag } from '../../../common/threads/editorFlag.js'
 import { bytes } from '../../../common/wire/text/amounts.js'
 import { plugAndPlayOptions } from '../../language/project/plugAndPlay.js'
 import type { EndCause, FromKernel, KernelStart, ToKernel } from './kernelMessages.js'
@@ -67,7 +67,7 @@ export class KernelProcess {
       env: kernelEnvironment(folder),
       // A larger young generation lets more objects die before the garbage collector has to copy them.
       execArgv: [
-        ...(background ? editorFlags : []),
+        ...(background && editorFlag ? [editorFlag] : []),
         '--max-semi-space-size=32',
         `--max-old-space-size=${Math.ceil(memoryLimitBytes / 2 ** 20)}`,
         // Without a full collection while the kernel starts.
