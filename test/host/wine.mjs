@@ -23,6 +23,7 @@ const wineVariables = {
   WAYLAND_DISPLAY: undefined,
 }
 
+const randomLibrary = path.join(prefix, 'drive_c/windows/system32/bcryptprimitives.dll')
 const stamp = path.join(prefix, `.installed-${version}`)
 
 /**
@@ -33,10 +34,21 @@ export function nodeUnderWine(folder) {
   const wine = installWine()
   compilerPackage('win32-x64')
   installOnce(prefix, () => fs.existsSync(stamp), install)
+  installOnce(
+    prefix,
+    () => fs.existsSync(randomLibrary),
+    () => linkRandomLibrary(folder),
+  )
   for (const name of ['system.reg', 'user.reg', 'userdef.reg', '.update-timestamp'])
     fs.copyFileSync(path.join(prefix, name), path.join(folder, name))
   for (const name of ['dosdevices', 'drive_c']) fs.symlinkSync(path.join(prefix, name), path.join(folder, name))
   return { command: [wine, `${nodeFolder}\\node.exe`], env: { ...wineVariables, WINEPREFIX: folder } }
+}
+
+/** Go programs, such as TypeScript 7, need `ProcessPrng`. Wine 8.0 has only its predecessor, to which this forwards. */
+function linkRandomLibrary(folder) {
+  fs.writeFileSync(path.join(folder, 'random.def'), 'EXPORTS\nProcessPrng = advapi32.SystemFunction036\n')
+  run('ld', ['-m', 'i386pep', '--shared', '--entry', '0', '-o', randomLibrary, 'random.def'], folder)
 }
 
 function install() {
