@@ -13,7 +13,7 @@ export function runOnWindows(args, variables = {}) {
   const scratch = scratchFolder('protocol-notebook-windows')
   const node = process.platform === 'win32' ? { command: [process.execPath] } : nodeUnderWine(scratch)
   const [command, ...before] = node.command
-  const env = { ...process.env, ...node.env, ...variables }
+  const env = { ...process.env, ...variables, ...node.env }
   // Under Wine, Node.js cannot write to a pipe of the host.
   const log = path.join(scratch, 'output.txt')
   const descriptor = fs.openSync(log, 'w')

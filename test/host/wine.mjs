@@ -19,6 +19,7 @@ const wineVariables = {
   // Wine would offer to download .NET and a browser, and add entries to the desktop's menu.
   WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
   LC_ALL: 'C.UTF-8', // the encoding of file names
+  NODE_OPTIONS: `--require "Z:${import.meta.dirname}/winePipes.cjs"`,
   DISPLAY: undefined,
   WAYLAND_DISPLAY: undefined,
 }
