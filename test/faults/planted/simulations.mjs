@@ -48,10 +48,17 @@ export const simulations = {
   },
   idleEntryIsTold: {
     file: 'server/tools/simulator/faults/timeline.ts',
-    replace: "fault.fault !== 'input') hit()",
-    by: 'false || true) hit()',
+    replace: 'const faults = this.#faults(command)',
+    by: 'const faults = this.#faults(command); hit()',
     trap,
     test: 'what is declared',
+  },
+  ignoredInputIsTold: {
+    file: 'server/tools/simulator/faults/timeline.ts',
+    replace: "fault.fault !== 'input') hit()",
+    by: 'true) hit()',
+    trap: 'test/server/tools/simulator/effects.test.ts',
+    test: 'a scripted input has an effect only',
   },
   firstRestartEndsBothCrashes: {
     file: 'server/tools/simulator/faults/overlaps.ts',

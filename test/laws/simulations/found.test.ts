@@ -81,3 +81,18 @@ test('a workload is named if all of its requests are queued and then refused', (
 
 test('an input comes if its condition becomes true just before the end', () =>
   openIsNotJudged({ stages: ['input', 'when'], kind: 'eventually', liveness: 500, seed: 140, runs: 3 }))
+
+test('a request that is refused after a wait in the queue no longer holds up another workload', () =>
+  declaredTakesEffect({
+    ...plain,
+    election: 57,
+    timeout: 30,
+    clientTime: 1,
+    latency: 5,
+    jitter: 1,
+    loads: [closed(20), closed(21, 54)],
+    timeline: [
+      { command: 'crash', who: 'server1', at: 0.125, lasts: undefined, moment: 'when', period: 300 },
+      { command: 'crash', who: 'client1', at: 50.5, lasts: 200 },
+    ],
+  }))

@@ -95,6 +95,7 @@ export class Client {
     const ticket = run.ledger.offer((outcome) => {
       if (outcome !== 'refused') return this.#end(wait)
       wait.isRefused = true
+      if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
       run.later(run.now + retryMicros, () => this.#end(wait))
     })
     const wait: Wait = { load, event, ticket }
