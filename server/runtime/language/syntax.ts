@@ -47,6 +47,10 @@ export const contains = (root: ts.Node, test: (node: ts.Node) => boolean): boole
 export const containsName = (root: ts.Node, name: string): boolean =>
   contains(root, (node) => ts.isIdentifier(node) && node.text === name)
 
+/** The other identifiers within a node that have the same name. */
+export const namesakesOf = (name: ts.Node, root: ts.Node): ts.Node[] =>
+  nodesIn(root).filter((each) => ts.isIdentifier(each) && each !== name && each.text === name.getText())
+
 /** Name of the callee: `send` for `send(...)` and for `kit.send(...)`; `''` if it has none, or a private one. */
 export function calledName(call: ts.CallExpression): string {
   const name = lastName(call.expression) ?? ''
@@ -144,6 +148,10 @@ export function returnsOf(of: ts.SignatureDeclaration): ts.Expression[] {
     .filter(ts.isReturnStatement)
     .flatMap(({ expression }) => expression ?? [])
 }
+
+/** Content of a string literal; `undefined` for any other node. */
+export const stringOf = (node: ts.Node | undefined): string | undefined =>
+  node && ts.isStringLiteralLike(node) ? node.text : undefined
 
 /** Text of a key; `undefined` if the key is computed. */
 export const plainName = (name: ts.Node): string | undefined =>

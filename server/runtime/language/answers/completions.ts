@@ -2,13 +2,13 @@
 import { escapeRegExp, unionBy } from 'es-toolkit'
 import ts from 'typescript'
 import { CompletionItemKind, SymbolFlags } from 'typescript-native/sync'
-import { type CompletionItem, CompletionItemTag, type CompletionList } from 'vscode-languageserver-types'
+import { type CompletionItem, CompletionItemTag } from 'vscode-languageserver-types'
 import type { TextSpan } from '../cell.js'
 import { specifierOf } from '../imports.js'
 import type { Asked, ItemOrigin } from '../questions.js'
 import { snippetsAt } from '../snippetOffers.js'
 import { nodeAt } from '../syntax.js'
-import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import type { CellAnswer, CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { importables, importOf } from './autoImports.js'
 import { described, documented } from './descriptions.js'
 import { ownChanges } from './edits.js'
@@ -17,11 +17,7 @@ import { changesIn, rangeWithin, within } from './places.js'
 import { type Entry, localOrder, orderOfEntry } from './ranking.js'
 import { preferencesOf } from './style.js'
 
-export function completionsAt(
-  program: NotebookProgram,
-  module: CellModule,
-  asked: Asked<'completion'>,
-): CompletionList {
+export const completionsAt: CellAnswer<'completion'> = (program, module, asked) => {
   const offset = within(module, asked.offset)
   const file = program.treeOf(module.path)!
   const { quotePreference, includeCompletionsForModuleExports } = preferencesOf(program, asked.style)
@@ -62,11 +58,7 @@ export function completionsAt(
   return { isIncomplete: false, items: [...items, ...snippets] }
 }
 
-export function completionDetailsAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { item, style }: Asked<'completionDetails'>,
-): CompletionItem | null {
+export const completionDetailsAt: CellAnswer<'completionDetails'> = (program, module, { item, style }) => {
   const { offset, name, source } = item.data as ItemOrigin
   const isMeant = (entry: Entry) => entry.symbol?.name === name && entry.source === source
   const imported = source ? importables(program, module, style, source.startsWith('node:')).find(isMeant) : undefined

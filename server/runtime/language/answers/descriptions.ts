@@ -19,20 +19,16 @@ import { firstResult } from '../../../common/wire/collections.js'
 import { plural } from '../../../common/wire/text/amounts.js'
 import { abridged, hasInnerTypes } from '../abridged.js'
 import { specifierOf } from '../imports.js'
-import type { Asked, HoverDescription } from '../questions.js'
+import type { HoverDescription } from '../questions.js'
 import { summaryOfType } from '../summary.js'
 import { isIdentifier, lastName, nodeAt, nodesAround } from '../syntax.js'
-import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import type { CellAnswer } from '../types/notebookProgram.js'
 import type { Types } from '../types/types.js'
 import { declarationOf, kindOf } from './kinds.js'
 import { rangeWithin, within } from './places.js'
 import { choicesOf } from './problems/wording/types.js'
 
-export function hoverAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'hover'>,
-): HoverDescription | null {
+export const hoverAt: CellAnswer<'hover'> = (program, module, { offset }) => {
   const { types } = program
   const node = nodeAt(program.treeOf(module.path)!, within(module, offset))
   const isThis = node.kind === ts.SyntaxKind.ThisKeyword
@@ -142,11 +138,7 @@ function overloadsOf(types: Types, call: Call): { all: readonly Signature[]; act
 }
 
 /** `trigger` is the typed character, if typing it caused the request. `again` is true if help is already shown. */
-export function signatureHelpAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset, trigger, again }: Asked<'signatureHelp'>,
-): SignatureHelp | null {
+export const signatureHelpAt: CellAnswer<'signatureHelp'> = (program, module, { offset, trigger, again }) => {
   const { types } = program
   const at = within(module, offset)
   const ofType = typeArgumentHelp(types, program.treeOf(module.path)!, at)

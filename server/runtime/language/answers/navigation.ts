@@ -5,54 +5,35 @@ import {
   type CallHierarchyIncomingCall,
   type CallHierarchyItem,
   type CallHierarchyOutgoingCall,
-  type DocumentHighlight,
   DocumentHighlightKind,
   type Location,
   type LocationLink,
   type Range,
+  SymbolKind,
   type WorkspaceSymbol,
 } from 'vscode-languageserver-types'
 import { distinctBy } from '../../../common/wire/collections.js'
 import { filePath } from '../../../common/wire/editor/fileAddress.js'
-import type { Asked } from '../questions.js'
 import { assignedBy, nodeAt } from '../syntax.js'
-import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import type { CellAnswer, NotebookProgram } from '../types/notebookProgram.js'
 import { symbolKindOf, tagsOf } from './kinds.js'
-import { extentOf, offsetAt, placeOf, rangeIn, textOf, tsSpan, within } from './places.js'
+import { extentOf, offsetAt, placeOf, rangeIn, tsSpan, within } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 
-export function definitionAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'definition'>,
-): LocationLink[] | null {
+export const definitionAt: CellAnswer<'definition'> = (program, module, { offset }) => {
   const found = program.service.getDefinitionAndBoundSpan(module.path, within(module, offset))
   const origin = found && rangeIn(module, found.textSpan)
   return origin ? linksTo(program, found.definitions).map((link) => ({ ...link, originSelectionRange: origin })) : null
 }
 
-export function typeDefinitionAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'typeDefinition'>,
-): Location[] {
-  return namesOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
-}
+export const typeDefinitionAt: CellAnswer<'typeDefinition'> = (program, module, { offset }) =>
+  namesOf(program, program.service.getTypeDefinitionAtPosition(module.path, within(module, offset)))
 
-export function implementationAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'implementation'>,
-): Location[] {
-  return namesOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
-}
+export const implementationAt: CellAnswer<'implementation'> = (program, module, { offset }) =>
+  namesOf(program, program.service.getImplementationAtPosition(module.path, within(module, offset)))
 
 /** All references to the name at an offset of a cell. With `declaration`, its declarations, too. */
-export function referencesAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset, declaration }: Asked<'references'>,
-): Location[] {
+export const referencesAt: CellAnswer<'references'> = (program, module, { offset, declaration }) => {
   const at = within(module, offset)
   const entries = (program.service.findReferences(module.path, at) ?? []).flatMap(({ references }) => references)
   // TypeScript marks the import of a name as its declaration, so the real declarations are looked up.
@@ -64,11 +45,7 @@ export function referencesAt(
   )
 }
 
-export function highlightsAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'highlights'>,
-): DocumentHighlight[] {
+export const highlightsAt: CellAnswer<'highlights'> = (program, module, { offset }) => {
   const { types } = program
   const name = nodeAt(program.treeOf(module.path)!, within(module, offset))
   const highlight = (span: ts.TextSpan, isWritten = false) => {
@@ -130,11 +107,7 @@ export function symbolsNamed(program: NotebookProgram, query: string): Workspace
 
 // Call hierarchy: callers and callees of a function.
 
-export function callablesAt(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'callables'>,
-): CallHierarchyItem[] {
+export const callablesAt: CellAnswer<'callables'> = (program, module, { offset }) => {
   const found = program.service.prepareCallHierarchy(module.path, within(module, offset))
   return [found ?? []].flat().flatMap((item) => callableOf(program, item) ?? [])
 }
@@ -165,10 +138,7 @@ export function outgoingCalls(program: NotebookProgram, callable: CallHierarchyI
 function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): CallHierarchyItem | undefined {
   const module = program.moduleAt(item.file)
   const kind = symbolKindOf(item.kind)
-  if (
-    module &&
-    (item.kind === ts.ScriptElementKind.moduleElement || item.kind === ts.ScriptElementKind.scriptElement)
-  ) {
+  if (module && kind === SymbolKind.Module) {
     // Code outside all functions belongs to the cell.
     const whole = placeOf(program, item.file, { start: 0, length: module.cell.text.length })
     const name = placeOf(program, item.file, { start: 0, length: 0 })
@@ -197,6 +167,6 @@ function locate(
 ): { path: string; offset: number } | undefined {
   const module = program.module(uri)
   const path = module?.path ?? filePath(uri)
-  const text = module ? module.cell.text : path && textOf(program, path)
+  const text = module ? module.cell.text : path && program.read(path)
   return path !== undefined && text !== undefined ? { path, offset: offsetAt(text, selectionRange.start) } : undefined
 }

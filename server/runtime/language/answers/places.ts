@@ -7,20 +7,11 @@ import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
 import type { TextSpan } from '../cell.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 
-/** A span as TypeScript gives it. */
-export type Span = ts.TextSpan
-
 /** Cell or file, and range, of a span; `undefined` if the span touches generated text. */
-export function placeOf(program: NotebookProgram, path: string, span: Span): Location | undefined {
-  const module = program.moduleAt(path)
-  if (module) {
-    const range = rangeIn(module, span)
-    return range && { uri: module.cell.id, range }
-  }
-  const imported = program.importedAt(path)
-  if (imported && !isOwn(imported.code, span)) return undefined
+export function placeOf(program: NotebookProgram, path: string, span: ts.TextSpan): Location | undefined {
   const document = documentAt(program, path)
-  return document && { uri: document.uri, range: rangeOfText(document.text, span) }
+  if (!document || !(program.isFile(path) || isOwn(document.text, span))) return undefined
+  return { uri: document.uri, range: rangeOfText(document.text, span) }
 }
 
 /** URI and text of the cell or file that an editor shows for a path; `undefined` if the file cannot be read. */
@@ -29,12 +20,12 @@ export function documentAt(program: NotebookProgram, path: string): { uri: strin
   if (cell) return { uri: cell.id, text: cell.text }
   const imported = program.importedAt(path)
   if (imported) return { uri: fileAddress(imported.notebook), text: imported.code }
-  const text = program.isFile(path) ? textOf(program, path) : undefined
+  const text = program.isFile(path) ? program.read(path) : undefined
   return text === undefined ? undefined : { uri: fileAddress(path), text }
 }
 
 /** Range of a span in its cell; `undefined` if any part of the span is outside the cell's own text. */
-export function rangeIn({ cell }: CellModule, span: Span): Range | undefined {
+export function rangeIn({ cell }: CellModule, span: ts.TextSpan): Range | undefined {
   return isOwn(cell.text, span) ? rangeOfText(cell.text, span) : undefined
 }
 
@@ -42,13 +33,13 @@ export function rangeIn({ cell }: CellModule, span: Span): Range | undefined {
  * Location of a whole declaration, clipped to the cell's text, because TypeScript may treat generated text as part of
  * the last statement.
  */
-export function extentOf(program: NotebookProgram, path: string, span: Span): Location | undefined {
+export function extentOf(program: NotebookProgram, path: string, span: ts.TextSpan): Location | undefined {
   const text = program.moduleAt(path)?.cell.text ?? program.importedAt(path)?.code
   const length = text === undefined ? span.length : Math.min(span.length, text.length - span.start)
   return length < 0 ? undefined : placeOf(program, path, { start: span.start, length })
 }
 
-export function isOwn(text: string, { start, length }: Span): boolean {
+export function isOwn(text: string, { start, length }: ts.TextSpan): boolean {
   return start + length <= text.length
 }
 
@@ -62,25 +53,20 @@ export function rangeWithin(module: CellModule, { start, end }: TextSpan): Range
   return rangeOfText(module.cell.text, tsSpan({ start: within(module, start), end: within(module, end) }))
 }
 
-export function spanOf({ start, length }: Span): TextSpan {
+export function spanOf({ start, length }: ts.TextSpan): TextSpan {
   return { start, end: start + length }
 }
 
-export function tsSpan({ start, end }: TextSpan): Span {
+export function tsSpan({ start, end }: TextSpan): ts.TextSpan {
   return { start, length: end - start }
 }
 
-export function rangeOfText(text: string, { start, length }: Span): Range {
+export function rangeOfText(text: string, { start, length }: ts.TextSpan): Range {
   return { start: positionAt(text, start), end: positionAt(text, start + length) }
 }
 
 export const changesIn = (text: string, changes: readonly ts.TextChange[]): TextEdit[] =>
   changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
-
-/** Text of a file, from the program, an editor or the disk; `undefined` if it cannot be read. */
-export function textOf(program: NotebookProgram, path: string): string | undefined {
-  return program.read(path)
-}
 
 /** Offset of a position. The inverse of {@link positionAt}. */
 export function offsetAt(text: string, { line, character }: Position): number {

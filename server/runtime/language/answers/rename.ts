@@ -2,19 +2,16 @@
 
 import { posix } from 'node:path'
 import ts from 'typescript'
+import type { LinkedCell } from '../cell.js'
 import { listedBy } from '../imports.js'
-import type { Asked, DocumentChanges, Renamed, Renaming } from '../questions.js'
+import type { DocumentChanges } from '../questions.js'
 import { isName } from '../syntax.js'
 import { notebookOf } from '../types/importedNotebooks.js'
-import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
-import { documentAt, isOwn, rangeIn, rangeOfText, textOf, within } from './places.js'
+import type { CellAnswer, NotebookProgram } from '../types/notebookProgram.js'
+import { documentAt, isOwn, rangeIn, rangeOfText, within } from './places.js'
 import { preferencesOf } from './style.js'
 
-export function prepareRename(
-  program: NotebookProgram,
-  module: CellModule,
-  { offset }: Asked<'prepareRename'>,
-): Renaming {
+export const prepareRename: CellAnswer<'prepareRename'> = (program, module, { offset }) => {
   const at = within(module, offset)
   const info = program.service.getRenameInfo(module.path, at, preferencesOf(program))
   if (!info.canRename) return { refusal: info.localizedErrorMessage }
@@ -24,28 +21,20 @@ export function prepareRename(
   return 'refusal' in found ? found : { range, placeholder: info.displayName }
 }
 
-export function renamed(program: NotebookProgram, module: CellModule, { offset, to }: Asked<'rename'>): Renamed {
+export const renamed: CellAnswer<'rename'> = (program, module, { offset, to }) => {
   const ready = prepareRename(program, module, { offset })
   if ('refusal' in ready) return ready
   if (isName(ready.placeholder) && !isName(to)) return { refusal: `'${to}' cannot be a name in TypeScript.` }
   const found = occurrencesOf(program, module.path, within(module, offset))
   if ('refusal' in found) return found
   const changes: { [uri: string]: DocumentChanges } = {}
-  for (const { path, span, prefix, suffix } of found.occurrences) {
+  for (const { fileName: path, textSpan, prefixText = '', suffixText = '' } of found.occurrences) {
     const document = documentAt(program, path)
     if (!document) return { refusal: `${path} cannot be read.` }
     const known = (changes[document.uri] ??= { text: document.text, changes: [] })
-    known.changes.push({ range: rangeOfText(document.text, span), newText: prefix + to + suffix })
+    known.changes.push({ range: rangeOfText(document.text, textSpan), newText: prefixText + to + suffixText })
   }
   return { changes }
-}
-
-interface Occurrence {
-  readonly path: string
-  readonly span: ts.TextSpan
-  /** Text around the new name that expands a shorthand: `{ name }` becomes `{ name: newName }`. */
-  readonly prefix: string
-  readonly suffix: string
 }
 
 /**
@@ -56,8 +45,8 @@ function occurrencesOf(
   program: NotebookProgram,
   path: string,
   offset: number,
-): { occurrences: Occurrence[] } | { refusal: string } {
-  const found = new Map<string, Occurrence>()
+): { occurrences: ts.RenameLocation[] } | { refusal: string } {
+  const found = new Map<string, ts.RenameLocation>()
   const asked = new Set<string>()
   const waiting = [{ path, offset }]
   for (let next = waiting.pop(); next; next = waiting.pop()) {
@@ -65,22 +54,22 @@ function occurrencesOf(
     if (asked.has(key)) continue
     asked.add(key)
     const locations = program.service.findRenameLocations(next.path, next.offset, false, false, preferencesOf(program))
-    for (const { fileName, textSpan, prefixText = '', suffixText = '' } of locations ?? []) {
+    for (const location of locations ?? []) {
+      const { fileName, textSpan } = location
       const cell = program.moduleAt(fileName)?.cell
       if (cell && !isOwn(cell.text, textSpan)) continue
-      const name = textOf(program, fileName)?.slice(textSpan.start, textSpan.start + textSpan.length) ?? ''
+      const name = program.read(fileName)?.slice(textSpan.start, textSpan.start + textSpan.length) ?? ''
       if (!cell && !program.isAuthored(fileName)) {
         return { refusal: `'${name}' is declared in ${libraryOf(fileName)}, which cannot be changed.` }
       }
       const place = `${fileName}:${textSpan.start}`
       const beyond = importedDeclarations(program, fileName, textSpan.start)
-      if (!found.has(place) || beyond) {
-        const prefix = beyond ? '' : prefixText
-        const suffix = beyond ? '' : suffixText
-        found.set(place, { path: fileName, span: textSpan, prefix, suffix })
-      }
-      if (beyond) waiting.push({ path: fileName, offset: textSpan.start }, ...beyond)
-      if (cell) waiting.push(...inOtherCells(program, cell.id, textSpan.start))
+      if (beyond) {
+        // The declaration is renamed, too, so this needs no `as`.
+        found.set(place, { fileName, textSpan })
+        waiting.push({ path: fileName, offset: textSpan.start }, ...beyond)
+      } else if (!found.has(place)) found.set(place, location)
+      if (cell) waiting.push(...inOtherCells(program, cell, textSpan.start))
     }
   }
   return { occurrences: [...found.values()] }
@@ -92,16 +81,14 @@ interface FilePlace {
 }
 
 /** Places in other cells that declare or use the name at an offset of a cell. */
-function inOtherCells(program: NotebookProgram, id: string, offset: number): FilePlace[] {
-  const module = program.module(id)
-  if (!module) return []
-  const use = module.cell.uses.find(({ spans }) => spans.some(({ start }) => start === offset))
+function inOtherCells(program: NotebookProgram, { id, uses, declarations }: LinkedCell, offset: number): FilePlace[] {
+  const use = uses.find(({ spans }) => spans.some(({ start }) => start === offset))
   if (use) {
     const declaring = program.module(use.cell)
     const declared = declaring?.cell.declarations.find(({ name }) => name === use.name)
     return declaring && declared ? [{ path: declaring.path, offset: declared.start }] : []
   }
-  const declared = module.cell.declarations.find(({ start }) => start === offset)
+  const declared = declarations.find(({ start }) => start === offset)
   if (!declared) return []
   return program.cells.flatMap(({ id: user, uses }) => {
     const span = uses.find(({ name, cell }) => name === declared.name && cell === id)?.spans[0]
@@ -116,22 +103,13 @@ function inOtherCells(program: NotebookProgram, id: string, offset: number): Fil
  */
 function importedDeclarations(program: NotebookProgram, path: string, offset: number): FilePlace[] | undefined {
   const file = program.program.getSourceFile(path)
-  for (const statement of file?.statements ?? []) {
-    if (statement.pos > offset || statement.end <= offset) continue
-    const specifier = listedBy(statement)?.find((each) => each.name.getStart(file) === offset && !each.propertyName)
-    if (!specifier) return undefined
-    if (ts.isExportSpecifier(specifier) && !specifier.parent.parent.moduleSpecifier) return []
-    return declarationOf(program, specifier)
-  }
-  return undefined
-}
-
-function declarationOf(
-  program: NotebookProgram,
-  { name }: ts.ImportSpecifier | ts.ExportSpecifier,
-): FilePlace[] | undefined {
+  const statement = file?.statements.find(({ pos, end }) => pos <= offset && offset < end)
+  const listed = statement && listedBy(statement)
+  const specifier = listed?.find((each) => each.name.getStart(file) === offset && !each.propertyName)
+  if (!specifier) return undefined
+  if (ts.isExportSpecifier(specifier) && !specifier.parent.parent.moduleSpecifier) return []
   const checker = program.program.getTypeChecker()
-  const symbol = checker.getSymbolAtLocation(name)
+  const symbol = checker.getSymbolAtLocation(specifier.name)
   const target = symbol && symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol
   const places = (target?.declarations ?? []).flatMap((declaration) => {
     const declared = ts.getNameOfDeclaration(declaration)

@@ -2,13 +2,12 @@
 
 import ts from 'typescript'
 import type { DocumentSymbol, FoldingRange, SelectionRange } from 'vscode-languageserver-types'
-import type { Asked } from '../questions.js'
-import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import type { CellAnswer } from '../types/notebookProgram.js'
 import { symbolKindOf, tagsOf } from './kinds.js'
 import { offsetAt, positionAt, rangeOfText } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 
-export function foldingOf(_: NotebookProgram, { cell }: CellModule): FoldingRange[] {
+export const foldingOf: CellAnswer<'folding'> = (_, { cell }) => {
   const { text } = cell
   return bareService(text)
     .getOutliningSpans(barePath)
@@ -17,17 +16,14 @@ export function foldingOf(_: NotebookProgram, { cell }: CellModule): FoldingRang
       const startLine = positionAt(text, textSpan.start).line
       // The line of a closing bracket stays visible, as in any TypeScript file.
       const endLine = positionAt(text, end).line - (/[}\])`]/.test(text[end - 1] ?? '') ? 1 : 0)
-      const known = foldingKinds[kind]
-      return endLine > startLine ? [{ startLine, endLine, ...(known && { kind: known }) }] : []
+      // TypeScript's other kinds have the same names in LSP.
+      const isPlain = kind === ts.OutliningSpanKind.Code
+      return endLine > startLine ? [{ startLine, endLine, ...(!isPlain && { kind }) }] : []
     })
 }
 
 /** For each position, the innermost range around it. */
-export function selectionsAt(
-  _: NotebookProgram,
-  { cell }: CellModule,
-  { positions }: Asked<'selection'>,
-): SelectionRange[] {
+export const selectionsAt: CellAnswer<'selection'> = (_, { cell }, { positions }) => {
   const service = bareService(cell.text)
   const selectionOf = ({ textSpan, parent }: ts.SelectionRange): SelectionRange => ({
     range: rangeOfText(cell.text, textSpan),
@@ -36,7 +32,7 @@ export function selectionsAt(
   return positions.map((each) => selectionOf(service.getSmartSelectionRange(barePath, offsetAt(cell.text, each))))
 }
 
-export function outlineOf(_: NotebookProgram, { cell }: CellModule): DocumentSymbol[] {
+export const outlineOf: CellAnswer<'outline'> = (_, { cell }) => {
   const { childItems = [] } = bareService(cell.text).getNavigationTree(barePath)
   return childItems.flatMap((item) => entryOf(cell.text, item))
 }
@@ -53,10 +49,4 @@ function entryOf(
   const range = rangeOfText(text, span)
   const selectionRange = rangeOfText(text, nameSpan ?? span)
   return [{ name, kind: symbolKindOf(kind), range, selectionRange, children, ...tagsOf(kindModifiers) }]
-}
-
-const foldingKinds: { readonly [kind: string]: FoldingRange['kind'] } = {
-  [ts.OutliningSpanKind.Comment]: 'comment',
-  [ts.OutliningSpanKind.Imports]: 'imports',
-  [ts.OutliningSpanKind.Region]: 'region',
 }

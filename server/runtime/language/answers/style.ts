@@ -41,28 +41,17 @@ const defaultStyle: Style = { tabSize: 2, insertSpaces: true }
 
 /** Quotes of the notebook's first import; single quotes if it has none. */
 function quotesOf(program: NotebookProgram): 'single' | 'double' {
-  for (const { text, imports } of program.cells) {
-    const [first] = imports
-    if (first) return text[first.start] === '"' ? 'double' : 'single'
-  }
-  return 'single'
+  const cell = program.cells.find(({ imports }) => imports.length > 0)
+  return cell?.text[cell.imports[0].start] === '"' ? 'double' : 'single'
 }
 
 function usesSemicolons(program: NotebookProgram): boolean {
-  let balance = 0
-  for (const { id, text } of program.cells) {
-    const module = program.module(id)
-    const file = module && program.treeOf(module.path)
-    for (const statement of file?.statements ?? []) {
-      if (statement.end > text.length) break
-      if (
-        ts.isVariableStatement(statement) ||
-        ts.isImportDeclaration(statement) ||
-        ts.isExpressionStatement(statement)
-      ) {
-        balance += text[statement.end - 1] === ';' ? 1 : -1
-      }
-    }
-  }
-  return balance > 0
+  const endings = program.cells.flatMap(({ id, text }) => {
+    const { statements } = program.treeOf(program.module(id)!.path)!
+    return statements
+      .filter((each) => ts.isVariableStatement(each) || ts.isImportDeclaration(each) || ts.isExpressionStatement(each))
+      .filter(({ end }) => end <= text.length)
+      .map(({ end }) => text[end - 1])
+  })
+  return endings.filter((ending) => ending === ';').length > endings.length / 2
 }

@@ -3,10 +3,10 @@
 import ts from 'typescript'
 import { ModifierFlags, type Node, NodeFlags, SyntaxKind } from 'typescript-native/ast'
 import { type Type, TypeFlags, type Symbol as TypeSymbol } from 'typescript-native/sync'
-import { type InlayHint, InlayHintKind } from 'vscode-languageserver-types'
-import type { Asked, Token, TokenClass } from '../questions.js'
+import { InlayHintKind } from 'vscode-languageserver-types'
+import type { TokenClass } from '../questions.js'
 import { isCallee, nodesOutside } from '../syntax.js'
-import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+import type { CellAnswer } from '../types/notebookProgram.js'
 import type { Types } from '../types/types.js'
 import { declarationOf, kindOf } from './kinds.js'
 import { positionAt, tsSpan, within } from './places.js'
@@ -14,7 +14,7 @@ import { choicesOf } from './problems/wording/types.js'
 import { preferencesOf } from './style.js'
 
 /** Semantic tokens of a cell. Without a span, those of the whole cell. */
-export function tokensOf(program: NotebookProgram, module: CellModule, { span }: Asked<'tokens'>): Token[] {
+export const tokensOf: CellAnswer<'tokens'> = (program, module, { span }) => {
   const { text } = module.cell
   const { types } = program
   const [start, end] = [span?.start ?? 0, within(module, span?.end ?? text.length)]
@@ -58,11 +58,7 @@ function classified(types: Types, name: ts.Identifier, symbol: TypeSymbol, type:
   return { type: kind, modifiers }
 }
 
-export function inlayHintsIn(
-  program: NotebookProgram,
-  module: CellModule,
-  { span, style }: Asked<'inlayHints'>,
-): InlayHint[] {
+export const inlayHintsIn: CellAnswer<'inlayHints'> = (program, module, { span, style }) => {
   const { text } = module.cell
   const isOn = ([name, value]: [string, unknown]) => name.endsWith('Hints') && value && value !== 'none'
   if (!Object.entries(style?.preferences ?? {}).some(isOn)) return []

@@ -16,14 +16,11 @@ export interface ImportedModule {
 }
 
 export class ImportedNotebooks {
-  readonly #read: (path: string) => string | undefined
   /** Modules of each notebook by their paths; `undefined` if there is no such notebook. */
   readonly #notebooks = new Map<string, ReadonlyMap<string, ImportedModule> | undefined>()
 
   /** @param read returns the text of a file */
-  constructor(read: (path: string) => string | undefined) {
-    this.#read = read
-  }
+  constructor(readonly read: (path: string) => string | undefined) {}
 
   /**
    * Path of the module that an import means; `undefined` if it does not mean a notebook, or a part of one.
@@ -46,7 +43,7 @@ export class ImportedNotebooks {
   }
 
   #modulesOf(notebook: string): ReadonlyMap<string, ImportedModule> | undefined {
-    const file = this.#read(notebook)
+    const file = this.read(notebook)
     if (file === undefined) return undefined
     const cells = analyseCells(codeCellsOf(file))
     const specifierOf = (id: string) => `./${posix.basename(notebook)}.part-${id}`

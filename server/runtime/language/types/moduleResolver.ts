@@ -60,11 +60,11 @@ export class ModuleResolver {
   }
 
   /** Main files of the libraries that every notebook has, by their import names. */
-  libraries(): { [specifier: string]: string } {
-    const found: { [specifier: string]: string } = {}
+  libraries(): Map<string, string> {
+    const found = new Map<string, string>()
     for (const specifier of ['protocol-notebook', 'xstate']) {
       const file = this.resolve(specifier, this.#notebook, ts.ModuleKind.ESNext)
-      if (file) found[specifier] = file.resolvedFileName
+      if (file) found.set(specifier, file.resolvedFileName)
     }
     return found
   }
@@ -100,13 +100,11 @@ export class ModuleResolver {
   }
 
   #projectOf(file: string): Project {
-    const known = this.#projects.get(file)
-    if (known) return known
     if (this.isBundled(file)) return bundledProject
-    const config = tsconfigOf(file)
-    const project = getOrMake(this.#byConfig, config?.path, () => freshProject(resolvingOptions(config?.options)))
-    this.#projects.set(file, project)
-    return project
+    return getOrMake(this.#projects, file, () => {
+      const config = tsconfigOf(file)
+      return getOrMake(this.#byConfig, config?.path, () => freshProject(resolvingOptions(config?.options)))
+    })
   }
 }
 

@@ -9,6 +9,7 @@ import { isNotebook } from '../notebookFile.js'
 import { stampOf } from '../project/fileStamp.js'
 import { findImport } from '../project/findImport.js'
 import { systemFor } from '../project/projectSystem.js'
+import type { Answer, Asked, QuestionKind } from '../questions.js'
 import type { EditedFiles } from './editedFiles.js'
 import { bundlerDeclarations, compilerOptions, nodeTypesFor } from './environment.js'
 import { type ImportedModule, ImportedNotebooks } from './importedNotebooks.js'
@@ -29,6 +30,13 @@ export interface CellModule {
   readonly text: string
   readonly version: number
 }
+
+/** Answers a request about a cell. `Questions` says what each kind asks and gets. */
+export type CellAnswer<K extends QuestionKind> = (
+  program: NotebookProgram,
+  module: CellModule,
+  asked: Asked<K>,
+) => Answer<K>
 
 /**
  * Up to this many cells, each module imports all names of the cells above it. That is quadratic, so in larger notebooks
@@ -86,13 +94,10 @@ export class NotebookProgram {
   /** Replaces the code cells. They are in the order of the notebook. */
   update(sources: readonly CellSource[]): void {
     this.#cells = analyseCells(sources, this.#cells)
-    const removed = new Set(this.#modules.keys())
-    for (const cell of this.#cells) {
-      removed.delete(cell.id)
-      this.#setModule(cell)
-    }
-    for (const id of removed) {
-      const { path } = this.#modules.get(id)!
+    for (const cell of this.#cells) this.#setModule(cell)
+    const kept = new Set(this.#cells.map(({ id }) => id))
+    for (const [id, { path }] of this.#modules) {
+      if (kept.has(id)) continue
       this.#ids.delete(path)
       this.#trees.delete(path)
       this.#modules.delete(id)
@@ -161,13 +166,10 @@ export class NotebookProgram {
   /** The answers of TypeScript 7. They are valid until the next change. */
   get types(): Types {
     const before = this.#native
-    if (!before?.follow(this.sources)) {
-      this.#native = new NativeProject(
-        this.#shared.compiler(),
-        this.options as RawCompilerOptions,
-        this.libraries,
-        this.sources,
-      )
+    const { sources } = this
+    if (!before?.follow(sources)) {
+      const options = this.options as RawCompilerOptions
+      this.#native = new NativeProject(this.#shared.compiler(), options, this.libraries, sources)
       // Until now it has kept the libraries parsed.
       before?.dispose()
     }
@@ -230,7 +232,7 @@ export class NotebookProgram {
 
   /** Main files of the libraries that every notebook has, by their import names. */
   get libraries(): ReadonlyMap<string, string> {
-    return new Map(Object.entries(this.#resolver.libraries()))
+    return this.#resolver.libraries()
   }
 
   /** True if the notebook's project has no declarations of Node that are as recent as ours. */
@@ -251,9 +253,7 @@ export class NotebookProgram {
 
   /** True for a user file, which a refactoring may change. False for cells and libraries. */
   isAuthored(path: string): boolean {
-    return (
-      !this.moduleAt(path) && !this.importedAt(path) && !path.includes('/node_modules/') && !/\.d\.[mc]?ts$/.test(path)
-    )
+    return this.isFile(path) && !path.includes('/node_modules/') && !/\.d\.[mc]?ts$/.test(path)
   }
 
   /** True if a path is on disk or in an editor, so that an editor can show it. */
@@ -304,10 +304,8 @@ export class NotebookProgram {
   /** TypeScript 7 reads installed files by itself, unless only Yarn can find them. JavaScript has no types. */
   #isLeftToCompiler(path: string): boolean {
     if (isJavaScript(path)) return !this.options.allowJs
-    return path !== this.#bundlerPath && (this.#resolver.isBundled(path) || this.#isInNodeModules(path))
-  }
-
-  #isInNodeModules(path: string): boolean {
+    if (path === this.#bundlerPath) return false
+    if (this.#resolver.isBundled(path)) return true
     return this.system === ts.sys && path.includes('/node_modules/') && this.#textInMemory(path) === undefined
   }
 

@@ -10,13 +10,10 @@ import type { ImportedModule } from './importedNotebooks.js'
 const openedPath = (file: string): string => file.replace(/(\.[cm]?tsx?)$/, '.with-hidden-names$1')
 
 export class OpenedFiles {
-  readonly #read: (path: string) => string | undefined
   readonly #known = new Map<string, ImportedModule & { readonly names: readonly string[] }>()
 
   /** @param read returns the text of a file */
-  constructor(read: (path: string) => string | undefined) {
-    this.#read = read
-  }
+  constructor(readonly read: (path: string) => string | undefined) {}
 
   /** Path of the copy of a file, if an import names something hidden; else `undefined`. */
   resolve(file: string, { parent }: ts.StringLiteralLike): string | undefined {
@@ -28,7 +25,7 @@ export class OpenedFiles {
 
   moduleAt(path: string): (ImportedModule & { readonly names: readonly string[] }) | undefined {
     const file = path.replace(/\.with-hidden-names(\.[cm]?tsx?)$/, '$1')
-    const code = file === path ? undefined : this.#read(file)
+    const code = file === path ? undefined : this.read(file)
     if (code === undefined) return undefined
     if (this.#known.get(path)?.code !== code) {
       const names = hiddenNames(ts.createSourceFile(file, code, ts.ScriptTarget.ESNext))

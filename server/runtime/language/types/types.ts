@@ -1,5 +1,5 @@
 /** What TypeScript 7 knows about a notebook. Our code reads the syntax trees of TypeScript 6, so this translates nodes. */
-import type ts from 'typescript'
+import ts from 'typescript'
 import type { Expression, Node } from 'typescript-native/ast'
 import type { Checker, Diagnostic, NodeHandle, Project, Type, Symbol as TypeSymbol } from 'typescript-native/sync'
 import { SymbolFlags } from 'typescript-native/sync'
@@ -33,8 +33,8 @@ export class Types {
     return symbol.flags & SymbolFlags.Alias ? this.checker.getAliasedSymbol(symbol) : symbol
   }
 
-  expectedAt(node: ts.Expression): Type | undefined {
-    return this.checker.getContextualType(this.native(node) as Expression)
+  expectedAt(node: ts.Node): Type | undefined {
+    return ts.isExpression(node) ? this.checker.getContextualType(this.native(node) as Expression) : undefined
   }
 
   native(node: ts.Node): Node {

@@ -2,6 +2,8 @@
  * Holds back errors that may follow from another, until that one is fixed. When a call of `createMachine` or `protocol`
  * has an error, TypeScript gives up inference, so the machine has no states and the protocol no properties.
  */
+
+import { uniqBy } from 'es-toolkit'
 import ts from 'typescript'
 import { SyntaxKind } from 'typescript-native/ast'
 import type { NodeHandle } from 'typescript-native/sync'
@@ -20,14 +22,10 @@ export function errorsIn(program: NotebookProgram, path: string): ts.Diagnostic[
   const file = all[0]?.file
   if (!file) return all
   const files = [...filesAbove(program, path), file]
-  const said = new Set<string>()
-  return file.statements
+  const errors = file.statements
     .filter((statement) => errorsOf(program, statement).length > 0 && !isUnparsed(statement))
     .flatMap((statement) => causesIn(program, statement, files))
-    .filter((error) => {
-      const key = `${error.start} ${linesOf(error)}`
-      return !said.has(key) && said.add(key)
-    })
+  return uniqBy(errors, (error) => `${error.start} ${linesOf(error)}`)
 }
 
 function filesAbove(program: NotebookProgram, path: string): ts.SourceFile[] {

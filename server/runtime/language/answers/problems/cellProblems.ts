@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path'
 import ts from 'typescript'
+import { distinctBy } from '../../../../common/wire/collections.js'
 import { isOwnModule } from '../../../../common/wire/ownModules.js'
 import type { LinkedCell, TextSpan } from '../../cell.js'
 import { findImport } from '../../project/findImport.js'
@@ -62,8 +63,8 @@ export function problemsOf(program: NotebookProgram, id: string, errorsOnly = fa
     if (isUnused || suggestion.reportsDeprecated) add(suggestion)
   }
   if (!errorsOnly) problems.push(...unusedImportsOf(program, cell))
-  const distinct = new Map(problems.map((problem) => [`${problem.start} ${problem.code} ${problem.message}`, problem]))
-  return [...distinct.values()].sort((a, b) => a.start - b.start || a.end - b.end)
+  const distinct = distinctBy(problems, ({ start, code, message }) => `${start} ${code} ${message}`)
+  return distinct.sort((a, b) => a.start - b.start || a.end - b.end)
 }
 
 /** Adds the reason to "Cannot find module", if no package can be found at all. */

@@ -25,7 +25,7 @@ export function typeErrorsOf(program: NotebookProgram, cell = ''): TypeProblem[]
       .map(({ start, end, code, message }) => ({ path, start, length: end - start, code, message, text }))
   })
   const files = [...program.sources.trees.values()].filter(
-    ({ fileName }) => program.isAuthored(fileName) && program.isFile(fileName) && isCheckedAlike(fileName),
+    ({ fileName }) => program.isAuthored(fileName) && isCheckedAlike(fileName),
   )
   const inFiles = files.flatMap(({ fileName: path, text }) =>
     errorsIn(program, path)

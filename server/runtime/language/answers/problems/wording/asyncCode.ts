@@ -2,12 +2,12 @@
 import ts from 'typescript'
 import { SymbolFlags } from 'typescript-native/sync'
 import { meantBy } from '../../../../../../protocols/model/validation/synonyms.js'
-import { calledName, isLiteralFunction, nodesIn, plainName } from '../../../syntax.js'
+import { calledName, isLiteralFunction, namesakesOf, nodesIn, plainName } from '../../../syntax.js'
 import { advice } from './advice.js'
 import { fits } from './examples.js'
 import { ancestorsOf, type Found, keyOf, quoted, valueAt, type Worded } from './found.js'
 import { fromArgument, unknownNameIn } from './names.js'
-import { expectedAt, fieldsOf, keysOf, namesOf } from './types.js'
+import { fieldsOf, keysOf, namesOf } from './types.js'
 import { wordValue } from './values.js'
 
 const asyncCalls = /^(?:fromAsync|service|rowStore|keyValueStore|messageQueue)$/
@@ -60,7 +60,7 @@ export function rejectedHandler(found: Found): Worded {
 
 function wrongOption(found: Found, value: ts.Expression): Worded {
   const { types } = found
-  const expected = expectedAt(types, value)
+  const expected = types.expectedAt(value)
   const known = namesOf(fieldsOf(types, expected))
   const options = ts.isObjectLiteralExpression(value) && known.length > 0 ? [...value.properties] : []
   for (const { name, initializer } of options.filter(ts.isPropertyAssignment)) {
@@ -129,14 +129,7 @@ export function thisAsState({ types, node, cause }: Found): Worded {
 
 /** Does a function only take members of this parameter? Without a type, an argument gets that of the state. */
 const isOnlyOwner = (name: ts.Node, own: ts.SignatureDeclaration): boolean =>
-  name.getText() === 'state' ||
-  nodesIn(own).every(
-    (each) =>
-      each === name ||
-      !ts.isIdentifier(each) ||
-      each.text !== name.getText() ||
-      ts.isPropertyAccessExpression(each.parent),
-  )
+  name.getText() === 'state' || namesakesOf(name, own).every(({ parent }) => ts.isPropertyAccessExpression(parent))
 
 const withState = ({ parameters }: ts.SignatureDeclaration): string =>
   ['state', ...parameters.map((each) => each.getText())].join(', ')
@@ -146,7 +139,7 @@ export function keyOfPrisma({ types, node, cause }: Found): Worded {
   const value = valueAt(node)
   if (!cause.startsWith('Object literal may only') || value === node) return undefined
   const name = node.getText()
-  const known = namesOf(fieldsOf(types, expectedAt(types, node.parent.parent)))
+  const known = namesOf(fieldsOf(types, types.expectedAt(node.parent.parent)))
   if (name === 'decrement' && known.includes('increment')) {
     const amount = ts.isNumericLiteral(value) || ts.isIdentifier(value) ? value.text : `(${quoted(value)})`
     return { message: `There is no \`decrement\`. Write \`increment: -${amount}\`.` }

@@ -7,7 +7,7 @@ import { advice } from './advice.js'
 import { isInAsyncCode } from './asyncCode.js'
 import { documentedCall, examplesOf, fits } from './examples.js'
 import { calleeOf, type Found, keyOf, quoted, type Worded } from './found.js'
-import { argumentAt, expectedAt, fieldsOf, isOptionalParameter, namesOf, signatureOf } from './types.js'
+import { argumentAt, fieldsOf, isOptionalParameter, namesOf, signatureOf } from './types.js'
 
 /** Calls of the functions whose types are too general to give an example. */
 const usages = new Map([
@@ -42,23 +42,12 @@ export function wrongArguments({ types, node, lines: [first] }: Found): Worded {
     return {
       message: `\`send\` takes one receiver. For several, write \`broadcast(message, { to: ${quoted(head)} })\`.`,
     }
-  if (
-    isArgument &&
-    node === head &&
-    ts.isStringLiteralLike(head) &&
-    second &&
-    isLiteralFunction(second) &&
-    !usages.has(name) &&
-    name !== 'forEach'
-  )
+  const isNameOfFunction = node === head && ts.isStringLiteralLike(head) && second && isLiteralFunction(second)
+  if (isNameOfFunction && !usages.has(name) && name !== 'forEach')
     return { message: `\`${name}\` takes no name. Make it the key: \`${head.getText()}: ${name}(...)\`.` }
   const isSwapped = name === 'send' && head && ts.isObjectLiteralExpression(head)
-  if (
-    !isOfCount &&
-    !isSwapped &&
-    !(isArgument && usages.has(name) && /^Argument|^No overload|no properties in common/.test(first))
-  )
-    return undefined
+  const isMistyped = isArgument && usages.has(name) && /^Argument|^No overload|no properties in common/.test(first)
+  if (!isOfCount && !isSwapped && !isMistyped) return undefined
   const usage = usages.get(name) ?? fullCalls.get(name) ?? documentedCall(types, call) ?? usageOf(types, call)
   // The implementations of XState 4 come a whole machine below the name of the function.
   const isSurplus = name === 'createMachine' && node === second
@@ -111,7 +100,7 @@ export function needlessCall({ types, node, lines: [first] }: Found): Worded {
 export function functionInMessage({ types, node, cause }: Found): Worded {
   const field = cause.includes("implicitly has an 'any' type") && ts.findAncestor(node, isLiteralFunction)
   const key = field && keyOf(field)
-  if (!field || !key || signatureOf(expectedAt(types, field)) || !argumentAt(types, field.parent.parent))
+  if (!field || !key || signatureOf(types.expectedAt(field)) || !argumentAt(types, field.parent.parent))
     return undefined
   const type = nodesIn(field.parent.parent).find(ts.isStringLiteralLike)?.text ?? '...'
   return {

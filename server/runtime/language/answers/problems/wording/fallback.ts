@@ -4,7 +4,7 @@ import { abridged, hasInnerTypes } from '../../../abridged.js'
 import { advice } from './advice.js'
 import { documentedCall, examplesOf, listed } from './examples.js'
 import { type Found, quoted, valueAt, type Worded } from './found.js'
-import { expectedAt, fieldsOf, namesOf } from './types.js'
+import { fieldsOf, namesOf } from './types.js'
 
 const maxTypeCharacters = 50
 
@@ -35,7 +35,7 @@ function adviseOn({ types, node, lines, cause }: Found): string | undefined {
   }
   if (!lines.some((line) => /not assignable|No overload|is missing/.test(line))) return undefined
   const value = valueAt(node)
-  const expected = expectedAt(types, value)
+  const expected = types.expectedAt(value)
   const examples = expected ? examplesOf(types, expected).filter((each) => each !== '...') : []
   if (examples.length > 0) return ` Write ${listed(examples)}.`
   const call = ts.findAncestor(value.parent, ts.isCallExpression)

@@ -6,17 +6,7 @@ import { calledName, plainName } from '../../../syntax.js'
 import { advice, either } from './advice.js'
 import { examplesOf, fits, listed, madeBy } from './examples.js'
 import { type Found, isCallOfLibrary, isInMachine, keyAround, keyOf, quoted, valueAt, type Worded } from './found.js'
-import {
-  choicesOf,
-  expectedAt,
-  fieldsOf,
-  isRecord,
-  isRequired,
-  libraryType,
-  literalsOf,
-  namesOf,
-  pathTo,
-} from './types.js'
+import { choicesOf, fieldsOf, isRecord, isRequired, libraryType, literalsOf, namesOf, pathTo } from './types.js'
 import { wordValue } from './values.js'
 
 export function unknownKey(found: Found): Worded {
@@ -133,29 +123,21 @@ function elsewhere(found: Found, pick: Parameters<typeof pathTo>[2]): string | u
   if (!argument || !isCallOfLibrary(argument.parent)) return undefined
   const called = calledName(argument.parent)
   const object = node.parent.parent
-  const isOfMachine =
-    /^(?:states|initial|on|id)$/.test(node.getText()) ||
-    (node.getText() === 'context' && !ts.isAsExpression(valueAt(node)))
-  if (called === 'setup' && object === argument && isOfMachine) return ' Move it into `.createMachine({ ... })`.'
-  if (
-    called === 'setup' &&
-    object === argument &&
-    !ts.isAsExpression(valueAt(node)) &&
-    !/^(?:events|input)$/.test(node.getText())
-  )
-    return ' Move it into `guards`, `actions`, `actors` or `delays`.'
-  if (
-    node.getText() === 'count' &&
-    keyAround(object.parent.parent) === 'nodes' &&
-    /^(?:simulate|scenario|sweep)$/.test(called)
-  )
+  const key = node.getText()
+  if (called === 'setup' && object === argument) {
+    const isType = ts.isAsExpression(valueAt(node))
+    const isOfMachine = /^(?:states|initial|on|id)$/.test(key) || (key === 'context' && !isType)
+    if (isOfMachine) return ' Move it into `.createMachine({ ... })`.'
+    if (!isType && !/^(?:events|input)$/.test(key)) return ' Move it into `guards`, `actions`, `actors` or `delays`.'
+  }
+  if (key === 'count' && keyAround(object.parent.parent) === 'nodes' && /^(?:simulate|scenario|sweep)$/.test(called))
     return ` It belongs in the protocol: \`.with({ nodes: { ${keyAround(object)}: { ${quoted(node.parent)} } } })\`.`
   const nested = (path: readonly string[]) => path.reduceRight((inner, key) => `{ ${key}: ${inner} }`, '...')
-  const below = keyOf(object) && pathTo(types, expectedAt(types, object), pick, 2)
+  const below = keyOf(object) && pathTo(types, types.expectedAt(object), pick, 2)
   if (below) return ` Move it into \`${below[0]}\`: \`${nested(below)}\`.`
   const others = isInMachine(node) || typeof pick !== 'string' ? [] : relatives
   const places = [
-    [called, expectedAt(types, argument)] as const,
+    [called, types.expectedAt(argument)] as const,
     ...others.map(([name, type]) => [name, libraryType(found, type)] as const),
   ]
   for (const [name, type] of places) {

@@ -19,7 +19,6 @@ import {
   argumentAt,
   choicesOf,
   declarationOf,
-  expectedAt,
   exportsOf,
   fieldsOf,
   isMachine,
@@ -30,16 +29,12 @@ import {
   signatureOf,
 } from './types.js'
 
+const misusedPromise =
+  /^(?:Argument of type|Type) 'Promise<.*' (?:is|has|must) |(?:on|index) type 'Promise<|^(?:Operator|This comparison|This condition) .*'Promise<|side of an arithmetic/
+
 /** A promise in the place of its result. */
 export function missingAwait({ types, node, lines }: Found): Worded {
-  if (
-    !lines.some((line) =>
-      /^(?:Argument of type|Type) 'Promise<.*' (?:is|has|must) |(?:on|index) type 'Promise<|^(?:Operator|This comparison|This condition) .*'Promise<|side of an arithmetic/.test(
-        line,
-      ),
-    )
-  )
-    return undefined
+  if (!lines.some((line) => misusedPromise.test(line))) return undefined
   const isPromise = (value: ts.Node) => types.typeAt(value).getProperty('then')
   const operands = ts.isBinaryExpression(node) ? [node.left, node.right] : []
   const used = operands.find(isPromise) ?? ownerOf(node) ?? valueAt(node)
@@ -92,7 +87,7 @@ export function destructuredParameters({ types, node }: Found): Worded {
   const owner = ownerOf(node)
   const parameter = owner && (ts.isObjectBindingPattern(owner) ? owner.parent : declarationOf(types, owner))
   if (!parameter || !ts.isParameter(parameter) || parameter.parent.parameters.length > 1) return undefined
-  const names = namesOf(signatureOf(expectedAt(types, parameter.parent))?.getParameters() ?? [])
+  const names = namesOf(signatureOf(types.expectedAt(parameter.parent))?.getParameters() ?? [])
   if (names.length < 2 || !names.includes(node.getText()) || isInMachine(node)) return undefined
   if (ts.isCallExpression(parameter.parent.parent) && calledName(parameter.parent.parent) in Array.prototype)
     return undefined

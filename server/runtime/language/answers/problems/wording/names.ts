@@ -18,17 +18,7 @@ import {
   type Worded,
 } from './found.js'
 import { implementedAround } from './machines.js'
-import {
-  argumentAt,
-  expectedAt,
-  exportsOf,
-  fieldsOf,
-  isCallOfExport,
-  libraryType,
-  literalsOf,
-  namesOf,
-  pathTo,
-} from './types.js'
+import { argumentAt, exportsOf, fieldsOf, isCallOfExport, libraryType, literalsOf, namesOf, pathTo } from './types.js'
 
 export const unknownNameIn = (message: string): string | undefined =>
   /^(?:Cannot find name|No value exists in scope for the shorthand property) '(.+?)'/.exec(message)?.[1]
@@ -72,7 +62,7 @@ function fromLibrary(found: Found, name: string): string | undefined {
 function asText({ types, node }: Found, name: string): string | undefined {
   if (isCallee(node) && ['guards', 'actions'].some((group) => implementedAround(node, group).includes(name)))
     return `What \`setup\` declares is not called, but named: write \`'${name}'\` as the guard or the action.`
-  const expected = expectedAt(types, node)
+  const expected = types.expectedAt(node)
   if (!expected || !types.checker.isTypeAssignableTo(types.checker.getStringLiteralType(name), expected))
     return undefined
   const isMentioned = nodesIn(node.getSourceFile()).some(

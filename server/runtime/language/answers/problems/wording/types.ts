@@ -48,15 +48,12 @@ export const namesOf = (symbols: readonly TypeSymbol[]): string[] => [...new Set
 /** The members that every value of a type has. */
 export const keysOf = (type: Type): string[] => namesOf(type.getApparentType().getProperties().filter(isPublic))
 
-export const expectedAt = (types: Types, node: ts.Node): Type | undefined =>
-  ts.isExpression(node) ? types.expectedAt(node) : undefined
-
 export const signatureOf = (type: Type | undefined): Signature | undefined =>
   choicesOf(type).flatMap((each) => each.getCallSignatures())[0]
 
 /** The type of the first argument that a function in the place of `node` would get. */
 export function argumentAt(types: Types, node: ts.Node): Type | undefined {
-  const first = signatureOf(expectedAt(types, node))?.getParameters()[0]
+  const first = signatureOf(types.expectedAt(node))?.getParameters()[0]
   return first && types.typeOf(first)
 }
 

@@ -21,7 +21,6 @@ import {
 import {
   choicesOf,
   declarationOf,
-  expectedAt,
   fieldsOf,
   isMachine,
   isOptionalParameter,
@@ -37,7 +36,7 @@ export function wrongValue(found: Found): Worded {
   // `const cache = keyValueStore` is marked where it is used, as in `{ cache }`.
   const variable = ts.isShorthandPropertyAssignment(node.parent) && declarationOf(types, node)
   const alias = variable && ts.isVariableDeclaration(variable) && variable.initializer
-  if (alias && ts.isIdentifier(alias) && signatureOf(types.typeAt(alias)) && !signatureOf(expectedAt(types, node)))
+  if (alias && ts.isIdentifier(alias) && signatureOf(types.typeAt(alias)) && !signatureOf(types.expectedAt(node)))
     return {
       at: alias.getSourceFile() === node.getSourceFile() ? alias : node,
       message: `\`${alias.text}\` is a function. Call it: \`${node.getText()} = ${alias.text}(...)\`.`,
@@ -48,11 +47,11 @@ export function wrongValue(found: Found): Worded {
 /** The innermost part of a value that does not fit its place. */
 function culpritIn(types: Types, value: ts.Node): ts.Node {
   // The keys of an object in the place of a list are not the members of that list.
-  const choices = choicesOf(expectedAt(types, value))
+  const choices = choicesOf(types.expectedAt(value))
   const isListWanted = choices.length > 0 && choices.every((each) => types.checker.isArrayLikeType(each))
   if (isListWanted && ts.isObjectLiteralExpression(value)) return value
   const wrong = partsOf(value).find((part) => {
-    const expected = expectedAt(types, part)
+    const expected = types.expectedAt(part)
     return expected && !fits(types, part, expected)
   })
   return wrong ? culpritIn(types, wrong) : value
@@ -79,7 +78,7 @@ export function wordValue(found: Found, value: ts.Node): Worded {
   const named = found.cause.endsWith("to type 'boolean'.")
     ? types.checker.getBooleanType()
     : types.checker.getUnknownType()
-  const expected = expectedAt(types, value) ?? named
+  const expected = types.expectedAt(value) ?? named
   const mismatch = { ...found, value, expected, given: types.typeAt(value) }
   const known = literalsOf(expected)
   if (ts.isStringLiteralLike(value) && known.length > 0 && !known.includes(value.text))
@@ -157,23 +156,13 @@ function wrongLibraryValue({ types, value, given, expected }: Mismatch): string 
     // A list of machines is printed as `StateMachine<...>[]`.
     types.checker.isArrayType(type) ? 'Array' : /^(?:Any)?(\w*)/.exec(types.checker.typeToString(type))?.[1],
   )
-  if (
-    [value, value.parent].some(
-      (each) =>
-        ts.isArrayLiteralExpression(each) &&
-        keyOf(each)?.getText() === 'nodes' &&
-        ts.isCallExpression(each.parent.parent.parent),
-    )
-  )
+  const key = keyOf(value)?.getText()
+  const lists = [value, value.parent].filter(ts.isArrayLiteralExpression)
+  if (lists.some((each) => keyOf(each)?.getText() === 'nodes' && ts.isCallExpression(each.parent.parent.parent)))
     return '`nodes` has a key for each role. Write `nodes: { server: { machine: server, count: 3 } }`.'
-  if (keyOf(value)?.getText() === 'within' && signatureOf(expected) && !isLiteralFunction(value))
+  if (key === 'within' && signatureOf(expected) && !isLiteralFunction(value))
     return '`within` is a condition on the state, which bounds the search. Write `({ messages }) => messages.length <= 3`, for example.'
-  if (
-    keyOf(value)?.getText() === 'input' &&
-    signatureOf(expected) &&
-    ts.isObjectLiteralExpression(value) &&
-    !isInMachine(value)
-  )
+  if (key === 'input' && signatureOf(expected) && ts.isObjectLiteralExpression(value) && !isInMachine(value))
     return `\`input\` is a function. Write \`(id, peers, nodes) => (${quoted(value)})\`.`
   if (ts.isStringLiteralLike(value) && namesOf(fieldsOf(types, expected)).includes('only'))
     return `The options are an object. To check one property, write \`{ only: [${quoted(value)}] }\`.`
@@ -265,14 +254,8 @@ const entriesOfMachines = new Map([
 function wrongPartOfMachine({ value }: Mismatch): string | undefined {
   const key = keyAround(value)
   const call = ts.findAncestor(value.parent, ts.isCallExpression)
-  if (
-    !key ||
-    !call ||
-    ancestorsOf(value).some((each) => each.parent && keyOf(each)?.getText() === 'context') ||
-    !isInMachine(value) ||
-    !/^(?:setup|create)/.test(calledName(call))
-  )
-    return undefined
+  if (!key || !call || !isInMachine(value) || !/^(?:setup|create)/.test(calledName(call))) return undefined
+  if (ancestorsOf(value).some((each) => keyOf(each)?.getText() === 'context')) return undefined
   const object = ts.findAncestor(value.parent, ts.isObjectLiteralExpression)!
   const wanted = entriesOfMachines.get(keyOf(object)?.getText() ?? '') ?? partsOfMachines.get(key)
   if (wanted === transition && (ts.isCallExpression(value) || isLiteralFunction(value)))
@@ -318,7 +301,7 @@ function wrongShape({ types, value, given, expected, cause }: Mismatch): string 
 function meaningOf(types: Types, value: ts.Node, wanted: string): string {
   const key = keyOf(value)?.getText()
   if (!key || wanted !== 'a number') return ''
-  const field = fieldsOf(types, expectedAt(types, value.parent.parent)).find(({ name }) => name === key)
+  const field = fieldsOf(types, types.expectedAt(value.parent.parent)).find(({ name }) => name === key)
   if (key.endsWith('Ms') || field?.valueDeclaration?.resolve()?.getText().includes('Milliseconds'))
     return ' It counts milliseconds, as does `seconds(10)`.'
   const [sentence] = (field?.getDocumentationComment(types.checker) ?? '').split(/(?<=\.)\s/)
