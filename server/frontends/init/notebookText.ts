@@ -1,5 +1,6 @@
 /** Renders the starter notebook of a machine. */
 
+import { groupBy } from '../../common/wire/collections.js'
 import type { Draft, Source } from './draft.js'
 import { written, writtenKey, writtenObject } from './reading/code.js'
 import { hasRunningClock, isTimed, lackingTime, pauseOptions, timingNotes, timingOption } from './timingText.js'
@@ -218,13 +219,7 @@ function nodeLines(draft: Draft): string[] {
   const missing = { ...draft.missing, guards: [...draft.missing.guards, ...openGuards] }
   const { values: input, notes } = inputOf(draft)
   const outcomes = sources.filter(({ kind }) => kind !== 'input' && kind !== 'event')
-  const actors = [...new Set(outcomes.map(({ name }) => name))].flatMap((actor) =>
-    actorLines(
-      draft,
-      actor,
-      outcomes.filter(({ name }) => name === actor),
-    ),
-  )
+  const actors = [...groupBy(outcomes, ({ name }) => name)].flatMap(([actor, own]) => actorLines(draft, actor, own))
   const effects = ignored?.flatMap(({ name, note }, at) => [
     ...commentLines('        ', [note === ignored[at - 1]?.note ? 'Likewise.' : note]),
     `        ${writtenKey(name)}: null,`,

@@ -116,6 +116,9 @@ export function sourceOf(value: unknown): string {
 /** The same for `usesLeft` and `uses_left`. */
 export const normal = (name: string): string => name.replace(/[_-]/g, '').toLowerCase()
 
+export const literalsFor = ({ literals }: Pick<Clues, 'literals'>, name: string): readonly Scalar[] =>
+  Object.hasOwn(literals, normal(name)) ? (literals[normal(name)] ?? []) : []
+
 export const isId = (name: string): boolean => /(^|[_-])(id|uuid|ID)s?$|[a-z](Id|ID|Uuid)s?$|^(sub|uid)$/.test(name)
 
 export const uuid = (number: number): string => `11111111-1111-4111-8111-${String(number).padStart(12, '0')}`

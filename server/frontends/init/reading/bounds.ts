@@ -1,5 +1,6 @@
 /** Proposes `within`: bounds for the counters and lists of a context that may grow without end. */
 import ts from 'typescript'
+import { distinctBy } from '../../../common/wire/collections.js'
 import type { Value } from '../../../runtime/language/machines/reading/follow.js'
 import { plainName, unwrapped } from '../../../runtime/language/syntax.js'
 import type { Bound } from '../draft.js'
@@ -22,12 +23,9 @@ export function proposedBounds(analysis: MachineAnalysis, machine: AnalysedMachi
   })
   const steps = stepsFor(new Set(growing.map(({ path }) => path.join())).size)
   // If a value has two increments in the same direction, the larger one sets the bound.
-  const bounds = growing
-    .toSorted((a, b) => (a.growth.by ?? Number.MAX_VALUE) - (b.growth.by ?? Number.MAX_VALUE))
-    .map(
-      ({ path, growth }) => [`${path} ${growth.direction}`, boundOf(analysis, machine, path, growth, steps)] as const,
-    )
-  return [...new Map(bounds).values()]
+  const sorted = growing.toSorted((a, b) => (a.growth.by ?? Number.MAX_VALUE) - (b.growth.by ?? Number.MAX_VALUE))
+  const largest = distinctBy(sorted, ({ path, growth }) => `${path} ${growth.direction}`)
+  return largest.map(({ path, growth }) => boundOf(analysis, machine, path, growth, steps))
 }
 
 interface Growth {

@@ -1,7 +1,7 @@
 /** Tells how long an actor takes whose code only waits for timers. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
-import { childrenOf, liesIn, nodesIn, returnsOf, unwrapped } from '../../../runtime/language/syntax.js'
+import { childrenOf, liesIn, namesakesOf, returnsOf, unwrapped } from '../../../runtime/language/syntax.js'
 import type { Pause } from '../draft.js'
 import type { MachineAnalysis } from './analysis.js'
 import type { Code } from './code.js'
@@ -116,7 +116,7 @@ function resolvingTimer(code: Code, promise: Value): Timer[] | undefined {
   const [timer, ...others] = timersIn(code, { ...promise, node: executor })
   if (!timer || others.length > 0 || code.callee(timer) !== 'setTimeout') return undefined
   const callback = argumentOf(timer, 0)?.node
-  const uses = executor.parameters.flatMap(({ name }) => usesOf(name, executor))
+  const uses = executor.parameters.flatMap(({ name }) => namesakesOf(name, executor))
   const isSure = isUnconditional(timer.node, executor) && uses.length > 0 && uses.every((use) => liesIn(use, callback))
   return [{ delay: isSure ? argumentOf(timer, 1) : undefined }]
 }
@@ -136,7 +136,7 @@ function sendingTimers(code: Code, body: Value): Timer[] | undefined {
     isUnconditional(timer.node, body.node) &&
     isUnconditional(sends[0].node, callbacks[0]) &&
     // Apart from its declaration, only the timer names the function.
-    usesOf(given[0].node, body.node).length <= 1 &&
+    namesakesOf(given[0].node, body.node).length <= 1 &&
     !/\b(return|await|clearInterval)\b/.test(callbacks[0].getText()) &&
     !/\breceive\b/.test(body.node.getText())
   if (!isSure) return timers.map(() => ({ delay: undefined }))
@@ -145,6 +145,3 @@ function sendingTimers(code: Code, body: Value): Timer[] | undefined {
 
 const timersIn = (code: Code, value: Value): Value[] =>
   code.reached([value]).filter((each) => /^set(Timeout|Interval)$/.test(code.callee(each) ?? ''))
-
-const usesOf = (name: ts.Node, root: ts.Node): ts.Node[] =>
-  nodesIn(root).filter((each) => ts.isIdentifier(each) && each !== name && each.text === name.getText())

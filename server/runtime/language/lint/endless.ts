@@ -1,4 +1,6 @@
 /** Finds loops of timers and messages that repeat forever, as far as the text of machines shows them. */
+
+import { takeWhile } from 'es-toolkit'
 import type { Effect, Machine, StateNode, Transition } from '../machines/machine.js'
 import { doneBy, effectsOfState, matchesType, transitionsOf } from '../machines/messages.js'
 import { isInside, lineageOf } from '../machines/names/targets.js'
@@ -144,20 +146,13 @@ function moveOf({ from, targets, reenter }: Transition): Move {
   const domain = staysIn
     ? from
     : lineageOf(from.parent).find((each) => reached.every((state) => state !== each && isInside(state, each)))
+  const belowDomain = (state: StateNode) => takeWhile(lineageOf(state), (each) => each !== domain)
   const entered = new Set<StateNode>()
   for (const state of reached) {
-    for (const each of lineageOf(state)) {
-      if (each === domain) break
-      entered.add(each)
-    }
+    for (const each of belowDomain(state)) entered.add(each)
     enterFirst(state, entered)
   }
-  const upwards = lineageOf(from)
-  return {
-    exited: upwards.slice(0, domain ? upwards.indexOf(domain) : undefined),
-    entered,
-    active: new Set([...entered, ...lineageOf(domain)]),
-  }
+  return { exited: belowDomain(from), entered, active: new Set([...entered, ...lineageOf(domain)]) }
 }
 
 /** True if both states can be active at the same time. */

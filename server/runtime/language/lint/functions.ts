@@ -58,9 +58,8 @@ export class Functions {
     if (ts.isFunctionDeclaration(statement) && statement.name) this.#byName.set(statement.name.text, statement)
     if (!ts.isVariableStatement(statement)) return
     for (const { name, initializer } of statement.declarationList.declarations) {
-      if (ts.isIdentifier(name) && initializer && isFunction(unwrapped(initializer))) {
-        this.#byName.set(name.text, unwrapped(initializer) as FunctionNode)
-      }
+      const value = initializer && unwrapped(initializer)
+      if (ts.isIdentifier(name) && value && isFunction(value)) this.#byName.set(name.text, value)
     }
   }
 }

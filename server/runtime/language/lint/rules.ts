@@ -21,11 +21,8 @@ import { uncancelledTimer } from './rules/uncancelledTimer.js'
 import { impureCode, notPlain, unexplorable } from './rules/uncheckableCode.js'
 import { unknownKey } from './rules/unknownKey.js'
 import {
-  unknownAction,
-  unknownActor,
-  unknownDelay,
   unknownEvent,
-  unknownGuard,
+  unknownImplementation,
   unknownNode,
   unknownProperty,
   unknownState,
@@ -54,10 +51,10 @@ export const rules: readonly Rule[] = [
   unexplorable,
   orderedNodes,
   unknownState,
-  unknownGuard,
-  unknownAction,
-  unknownDelay,
-  unknownActor,
+  unknownImplementation('PN121', 'guard'),
+  unknownImplementation('PN122', 'action'),
+  unknownImplementation('PN123', 'delay'),
+  unknownImplementation('PN124', 'actor'),
   unknownTag,
   unknownEvent,
   duplicateId,

@@ -1,6 +1,6 @@
 /** The SQL for the tables of Drizzle, read from their syntax, for projects that push them without migrations. */
 import ts from 'typescript'
-import { nodesIn, unwrapped } from '../../../../runtime/language/syntax.js'
+import { nodesIn, stringOf, unwrapped } from '../../../../runtime/language/syntax.js'
 
 /** The calls of a chain such as `text('id').notNull()` by their names, from the first. */
 type Chain = Map<string, readonly ts.Expression[]>
@@ -12,9 +12,6 @@ function chainOf(given: ts.Node): Chain {
   if (!ts.isPropertyAccessExpression(callee)) return new Map([[callee.getText(), node.arguments]])
   return chainOf(callee.expression).set(callee.name.text, node.arguments)
 }
-
-const textOf = (node: ts.Node | undefined): string | undefined =>
-  node && ts.isStringLiteralLike(node) ? node.text : undefined
 
 const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`
 
@@ -43,17 +40,17 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
     isComplete &&= ts.isObjectLiteralExpression(object)
     return (ts.isObjectLiteralExpression(object) ? object.properties : []).flatMap((each) => {
       if (ts.isSpreadAssignment(each)) return columnsIn(each.expression)
-      const key = textOf(each.name) ?? each.name.getText()
+      const key = stringOf(each.name) ?? each.name.getText()
       const chain = chainOf(resolved(ts.isPropertyAssignment(each) ? each.initializer : each))
       const cased = isSnakeCase ? key.replace(/(?<=[a-z\d])[A-Z]/g, '_$&').toLowerCase() : key
-      return { key, name: `"${textOf([...chain.values()][0]?.[0]) ?? cased}"`, chain }
+      return { key, name: `"${stringOf([...chain.values()][0]?.[0]) ?? cased}"`, chain }
     })
   }
   const tables = [['pgTable', '*'], ...patterns].flatMap(([maker, pattern]) =>
     [...madeBy(maker)].map(([variable, [name, columns, extras]]) => {
       return {
         variable,
-        name: `"${pattern.replace(/\$\{.*\}|\*/, () => textOf(name) ?? '')}"`,
+        name: `"${pattern.replace(/\$\{.*\}|\*/, () => stringOf(name) ?? '')}"`,
         columns: columnsIn(columns),
         extras,
       }
@@ -71,7 +68,7 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
     const [[maker, given] = ['', []]] = chain
     const options = given.map((each) => each.getText()).join()
     const size = [...options.matchAll(/(?:length|precision|scale):\s*(\d+)/g)].map(([, number]) => number).join()
-    const labels = textOf(enums.get(maker)?.[0])
+    const labels = stringOf(enums.get(maker)?.[0])
     const type = labels
       ? `"${labels}"`
       : maker.replace('doubleP', 'double p') + (/withTimezone: true/.test(options) ? 'tz' : '')
@@ -79,7 +76,7 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
     const isPlain = value && /^(-?[\d.]+|true|false|null)$/.test(value.getText())
     const text =
       value &&
-      (textOf(resolved(value)) ??
+      (stringOf(resolved(value)) ??
         (/^\[\]$/.test(value.getText()) && !chain.has('array')
           ? '[]'
           : /^[[{][\]}]$/.test(value.getText())
@@ -136,7 +133,7 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
       .map(({ text }) => literal(text))
   const statements = [
     ...[...enums.values()].map(
-      ([name, labels]) => `create type "${textOf(name)}" as enum (${labelsIn(labels).join(', ')})`,
+      ([name, labels]) => `create type "${stringOf(name)}" as enum (${labelsIn(labels).join(', ')})`,
     ),
     ...tables.map(
       (table) => `create table ${table.name} (${table.columns.map((each) => definition(each, table)).join(', ')})`,

@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs'
 import ts from 'typescript'
 import { type FileHandler, type StandIn, standInsByImport } from '../../../../common/wire/editor/handlerNotebook.js'
+import { listedBy } from '../../../../runtime/language/imports.js'
 import { findImport } from '../../../../runtime/language/project/findImport.js'
 import { isCode } from '../../../../runtime/language/project/importGraph.js'
 import { childrenOf, containsName, hasModifier, nodesIn, unwrapped } from '../../../../runtime/language/syntax.js'
@@ -151,8 +152,7 @@ function exportsOf(file: ts.SourceFile, declared: readonly Declared[]): (Declare
     const exported = (name: string, value: ts.Node, keys = [name]) => ({ name, statement, value, keys })
     if (ts.isExportAssignment(statement)) return [exported('default', statement.expression)]
     if (ts.isExportDeclaration(statement)) {
-      const list = !statement.moduleSpecifier && statement.exportClause
-      const elements = list && ts.isNamedExports(list) ? list.elements : []
+      const elements = statement.moduleSpecifier ? [] : (listedBy(statement) ?? [])
       return elements.map(({ name, propertyName }) => exported(name.text, propertyName ?? name))
     }
     if (ts.isExpressionStatement(statement) && ts.isBinaryExpression(statement.expression)) {

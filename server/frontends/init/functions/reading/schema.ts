@@ -69,26 +69,15 @@ function candidatesIn(root: string): Candidate[] {
     .filter(({ path }) => /[jt]s$/.test(path) && !/\.(test|spec)\./.test(path))
     .map((file) => ({ path: file.path, text: literalsIn(file) }))
     .filter(({ text }) => text)
-  const quoted = (group: FileText[]): Candidate => {
-    const text = inOrder(group)
-      .map((file) => file.text)
-      .join('')
-    return { sources: [{ sql: text }], text }
-  }
+  const quoted = (text: string): Candidate => ({ sources: [{ sql: text }], text })
+  const merged = (group: FileText[]) => quoted(inOrder(group).reduce((all, { text }) => all + text, ''))
   const models = ts.sys.readDirectory(root, ['.prisma'], ignored, ['**/*'], 7).map((path) => ts.sys.readFile(path))
   const drizzle = all.filter(({ path, text }) => /[jt]s$/.test(path) && text.includes('drizzle-orm/pg-core'))
   const isSnakeCase = all.some(({ text }) => /casing: ['"]snake_case/.test(text))
-  const pushed = [prismaTables(models.join('\n')), drizzleTables(drizzle.map(parsed), isSnakeCase)].map((text) =>
-    quoted([{ path: root, text }]),
-  )
+  const pushed = [prismaTables(models.join('\n')), drizzleTables(drizzle.map(parsed), isSnakeCase)].map(quoted)
   // A file of notes may also hold what is no SQL.
-  const notes = [...loose, ...files.filter(({ path }) => path.endsWith('.md'))].map(({ path, text }) =>
-    quoted([
-      {
-        path,
-        text: terminated(text.match(/^ *(create\s+(table|type|unique\s+index)|alter\s+table)\s[^;`]*/gim) ?? []),
-      },
-    ]),
+  const notes = [...loose, ...files.filter(({ path }) => path.endsWith('.md'))].map(({ text }) =>
+    quoted(terminated(text.match(/^ *(create\s+(table|type|unique\s+index)|alter\s+table)\s[^;`]*/gim) ?? [])),
   )
   // Migrations may go on from a first schema.
   const continued = folders.flatMap((folder) =>
@@ -102,8 +91,8 @@ function candidatesIn(root: string): Candidate[] {
     ...continued,
     ...siblings,
     ...loose.map(whole),
-    ...groups(code, folderOf).map(quoted),
-    quoted(code),
+    ...groups(code, folderOf).map(merged),
+    merged(code),
     ...notes,
   ]
 }

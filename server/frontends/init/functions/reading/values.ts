@@ -5,6 +5,7 @@ import { isUnknown } from '../../reading/samples.js'
 import {
   type Clues,
   isId,
+  literalsFor,
   normal,
   objectText,
   type Scalar,
@@ -256,10 +257,7 @@ export class Values {
   }
 
   #literals({ use, name }: Wanted): Scalar[] {
-    return [
-      ...use.literals,
-      ...(Object.hasOwn(this.clues.literals, normal(name)) ? (this.clues.literals[normal(name)] ?? []) : []),
-    ]
+    return [...use.literals, ...literalsFor(this.clues, name)]
   }
 }
 

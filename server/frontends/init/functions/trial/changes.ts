@@ -192,10 +192,7 @@ export function* otherValues({ draft, statements, end }: Run, schema: Schema): G
     .map(({ text }) => text.replace(/^\s*select\b.*?\bfrom\b/is, ''))
     .join(' ')
   const isUsed = (name: string) => draft.clues.read.includes(normal(name)) || sql.split(/\W+/).includes(name)
-  const tables = statements
-    .map(({ text }) => text)
-    .join(' ')
-    .split(/\W+/)
+  const tables = statements.flatMap(({ text }) => text.split(/\W+/))
   const options = [
     ...cellOptions(
       draft,

@@ -1,4 +1,6 @@
 /** Adds a row to a draft, with all that its table requires, and with its parents. */
+
+import { pick } from 'es-toolkit'
 import type { Draft, Row, Rows, Scalar } from '../draft.js'
 import { cellOf, keyOf, type Schema, valuesFor } from './schema.js'
 
@@ -25,13 +27,8 @@ export function withRow(draft: Draft, schema: Schema, table: string, cells: Cell
     for (let number = 2; free && number < 9 && rows.some((other) => agree(other, row, key)); number++)
       row[free.name] = /@/.test(String(row[free.name])) ? `user${number}@example.com` : keyOf(free, number)
   }
-  return withRows(
-    draft,
-    schema,
-    table,
-    known ? rows.map((each) => (each === known ? row : each)) : [...rows, row],
-    depth,
-  )
+  const changed = known ? rows.map((each) => (each === known ? row : each)) : [...rows, row]
+  return withRows(draft, schema, table, changed, depth)
 }
 
 const maxAncestors = 8
@@ -62,9 +59,5 @@ function parentsFirst(rows: Rows, { foreignKeys }: Schema): Rows {
     seen.add(table)
     return [...foreignKeys.filter(({ child }) => child === table).flatMap(({ parent }) => ordered(parent)), table]
   }
-  return Object.fromEntries(
-    Object.keys(rows)
-      .flatMap(ordered)
-      .map((table) => [table, rows[table]]),
-  )
+  return pick(rows, Object.keys(rows).flatMap(ordered))
 }

@@ -1,6 +1,6 @@
 /** The tables of a project, and values that their columns admit. */
 import type { Catalog, ForeignKey, Table } from '../../../../../protocols/drivers/postgres/sql/catalog.js'
-import { type Draft, isId, normal, type Row, type Scalar, times, uuid } from '../draft.js'
+import { type Draft, isId, literalsFor, normal, type Row, type Scalar, times, uuid } from '../draft.js'
 import { hashMark, idFor, isHasher, passwords, textFor } from '../names.js'
 
 /** What a made-up row must know of a column, besides what a check does. */
@@ -98,7 +98,7 @@ export function valuesFor(column: Column, { clues, slots, replaced }: Draft): (R
   const { name, type, labels, isKey } = column
   const isNeeded = isKey || (column.isRequired && column.default === null && !column.sequence)
   const isRead = clues.read.includes(normal(name))
-  const literals = Object.hasOwn(clues.literals, normal(name)) ? (clues.literals[normal(name)] ?? []) : []
+  const literals = literalsFor(clues, name)
   const lazily = (...values: Row[string][]) => (isNeeded ? values : [undefined, ...values])
   if (column.isArray) return lazily([])
   if (labels) return lazily(...new Set([...labels.filter((each) => literals.includes(each)), ...labels]))
@@ -111,13 +111,8 @@ export function valuesFor(column: Column, { clues, slots, replaced }: Draft): (R
     const bounds = column.checks.flatMap((check) => [...check.matchAll(new RegExp(`${name}"? >(=?) \\(?(\\d+)`, 'g'))])
     const least = Math.max(0, ...bounds.map(([, orEqual, bound]) => Number(bound) + (orEqual ? 0 : 1)))
     const isCounter = counting.test(normal(name)) && !/^max|limit|left|remain|avail|stock/.test(normal(name))
-    const numbers = [
-      ...new Set(
-        [isCounter ? 0 : 1, 100, 0, 1, ...literals.map(Number).filter(Number.isFinite), 10_000].map((each) =>
-          Math.max(least, each),
-        ),
-      ),
-    ]
+    const wishes = [isCounter ? 0 : 1, 100, 0, 1, ...literals.map(Number).filter(Number.isFinite), 10_000]
+    const numbers = [...new Set(wishes.map((each) => Math.max(least, each)))]
     return isRead || isNeeded ? numbers : [undefined, ...numbers]
   }
   if (/^json/.test(type)) return lazily({}, [])

@@ -105,18 +105,7 @@ async function searchWith(
 ): Promise<Found & { last: Run }> {
   const tried = new Map<string, Run>()
   const run = async (draft: Draft): Promise<Run> => {
-    const key = JSON.stringify([
-      draft.slots,
-      draft.rows,
-      draft.keys,
-      draft.web,
-      draft.environment,
-      draft.replaced,
-      draft.ignore,
-      draft.isRandom,
-      draft.additions,
-      draft.addresses,
-    ])
+    const key = JSON.stringify(draft)
     if (!tried.has(key)) tried.set(key, await runs.run(draft))
     return tried.get(key) as Run
   }

@@ -22,18 +22,13 @@ export const forgotten: Rule = {
         if (role.durableAt && isEmpty(role.durableAt)) continue
         if (!crashes.some((crash) => mayHit(crash, role, roles))) continue
         const durableKeys = new Set(durable.map(({ name }) => name))
-        const promised = new Set<string>()
-        for (const { effects } of answersOf(machine)) {
-          const answers = effects.filter(
-            (effect) => effect.kind === 'send-message' && effect.how !== 'raise' && effect.how !== 'emit',
-          )
-          if (answers.length === 0) continue
-          const readKeys = answers.map((answer) => readsOf(functions, answer.node))
-          for (const { key } of writesOf(functions, machine, effects)) {
-            if (readKeys.some((keys) => keys.has(key))) promised.add(key)
-          }
-        }
-        for (const key of promised) {
+        const promised = answersOf(machine).flatMap(({ effects }) => {
+          const sent = effects
+            .filter((effect) => effect.kind === 'send-message' && effect.how !== 'raise' && effect.how !== 'emit')
+            .flatMap(({ node }) => [...readsOf(functions, node)])
+          return writesOf(functions, machine, effects).flatMap(({ key }) => (sent.includes(key) ? key : []))
+        })
+        for (const key of new Set(promised)) {
           if (durableKeys.has(key)) continue
           const message = `${role.name.name}: "${key}" is changed by a message and sent to other nodes in the same step, but a crash loses it. Add it to \`durable\` if the other nodes rely on it.`
           yield { ...placeOf(protocol, role), message, ...fixOf(role, key) }

@@ -1,5 +1,4 @@
 import ts from 'typescript'
-import type { MachineIndex } from '../../machines/machineIndex.js'
 import { lastName, operatorOf } from '../../syntax.js'
 import { codeOf, isWithin, placeIn } from '../codeOf.js'
 import type { Rule } from '../rule.js'
@@ -10,10 +9,13 @@ export const orderedNodes: Rule = {
   name: 'symmetric-but-ordered',
   severity: 'warning',
   *find({ index, functions }) {
-    const symmetric = symmetricRoles(index)
-    for (const { protocol, roles } of symmetric) {
+    for (const { protocol, node: check } of index.checks) {
+      const asked = /symmetry:\s*(true|\[[^\]]*\])/.exec(check.getText())?.[1]
+      if (!asked || !protocol) continue
+      const listed = [...asked.matchAll(/['"]([^'"]+)['"]/g)].map(([, role]) => role)
       for (const role of protocol.roles) {
-        if (!role.machine || (roles && !roles.includes(role.name.name)) || role.count === 1) continue
+        const isSymmetric = asked === 'true' || listed.includes(role.name.name)
+        if (!role.machine || !isSymmetric || role.count === 1) continue
         for (const code of codeOf(role.machine)) {
           for (const node of functions.within(code.node)) {
             const how = isWithin(code, node) ? ordering(node) : undefined
@@ -25,19 +27,6 @@ export const orderedNodes: Rule = {
       }
     }
   },
-}
-
-/**
- * Protocols that are checked with `symmetry`, and their symmetric roles. `roles` is `undefined` if all roles are
- * symmetric.
- */
-function symmetricRoles({ checks }: MachineIndex) {
-  return checks.flatMap(({ protocol, node }) => {
-    const asked = /symmetry:\s*(true|\[[^\]]*\])/.exec(node.getText())?.[1]
-    if (!asked || !protocol) return []
-    const roles = asked === 'true' ? undefined : [...asked.matchAll(/['"]([^'"]+)['"]/g)].map(([, role]) => role)
-    return [{ protocol, roles }]
-  })
 }
 
 const ids = /^(id|from|to|peer|peers|self|leader|candidate|owner|votedFor)$/

@@ -1,11 +1,11 @@
 /** Rules about the structure of a statechart: states and transitions that cannot work as written. */
 
+import { countIn } from '../../../../common/wire/collections.js'
 import { quotedText } from '../../../../common/wire/text/source.js'
 import type { Guard, Machine, StateNode, Transition } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { implementationOf, transitionsOf } from '../../machines/messages.js'
 import { isInside, lineageOf } from '../../machines/names/targets.js'
-import type { Name } from '../../machines/reading/place.js'
 import { propertyNamed } from '../../syntax.js'
 import type { Finding, Rule } from '../rule.js'
 
@@ -145,12 +145,10 @@ export const duplicateId: Rule = {
   severity: 'error',
   *find({ index }) {
     for (const machine of index.origins) {
-      const known = new Map<string, Name>()
+      const counts = new Map<string, number>()
       for (const { id, path } of machine.states) {
-        const before = id && known.get(id.name)
-        if (id) known.set(id.name, before ?? id)
         // An empty id is still being typed.
-        if (!id || !before || id.name === '') continue
+        if (!id?.name || countIn(counts, id.name) === 1) continue
         const message = `Another state of this machine already has the id "${id.name}", so the target "#${id.name}" finds only one of them. Give state "${path.join('.')}" a different id.`
         yield { source: id.source, start: id.start, end: id.end, message }
       }

@@ -80,7 +80,7 @@ function* fetchesInHandlers({ reader }: MachineIndex): Iterable<Finding> {
     const called = follower.follow({ node: expression }).node
     if (isFunction(called)) for (const inner of callsIn(called)) calls.add(inner)
     if (!ts.isIdentifier(expression) || expression.text !== 'fetch') continue
-    if (follower.meaningOf(expression).kind !== 'unknown') continue
+    if (sources.meaningOf(expression).kind !== 'unknown') continue
     const message = 'A check cannot use `fetch`. Model that system with `service`, and pass its client to the handler.'
     yield { ...placeIn(reader.code(expression), expression), message }
   }

@@ -71,19 +71,8 @@ export function isDeclared({ setup }: Machine, type: string): boolean {
   return events.members.some((event) => matchesType(type, event.type.name))
 }
 
-/** A named action that `setup` does not have. */
-export const unknownAction = implementationRule('PN122', 'action')
-
-/** A named actor that `setup` does not have. */
-export const unknownActor = implementationRule('PN124', 'actor')
-
-/** A named delay that `setup` does not have. */
-export const unknownDelay = implementationRule('PN123', 'delay')
-
-/** A named guard that `setup` does not have. */
-export const unknownGuard = implementationRule('PN121', 'guard')
-
-function implementationRule(code: Rule['code'], kind: ImplementationKind): Rule {
+/** A named guard, action, delay or actor that `setup` does not have. */
+export function unknownImplementation(code: Rule['code'], kind: ImplementationKind): Rule {
   return { code, name: `unknown-${kind}`, severity: 'error', find: ({ index }) => unknownImplementations(index, kind) }
 }
 

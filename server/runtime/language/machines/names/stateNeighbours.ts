@@ -1,4 +1,6 @@
 /** Neighbours of a state in its chart, and the messages that it handles and sends. */
+
+import { uniqBy } from 'es-toolkit'
 import type { Group } from '../groups.js'
 import type { Guard, Machine, StateNode, Transition } from '../machine.js'
 import { eventsOf, handledTypes, sendingsOf, transitionsOf } from '../messages.js'
@@ -68,23 +70,19 @@ export function guardText(guard: Guard | undefined): string {
 }
 
 function handledIn(state: StateNode): Neighbours['handles'] {
-  const found = new Map<string, { type: string; from?: StateNode }>()
-  for (const at of lineageOf(state)) {
-    for (const { name: type } of eventsOf(at.transitions))
-      if (!found.has(type)) found.set(type, { type, ...(at !== state && { from: at }) })
-  }
-  return [...found.values()]
+  const handled = lineageOf(state).flatMap((at) =>
+    eventsOf(at.transitions).map(({ name }) => ({ type: name, ...(at !== state && { from: at }) })),
+  )
+  return uniqBy(handled, ({ type }) => type)
 }
 
 function sentBy(state: StateNode, group: Group | undefined): Pick<Neighbours, 'sends' | 'complete'> {
   const sendings = sendingsOf(state)
   const handles = (machine: Machine, type: string) => handledTypes(machine).includes(type)
-  const found = new Map<string, Neighbours['sends'][number]>()
-  for (const { how, messages } of sendings) {
-    for (const { type } of messages) {
-      const receivers = how === 'emit' ? [] : (group?.machines ?? []).filter((machine) => handles(machine, type.name))
-      found.set(`${how} ${type.name}`, { type: type.name, how, receivers })
-    }
-  }
-  return { sends: [...found.values()], complete: sendings.every((sending) => sending.complete) }
+  const sent = sendings.flatMap(({ how, messages }) => messages.map(({ type }) => ({ type: type.name, how })))
+  const sends = uniqBy(sent, ({ type, how }) => `${how} ${type}`).map(({ type, how }) => {
+    const receivers = how === 'emit' ? [] : (group?.machines ?? []).filter((machine) => handles(machine, type))
+    return { type, how, receivers }
+  })
+  return { sends, complete: sendings.every((sending) => sending.complete) }
 }

@@ -32,9 +32,8 @@ export function stateTests(reader: Reader, protocols: readonly DeclaredProtocol[
         for (const test of testsOf(reader, call, kind, machine)) {
           const key = `${test.name.source}:${test.name.start}`
           const before = found.get(key)
-          const isNew = !before?.machines.some((known) => known.origin === machine?.origin)
           if (!before) found.set(key, test)
-          else if (isNew) {
+          else if (!before.machines.some((known) => known.origin === machine?.origin)) {
             const machines = [...before.machines, ...test.machines]
             found.set(key, { ...before, machines, targets: [...before.targets, ...test.targets] })
           }
@@ -70,32 +69,25 @@ function testsOf(reader: Reader, call: MethodCall, kind: StateTest['kind'], mach
     machines,
     targets: target ? [target] : [],
   })
+  /** Tests in `matches({ leading: 'busy' })`. Each key, and the value, names a state. */
+  function nested(node: ts.Expression, path: readonly string[]): StateTest[] {
+    const testOf = (name: Name): StateTest => {
+      const found = machine && stateAt(machine.root, { ...name, name: [...path, name.name].map(escaped).join('.') })
+      return test(name, found && { ...found, name }, path)
+    }
+    const name = reader.name({ node })
+    if (name) return [testOf(name)]
+    if (!ts.isObjectLiteralExpression(node) || path.length > 10) return []
+    return node.properties.flatMap((property) => {
+      const key = reader.key(property, { node })
+      if (!key || !ts.isPropertyAssignment(property)) return []
+      return [testOf(key), ...nested(property.initializer, [...path, key.name])]
+    })
+  }
+
   const name = reader.name({ node: first })
   if (name) return [test(name, kind === 'matches' && machine ? stateAt(machine.root, name) : undefined)]
-  return kind === 'matches' ? nested(reader, first, machine, [], test) : []
-}
-
-/** Tests in `matches({ leading: 'busy' })`. Each key, and the value, names a state. */
-function nested(
-  reader: Reader,
-  node: ts.Expression,
-  machine: Machine | undefined,
-  path: readonly string[],
-  test: (name: Name, target: Target | undefined, within: readonly string[]) => StateTest,
-): StateTest[] {
-  const targetOf = (name: Name): Target | undefined => {
-    const found = machine && stateAt(machine.root, { ...name, name: [...path, name.name].map(escaped).join('.') })
-    return found && { ...found, name }
-  }
-  const name = reader.name({ node })
-  if (name) return [test(name, targetOf(name), path)]
-  if (!ts.isObjectLiteralExpression(node) || path.length > 10) return []
-  return node.properties.flatMap((property) => {
-    const key = reader.key(property, { node })
-    if (!key || !ts.isPropertyAssignment(property)) return []
-    const inside = nested(reader, property.initializer, machine, [...path, key.name], test)
-    return [test(key, targetOf(key), path), ...inside]
-  })
+  return kind === 'matches' ? nested(first, []) : []
 }
 
 export const escaped = (key: string): string => key.replaceAll('\\', '\\\\').replaceAll('.', '\\.')
@@ -118,7 +110,7 @@ function roleOf(reader: Reader, node: ts.Node, predicate: ts.Node, depth = 0): s
     return selecting.has(node.expression.name.text) ? of(node.expression.expression) : undefined
   }
   if (!ts.isIdentifier(node)) return undefined
-  const meaning = reader.follower.meaningOf(node)
+  const meaning = reader.sources.meaningOf(node)
   if (meaning.kind !== 'declared') return undefined
   const { declaration } = meaning
   if (declaration.kind === 'variable') return inside(of(declaration.from), declaration.path)

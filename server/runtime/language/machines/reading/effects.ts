@@ -215,7 +215,7 @@ function enqueued(reader: Reader, code: ts.Node, of: Value | undefined): Effect 
 function isPart(reader: Reader, node: ts.Node, part: string): boolean {
   if (ts.isPropertyAccessExpression(node)) return node.name.text === part
   if (!ts.isIdentifier(node)) return false
-  const meaning = reader.follower.meaningOf(node)
+  const meaning = reader.sources.meaningOf(node)
   if (meaning.kind !== 'declared' || meaning.declaration.kind !== 'parameter') return false
   return meaning.declaration.path.at(-1) === part || (meaning.declaration.path.length === 0 && node.text === part)
 }

@@ -1,4 +1,6 @@
 /** Reads declared types: events of a machine, fields of its context. Needs only the syntax, and checks no types. */
+
+import { uniqWith } from 'es-toolkit'
 import ts from 'typescript'
 import type { Declared, EventType, Field } from '../machine.js'
 import type { Value } from './follow.js'
@@ -30,10 +32,8 @@ export function declaredType(reader: Reader, types: Value | undefined, name: str
   if (!types) return undefined
   const cast = castOf(types.node)
   if (cast) {
-    const member = objectTypes(reader, { node: cast, given: noArguments }, 0).types[0]?.fields.find(
-      (field) => field.name.name === name,
-    )
-    return member?.type
+    const [object] = objectTypes(reader, { node: cast, given: noArguments }, 0).types
+    return object?.fields.find((field) => field.name.name === name)?.type
   }
   const value = reader.members(types, 'types')?.get(name)
   const type = value && castOf(value.node)
@@ -50,7 +50,8 @@ export function eventTypes(reader: Reader, type: TypeValue): Declared<EventType>
     const others = fields.flatMap(({ name, optional }) => (name.name === 'type' ? [] : [{ name, optional }]))
     return (named?.names ?? []).map((name): EventType => ({ type: name, fields: others, message }))
   })
-  return { ...reader.place(type.node), members: unique(members), complete: whole }
+  const distinct = uniqWith(members, (a, b) => isAt(a.type, b.type) && a.type.name === b.type.name)
+  return { ...reader.place(type.node), members: distinct, complete: whole }
 }
 
 /** Fields of an object type. A union gives the fields of its first member, and is not `complete`. */
@@ -62,12 +63,6 @@ export function fieldsOf(reader: Reader, type: TypeValue): Declared<Field> {
 
 /** The string literals of a union type such as `'a' | 'b'`. */
 export const literalNames = (reader: Reader, type: TypeValue): readonly Name[] => literals(reader, type, 0).names
-
-function unique(members: readonly EventType[]): EventType[] {
-  return members.filter(
-    ({ type }, index) => members.findIndex((each) => isAt(each.type, type) && each.type.name === type.name) === index,
-  )
-}
 
 function objectTypes(reader: Reader, { node, given }: TypeValue, depth: number): ObjectTypes {
   if (depth > 20) return unknownTypes
@@ -95,7 +90,7 @@ function referred(reader: Reader, use: TypeUse, given: TypeValue['given'], depth
   if (!ts.isIdentifier(name)) return unknownTypes
   const resolved = aliased(reader, name, use, given)
   if (resolved) return objectTypes(reader, resolved, depth + 1)
-  const meaning = reader.follower.meaningOf(name)
+  const meaning = reader.sources.meaningOf(name)
   const known = meaning.kind === 'package' ? meaning.name : meaning.kind === 'unknown' ? name.text : ''
   const [first, second] = use.typeArguments ?? []
   if (!first) return unknownTypes
@@ -126,7 +121,7 @@ function referred(reader: Reader, use: TypeUse, given: TypeValue['given'], depth
 
 /** Resolves the name of a user-declared type to its definition. */
 function aliased(reader: Reader, name: ts.Identifier, use: TypeUse, given: TypeValue['given']): TypeValue | undefined {
-  const meaning = reader.follower.meaningOf(name)
+  const meaning = reader.sources.meaningOf(name)
   if (meaning.kind !== 'declared') return undefined
   const { declaration } = meaning
   if (declaration.kind === 'typeParameter') return given.get(declaration.node)

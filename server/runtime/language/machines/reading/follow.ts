@@ -115,10 +115,6 @@ export class Follower {
     return { name: expression.name.text, receiver: { node: expression.expression, frame } }
   }
 
-  meaningOf(identifier: ts.Identifier): Meaning {
-    return this.sources.meaningOf(identifier)
-  }
-
   /** An element of a list, or the value of a key of an object. */
   part(value: Value | undefined, key: string | number): Value | undefined {
     if (!value) return undefined
@@ -144,7 +140,7 @@ export class Follower {
 
   #step({ node, frame }: Value): Value | undefined {
     if (isWrapper(node)) return { node: node.expression, frame }
-    if (ts.isIdentifier(node)) return this.#meant(this.meaningOf(node), frame, node)
+    if (ts.isIdentifier(node)) return this.#meant(this.sources.meaningOf(node), frame, node)
     if (ts.isPropertyAccessExpression(node)) return this.#member(node.expression, node.name.text, frame)
     if (ts.isElementAccessExpression(node)) {
       const key = this.follow({ node: node.argumentExpression, frame }).node

@@ -182,7 +182,7 @@ function kindOf(reader: Reader, node: ts.Node): string | undefined {
   const { expression } = node
   if (ts.isPropertyAccessExpression(expression)) return expression.name.text
   if (!ts.isIdentifier(expression)) return undefined
-  const meaning = reader.follower.meaningOf(expression)
+  const meaning = reader.sources.meaningOf(expression)
   if (meaning.kind !== 'declared' || meaning.declaration.kind !== 'parameter') return undefined
   const key = meaning.declaration.path.at(-1)
   return typeof key === 'string' ? key : undefined

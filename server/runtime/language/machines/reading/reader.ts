@@ -69,7 +69,7 @@ export class Reader {
 
   /** Function whose parameter an identifier names; `undefined` if it names none. */
   #parameterOf(node: ts.Node): ts.Node | undefined {
-    const meaning = ts.isIdentifier(node) ? this.follower.meaningOf(node) : undefined
+    const meaning = ts.isIdentifier(node) ? this.follower.sources.meaningOf(node) : undefined
     if (meaning?.kind !== 'declared' || meaning.declaration.kind !== 'parameter') return undefined
     return meaning.declaration.of
   }

@@ -157,7 +157,7 @@ export class Flow {
   }
 
   #declarationOf(name: ts.Identifier): ts.Node | undefined {
-    const meaning = this.follower.meaningOf(name)
+    const meaning = this.follower.sources.meaningOf(name)
     if (meaning.kind !== 'declared') return undefined
     const { declaration } = meaning
     return 'node' in declaration ? declaration.node : declaration.name.parent

@@ -139,7 +139,7 @@ function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => reado
   const usedBy = (code: ts.Node): ts.Node[] =>
     getOrMake(direct, code, () =>
       nodesIn(code).flatMap((node) => {
-        const meaning = ts.isIdentifier(node) && isUse(node) ? reader.follower.meaningOf(node) : undefined
+        const meaning = ts.isIdentifier(node) && isUse(node) ? reader.sources.meaningOf(node) : undefined
         if (meaning?.kind !== 'declared') return []
         const declared = nodeOf(meaning.declaration)
         return declared.parent && !liesIn(declared, code) ? [statementOf(declared)] : []
