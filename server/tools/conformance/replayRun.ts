@@ -97,17 +97,9 @@ export async function conforms<R extends Machines, P extends string>(
   const given = protocol as unknown as Protocol
   if ('type' in log && log.type === 'growingLog') {
     const how = { hidden, ignoresCopies: true, states: options.states ?? defaultStates, reorders: order === 'hosts' }
-    const { progress = () => {} } = options
+    const { progress = () => {}, signal = new AbortController().signal } = options
     const reading = options as LogReading
-    const growing = {
-      protocol: given,
-      log,
-      reading,
-      how,
-      expect,
-      signal: signal ?? new AbortController().signal,
-      progress,
-    }
+    const growing = { protocol: given, log, reading, how, expect, signal, progress }
     return placing(given, callers, () => followLog(growing)).then(printable)
   }
   const reorders = 'type' in log && log.format !== 'itf' && order === 'hosts'
@@ -207,11 +199,8 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
   await inSlices(runs.follow(entries.length), signal)
   const other = runs.count < entries.length ? await otherOrder(task, runs, entries, how) : undefined
   if (runs.count < entries.length && other?.outcome !== 'found' && !task.hasOtherIds) {
-    for (const variant of otherNumberings(
-      protocol,
-      model,
-      entries.map(({ step }) => step),
-    )) {
+    const written = entries.map(({ step }) => step)
+    for (const variant of otherNumberings(protocol, model, written)) {
       const mode = idModeOf(variant)
       const report = await judged({ ...task, protocol: variant, hasOtherIds: true })
       if (report.properties[name].verdict !== 'holds') continue
@@ -221,10 +210,9 @@ async function judgedWithTick(task: Task): Promise<CheckReport> {
         ? report
         : { ...report, warnings: [warning, ...(report.warnings ?? [])] }
     }
+    const mayFitOtherwise = task.how.reorders || task.how.hidden.some((kind) => !unnoticed.includes(kind))
+    if (mayFitOtherwise) refuseConnections(protocol, 'conforms')
   }
-  const mayFitOtherwise = task.how.reorders || task.how.hidden.some((kind) => !unnoticed.includes(kind))
-  if (runs.count < entries.length && other?.outcome !== 'found' && !task.hasOtherIds && mayFitOtherwise)
-    refuseConnections(protocol, 'conforms')
   const furthest = await furthestOf(runs, entries, other, signal)
   const reported = other?.outcome === 'found' ? other : furthest.runs
   const { states } = reported

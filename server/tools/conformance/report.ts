@@ -11,7 +11,7 @@ import type { StateSpace } from '../../engine/properties/index.js'
 import { isSameAction } from '../../engine/semantics/index.js'
 import { answersFit, type Written } from './claims.js'
 import type { LoggedStep } from './log/logSteps.js'
-import { traceInSlices } from './runTrace.js'
+import { traceSteps } from './runTrace.js'
 import { inSlices } from './slices.js'
 
 export interface JudgedRun {
@@ -98,9 +98,10 @@ export async function violationsOf(
       ? steps.findIndex(({ from, action }) => from === finding.state && isSameAction(action, finding.last!)) + 1
       : lengthTo(steps, finding.state)
     const caption = { purpose: 'violation' as const, property: finding.property, text: sentenceOf(states, finding) }
-    const trace = await traceInSlices(states, steps.slice(0, end), caption, file ? entries : undefined, signal, earlier)
+    const path = steps.slice(0, end)
+    const trace = await inSlices(traceSteps(states, path, caption, file ? entries : undefined, earlier), signal)
     const { text } = kind === 'noUnhandledError' ? trace : caption
-    const entry = steps.slice(0, end).findLast((step) => step.entry !== undefined)?.entry
+    const entry = path.findLast((step) => step.entry !== undefined)?.entry
     const place = file && entry !== undefined ? `${entries[entry].place} of ${file}` : `step ${end}`
     found[finding.property] = {
       kind,

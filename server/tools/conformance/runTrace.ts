@@ -3,33 +3,16 @@
 import { runToEnd } from '../../common/wire/collections.js'
 import { number, plural } from '../../common/wire/text/amounts.js'
 import { removedBy } from '../../common/wire/trace/actions.js'
-import type { NodeState, Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
 import type { TakenStep } from '../../engine/following/index.js'
 import { judgedHistory, type StateSpace } from '../../engine/properties/index.js'
 import { explained, lanesOf, Replay } from '../../engine/traces/index.js'
 import type { LoggedStep } from './log/logSteps.js'
-import { inSlices } from './slices.js'
 
 /** Maximum number of steps in a trace. A longer run is cut to its end for a violation, and otherwise to its start. */
 const maxSteps = 2000
 /** The part of a stalled run has this many steps after those that explain the stall. */
 const stepsAfterStall = 200
-
-/**
- * @param caption purpose, property and sentence of the trace
- * @param entries entries of a system's log, if there is one; each step of the trace then names its place in the log
- * @param earlier number of steps before the first one, if the run begins in the middle of a longer one. Default: 0.
- */
-export async function traceInSlices(
-  states: StateSpace,
-  steps: readonly TakenStep[],
-  caption: Caption,
-  entries?: readonly LoggedStep[],
-  signal?: AbortSignal,
-  earlier?: number,
-): Promise<Trace> {
-  return inSlices(traceSteps(states, steps, caption, entries, earlier), signal)
-}
 
 /** Purpose, property and sentence of a trace. */
 type Caption = Pick<Trace, 'purpose' | 'property' | 'text'>
@@ -42,6 +25,9 @@ export function traceOf(states: StateSpace, steps: readonly TakenStep[], caption
 /**
  * Makes a trace step by step, and pauses after each step.
  *
+ * @param caption purpose, property and sentence of the trace
+ * @param entries entries of a system's log, if there is one; each step of the trace then names its place in the log
+ * @param earlier number of steps before the first one, if the run begins in the middle of a longer one. Default: 0.
  * @param isUncut whether a long violation keeps all its steps, so that the caller can choose a part with {@link partOf}
  */
 export function* traceSteps(
@@ -126,39 +112,29 @@ function whole(replay: Replay, caption: Caption, initial: Trace['initial'], step
 
 /** State before the steps that the trace shows. */
 class Part {
-  #nodes: { [id: string]: NodeState }
+  #state: Omit<Trace['initial'], 'sent'>
   readonly #inFlight: Map<string, TraceMessage>
-  #watcher: Trace['initial']['watcher']
-  #picture: Trace['initial']['picture']
-  #chosen: Trace['initial']['chosen']
 
-  constructor({ nodes, sent, chosen, watcher, picture }: Trace['initial']) {
-    this.#nodes = { ...nodes }
+  constructor({ sent, ...state }: Trace['initial']) {
+    this.#state = { ...state, nodes: { ...state.nodes } }
     this.#inFlight = new Map(sent.map((message) => [message.id, message]))
-    this.#watcher = watcher
-    this.#picture = picture
-    this.#chosen = chosen
   }
 
   pass(step: TraceStep): void {
+    const before = this.#state
     const { nodes, sent, watcher, picture } = step
     for (const message of sent) this.#inFlight.set(message.id, message)
     for (const id of removedBy(step)) this.#inFlight.delete(id)
-    this.#nodes = { ...this.#nodes, ...nodes }
-    this.#watcher = watcher ?? this.#watcher
-    this.#picture = picture ?? this.#picture
-    this.#chosen = undefined
+    this.#state = {
+      nodes: { ...before.nodes, ...nodes },
+      watcher: watcher ?? before.watcher,
+      picture: picture ?? before.picture,
+    }
   }
 
   initial(): Trace['initial'] {
-    const [chosen, watcher, picture] = [this.#chosen, this.#watcher, this.#picture]
+    const { nodes, chosen, watcher, picture } = this.#state
     const sent = [...this.#inFlight.values()]
-    return {
-      nodes: this.#nodes,
-      sent,
-      ...(chosen && { chosen }),
-      ...(watcher && { watcher }),
-      ...(picture && { picture }),
-    }
+    return { nodes, sent, ...(chosen && { chosen }), ...(watcher && { watcher }), ...(picture && { picture }) }
   }
 }

@@ -7,13 +7,13 @@ import { nodeOf } from '../../common/wire/text/steps.js'
 import { shownValue, stateText, valueText } from '../../common/wire/text/values.js'
 import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { inTask, pure } from '../../engine/confinement/index.js'
-import { type Followed, type FollowedRun, type Possible, writtenStepText } from '../../engine/following/index.js'
+import { type Followed, type FollowedRun, writtenStepText } from '../../engine/following/index.js'
 import { Replay } from '../../engine/traces/index.js'
 import type { Written } from './claims.js'
 import type { Furthest } from './log/furthest.js'
 import type { LoggedStep } from './log/logSteps.js'
 import type { SomeOrder } from './log/someOrder.js'
-import { traceInSlices } from './runTrace.js'
+import { traceSteps } from './runTrace.js'
 import { inSlices } from './slices.js'
 
 export async function verdictOf(
@@ -25,7 +25,7 @@ export async function verdictOf(
   const { name, file, signal, earlier } = written
   const states = other?.outcome === 'found' ? other.states : runs.states
   const trace = (purpose: Trace['purpose'], text: string) =>
-    traceInSlices(states, steps, { purpose, property: name, text }, file ? entries : undefined, signal, earlier)
+    inSlices(traceSteps(states, steps, { purpose, property: name, text }, file ? entries : undefined, earlier), signal)
   const whole = runs.count === entries.length || other?.outcome === 'found'
   if (whole) {
     const isSingle = entries.length === 1
@@ -69,11 +69,10 @@ export const allEntries = (count: number, file: string): string =>
  */
 function orderText(steps: FollowedRun['steps'], entries: readonly LoggedStep[]): string {
   const order = steps.flatMap(({ entry }) => (entry === undefined ? [] : [entry]))
-  const areStatesOnly = (from: number, to: number) => entries.slice(from, to).every(({ step }) => 'seen' in step)
   let due = 0
   for (const [index, entry] of order.entries()) {
     // A `seen` entry has no step.
-    while (due < entry && areStatesOnly(due, due + 1)) due++
+    while (due < entry && 'seen' in entries[due].step) due++
     if (entry === due) {
       due++
       continue
@@ -97,9 +96,13 @@ async function whyNot({ file, signal }: Written, runs: Followed, { step: entry, 
   const almost = runs.almost(entry)
   const instead = almost.length > 0 ? almost : runs.possible(nodeOf(entry))
   const others = instead.length > 0 ? instead : runs.possible(undefined)
-  const after = new AfterRun(runs, signal)
+  const replays = new Map<number, Replay>()
   const texts: string[] = []
-  for (const other of others) texts.push(await after.textOf(other))
+  for (const { at, from, action } of others) {
+    if (!replays.has(at)) replays.set(at, await replayTo(runs, at, signal))
+    const step = await inTask(() => pure(() => new Replay(runs.states, '', replays.get(at)).step(from, action)))
+    texts.push(`${step.text}${changesText(step.changes)}`)
+  }
   const different = [...new Set(texts)]
   const some = different.slice(0, 6).join('; ')
   const more = different.length > 6 ? `; and ${different.length - 6} more` : ''
@@ -117,34 +120,16 @@ function placesText(runs: Followed, node: string): string {
   return different.length > 4 ? `${different.slice(0, 4).join(', or ')}, or in another state` : different.join(', or ')
 }
 
-/** Describes steps that could follow the runs so far. The run to each place is replayed once. */
-class AfterRun {
-  readonly #at = new Map<number, Replay>()
-
-  constructor(
-    readonly runs: Followed,
-    readonly signal?: AbortSignal,
-  ) {}
-
-  async textOf({ at, from, action }: Possible): Promise<string> {
-    const before = this.#at.get(at) ?? (await this.#replay(at))
-    this.#at.set(at, before)
-    const { states } = this.runs
-    const { text, changes } = await inTask(() => pure(() => new Replay(states, '', before).step(from, action)))
-    return `${text}${changesText(changes)}`
+async function replayTo(runs: Followed, at: number, signal: AbortSignal | undefined): Promise<Replay> {
+  const replay = new Replay(runs.states, '')
+  // Replay the earlier steps first, because message ids depend on them.
+  const { steps, start } = runs.run(at)
+  await inTask(() => pure(() => (runs.states.isInitial(start) ? replay.initial(start) : replay.resume(start))))
+  const replayed = function* () {
+    for (const { from, action } of steps) yield replay.step(from, action)
   }
-
-  async #replay(at: number): Promise<Replay> {
-    const replay = new Replay(this.runs.states, '')
-    // Replay the earlier steps first, because message ids depend on them.
-    const { steps, start } = this.runs.run(at)
-    await inTask(() => pure(() => (this.runs.states.isInitial(start) ? replay.initial(start) : replay.resume(start))))
-    const replayed = function* () {
-      for (const { from, action } of steps) yield replay.step(from, action)
-    }
-    await inSlices(replayed(), this.signal)
-    return replay
-  }
+  await inSlices(replayed(), signal)
+  return replay
 }
 
 function changesText(changes: TraceStep['changes']): string {

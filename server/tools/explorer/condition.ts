@@ -50,11 +50,7 @@ function ofNodes(typed: string, protocol: Protocol): Condition | undefined {
   const [, first, rest] = /^(\S+)\s+(?:is\s+)?(\S+)$/.exec(typed) ?? []
   if (first === undefined) return undefined
   const places = placesOf(protocol)
-  const place = places.has(rest)
-    ? rest
-    : rest.endsWith('s') && places.has(rest.slice(0, -1))
-      ? rest.slice(0, -1)
-      : undefined
+  const place = [rest, rest.replace(/s$/, '')].find((each) => places.has(each))
   if (place === undefined) return undefined
   const node = nodesOf(protocol).find(({ id }) => id === first)
   if (node) return (state) => (state as ByRole)[node.role].some((each) => each.id === first && isIn(each, place))

@@ -39,9 +39,11 @@ export async function explore<R extends Machines, P extends string>(
   return inTask(() => walk.exploration(''))
 }
 
+const fields = { ...fromFields, reach: call, signal }
+
 /** The walk that {@link explore} begins. */
 export async function walkOf(protocol: Protocol, options: ExploreOptions = {}): Promise<Walk> {
-  validateExploring(options)
+  validateOptions<ExploreOptions>('explore', options, fields)
   const { from = [], reach, signal, tick } = options
   const callers = new Error().stack ?? ''
   try {
@@ -60,14 +62,6 @@ export async function walkOf(protocol: Protocol, options: ExploreOptions = {}): 
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
   }
 }
-
-/** @throws ProtocolError for the first fault in the options */
-const validateExploring = (options: ExploreOptions): void =>
-  validateOptions<ExploreOptions>('explore', options, {
-    ...fromFields,
-    reach: call,
-    signal,
-  })
 
 function followTrace(protocol: Protocol, trace: Trace): Walk {
   const { walk, taken } = Walk.following(protocol, trace)

@@ -86,7 +86,9 @@ function evaluationOf(name: string, property: KnownProperty, model: Model, views
       const isDecisive = (state: StateVectors) => at(predicate, state) === decisive
       if (isGoal) {
         return (state) =>
-          truth(isDecisive(state), 'It is satisfied in this state.', 'It is not satisfied in this state.')
+          isDecisive(state)
+            ? { value: 'true', why: 'It is satisfied in this state.' }
+            : { value: 'false', why: 'It is not satisfied in this state.' }
       }
       if (property.kind === 'noUnhandledError') {
         return (state) =>
@@ -150,10 +152,10 @@ function ofObservations(name: string, property: DecidedBy<'observations'>, model
     if (violation !== undefined) return violated(violation)
     if (!observer.mayPend) return holds('Everything observed so far is allowed.')
     if (property.demand === 'right answers') {
-      return truth(
+      return truthSoFar(
         !observer.mistake?.(observed),
-        'The latest response is consistent, but a liveness property depends on the whole run.',
-        'The latest response is inconsistent, but a liveness property depends on the whole run.',
+        'The latest response is consistent',
+        'The latest response is inconsistent',
       )
     }
     return observer.pending?.(observed)
@@ -168,20 +170,15 @@ function ofPaths(name: string, property: DecidedBy<'path'>, views: Views): Evalu
   if (property.demand === 'one value') {
     const value = new StateValue(name, views, property.value)
     return ({ configuration, locals, network }) =>
-      truth(
+      truthSoFar(
         value.at(configuration, locals, network) !== noValue,
-        'It has a value in this state, but a liveness property depends on the whole run.',
-        'It has no value in this state, but a liveness property depends on the whole run.',
+        'It has a value in this state',
+        'It has no value in this state',
       )
   }
   const predicate = new StatePredicate(name, views, property.predicate)
   if (property.demand !== 'each') {
-    return (state) =>
-      truth(
-        at(predicate, state),
-        'It is true in this state, but a liveness property depends on the whole run.',
-        'It is false in this state, but a liveness property depends on the whole run.',
-      )
+    return (state) => truthSoFar(at(predicate, state), 'It is true in this state', 'It is false in this state')
   }
   const antecedent = new StatePredicate(name, views, property.antecedent)
   return (state) => {
@@ -212,5 +209,8 @@ const at = (predicate: StatePredicate, { configuration, locals, network }: State
 
 const holds = (why: string): ValueWithReason => ({ value: 'holds', why })
 const violated = (why: string): ValueWithReason => ({ value: 'violated', why })
-const truth = (is: boolean, yes: string, no: string): ValueWithReason =>
-  is ? { value: 'true', why: yes } : { value: 'false', why: no }
+
+const truthSoFar = (is: boolean, yes: string, no: string): ValueWithReason => ({
+  value: is ? 'true' : 'false',
+  why: `${is ? yes : no}, but a liveness property depends on the whole run.`,
+})

@@ -341,16 +341,12 @@ export class Walk {
   map(depth: number, faults: boolean, most = 200): StateMap {
     const violated = (state: number, vectors: StateVectors) =>
       this.#properties.violated(vectors, () => isStuck(this.#states, state), undefined)
+    const around = ({ state }: Place, depth: number) => mapOf(this.#states, state, { most, depth, faults }, violated)
     return pure(() => {
       const [first] = this.pathTo()
-      const whole = mapOf(
-        this.#states,
-        this.#places[first].state,
-        { most, depth: Number.POSITIVE_INFINITY, faults },
-        violated,
-      )
+      const whole = around(this.#places[first], Number.POSITIVE_INFINITY)
       if (whole.complete && whole.states.some(({ state }) => state === this.#present.state)) return whole
-      return mapOf(this.#states, this.#present.state, { most, depth, faults }, violated)
+      return around(this.#present, depth)
     })
   }
 

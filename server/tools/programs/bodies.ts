@@ -5,6 +5,7 @@
 
 import type { EventObject } from 'xstate'
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../common/wire/collections.js'
 import { instanceOf, opaqueName } from '../../common/wire/text/instances.js'
 import { toJson } from '../../common/wire/text/json.js'
 import { eventText, valueText } from '../../common/wire/text/values.js'
@@ -51,10 +52,9 @@ export class Bodies {
     const body = bodyOf(plainBody(message))
     if (body.msg_id !== undefined) return body
     const key = `${from}>${to} ${jsonText(body)}`
-    const copies = this.#copies.get(key) ?? []
+    const copies = getOrMake(this.#copies, key, () => [])
     const msg_id = copies.shift() ?? ++this.#last
     if (hasCopy) copies.push(msg_id)
-    this.#copies.set(key, copies)
     this.#given.add(`${from} ${msg_id}`)
     return { ...body, msg_id }
   }
@@ -75,14 +75,10 @@ export function plainBody(message: EventObject): Body {
     const isSpecial =
       opaqueName(value) !== undefined || (typeof value === 'object' && value !== null && instanceOf(value))
     const isCollection = value instanceof Map || value instanceof Set
-    if (
-      !isSpecial &&
-      !isCollection &&
-      // A shorter bigint would arrive as a number.
-      (typeof value !== 'bigint' || isLongInteger(String(value))) &&
-      !(typeof value === 'number' && !Number.isFinite(value))
-    )
-      return value
+    // A shorter bigint would arrive as a number.
+    const isShort = typeof value === 'bigint' && !isLongInteger(String(value))
+    const isNotFinite = typeof value === 'number' && !Number.isFinite(value)
+    if (!isSpecial && !isCollection && !isShort && !isNotFinite) return value
     const what = isCollection ? `a ${value.constructor.name}` : valueText(value)
     throw new ProtocolError(`${eventText(message)} has ${what} in "${key}", but messages to programs are JSON.`)
   }

@@ -3,6 +3,7 @@
 import type { EventObject } from 'xstate'
 import { asynchronous, isProgramOnly, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { assuming } from '../../common/wire/assumptions.js'
+import { countIn } from '../../common/wire/collections.js'
 import { clockStart } from '../../common/wire/text/times.js'
 import { eventText } from '../../common/wire/text/values.js'
 import { clockReads, pause, pure, substitutionsOf } from '../../engine/confinement/index.js'
@@ -35,15 +36,8 @@ export class Comparison {
       within: undefined,
       properties: {},
     }
-    this.#model = pure(
-      () =>
-        new Model(
-          withIds(
-            withReceivers(timeless, (role) => isProgramOnly(protocol.nodes[role].machine)),
-            'reused',
-          ),
-        ),
-    )
+    const modelled = withReceivers(timeless, (role) => isProgramOnly(protocol.nodes[role].machine))
+    this.#model = pure(() => new Model(withIds(modelled, 'reused')))
     this.#model.localStates.clocks = () => clockStart
   }
 
@@ -157,7 +151,7 @@ function wrongAnswer(
   events: readonly Happening[],
   ids: readonly string[],
   isProgram: (node: number) => boolean,
-): { readonly event: number; readonly text: string } | undefined {
+): Difference | undefined {
   /** Count of unanswered deliveries of each request, by sender and `msg_id`. */
   const open = new Map<string, number>()
   const senders = new Set<number>()
@@ -165,9 +159,8 @@ function wrongAnswer(
     if ((event.type === 'deliver' || event.type === 'duplicate') && judged.has(event.to)) {
       const { msg_id } = event.message as Numbered
       if (msg_id === undefined) continue
-      const key = `${event.from} ${msg_id}`
       senders.add(event.from)
-      open.set(key, (open.get(key) ?? 0) + 1)
+      countIn(open, `${event.from} ${msg_id}`)
     } else if (event.type === 'lie' && judged.has(event.node) && !isProgram(event.to) && senders.has(event.to)) {
       const { in_reply_to } = event.message as Numbered
       const key = `${event.to} ${in_reply_to}`

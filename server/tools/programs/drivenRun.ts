@@ -96,7 +96,7 @@ class DrivenRun {
   /**
    * Deferred actions of the programs. They wait until the run begins or, in virtual time, until all programs are idle.
    */
-  #held: { readonly node: number; readonly change: (run: Run) => void }[] = []
+  readonly #held: { readonly node: number; readonly change: (run: Run) => void }[] = []
   /** True in virtual time: the clock stops while any program is busy, and then jumps to the next event. */
   timeWaits = false
   /** For each node: random numbers for the timers of its program. */
@@ -245,8 +245,7 @@ class DrivenRun {
   /** Performs the deferred actions of the programs, unless they must still wait. */
   #release(): void {
     if (!this.#run || this.#isWaiting) return
-    const held = this.#held
-    this.#held = []
+    const held = this.#held.splice(0)
     // Use a fixed order, so that the result does not depend on which program was faster.
     if (this.timeWaits) held.sort((one, other) => one.node - other.node)
     for (const { change } of held) this.#act(change)
@@ -309,14 +308,12 @@ class DrivenRun {
       }
     }
     if (recorded.length > maxEvents) {
-      const [most] = this.#ids
-        .map((id, node) => ({
-          id,
-          sent: recorded.filter((event) => event.type === 'lie' && event.node === node).length,
-        }))
-        .sort((one, other) => other.sent - one.sent)
+      const sent = this.#ids.map(
+        (_, node) => recorded.filter((each) => each.type === 'lie' && each.node === node).length,
+      )
+      const most = Math.max(...sent)
       throw new ProtocolError(
-        `The run has more than ${number(maxEvents)} events: ${most.id} alone has sent ${plural(most.sent, 'message')}. Make the run shorter, or let the programs send less.`,
+        `The run has more than ${number(maxEvents)} events: ${this.#ids[sent.indexOf(most)]} alone has sent ${plural(most, 'message')}. Make the run shorter, or let the programs send less.`,
       )
     }
   }

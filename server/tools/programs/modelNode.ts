@@ -4,7 +4,7 @@
  * possibilities are followed.
  */
 import type { EventObject } from 'xstate'
-import { appendTo, bisect, sumOf } from '../../common/wire/collections.js'
+import { appendTo, bisect, getOrMake, sumOf } from '../../common/wire/collections.js'
 import { eventText } from '../../common/wire/text/values.js'
 import { type Model, outcomesOf, type Step } from '../../engine/semantics/index.js'
 import { wordOf, wordsOf } from './bodies.js'
@@ -186,8 +186,7 @@ class Comparing {
         return this.#reached((candidate) => {
           const word = this.#words[at].find((word) => candidate.owed.includes(word))
           if (word === undefined) return undefined
-          const index = candidate.owed.indexOf(word)
-          return { ...candidate, owed: candidate.owed.filter((_, other) => other !== index) }
+          return { ...candidate, owed: candidate.owed.toSpliced(candidate.owed.indexOf(word), 1) }
         })?.found
     }
   }
@@ -216,24 +215,19 @@ class Comparing {
   ): { all: Candidate[]; found: Candidate[] } | undefined {
     const known = new Map(this.#candidates.map((candidate) => [nameOf(candidate), candidate]))
     const found = new Map<string, Candidate>()
-    const all = [...known.values()]
-    for (let next = 0; next < all.length; next++) {
+    // The loop also visits the candidates that it adds.
+    for (const current of known.values()) {
       if (++this.#visited > maxCandidates) return undefined
-      const after = isFound(all[next])
+      const after = isFound(current)
       if (after) {
         found.set(nameOf(after), after)
         continue
       }
       // The in-order pass stops at the first explanation.
       if (this.inOrder && found.size > 0) break
-      for (const candidate of this.#steps(all[next])) {
-        const name = nameOf(candidate)
-        if (known.has(name)) continue
-        known.set(name, candidate)
-        all.push(candidate)
-      }
+      for (const candidate of this.#steps(current)) getOrMake(known, nameOf(candidate), () => candidate)
     }
-    return { all, found: [...found.values()] }
+    return { all: [...known.values()], found: [...found.values()] }
   }
 
   /** Candidate states after one step of the machine. */

@@ -132,7 +132,7 @@ class Attempts {
     const needed = this.#needed
     if (!needed) return some
     const left = new Set(some)
-    const possible = possibleSteps(this.smallest, isRepeated)((step) => left.has(needed[step]))
+    const possible = possibleSteps(this.smallest, (step) => left.has(needed[step]))
     return possible.at(-1) === needed.length - 1 ? possible.map((step) => needed[step]) : []
   }
 }
@@ -145,9 +145,11 @@ const kindOf = ({ action, text }: TraceStep): string => `${action.type} ${text.r
 
 /**
  * Predicts which steps of a run remain possible when others are removed, to skip hopeless shrinking attempts.
- * @param isRepeated true for the steps that are replayed, and so can be removed. The rest are their consequences.
+ * Only the steps that are replayed can be removed. The rest are their consequences.
+ * @param left whether the replayed step with this index is kept
+ * @returns the indices of the steps that are still possible
  */
-function possibleSteps({ initial, steps }: Trace, isRepeated: (step: TraceStep) => boolean) {
+function possibleSteps({ initial, steps }: Trace, left: (step: number) => boolean): readonly number[] {
   const repeated = steps.filter(isRepeated)
   /** For each message: index in `repeated` of the step that sends it; -1 if it is sent at the start. */
   const senders = new Map(initial.sent.map(({ id }) => [id, -1]))
@@ -160,22 +162,16 @@ function possibleSteps({ initial, steps }: Trace, isRepeated: (step: TraceStep) 
     for (const { id } of step.sent) senders.set(id, lastAt.get(node) ?? -1)
   }
 
-  /**
-   * @param left whether the step with this index in `repeated` is kept
-   * @returns the indices of the steps that are still possible
-   */
-  return (left: (step: number) => boolean): readonly number[] => {
-    const possible = new Set([-1])
-    const down = new Set<string>()
-    for (const [number, { action }] of repeated.entries()) {
-      if (!left(number)) continue
-      const node = 'node' in action ? action.node : ''
-      const isSent = !('message' in action) || possible.has(senders.get(action.message) ?? -1)
-      if (!isSent || down.has(node) !== (action.type === 'restart')) continue
-      possible.add(number)
-      if (action.type === 'crash') down.add(node)
-      if (action.type === 'restart') down.delete(node)
-    }
-    return [...possible].slice(1)
+  const possible = new Set([-1])
+  const down = new Set<string>()
+  for (const [number, { action }] of repeated.entries()) {
+    if (!left(number)) continue
+    const node = 'node' in action ? action.node : ''
+    const isSent = !('message' in action) || possible.has(senders.get(action.message) ?? -1)
+    if (!isSent || down.has(node) !== (action.type === 'restart')) continue
+    possible.add(number)
+    if (action.type === 'crash') down.add(node)
+    if (action.type === 'restart') down.delete(node)
   }
+  return [...possible].slice(1)
 }

@@ -58,9 +58,7 @@ export class Decisions {
     this.tree ??= decisionAt(0)
     let at = this.tree
     for (let depth = 1; typeof at === 'object'; depth++) {
-      const answer = answers[at.node]
-      const next = getOrMake(at.answers, answer, () => decisionAt(depth))
-      at = next
+      at = getOrMake(at.answers, answers[at.node], () => decisionAt(depth))
     }
   }
 }

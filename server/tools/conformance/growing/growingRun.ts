@@ -115,12 +115,8 @@ export class GrowingRun {
   /** Matches new entries. @throws the signal's reason if it aborts; call this method again to resume */
   async take(entries: readonly LoggedStep[], signal: AbortSignal | undefined): Promise<void> {
     for (const entry of entries) {
-      const { causes } = entry
-      if (causes)
-        this.#causes.set(
-          entry,
-          causes.map((cause) => entries[cause]),
-        )
+      const causes = entry.causes?.map((cause) => entries[cause])
+      if (causes) this.#causes.set(entry, causes)
     }
     this.#notePartitions(entries)
     this.#pending = [...this.#pending, ...entries]

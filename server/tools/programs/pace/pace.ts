@@ -82,8 +82,6 @@ export class ProgramTimers {
 
   /** Timers that have fired since the last call. */
   takeFired(): readonly ProgramTimer[] {
-    const fired = this.#fired
-    this.#fired = []
-    return fired
+    return this.#fired.splice(0)
   }
 }
