@@ -167,13 +167,11 @@ function clockAndChance({ syntax }: MachineAnalysis): Pick<Draft, 'readsTime' | 
 
 /** True for a draw of a shuffle or the like, whose outcomes would multiply. */
 const isInLoop = (draw: ts.Node): boolean =>
-  !ts.isPropertyAccessExpression(draw.parent) &&
-  ts.findAncestor(
-    draw,
-    (node) =>
-      ts.isForStatement(node) ||
-      (ts.isCallExpression(node) && /\.(sort|toSorted|map|from)$/.test(node.expression.getText())),
-  ) !== undefined
+  !ts.isPropertyAccessExpression(draw.parent) && ts.findAncestor(draw, isLoop) !== undefined
+
+const isLoop = (node: ts.Node): boolean =>
+  ts.isForStatement(node) ||
+  (ts.isCallExpression(node) && /\.(sort|toSorted|map|from)$/.test(node.expression.getText()))
 
 /** @param notebook an empty notebook beside the machine's file */
 export function firstNotebookIn(notebook: NotebookProgram, request: MachineChoice): DraftAnswer {

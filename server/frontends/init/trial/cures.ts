@@ -19,15 +19,11 @@ export function declareSystem(draft: Draft, message: string): Draft | undefined 
 }
 
 /** Makes inputs of the events that actions send to the machine. */
-export const withSentEvents = (draft: Draft): Draft =>
-  withInputs(
-    draft,
-    draft.internal.filter(({ name }) => draft.sentByActions.includes(name)),
-    sentByAction,
-  )
-
-const sentByAction =
-  'An action with side effects sends this event. The action does not run, so it may come at any time.'
+export function withSentEvents(draft: Draft): Draft {
+  const sent = draft.internal.filter(({ name }) => draft.sentByActions.includes(name))
+  const note = 'An action with side effects sends this event. The action does not run, so it may come at any time.'
+  return withInputs(draft, sent, note)
+}
 
 export function withInputs(draft: Draft, events: readonly Source[], note: string): Draft {
   return {

@@ -22,13 +22,9 @@ function isLast({ draft, report }: Tried, state: string): boolean {
     transitions.length === 0 && draft.sources.some(({ kind, name }) => kind === 'resolves' && invokes.includes(name))
   const parent = parentOf(state)
   const siblings = outlines.get(parent)!.states
+  if (awaitsResult || exitsOf(report, state).length > 0) return false
   // A final state inside suggests a forgotten `onDone`, and one beside it shows that the author marks the ends.
-  if (
-    exitsOf(report, state).length > 0 ||
-    awaitsResult ||
-    [...states, ...siblings].some(({ type }) => type === 'final')
-  )
-    return false
+  if ([...states, ...siblings].some(({ type }) => type === 'final')) return false
   if (all.some((each) => isError(each) && each.target.includes(state))) return false
   // The application goes on inside of it.
   if (states.length > 1) return true

@@ -15,7 +15,8 @@ export function codeOf(machine: Machine): Code[] {
   return distinctBy([...inStates, ...named].concat(machine.context ?? []), ({ node }) => node)
 }
 
-const inlineGuardsOf = (guard: Guard): Code[] =>
+/** Functions in a guard, including the guards that it combines. */
+export const inlineGuardsOf = (guard: Guard): Code[] =>
   'guards' in guard ? guard.guards.flatMap(inlineGuardsOf) : guard.kind === 'inline' ? [guard] : []
 
 export const plainActionsOf = (machine: Machine): Code[] => actionsOf(machine).filter(({ kind }) => kind === 'inline')

@@ -70,8 +70,8 @@ export class Endless {
     const entered = new Set(first.entered)
     // A timer starts when its state is entered. A message needs only an active state.
     const follows = ({ transition: { from, trigger } }: Step) => (trigger.kind === 'event' ? active : entered).has(from)
-    for (let next: Step[] = []; !follows(first); ) {
-      next = [...left].filter(follows)
+    while (!follows(first)) {
+      const next = [...left].filter(follows)
       if (next.length === 0) return false
       for (const step of next) {
         left.delete(step)

@@ -200,28 +200,21 @@ function propertiesIn(reader: Reader, given: Value | undefined): Name[] {
 const eventNamesIn = (reader: Reader, file: ts.SourceFile): Name[] =>
   literalsIn(file).flatMap((node) => reader.name({ node }) ?? [])
 
-const literalsIn = bySyntax((file: ts.SourceFile): readonly ts.StringLiteralLike[] => {
-  const found: ts.StringLiteralLike[] = []
-  const add = (node: ts.Node | undefined) => {
-    if (node && ts.isStringLiteralLike(node)) found.push(node)
-  }
-  for (const node of nodesIn(file)) {
-    if (ts.isBinaryExpression(node) && ['==', '===', '!=', '!=='].includes(operatorOf(node))) {
-      if (isType(node.left)) add(node.right)
-      if (isType(node.right)) add(node.left)
-    } else if (ts.isSwitchStatement(node) && isType(node.expression)) {
-      for (const clause of node.caseBlock.clauses) if (ts.isCaseClause(clause)) add(clause.expression)
-    } else if (ts.isCallExpression(node) && plainName(node.expression) === 'assertEvent') {
-      const [, types] = node.arguments
-      if (types && ts.isArrayLiteralExpression(types)) types.elements.forEach(add)
-      else add(types)
-    } else if (ts.isPropertySignature(node) && ts.isIdentifier(node.name) && node.name.text === 'type' && node.type) {
-      const types = ts.isUnionTypeNode(node.type) ? node.type.types : [node.type]
-      for (const type of types) if (ts.isLiteralTypeNode(type)) add(type.literal)
-    }
-  }
-  return found
-})
+const literalsIn = bySyntax((file: ts.SourceFile): readonly ts.StringLiteralLike[] =>
+  nodesIn(file).flatMap(eventTypesAt).filter(ts.isStringLiteralLike),
+)
+
+function eventTypesAt(node: ts.Node): readonly ts.Node[] {
+  if (ts.isBinaryExpression(node) && ['==', '===', '!=', '!=='].includes(operatorOf(node)))
+    return isType(node.left) ? [node.right] : isType(node.right) ? [node.left] : []
+  if (ts.isSwitchStatement(node) && isType(node.expression))
+    return node.caseBlock.clauses.filter(ts.isCaseClause).map(({ expression }) => expression)
+  if (ts.isCallExpression(node) && plainName(node.expression) === 'assertEvent')
+    return node.arguments.slice(1, 2).flatMap((types) => (ts.isArrayLiteralExpression(types) ? types.elements : types))
+  if (!ts.isPropertySignature(node) || !ts.isIdentifier(node.name) || node.name.text !== 'type' || !node.type) return []
+  const types: readonly ts.Node[] = ts.isUnionTypeNode(node.type) ? node.type.types : [node.type]
+  return types.filter(ts.isLiteralTypeNode).map(({ literal }) => literal)
+}
 
 /**
  * True for `event.type`, `message.type` and the like. False for `action.type`, because a property's action is not an

@@ -1,6 +1,7 @@
 /** Moves an inline guard or action into `setup` and gives it a name. */
 import ts from 'typescript'
-import type { Effect, Guard, Machine } from '../machines/machine.js'
+import { inlineGuardsOf } from '../lint/codeOf.js'
+import type { Effect, Machine } from '../machines/machine.js'
 import { transitionsOf } from '../machines/messages.js'
 import type { Code } from '../machines/reading/place.js'
 import { contains, propertyOf } from '../syntax.js'
@@ -10,18 +11,18 @@ export function extractToSetup(machine: Machine, span: Span): Refactoring[] {
   const { setup } = machine
   const options = setup && optionsOf(setup.node)
   if (!setup || !options) return []
-  const guards = transitionsOf(machine).flatMap(({ guard }) => (guard ? inlineGuards(guard) : []))
+  const guards = transitionsOf(machine).flatMap(({ guard }) => (guard ? inlineGuardsOf(guard) : []))
   const actions = machine.states
     .flatMap(({ entry, exit }) => [...entry, ...exit])
     .concat(transitionsOf(machine).flatMap((transition) => transition.actions))
     .filter(isInline)
   const events = setup.events?.complete ? setup.events.members.length : Number.POSITIVE_INFINITY
+  const isMovable = (code: Code) =>
+    touches(code, span) && code.source === setup.source && isInSameScope(code.node, options)
   return [
-    ...guards.map((code) => ({ code, what: 'guard' as const })),
-    ...actions.map((code) => ({ code, what: 'action' as const })),
+    ...guards.filter(isMovable).map((code) => extracted(machine, options, code, 'guard', events)),
+    ...actions.filter(isMovable).map((code) => extracted(machine, options, code, 'action', events)),
   ]
-    .filter(({ code }) => touches(code, span) && code.source === setup.source && isInSameScope(code.node, options))
-    .map(({ code, what }) => extracted(machine, options, code, what, events))
 }
 
 function extracted(
@@ -50,12 +51,6 @@ function extracted(
     ? inserted(source, implementations, text)
     : inserted(source, options, `${group}: { ${text} }`)
   return { title, kind, edits: [declaration, use], names: use }
-}
-
-/** Functions in a guard, including the guards that it combines. */
-function inlineGuards(guard: Guard): Code[] {
-  if (guard.kind === 'inline') return ts.isFunctionLike(guard.node) ? [guard] : []
-  return 'guards' in guard ? guard.guards.flatMap(inlineGuards) : []
 }
 
 const isInline = (effect: Effect): boolean =>

@@ -1,9 +1,9 @@
 /** Adds missing states, handlers and event types. */
 import ts from 'typescript'
 import { keyText, quotedText } from '../../../common/wire/text/source.js'
-import { handles, knownRoles, messagesSentBy, receiversOf } from '../lint/conversation.js'
+import { conversationsIn, handles, receiversOf } from '../lint/conversation.js'
 import type { Edit } from '../lint/rule.js'
-import type { EventType, Machine, StateNode, Target } from '../machines/machine.js'
+import type { Machine, StateNode, Target } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { eventsOf, transitionsOf } from '../machines/messages.js'
 import { neighboursOf } from '../machines/names/stateNeighbours.js'
@@ -59,11 +59,10 @@ export function addHandlers(machine: Machine, span: Span): Refactoring[] {
 
 /** Adds a handler for a message that no receiver handles, and declares its event type. */
 export function addReceivers(index: MachineIndex, span: Span): Refactoring[] {
-  return index.protocols.flatMap((protocol) => {
-    const roles = knownRoles(protocol)
-    return (roles ? messagesSentBy(roles) : []).flatMap((sent) => {
+  return conversationsIn(index).flatMap(({ roles, sent: all }) =>
+    all.flatMap((sent) => {
       const { type, fields } = sent.message
-      const receivers = roles && touches(type, span) ? receiversOf(roles, sent) : []
+      const receivers = touches(type, span) ? receiversOf(roles, sent) : []
       if (receivers.some(({ machine }) => handles(machine, type.name))) return []
       return receivers.flatMap(({ machine, name }): Refactoring[] => {
         const handler = entryAdded(machine.root, 'on', type.name)
@@ -71,8 +70,8 @@ export function addReceivers(index: MachineIndex, span: Span): Refactoring[] {
         const edits = [handler, ...typeAdded(index, machine, type, fields)]
         return [{ title: `Handle "${type.name}" in ${name.name}`, kind: 'quickfix', edits }]
       })
-    })
-  })
+    }),
+  )
 }
 
 /** Declares the event type of a transition, if the machine does not declare it. */
@@ -90,12 +89,9 @@ function typeAdded({ files }: MachineIndex, { setup }: Machine, name: Name, fiel
   const events = setup?.events
   const last = events?.members.at(-1)
   if (!events?.complete || !last || events.members.some(({ type }) => type.name === name.name)) return []
-  const literal = literalAround(files.get(last.type.source), last)
+  const file = files.get(last.type.source)
+  const literal = file && nodesAround(file, last.type).findLast(ts.isTypeLiteralNode)
   if (!literal) return []
   const declared = [`type: ${quotedText(name.name)}`, ...fields.map((field) => `${keyText(field.name)}: unknown`)]
   return [{ source: last.type.source, start: literal.end, end: literal.end, text: ` | { ${declared.join('; ')} }` }]
 }
-
-/** Type literal that declares an event. */
-const literalAround = (file: ts.SourceFile | undefined, { type }: EventType): ts.TypeLiteralNode | undefined =>
-  file && nodesAround(file, type).findLast(ts.isTypeLiteralNode)

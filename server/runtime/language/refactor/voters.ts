@@ -8,7 +8,7 @@ import type { Edit } from '../lint/rule.js'
 import type { EventType, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { effectsOfState } from '../machines/messages.js'
-import { encloses, type Place } from '../machines/reading/place.js'
+import { encloses } from '../machines/reading/place.js'
 import { assignedBy, isWrapper, lastName, propertyNamed, propertyOf, unwrapped } from '../syntax.js'
 
 /** Thrown for code that the refactoring does not understand. The refactoring then changes nothing. */
@@ -169,7 +169,7 @@ class Replacement {
       this.#replace(parent, `new Set(${read.getText()}).add(${this.#sender(around, 'any')}).size`)
       return
     }
-    const { source, end } = this.#place(read)
+    const { source, end } = this.index.reader.place(read)
     this.#add({ source, start: end, end, text: '.size' })
   }
 
@@ -206,27 +206,23 @@ class Replacement {
     }
     const last = name.elements.at(-1)
     if (!last || last.dotDotDotToken) throw new Unclear()
-    const { source, end } = this.#place(last)
+    const { source, end } = this.index.reader.place(last)
     this.#add({ source, start: end, end, text: `, ${part}` })
     return part
   }
 
   #isDeclaration({ name }: ts.PropertySignature): boolean {
     const field = this.machine.setup?.context?.members.find((each) => each.name.name === this.key)
-    return field !== undefined && encloses(this.#place(name), field.name)
+    return field !== undefined && encloses(this.index.reader.place(name), field.name)
   }
 
   #isInMachine(node: ts.Node): boolean {
-    return [this.machine, this.machine.setup].some((each) => each && encloses(each, this.#place(node)))
-  }
-
-  #place(node: ts.Node): Place {
-    return this.index.reader.place(node)
+    return [this.machine, this.machine.setup].some((each) => each && encloses(each, this.index.reader.place(node)))
   }
 
   #replace(node: ts.Node, text: string): void {
     this.#replaced.add(node)
-    this.#add({ ...this.#place(node), text })
+    this.#add({ ...this.index.reader.place(node), text })
   }
 
   #add(edit: Edit): void {

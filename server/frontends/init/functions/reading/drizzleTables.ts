@@ -64,6 +64,14 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
       .exec(node.getText())?.[1]
       .replace(/\$\{\w+\.(\w+)\}/g, (all, key) => columns.find((each) => each.key === key)?.name ?? all)
 
+  const defaultOf = (value: ts.Expression, chain: Chain, table: Table): string | undefined => {
+    const [code, text] = [value.getText(), stringOf(resolved(value))]
+    if (/^(-?[\d.]+|true|false|null)$/.test(code)) return code
+    if (text !== undefined) return literal(text)
+    if (code === '[]' && !chain.has('array')) return "'[]'"
+    return code === '[]' || code === '{}' ? "'{}'" : sqlIn(value, table)
+  }
+
   const definition = ({ name, chain }: Table['columns'][number], table: Table): string => {
     const [[maker, given] = ['', []]] = chain
     const options = given.map((each) => each.getText()).join()
@@ -73,16 +81,7 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
       ? `"${labels}"`
       : maker.replace('doubleP', 'double p') + (/withTimezone: true/.test(options) ? 'tz' : '')
     const [value] = chain.get('default') ?? []
-    const isPlain = value && /^(-?[\d.]+|true|false|null)$/.test(value.getText())
-    const text =
-      value &&
-      (stringOf(resolved(value)) ??
-        (/^\[\]$/.test(value.getText()) && !chain.has('array')
-          ? '[]'
-          : /^[[{][\]}]$/.test(value.getText())
-            ? '{}'
-            : undefined))
-    const preset = value && (isPlain ? value.getText() : text === undefined ? sqlIn(value, table) : literal(text))
+    const preset = value && defaultOf(value, chain, table)
     return [
       `${name} ${type}${size && `(${size})`}${chain.has('array') ? '[]' : ''}`,
       chain.has('notNull') && 'not null',
@@ -99,11 +98,9 @@ export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: bool
   const reference = (table: Table, own: string, other: string, options: string): string[] => {
     const parent = tables.find(({ variable }) => variable === /(\w+)\.\w/.exec(other)?.[1])
     const action = /onDelete\W+([\w ]+)/.exec(options)?.[1] ?? 'no action'
-    return parent
-      ? [
-          `alter table ${table.name} add foreign key ${own} references ${parent.name} ${listed(parent, other)} on delete ${action}`,
-        ]
-      : []
+    if (!parent) return []
+    const target = `${parent.name} ${listed(parent, other)}`
+    return [`alter table ${table.name} add foreign key ${own} references ${target} on delete ${action}`]
   }
   const constraints = (table: Table): string[] => {
     const calls = (table.extras ? nodesIn(table.extras) : []).filter(

@@ -1,13 +1,7 @@
 /** Reads from a statement which rows it looks for. */
 import { type Draft, type Scalar, times } from '../draft.js'
-import type { Cells } from './rows.js'
 import type { Json, Statement } from './runs.js'
 import { type Column, cellOf, isNumeric, isTime, type Schema, valuesFor } from './schema.js'
-
-export interface Lookup {
-  readonly table: string
-  readonly cells: Cells
-}
 
 interface Source {
   readonly table: string
@@ -34,7 +28,7 @@ const mirrored: Record<string, string> = { '<': '>', '>': '<', '<=': '>=', '>=':
 const dayMs = 86_400_000
 
 /** One row for each table that the statement reads, such that its conditions hold, as far as they are simple. */
-export function lookupsOf({ tree, values }: Statement, schema: Schema, draft: Draft): Lookup[] {
+export function lookupsOf({ tree, values }: Statement, schema: Schema, draft: Draft): Source[] {
   const changed = ['UpdateStmt', 'DeleteStmt'].flatMap((type) => partsIn(tree, type)).map(({ relation }) => relation)
   const sources = [...changed, ...partsIn(tree, 'RangeVar')].flatMap(
     ({ schemaname = 'public', relname, alias }): Source[] => {
@@ -119,5 +113,5 @@ export function lookupsOf({ tree, values }: Statement, schema: Schema, draft: Dr
   // In an outer join, a null in a required column asks that there be no such row.
   const isWanted = ({ table, cells }: Source) =>
     !schema.columnsOf(table).some(({ name, isRequired }) => isRequired && cells[name] === null)
-  return sources.filter(isWanted).map(({ table, cells }) => ({ table, cells }))
+  return sources.filter(isWanted)
 }

@@ -39,14 +39,12 @@ export function droppedBy(addition: string, { catalog }: Schema): string {
     .join('\n')
 }
 
-const tablesAfter = (words: string, sql: string): string[] =>
-  [
-    ...sql.matchAll(
-      new RegExp(`\\b(?:${words})\\s+(?:only\\s+|if\\s+(?:not\\s+)?exists\\s+)*(?:[\\w"]+\\.)?("[^"]+"|\\w+)`, 'gi'),
-    ),
-  ]
+function tablesAfter(words: string, sql: string): string[] {
+  const pattern = `\\b(?:${words})\\s+(?:only\\s+|if\\s+(?:not\\s+)?exists\\s+)*(?:[\\w"]+\\.)?("[^"]+"|\\w+)`
+  return [...sql.matchAll(new RegExp(pattern, 'gi'))]
     .map(([, name]) => name.replaceAll('"', '').toLowerCase())
     .filter((name) => name !== 'set')
+}
 
 /** Takes back each repair that concerns a table of the run, so that the notebook shows the refusal. */
 export function withNeededParts(draft: Draft, { statements }: Run, schema: Schema): Draft {

@@ -49,11 +49,8 @@ function compare(a: Run, b: Run): number {
   const scoreOf = (run: Run) =>
     [run.refusal === undefined, isGood(run), writesOf(run), isGood(run) ? 0 : new Set(callsOf(run)).size].map(Number)
   const other = scoreOf(b)
-  return (
-    scoreOf(a)
-      .map((score, at) => score - other[at])
-      .find(Boolean) ?? 0
-  )
+  const gains = scoreOf(a).map((score, at) => score - other[at])
+  return gains.find(Boolean) ?? 0
 }
 
 const behaviourOf = (run: Run): string =>

@@ -3,7 +3,7 @@ import { importInsertion } from '../../imports.js'
 import { actionsOf } from '../../machines/messages.js'
 import type { Code } from '../../machines/reading/place.js'
 import { bindingOf } from '../../machines/reading/scopes.js'
-import { boundNames, calledName, contains, isLiteralFunction, returnsOf, unwrapped } from '../../syntax.js'
+import { boundNames, calledName, contains, isLiteralFunction, nodesIn, returnsOf, unwrapped } from '../../syntax.js'
 import { isWithin, placeIn } from '../codeOf.js'
 import { isFunction } from '../functions.js'
 import type { Edit, Fix, Rule } from '../rule.js'
@@ -107,13 +107,10 @@ function enqueueAll(action: Code, calls: readonly ts.CallExpression[]): Fix | un
   const edits = enqueuing(action, node, calls)
   // Offer no fix if the function makes other calls: checks run `enqueueActions`, and the calls may have side effects.
   const isDropped = (inner: ts.Node) => calls.some((call) => inner.pos >= call.pos && inner.end <= call.end)
-  const doesMore = contains(node.body, (inner) => {
-    if (!ts.isExpressionStatement(inner) || isDropped(inner.expression)) return false
-    return (
-      !calls.some((call) => call.pos >= inner.pos && call.end <= inner.end) &&
-      !/^(console\.|assert)/.test(inner.getText())
-    )
-  })
+  const hasDropped = (inner: ts.Node) => calls.some((call) => call.pos >= inner.pos && call.end <= inner.end)
+  const doesMore = nodesIn(node.body)
+    .filter(ts.isExpressionStatement)
+    .some((each) => !isDropped(each.expression) && !hasDropped(each) && !/^(console\.|assert)/.test(each.getText()))
   if (!edits || doesMore) return undefined
   const around = [at(action, node.getStart(), 'enqueueActions('), at(action, node.end, ')')]
   return { title: 'Wrap in `enqueueActions`', edits: merged([...importOf(action), around[0], ...edits, around[1]]) }

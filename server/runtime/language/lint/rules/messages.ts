@@ -34,25 +34,20 @@ export const unheardMessage: Rule = {
       for (const each of sent) {
         const { type } = each.message
         const receivers = receiversOf(roles, each)
-        if (
-          receivers.length === 0 ||
-          receivers.some(({ machine }) => handles(machine, type.name) || hasActors(machine))
-        )
+        const machines = receivers.map(({ machine }) => machine)
+        if (machines.length === 0 || machines.some((machine) => handles(machine, type.name) || hasActors(machine)))
           continue
         const who = each.sending.receiver ? `"${receivers[0].name.name}"` : 'any role'
-        const handled = receivers.flatMap(({ machine }) => handledTypes(machine))
+        const handled = machines.flatMap(handledTypes)
         const meant = meantType(type.name, handled)
-        const isDeclaredBy = (name: string) => receivers.some(({ machine }) => isDeclared(machine, name))
+        const isDeclaredBy = (name: string) => machines.some((machine) => isDeclared(machine, name))
         // If the sent type is declared and the similar handled one is not, the typo is the receiver's. PN126 reports
         // it.
         if (meant !== undefined && !isDeclaredBy(meant) && isDeclaredBy(type.name)) continue
         const problem = `The message "${type.name}" is not handled by ${who}`
         if (meant === undefined) {
           yield { ...type, message: `${problem}: add \`${type.name}\` to \`on\` in a state that should receive it.` }
-          continue
-        }
-        const machines = receivers.map(({ machine }) => machine)
-        yield misspelt(index, type, meant, machines, `${problem}.`)
+        } else yield misspelt(index, type, meant, machines, `${problem}.`)
       }
     }
     yield* unheardFromOutside(index)
@@ -170,8 +165,7 @@ export const unsentMessage: Rule = {
         if (!roles || !areAllMessagesKnown(roles) || protocol.inputs.some(({ complete }) => !complete)) return undefined
         return [
           ...messagesSentBy(roles).map(({ message }) => message.type.name),
-          ...protocol.inputs.flatMap(({ messages }) => messages.map(({ type }) => type.name)),
-          ...protocol.faults.flatMap(({ messages }) => messages.map(({ type }) => type.name)),
+          ...[...protocol.inputs, ...protocol.faults].flatMap(({ messages }) => messages.map(({ type }) => type.name)),
           // Any declared network may have connections, because its value need not be a literal.
           ...(protocol.settings.has('network') && handles(machine, 'disconnected') ? ['disconnected'] : []),
         ]
@@ -186,15 +180,8 @@ export const unsentMessage: Rule = {
       for (const { trigger, order } of transitionsOf(machine)) {
         if (trigger.kind !== 'event' || order > 0) continue
         const { name } = trigger.type
-        if (
-          name === '' ||
-          name === '*' ||
-          !isDeclared(machine, name) ||
-          name.startsWith('xstate.') ||
-          types.some((type) => matchesType(name, type)) ||
-          unheard.some((type) => meantType(type, [name]))
-        )
-          continue
+        if (name === '' || name === '*' || name.startsWith('xstate.') || !isDeclared(machine, name)) continue
+        if (types.some((type) => matchesType(name, type)) || unheard.some((type) => meantType(type, [name]))) continue
         yield {
           ...trigger.type,
           message: `Nobody sends "${name}": no role, no input and no \`raise\`. Send it, or remove this transition.`,

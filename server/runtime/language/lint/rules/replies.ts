@@ -46,17 +46,15 @@ export const nobodyToAnswer: Rule = {
   *find({ index }) {
     for (const machine of index.machines) {
       const isReply = (effect: Effect) => effect.kind === 'send-message' && effect.how === 'reply'
+      const isOrNamesReply = (effect: Effect) =>
+        effect.kind === 'named'
+          ? implementationOf(machine, 'action', effect.use.name.name)?.effects.some(isReply)
+          : isReply(effect)
       const replies = (effects: readonly Effect[], when: string) =>
-        effects
-          .filter((effect) =>
-            effect.kind === 'named'
-              ? implementationOf(machine, 'action', effect.use.name.name)?.effects.some(isReply)
-              : isReply(effect),
-          )
-          .map(({ source, start, end }) => ({
-            ...{ source, start, end },
-            message: `\`reply\` has nobody to answer when ${when}. Use \`send\`, and name the receiver.`,
-          }))
+        effects.filter(isOrNamesReply).map(({ source, start, end }) => ({
+          ...{ source, start, end },
+          message: `\`reply\` has nobody to answer when ${when}. Use \`send\`, and name the receiver.`,
+        }))
       for (const state of machine.states) {
         if (isInitial(state)) yield* replies(state.entry, 'the machine starts')
         for (const { trigger, actions } of state.transitions)

@@ -1,12 +1,12 @@
 import { getOrMake } from '../../../../common/wire/collections.js'
-import type { Effect, Machine, StateNode, Transition } from '../../machines/machine.js'
+import type { Effect, StateNode, Transition } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { DeclaredProtocol } from '../../machines/reading/declaredProtocol.js'
 import { isWithin, placeIn } from '../codeOf.js'
 import { grows, isConditional, writesOf } from '../context.js'
 import { Endless } from '../endless.js'
 import type { Functions } from '../functions.js'
-import type { Finding, Rule } from '../rule.js'
+import type { Rule } from '../rule.js'
 
 /** A counter or a list that may grow forever, in a protocol without a bound. */
 export const unbounded: Rule = {
@@ -19,15 +19,26 @@ export const unbounded: Rule = {
     for (const machine of index.origins) {
       const protocols = index.protocolsWith(machine)
       if (protocols.length === 0 || protocols.some((protocol) => isBounded(index, protocol))) continue
-      for (const state of machine.states) {
-        yield* growing(functions, machine, state.entry, `"${state.key}" is entered, which may repeat for ever`, (key) =>
-          protocols.some((protocol) => loopsOf(protocol).enters(state, key)),
-        )
-        for (const transition of state.transitions) {
-          yield* growing(functions, machine, transition.actions, occasionText(state, transition), (key) =>
-            protocols.some((protocol) => loopsOf(protocol).repeats(transition, key)),
-          )
+      /**
+       * Findings for the keys that some actions make grow forever.
+       * @param when event that runs the actions, in words
+       * @param isEndless returns true if this event happens forever
+       */
+      function* growing(actions: readonly Effect[], when: string, isEndless: (loops: Endless, key: string) => boolean) {
+        for (const write of writesOf(functions, machine, actions)) {
+          const { key, at, assign } = write
+          if (!grows(functions, write) || !isWithin(assign, at) || isConditional(assign.node)) continue
+          if (!protocols.some((protocol) => isEndless(loopsOf(protocol), key))) continue
+          const message = `"${key}" grows each time ${when}, so there may be infinitely many states. If a check does not end, bound the model with \`within\`, or add a guard to this transition.`
+          yield { ...placeIn(assign, at), message }
         }
+      }
+
+      for (const state of machine.states) {
+        const entering = `"${state.key}" is entered, which may repeat for ever`
+        yield* growing(state.entry, entering, (loops, key) => loops.enters(state, key))
+        for (const each of state.transitions)
+          yield* growing(each.actions, occasionText(state, each), (loops, key) => loops.repeats(each, key))
       }
     }
   },
@@ -37,26 +48,6 @@ function loopsIn(functions: Functions, protocol: DeclaredProtocol): Endless {
   const machines = protocol.roles.flatMap(({ machine }) => machine ?? [])
   const network = protocol.settings.get('network')?.node.getText() ?? ''
   return new Endless(functions, [...new Set(machines)], /\bduplication:\s*['"]unbounded/.test(network))
-}
-
-/**
- * Findings for the keys that some actions make grow forever.
- * @param when event that runs the actions, in words
- * @param isEndless returns true if this event happens forever
- */
-function* growing(
-  functions: Functions,
-  machine: Machine,
-  actions: readonly Effect[],
-  when: string,
-  isEndless: (key: string) => boolean,
-): Generator<Finding> {
-  for (const write of writesOf(functions, machine, actions)) {
-    const { key, at, assign } = write
-    if (!grows(functions, write) || !isWithin(assign, at) || isConditional(assign.node) || !isEndless(key)) continue
-    const message = `"${key}" grows each time ${when}, so there may be infinitely many states. If a check does not end, bound the model with \`within\`, or add a guard to this transition.`
-    yield { ...placeIn(assign, at), message }
-  }
 }
 
 function occasionText({ key }: StateNode, { trigger }: Transition): string {

@@ -131,16 +131,12 @@ export const notPlain: Rule = {
 }
 
 /** What the functions in the argument of `assign` return. */
-const assigned = (argument: ts.Node, functions: Functions): ts.Node[] =>
-  ts.isObjectLiteralExpression(argument)
-    ? argument.properties.filter(ts.isPropertyAssignment).flatMap(({ initializer }) => assigned(initializer, functions))
-    : ts.isFunctionLike(argument)
-      ? returnedBy(argument, functions)
-      : []
-
-/** The expressions that a function returns. Unlike `Functions.results`, does not descend into a returned function. */
-function returnedBy(maker: ts.Node, functions: Functions): ts.Node[] {
-  return ts.isArrowFunction(maker) && ts.isFunctionLike(maker.body) ? [maker.body] : functions.results(maker)
+function assigned(argument: ts.Node, functions: Functions): ts.Node[] {
+  if (ts.isObjectLiteralExpression(argument))
+    return argument.properties.filter(ts.isPropertyAssignment).flatMap((each) => assigned(each.initializer, functions))
+  // `Functions.results` would descend into a returned function.
+  if (ts.isArrowFunction(argument) && ts.isFunctionLike(argument.body)) return [argument.body]
+  return ts.isFunctionLike(argument) ? functions.results(argument) : []
 }
 
 /** The values in an object or a list, at any depth. */

@@ -109,10 +109,8 @@ function roleOf(reader: Reader, node: ts.Node, predicate: ts.Node, depth = 0): s
   if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
     return selecting.has(node.expression.name.text) ? of(node.expression.expression) : undefined
   }
-  if (!ts.isIdentifier(node)) return undefined
-  const meaning = reader.sources.meaningOf(node)
-  if (meaning.kind !== 'declared') return undefined
-  const { declaration } = meaning
+  const declaration = reader.sources.declarationOf(node)
+  if (!declaration) return undefined
   if (declaration.kind === 'variable') return inside(of(declaration.from), declaration.path)
   if (declaration.kind === 'element') return inside(of(declaration.of), declaration.path)
   if (declaration.kind !== 'parameter') return undefined

@@ -1,6 +1,6 @@
 /** Reads actions and guards: their names, and the arguments of action creators of XState and of the library. */
 import ts from 'typescript'
-import { containsName, nodesIn, operatorOf } from '../../syntax.js'
+import { containsName, nodesIn, operatorOf, plainName } from '../../syntax.js'
 import type { Effect, Guard, Sending, SendKind, SentMessage, Target, Use } from '../machine.js'
 import { argumentOf, type Frame, type Value } from './follow.js'
 import type { Name } from './place.js'
@@ -136,11 +136,10 @@ function sending(reader: Reader, how: SendKind, call: Value): Sending {
 export function messagesOf(reader: Reader, value: Value | undefined): Pick<Sending, 'messages' | 'complete'> {
   if (!value) return { messages: [], complete: false }
   const messages: SentMessage[] = []
-  let complete = true
   const choices = reader.follower
     .alternatives(value)
     .flatMap((choice) => (ts.isFunctionLike(choice.node) ? reader.follower.results(choice) : [choice]))
-  if (choices.length === 0) complete = false
+  let complete = choices.length > 0
   for (const choice of choices) {
     if (!ts.isObjectLiteralExpression(choice.node)) {
       // Half-typed code is not reported.
@@ -214,10 +213,8 @@ function enqueued(reader: Reader, code: ts.Node, of: Value | undefined): Effect 
 /** True if a syntax node refers to the member `part` of XState's argument object: `enqueue`, `check`, `spawn`, ... */
 function isPart(reader: Reader, node: ts.Node, part: string): boolean {
   if (ts.isPropertyAccessExpression(node)) return node.name.text === part
-  if (!ts.isIdentifier(node)) return false
-  const meaning = reader.sources.meaningOf(node)
-  if (meaning.kind !== 'declared' || meaning.declaration.kind !== 'parameter') return false
-  return meaning.declaration.path.at(-1) === part || (meaning.declaration.path.length === 0 && node.text === part)
+  const declaration = reader.sources.declarationOf(node)
+  return declaration?.kind === 'parameter' && (declaration.path.at(-1) ?? plainName(node)) === part
 }
 
 /** Actors that functions within an `assign` spawn by name: `spawn('worker')`. */

@@ -67,8 +67,7 @@ export const literalNames = (reader: Reader, type: TypeValue): readonly Name[] =
 function objectTypes(reader: Reader, { node, given }: TypeValue, depth: number): ObjectTypes {
   if (depth > 20) return unknownTypes
   const deeper = (next: ts.Node) => objectTypes(reader, { node: next, given }, depth + 1)
-  if (ts.isParenthesizedTypeNode(node)) return deeper(node.type)
-  if (ts.isTypeOperatorNode(node)) return deeper(node.type)
+  if (ts.isParenthesizedTypeNode(node) || ts.isTypeOperatorNode(node)) return deeper(node.type)
   if (ts.isUnionTypeNode(node)) return together(node.types.map(deeper))
   if (ts.isIntersectionTypeNode(node)) return node.types.map(deeper).reduce(both)
   if (ts.isTypeLiteralNode(node)) return { types: [literalType(reader, node.members, given)], complete: true }
@@ -121,11 +120,9 @@ function referred(reader: Reader, use: TypeUse, given: TypeValue['given'], depth
 
 /** Resolves the name of a user-declared type to its definition. */
 function aliased(reader: Reader, name: ts.Identifier, use: TypeUse, given: TypeValue['given']): TypeValue | undefined {
-  const meaning = reader.sources.meaningOf(name)
-  if (meaning.kind !== 'declared') return undefined
-  const { declaration } = meaning
-  if (declaration.kind === 'typeParameter') return given.get(declaration.node)
-  if (declaration.kind !== 'type') return undefined
+  const declaration = reader.sources.declarationOf(name)
+  if (declaration?.kind === 'typeParameter') return given.get(declaration.node)
+  if (declaration?.kind !== 'type') return undefined
   const { node } = declaration
   const inside = new Map(
     (node.typeParameters ?? []).flatMap((parameter, index) => {

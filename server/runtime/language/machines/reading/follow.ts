@@ -172,22 +172,16 @@ export class Follower {
   }
 
   #along(value: Value, path: readonly (string | number)[]): Value | undefined {
-    let at: Value | undefined = value
-    for (const key of path) at = this.part(at, key)
-    return at
+    return path.reduce<Value | undefined>((at, key) => this.part(at, key), value)
   }
 
   #member(of: ts.Expression, name: string, frame: Frame | undefined): Value | undefined {
-    if (ts.isIdentifier(of)) {
-      const meaning = this.sources.meaningOf(of)
-      if (meaning.kind === 'declared' && meaning.declaration.kind === 'enum') {
-        const member = meaning.declaration.node.members.find((each) => plainName(each.name) === name)
-        return member?.initializer && { node: member.initializer, frame }
-      }
-      if (meaning.kind === 'declared' && meaning.declaration.kind === 'import') {
-        return this.#meant(this.sources.memberOf(meaning.declaration, name), frame, of)
-      }
+    const declaration = this.sources.declarationOf(of)
+    if (declaration?.kind === 'enum') {
+      const member = declaration.node.members.find((each) => plainName(each.name) === name)
+      return member?.initializer && { node: member.initializer, frame }
     }
+    if (declaration?.kind === 'import') return this.#meant(this.sources.memberOf(declaration, name), frame, of)
     return this.part({ node: of, frame }, name)
   }
 

@@ -1,5 +1,6 @@
 /** Reads protocols. */
 import ts from 'typescript'
+import { distinctBy } from '../../../../common/wire/collections.js'
 import { calledName, methodCallsIn } from '../../syntax.js'
 import type { Machine } from '../machine.js'
 import type {
@@ -58,8 +59,8 @@ export function readProtocol(declared: Declared, at: Value): DeclaredProtocol | 
     variable: reader.variable(at.node),
     title: reader.name(members?.get('name')),
     base,
-    roles: mergedBy(base?.roles ?? [], roles, ({ name }) => name.name),
-    inputs: mergedBy(base?.inputs ?? [], inputs, ({ role }) => role.name),
+    roles: distinctBy([...(base?.roles ?? []), ...roles], ({ name }) => name.name),
+    inputs: distinctBy([...(base?.inputs ?? []), ...inputs], ({ role }) => role.name),
     ...readFaults(reader, members?.get('faults'), base),
     // `.with(...)` replaces `properties` as a whole, because it is a function.
     ...(properties
@@ -181,15 +182,9 @@ function kindOf(reader: Reader, node: ts.Node): string | undefined {
   if (!ts.isCallExpression(node)) return undefined
   const { expression } = node
   if (ts.isPropertyAccessExpression(expression)) return expression.name.text
-  if (!ts.isIdentifier(expression)) return undefined
-  const meaning = reader.sources.meaningOf(expression)
-  if (meaning.kind !== 'declared' || meaning.declaration.kind !== 'parameter') return undefined
-  const key = meaning.declaration.path.at(-1)
+  const declaration = reader.sources.declarationOf(expression)
+  const key = declaration?.kind === 'parameter' && declaration.path.at(-1)
   return typeof key === 'string' ? key : undefined
-}
-
-function mergedBy<T>(base: readonly T[], own: readonly T[], nameOf: (each: T) => string): T[] {
-  return [...new Map([...base, ...own].map((each) => [nameOf(each), each])).values()]
 }
 
 // Reads the faults of protocols and simulations, with the changes of `.with(...)`.

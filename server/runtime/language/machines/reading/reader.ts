@@ -57,7 +57,8 @@ export class Reader {
   /** Records that code cannot be followed. */
   giveUp(what: string, { node, frame, why }: Value, reason?: string): void {
     const place = this.place(node)
-    const waitsFor = frame ? undefined : this.#parameterOf(node)
+    const declaration = frame ? undefined : this.sources.declarationOf(node)
+    const waitsFor = declaration?.kind === 'parameter' ? declaration.of : undefined
     const known = this.unfollowed.some(
       (one) => one.what === what && isAt(one, place) && one.end === place.end && this.#waiting.get(one) === waitsFor,
     )
@@ -65,13 +66,6 @@ export class Reader {
     const unfollowed = { ...place, what, reason: why ?? reason ?? reasonFor(node) }
     this.unfollowed.push(unfollowed)
     if (waitsFor) this.#waiting.set(unfollowed, waitsFor)
-  }
-
-  /** Function whose parameter an identifier names; `undefined` if it names none. */
-  #parameterOf(node: ts.Node): ts.Node | undefined {
-    const meaning = ts.isIdentifier(node) ? this.follower.sources.meaningOf(node) : undefined
-    if (meaning?.kind !== 'declared' || meaning.declaration.kind !== 'parameter') return undefined
-    return meaning.declaration.of
   }
 
   /** Name in a string or number literal; `undefined` for other values. */

@@ -44,9 +44,6 @@ export const bindingsOf = bySyntax(
     new Map([...scopeOf(scope)].map(([name, declared]) => [name, readDeclaration(declared)])),
 )
 
-/** Declaration of a name at the top level of a text. */
-const declarationIn = (file: ts.SourceFile, name: string): NameDeclaration | undefined => bindingsOf(file).get(name)
-
 /** Declaration that a file exports under a name, or the files that it re-exports the name from. */
 export function exportedFrom(
   file: ts.SourceFile,
@@ -57,7 +54,7 @@ export function exportedFrom(
     if (ts.isExportAssignment(statement) && name === 'default') {
       const { expression } = statement
       const declaration: NameDeclaration = ts.isIdentifier(expression)
-        ? (declarationIn(file, expression.text) ?? { kind: 'other', node: statement })
+        ? (bindingsOf(file).get(expression.text) ?? { kind: 'other', node: statement })
         : { kind: 'variable', name: ts.factory.createIdentifier('default'), from: expression, path: [] }
       return { declaration, elsewhere }
     }
@@ -68,9 +65,9 @@ export function exportedFrom(
     if (!listed) continue
     const as = originalName(listed)
     if (from) return { elsewhere: [{ from: from.text, as }] }
-    return { declaration: declarationIn(file, as), elsewhere: [] }
+    return { declaration: bindingsOf(file).get(as), elsewhere: [] }
   }
-  const declaration = declarationIn(file, name)
+  const declaration = bindingsOf(file).get(name)
   return declaration ? { declaration, elsewhere: [] } : { elsewhere }
 }
 

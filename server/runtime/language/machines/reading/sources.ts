@@ -109,6 +109,12 @@ export class Sources {
     return earlier ? this.#meaning(earlier.declaration, earlier.file) : { kind: 'unknown' }
   }
 
+  /** Declaration of a name; `undefined` if the texts have none, or if the node is no identifier. */
+  declarationOf(node: ts.Node): NameDeclaration | undefined {
+    const meaning = ts.isIdentifier(node) ? this.meaningOf(node) : undefined
+    return meaning?.kind === 'declared' ? meaning.declaration : undefined
+  }
+
   /** Meaning of a member of `import * as name`. */
   memberOf(namespace: NameDeclaration, name: string): Meaning {
     if (namespace.kind !== 'import') return { kind: 'unknown' }

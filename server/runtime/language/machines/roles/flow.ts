@@ -157,10 +157,8 @@ export class Flow {
   }
 
   #declarationOf(name: ts.Identifier): ts.Node | undefined {
-    const meaning = this.follower.sources.meaningOf(name)
-    if (meaning.kind !== 'declared') return undefined
-    const { declaration } = meaning
-    return 'node' in declaration ? declaration.node : declaration.name.parent
+    const declaration = this.follower.sources.declarationOf(name)
+    return declaration && ('node' in declaration ? declaration.node : declaration.name.parent)
   }
 }
 

@@ -65,7 +65,7 @@ export class KitFlow {
 
   #readType(type: ts.TypeReferenceNode): void {
     const { typeName, typeArguments } = type
-    if (!ts.isIdentifier(typeName) || this.#follower.sources.meaningOf(typeName).kind === 'declared') return
+    if (!ts.isIdentifier(typeName) || this.#follower.sources.declarationOf(typeName)) return
     const [own, given] = [this.flow.of(type), typeArguments?.[0]]
     if (typeName.text === 'NodeId') own.join(this.node)
     else if (typeName.text === 'NodeInput') own.join(this.#input)

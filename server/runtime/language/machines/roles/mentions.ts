@@ -139,9 +139,9 @@ function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => reado
   const usedBy = (code: ts.Node): ts.Node[] =>
     getOrMake(direct, code, () =>
       nodesIn(code).flatMap((node) => {
-        const meaning = ts.isIdentifier(node) && isUse(node) ? reader.sources.meaningOf(node) : undefined
-        if (meaning?.kind !== 'declared') return []
-        const declared = nodeOf(meaning.declaration)
+        const declaration = ts.isIdentifier(node) && isUse(node) && reader.sources.declarationOf(node)
+        if (!declaration) return []
+        const declared = nodeOf(declaration)
         return declared.parent && !liesIn(declared, code) ? [statementOf(declared)] : []
       }),
     )
