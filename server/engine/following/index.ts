@@ -3,7 +3,7 @@
 export { EntriesAbout } from './entriesAbout.js'
 export { EntryPaths, type PathStep } from './entryPaths.js'
 export { fitsAction, fitsChoices, fitsState, nodeKeys } from './fits.js'
-export { Followed, type FollowedRun, type Following, type Middle, type Possible, type TakenStep } from './followed.js'
+export { Followed, type FollowedRun, type Following, type Middle, type TakenStep } from './followed.js'
 export { type FirstSteps, firstStepsOf, fromFields, startingFrom } from './from.js'
 export { narrowStartsToSteps, narrowStartsToTraces } from './givenStart.js'
 export { type HiddenSteps, hiddenStepsOf, unnoticed } from './hiddenSteps.js'

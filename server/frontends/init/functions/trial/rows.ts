@@ -4,7 +4,7 @@ import { pick } from 'es-toolkit'
 import type { Draft, Row, Rows, Scalar } from '../draft.js'
 import { cellOf, keyOf, type Schema, valuesFor } from './schema.js'
 
-export type Cells = { readonly [column: string]: Scalar }
+type Cells = { readonly [column: string]: Scalar }
 
 const agree = (row: Row, cells: Row, names: readonly string[]): boolean =>
   names.length > 0 && names.every((name) => cells[name] !== undefined && String(row[name]) === String(cells[name]))
