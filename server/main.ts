@@ -88,6 +88,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     typesRoot,
     failed: (message) => connection.window.showErrorMessage(message),
     advice: 'Reload the window to restore type checking in cells.',
+    keepAliveMs: 60_000,
   })
   const notebooks = new OpenNotebooks()
   notebooks.onChange(once(() => compilerPath() ?? void connection.window.showWarningMessage(typesAreOff)))

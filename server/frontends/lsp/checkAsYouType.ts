@@ -1,6 +1,6 @@
 /**
  * Checks protocols while the user types: the cell nearest to the edit at once, and the others when the keyboard rests.
- * All other work comes first.
+ * Runs and the types of the edited cell come first.
  */
 import { setTimeout } from 'node:timers/promises'
 import { type CellStanding, LookAhead, type Scope } from '../../runtime/execution/lookAhead.js'
@@ -13,6 +13,8 @@ const passes: readonly { scope: Scope; pauseMs: number; factor: number }[] = [
   { scope: 'all', pauseMs: 1000, factor: 1 },
   { scope: 'all', pauseMs: 3000, factor: 10 },
 ]
+/** How long background work waits for the nearest verdict. */
+const nearestMs = 2000
 /** Time until an unused kernel is ended, in milliseconds. */
 const kernelKeepAliveMs = 60_000
 const defaultBudgetMs = 300
@@ -60,7 +62,7 @@ class Watch {
     const memoryLimitBytes = Math.min(kernel.memoryLimitBytes, maxMemoryBytes)
     this.#lookAhead = new LookAhead(
       { ...kernel, notebook, folder, memoryLimitBytes, background: true },
-      notebooks.cellsOf(notebook),
+      notebooks.analysed(notebook),
     )
   }
 
@@ -87,19 +89,26 @@ class Watch {
   }
 
   async #check(signal: AbortSignal): Promise<void> {
-    const { settings, kernel, unsaved, notebooks, typedReports } = this.server
-    this.#lookAhead.update(notebooks.cellsOf(this.notebook))
+    const { settings, kernel, unsaved, notebooks, typedReports, publisher } = this.server
+    this.#lookAhead.update(notebooks.analysed(this.notebook))
     // A kernel would check the saved text of an imported file, which is not the one that the user sees.
     const isSaved = unsaved.of(this.notebook).length === 0
     if (typedReports.of(this.notebook).length > 0) this.#show(isSaved ? this.#lookAhead.standings : [])
+    const endWait = notebooks.foreground.begin(nearestMs, 'verdict')
+    signal.addEventListener('abort', endWait)
+    const edited = this.#lookAhead.cells.filter(({ id }) => publisher.awaitsTypes(id))
     for (const { scope, pauseMs, factor } of passes) {
       await setTimeout(pauseMs, undefined, { signal, ref: false })
-      await notebooks.foreground.idle()
+      await notebooks.foreground.idle('verdict')
       const { checkAsYouType = {} } = await settings.section('protocolNotebook')
       const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
       signal.throwIfAborted()
+      // Code with a type error is probably half typed, so it waits for the next pass.
+      const isEarly = scope === 'nearest' && edited.some(({ id }) => publisher.typeErrorsOf(id).length > 0)
       if (!enabled || !kernel.trusted() || !isSaved) this.#show([])
-      else await this.#lookAhead.check(scope, budget * factor, signal, () => this.#show(this.#lookAhead.standings))
+      else if (!isEarly)
+        await this.#lookAhead.check(scope, budget * factor, signal, () => this.#show(this.#lookAhead.standings))
+      endWait()
     }
     await setTimeout(kernelKeepAliveMs, undefined, { signal, ref: false })
     this.#lookAhead.rest()

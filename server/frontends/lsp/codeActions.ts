@@ -1,4 +1,5 @@
 /** Quick fixes, refactorings, and actions for imports. */
+import { isDeepStrictEqual } from 'node:util'
 import { type CodeAction, type CodeActionParams, CodeActionTriggerKind } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { renameAt } from '../../common/wire/editor/messages.js'
@@ -21,7 +22,12 @@ export function registerCodeActions(
 ): void {
   connection.onCodeAction(async (params, token) => {
     const { textDocument, range, context } = params
-    const invoked = context.triggerKind !== CodeActionTriggerKind.Automatic
+    // The hover of an error gets the fixes of the light bulb. All fixes would start the program of TypeScript 6.
+    const isHover =
+      context.triggerKind === CodeActionTriggerKind.Invoked &&
+      context.only?.join() === 'quickfix' &&
+      context.diagnostics.some((each) => isDeepStrictEqual(each.range, range))
+    const invoked = context.triggerKind !== CodeActionTriggerKind.Automatic && !isHover
     // A request with `only` comes from a save, which must not wait.
     if (!invoked && !context.only) await asker.notebooks.foreground.idle()
     if (token.isCancellationRequested) return []
@@ -35,12 +41,13 @@ export function registerCodeActions(
         problems: problemsIn(document, params),
         invoked,
         style,
-        ...(context.only && { only: context.only }),
+        ...(context.only && !isHover && { only: context.only }),
       }),
       token,
     )
     const version = asker.notebooks.findCell(textDocument.uri)?.document.version ?? 0
-    return [...contributed, ...(found ?? []).map((action) => codeAction(action, edits, params, version))]
+    const wanted = (found ?? []).filter(({ kind }) => !isHover || kind === 'quickfix')
+    return [...contributed, ...wanted.map((action) => codeAction(action, edits, params, version))]
   })
 
   connection.onCodeActionResolve(async (action, token) => {

@@ -8,13 +8,15 @@ import {
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { getOrMake } from '../../common/wire/collections.js'
 import { affectedCells } from '../../runtime/language/affectedCells.js'
-import { analyseCells, type LinkedCell } from '../../runtime/language/cells.js'
+import type { LinkedCell } from '../../runtime/language/cells.js'
 import type { CellProblem } from '../../runtime/language/questions.js'
 import { rangeOf } from './notebooks.js'
 import type { Server } from './server.js'
 
 /** Time without typing before a notebook is checked, in milliseconds. */
 const debounceMs = 150
+/** How long other work waits for the types of an edited cell. */
+const firstCellMs = 1500
 /** Number of retries for cells without a response, which happens while TypeScript is being restarted. */
 const maxTries = 3
 
@@ -64,7 +66,7 @@ class NotebookCheck {
 
   edited(): void {
     const before = this.#cells
-    this.#cells = analyseCells(this.server.notebooks.cellsOf(this.notebook), before)
+    this.#cells = this.server.notebooks.analysed(this.notebook)
     const present = new Set(this.#cells.map(({ id }) => id))
     for (const { id } of before) if (!present.has(id)) this.server.publisher.forget(id)
     const waiting = [...this.#outdated].filter((id) => present.has(id))
@@ -72,7 +74,8 @@ class NotebookCheck {
     const failing = before.findIndex(({ id }) => this.#failing.has(id))
     const below = failing < 0 ? [] : before.slice(failing + 1).flatMap(({ id }) => (present.has(id) ? id : []))
     this.#outdated = new Set([...affectedCells(before, this.#cells), ...waiting, ...below])
-    this.#schedule()
+    const isEdit = before.length > 0 && this.#outdated.size > 0
+    this.#schedule(0, isEdit ? this.server.notebooks.foreground.begin(firstCellMs, 'types') : undefined)
   }
 
   filesChanged(): void {
@@ -86,14 +89,15 @@ class NotebookCheck {
     for (const { id } of this.#cells) this.server.publisher.forget(id)
   }
 
-  #schedule(tries = 0): void {
+  #schedule(tries = 0, endWait?: () => void): void {
     const revision = ++this.#revision
     this.#tries = tries
     clearTimeout(this.#timer)
     this.#timer = setTimeout(async () => {
-      for (const cell of this.#outdated) {
-        await this.server.notebooks.foreground.idle()
+      for (const [index, cell] of [...this.#outdated].entries()) {
+        await this.server.notebooks.foreground.idle(endWait && index === 0 ? 'types' : 'background')
         if (revision === this.#revision) await this.#check(cell, revision)
+        endWait?.()
       }
     }, debounceMs)
   }

@@ -1,30 +1,41 @@
-/** What the user is waiting for: the drawing of a notebook, or a run's first output. Background work gives way to it. */
+/** What the user is waiting for. Less urgent work gives way to it. */
+import { delay } from 'es-toolkit'
 import { Emitter } from 'vscode-languageserver/node'
 
+/** The most urgent first: a notebook's drawing or a run's first output, an edited cell's types, the nearest verdict. */
+const stages = ['output', 'types', 'verdict', 'background'] as const
+type Stage = (typeof stages)[number]
+
+/** Time for a result to be sent, and for the editor to ask for its lenses, before background work blocks the server. */
+const deliveryMs = 100
+
 export class Foreground {
-  /** For each wait, the function that ends it. */
-  readonly #waits = new Map<Promise<void>, () => void>()
+  readonly #waits = new Map<Promise<void>, { stage: Stage; end: () => void }>()
   readonly #began = new Emitter<void>()
   readonly onBegin = this.#began.event
 
-  /** Holds background work back until the returned function is called, but for at most `maxMs`. */
-  begin(maxMs: number): () => void {
+  /** Holds later stages back until the returned function is called, but for at most `maxMs`. */
+  begin(maxMs: number, stage: Stage = 'output'): () => void {
     let end = () => {}
     const wait: Promise<void> = new Promise<void>((resolve) => {
       end = resolve
     }).then(() => void this.#waits.delete(wait))
-    this.#waits.set(wait, end)
+    this.#waits.set(wait, { stage, end })
     setTimeout(end, maxMs).unref()
-    this.#began.fire()
+    if (stage === 'output') this.#began.fire()
     return end
   }
 
   endAll(): void {
-    for (const end of this.#waits.values()) end()
+    for (const { end } of this.#waits.values()) end()
   }
 
-  /** Background work awaits this before each of its steps. */
-  async idle(): Promise<void> {
-    for (const wait of this.#waits.keys()) await wait
+  /** Work awaits this before each of its steps. */
+  async idle(own: Stage = 'background'): Promise<void> {
+    for (const [wait, { stage }] of this.#waits) {
+      if (stages.indexOf(stage) >= stages.indexOf(own)) continue
+      await wait
+      if (own === 'background' || stage === 'output') await delay(deliveryMs)
+    }
   }
 }

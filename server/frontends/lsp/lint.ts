@@ -76,7 +76,8 @@ export function register(
     return Boolean(isOwn) && !isIgnored(files.get(problem.source)?.text ?? '', problem)
   }
   const publish = async (notebook: string, signal: AbortSignal): Promise<void> => {
-    await notebooks.foreground.idle()
+    // A finding may hide a violation, so it must not come after the verdict.
+    await notebooks.foreground.idle('verdict')
     const severities = severitiesFrom((await settings.section('protocolNotebook')).lint)
     if (signal.aborted) return
     const { index } = machines.of(notebook)
@@ -234,7 +235,7 @@ async function inSlices<T>(
       if (done) return value
     }
     await setImmediate()
-    await foreground.idle()
+    await foreground.idle('verdict')
     if (signal.aborted) return undefined
   }
 }

@@ -14,7 +14,7 @@ import {
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { documentName, filePath } from '../../common/wire/editor/fileAddress.js'
 import { languageId } from '../../common/wire/editor/messages.js'
-import type { CellSource, TextSpan } from '../../runtime/language/cells.js'
+import { analyseCells, type CellSource, type LinkedCell, type TextSpan } from '../../runtime/language/cells.js'
 import { Foreground } from './foreground.js'
 
 /** Document of a cell, and URI of its notebook. */
@@ -33,6 +33,7 @@ export class OpenNotebooks {
   readonly #changed = new Emitter<string>()
   readonly #closed = new Emitter<string>()
   readonly #revisions = new Map<string, number>()
+  readonly #analysed = new Map<string, readonly LinkedCell[]>()
   readonly foreground = new Foreground()
   #workspace = homedir()
 
@@ -60,6 +61,7 @@ export class OpenNotebooks {
     })
     synchronization.onDidCloseNotebookDocument(({ notebookDocument: { uri }, cellTextDocuments }) => {
       this.#notebooks.delete(uri)
+      this.#analysed.delete(uri)
       this.#revisions.set(uri, this.revisionOf(uri) + 1)
       for (const cell of cellTextDocuments) this.#documents.delete(cell.uri)
       this.#closed.fire(uri)
@@ -88,6 +90,11 @@ export class OpenNotebooks {
     })
   }
 
+  /** The code cells with their syntax trees, which all features share. */
+  analysed(notebook: string): readonly LinkedCell[] {
+    return this.#analysed.get(notebook) ?? []
+  }
+
   findCell(uri: string): CellDocument | undefined {
     return this.#documents.get(uri)
   }
@@ -103,6 +110,7 @@ export class OpenNotebooks {
 
   #fire(notebook: string): void {
     this.#revisions.set(notebook, this.revisionOf(notebook) + 1)
+    this.#analysed.set(notebook, analyseCells(this.cellsOf(notebook), this.analysed(notebook)))
     this.#changed.fire(notebook)
   }
 

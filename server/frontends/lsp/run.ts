@@ -52,7 +52,7 @@ export function register(server: Server, ran: () => void): () => void {
   }
 
   answer(connection, runCells, async ({ notebook, cells, lines }) => {
-    const all = notebooks.cellsOf(notebook).map((cell) => ({ ...cell, line: lines?.[cell.id] }))
+    const all = notebooks.analysed(notebook).map((cell) => ({ ...cell, line: lines?.[cell.id] }))
     const session = sessionOf(notebook)
     const endWait = notebooks.foreground.begin(firstOutputMs)
     await session.run(all, cells)
@@ -73,7 +73,7 @@ export function register(server: Server, ran: () => void): () => void {
 
   answer(connection, walk, async ({ notebook, asked }) => (await sessions.get(notebook)?.walk(asked)) ?? kernelGone)
 
-  const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.cellsOf(notebook))
+  const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.analysed(notebook))
   notebooks.onChange(update)
   unsaved.onChange(update)
   // The kernel reads the files that cells import from the disk.

@@ -27,14 +27,17 @@ import { hasModifier } from './syntax.js'
 export type * from './cell.js'
 
 /**
- * Analyses the code cells of a notebook, in their order.
+ * Analyses the code cells of a notebook, in their order. Cells that come parsed keep their trees.
  * @param previous latest analysis of the same notebook. Cells with an unchanged text are not parsed again.
  */
-export function analyseCells(cells: readonly CellSource[], previous: readonly ParsedCell[] = []): LinkedCell[] {
+export function analyseCells(
+  cells: readonly (CellSource | ParsedCell)[],
+  previous: readonly ParsedCell[] = [],
+): LinkedCell[] {
   const known = new Map(previous.map((cell) => [cell.id, cell]))
   return linkCells(
     cells.map((cell) => {
-      const before = known.get(cell.id)
+      const before = 'tree' in cell && cell.tree.text === cell.text ? cell : known.get(cell.id)
       return before?.text === cell.text ? before : parseCell(cell)
     }),
   )

@@ -31,6 +31,7 @@ const rows = [
   { key: 'save', text: 'a save, CPU s' },
   { key: 'unrelated', text: 'a new file that nothing imports, CPU s' },
   { key: 'megabytes', text: 'memory with four notebooks that have run, MB', must: 0.8, aim: 0.5 },
+  { key: 'idleMegabytes', text: 'the same a minute later, MB' },
 ] as const
 
 type Costs = Partial<Record<(typeof rows)[number]['key'], number>>
@@ -77,7 +78,7 @@ printHeader('Editing: medians of the rounds', [
 ])
 for (const row of rows.filter(({ key }) => key in measured[0][0])) {
   const [own, other] = measured.map((rounds) => median(rounds.map((costs) => costs[row.key]!)))
-  const shown = (value: number) => value.toFixed(row.key === 'megabytes' ? 0 : 2)
+  const shown = (value: number) => value.toFixed(row.text.endsWith('MB') ? 0 : 2)
   const compared = otherBuild
     ? [shown(other), (own / other).toFixed(2), 'must' in row ? `${row.must}; ${row.aim}` : '']
     : []

@@ -15,12 +15,14 @@ import { Screen, startEditor } from './screen.js'
 export const workspace: string = join(import.meta.dirname, '../../../../test/bench/editing/workspace')
 
 /** CPU seconds of the server and its children for each step, and their memory at the end. */
-export type SessionCosts = Record<'first' | 'another' | 'save' | 'unrelated' | 'megabytes', number>
+export type SessionCosts = Record<'first' | 'another' | 'save' | 'unrelated' | 'megabytes' | 'idleMegabytes', number>
 
 /** Short steps are repeated, because the system counts CPU time in hundredths of a second. */
 const repeats = 3
 /** How long the user reads the results before the memory is measured. */
 const readingMs = 5000
+/** A break, after which it is measured again. */
+const breakMs = 60_000
 
 /** @param build folder of a built checkout */
 export async function replaySession(build: string): Promise<SessionCosts> {
@@ -51,8 +53,10 @@ export async function replaySession(build: string): Promise<SessionCosts> {
   await runAll(editor, notebooks)
   await setTimeout(readingMs)
   const { own, children } = megabytesOf(editor.pid)
+  await setTimeout(breakMs)
+  const idle = megabytesOf(editor.pid)
   await editor.close()
-  return { first, another, save, unrelated, megabytes: own + children }
+  return { first, another, save, unrelated, megabytes: own + children, idleMegabytes: idle.own + idle.children }
 }
 
 /** Opens a notebook, asks for what VS Code shows in its cells, and waits for its diagnostics. */

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { traitsOf } from '../../../common/wire/globals.js'
-import { analyseCells, type LinkedCell, type ParsedCell, parseCell } from '../cells.js'
+import { analyseCells, type LinkedCell, type ParsedCell } from '../cells.js'
 import { codeCellsOf, isNotebook } from '../notebookFile.js'
 import { findImport } from '../project/findImport.js'
 import { isCode } from '../project/importGraph.js'
@@ -57,6 +57,9 @@ function computesOnly(text: ParsedCell, known: ReadonlySet<string>, importer: st
   )
 }
 
+/** The latest analysis of each imported file, because every keystroke asks again for each cell that imports it. */
+const analysed = new Map<string, LinkedCell[]>()
+
 /** True if loading a module only computes. */
 export function isHarmless(specifier: string, importer: string, seen = new Set<string>()): boolean {
   if (specifier === 'protocol-notebook' || specifier === 'node:timers/promises' || isXState(specifier)) return true
@@ -67,7 +70,8 @@ export function isHarmless(specifier: string, importer: string, seen = new Set<s
   const text = unlessThrown(() => readFileSync(path, 'utf8'))
   if (text === undefined) return false
   seen.add(path)
-  if (!isNotebook(path)) return computesOnly(parseCell({ id: path, text }), new Set(), path, seen)
-  const cells = analyseCells(codeCellsOf(text))
+  const cells = analyseCells(isNotebook(path) ? codeCellsOf(text) : [{ id: path, text }], analysed.get(path))
+  analysed.set(path, cells)
+  if (!isNotebook(path)) return computesOnly(cells[0], new Set(), path, seen)
   return harmlessCells(cells, dirname(path), seen).size === cells.length
 }

@@ -1,6 +1,7 @@
 /** Ties the process of TypeScript 7 to its thread, so that each ends with the other. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { once } from 'node:events'
 import { unlessThrown } from '../../../common/wire/errors.js'
 
 const ended = 'its process has ended'
@@ -9,10 +10,10 @@ export class CompilerProcess {
   /** @param id shared by both threads; 0 while there is no process */
   constructor(readonly id: Int32Array = new Int32Array(new SharedArrayBuffer(4))) {}
 
-  /** A thread cannot end while it waits for an answer of the process. */
-  readonly kill = (): void => {
+  /** A thread cannot end while it waits for an answer of the process. @returns false if there is none */
+  readonly kill = (): boolean => {
     const pid = Atomics.exchange(this.id, 0, 0)
-    if (pid) unlessThrown(() => process.kill(pid, 'SIGKILL'))
+    return pid !== 0 && unlessThrown(() => process.kill(pid, 'SIGKILL')) === true
   }
 
   /** Watches the process that `start` spawns. TypeScript's client does not reveal it. */
@@ -26,9 +27,9 @@ export class CompilerProcess {
     // A busy TypeScript does not notice that its parent was killed. Windows ends children with their parent.
     const guard = process.platform === 'win32' ? undefined : spawn('/bin/sh', ['-c', `read _; kill -9 ${child?.pid}`])
     guard?.on('error', () => {})
-    child?.on('exit', () => {
+    child?.on('exit', async () => {
       Atomics.store(this.id, 0, 0)
-      guard?.kill()
+      if (guard?.kill()) await once(guard, 'exit')
       throw new Error(ended)
     })
     return started

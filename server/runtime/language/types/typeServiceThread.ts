@@ -1,6 +1,7 @@
 /** Runs TypeScript in a thread of its own, which starts with the first request. The calling thread only passes messages. */
 
 import { once } from 'es-toolkit'
+import { whenIdle } from '../../../common/threads/idleMemory.js'
 import { storeCode } from '../../../common/threads/storeCode.js'
 import { Thread } from '../../../common/threads/thread.js'
 import { errorMessage } from '../../../common/wire/errors.js'
@@ -18,9 +19,11 @@ export interface TypeServiceOptions {
   readonly failed?: (message: string) => void
   /** Added to the message of the last failure. */
   readonly advice?: string
+  /** After this long without a request, the thread ends. The next request starts another. */
+  readonly keepAliveMs?: number
 }
 
-const maxStarts = 4
+const maxFailures = 4
 
 /**
  * Several times the heap that large notebooks need. With the larger default, V8 would let much more garbage pile up.
@@ -39,8 +42,8 @@ export class TypeService {
   /** Texts of the files that are open in an editor, by their paths. */
   readonly #files = new Map<string, string>()
   #thread: Thread<TypeRequest, unknown> | undefined
-  readonly #compiler = new CompilerProcess()
-  #starts = 0
+  #compiler = new CompilerProcess()
+  #failures = 0
   #disposed = false
 
   constructor(readonly options: TypeServiceOptions) {}
@@ -98,8 +101,17 @@ export class TypeService {
     const thread = this.#thread ?? this.#start()
     const answer = thread.ask({ kind, notebook, cell, asked }, signal && { signal }) as Promise<Answer<K> | undefined>
     if (!canWait.has(kind)) this.#interrupt()
-    return answer.catch((error) => (thread.isClosed ? undefined : Promise.reject(error)))
+    return answer
+      .catch((error) => (thread.isClosed ? undefined : Promise.reject(error)))
+      .finally(() => this.options.keepAliveMs && this.#restIn(this.options.keepAliveMs))
   }
+
+  readonly #restIn = whenIdle(() => {
+    if (!this.#thread?.isIdle || this.#thread.isClosed) return
+    // The thread ends with its process. In the other order, the process would remain as a zombie.
+    if (!this.#compiler.kill()) this.#thread.close()
+    this.#thread = undefined
+  })
 
   async dispose(): Promise<void> {
     this.#disposed = true
@@ -109,27 +121,24 @@ export class TypeService {
 
   /** Starts a thread, and gives it all texts. If it dies, for example from lack of memory, another takes over. */
   #start(): Thread<TypeRequest, unknown> {
-    this.#starts++
+    this.#compiler = new CompilerProcess()
+    const { id: compilerId, kill } = this.#compiler
     // The thread then need not compile it again.
     storeCode('typescript.cjs')
-    const workerData: TypeServiceStart = {
-      typesRoot: this.options.typesRoot,
-      urgent: this.#urgent,
-      compilerId: this.#compiler.id,
-    }
+    const workerData: TypeServiceStart = { typesRoot: this.options.typesRoot, urgent: this.#urgent, compilerId }
     const thread = new Thread<TypeRequest, unknown>(this.options.worker, { workerData, resourceLimits })
     // An error comes before the exit, and whoever has lost an answer may ask again in between.
     const ended = once((reason: string) => {
-      process.off('exit', this.#compiler.kill)
-      this.#compiler.kill()
-      if (this.#disposed) return
+      process.off('exit', kill)
+      kill()
+      if (this.#disposed || thread !== this.#thread) return
       const { failed, advice = '' } = this.options
-      if (this.#starts >= maxStarts) return failed?.(`TypeScript ended again (${reason}). ${advice}`.trim())
+      if (++this.#failures >= maxFailures) return failed?.(`TypeScript ended again (${reason}). ${advice}`.trim())
       failed?.(`TypeScript ended unexpectedly (${reason}) and was started again.`)
       this.#start()
     })
     thread.worker.on('error', (error) => ended(errorMessage(error))).on('exit', () => ended(''))
-    process.on('exit', this.#compiler.kill)
+    process.on('exit', kill)
     this.#thread = thread
     for (const [path, text] of this.#files) this.#notify({ type: 'file', path, text })
     for (const notebook of [...this.#notebooks.values()]) {

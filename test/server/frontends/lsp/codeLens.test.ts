@@ -152,6 +152,29 @@ longTest('a protocol that holds can be doubted, and the findings are marked whil
   assert.equal(await marks(), '')
 })
 
+longTest('a property with a type error gets no check mark, however the check comes by it', async (context) => {
+  const reasons: unknown[] = []
+  const listening = editor.connection.onNotification(cellOutput.method, ({ output }: { output: CellOutput }) => {
+    if (output.type === 'check')
+      reasons.push(output.report.properties['never green'].untested?.some(({ kind }) => kind === 'typeError'))
+  })
+  context.after(() => listening.dispose())
+  const mistyped = declaration.replace("!one.matches('green')", 'one.status !== 1')
+  const ways = {
+    direct: [mistyped, 'await check(lights)'],
+    indirect: [mistyped, "const variant = lights.with({ name: 'Variant' })", 'await check(variant)'],
+    changed: [
+      'const chosen: any[] = []',
+      `${mistyped}\nchosen.push(lights)`,
+      "import { check } from 'protocol-notebook'\nawait check(chosen[0])",
+    ],
+  }
+  for (const [way, cells] of Object.entries(ways)) {
+    await run(await editor.open(`${way}.protocol.md`, cells), ...cells.keys())
+    assert.deepEqual(reasons.splice(0), [true], way)
+  }
+})
+
 longTest('many results of a property are counted', async () => {
   const variant = (name: string) =>
     `await check(lights.with({ name: '${name}' }), { expect: { 'never green': 'violated' } })`

@@ -45,6 +45,22 @@ test("inside a statement, the author's names and the keys of an object come firs
   assert.deepEqual(await ranked('const a: { crash?: 1 } = { cra⟦⟧ }', 'crash', 'crash?'), ['crash?', 'snippet'])
 })
 
+test('the hover of an error gets the common fixes, and a request at the caret gets all', async () => {
+  const { notebook } = await openMarked(editor, ['broadcast()'])
+  const diagnostics = await notebook.diagnostics(0)
+  const { start, end } = diagnostics[0].range
+  const titlesIn = async (range: object) => {
+    const actions = await editor.connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
+      textDocument: { uri: notebook.cell(0) },
+      range,
+      context: { diagnostics, only: ['quickfix'], triggerKind: 1 },
+    })
+    return actions.map(({ title }) => title)
+  }
+  assert.deepEqual(await titlesIn({ start, end }), ['Add import from "protocol-notebook"'])
+  assert.ok((await titlesIn({ start, end: start })).includes("Add missing function declaration 'broadcast'"))
+})
+
 test('the preferred fix and the fix for all import from the libraries', async () => {
   const marked = await openMarked(editor, ["send('a1', { type: 'ask' })\nlog('asked')\nhostname()"])
   const diagnostics = await marked.notebook.diagnostics(0)

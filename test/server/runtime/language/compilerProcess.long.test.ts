@@ -46,9 +46,9 @@ async function busyCompilerOf(owner?: number): Promise<number> {
 
 const endOf = (pid: number) => until(() => !compilers().some((each) => each.pid === pid))
 
-function start(context: TestContext) {
+function start(context: TestContext, options = {}) {
   const failures: string[] = []
-  const types = new TypeService({ ...typeService, failed: (message) => failures.push(message) })
+  const types = new TypeService({ ...typeService, ...options, failed: (message) => failures.push(message) })
   context.after(() => types.dispose())
   const errorsIn = async (text: string) => {
     types.update({ uri: path, path, cells: [{ id: 'cell', text }] })
@@ -70,6 +70,21 @@ test('a process that dies, idle or busy, is replaced with one message', async (c
     failures,
     Array(2).fill('TypeScript ended unexpectedly (its process has ended) and was started again.'),
   )
+})
+
+test('an idle process ends without a message or a zombie, however often, and the texts stay', async (context) => {
+  const { types, failures, errorsIn } = start(context, { keepAliveMs: 1 })
+  const children = () =>
+    execFileSync('ps', ['-Ao', 'ppid'], { encoding: 'utf8' })
+      .split('\n')
+      .filter((parent) => +parent === process.pid).length
+  const before = children()
+  assert.equal(await errorsIn(wrong), 1)
+  for (let round = 0; round < 4; round++) {
+    await until(() => children() <= before)
+    assert.equal((await types.diagnostics(path, 'cell'))?.[0].code, 2322)
+  }
+  assert.deepEqual(failures, [])
 })
 
 test('a busy process ends with its service', async (context) => {

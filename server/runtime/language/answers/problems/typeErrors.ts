@@ -5,7 +5,7 @@
 import ts from 'typescript'
 import { tsconfigOf } from '../../project/tsconfigs.js'
 import type { TypeProblem } from '../../questions.js'
-import { withUsedCells } from '../../sideEffects/neededCells.js'
+import { cellsThatChange, withUsedCells } from '../../sideEffects/neededCells.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
 import { placeOf } from '../places.js'
 import { errorsIn, isImplicitAny } from './causes.js'
@@ -14,10 +14,13 @@ import { problemsOf } from './cellProblems.js'
 /**
  * Type errors of the cells, then of the files. Syntax errors are left out, because running the code reports them.
  * Errors about missing declarations of installed modules are left out, because a run does not need declarations.
- * @param cell limits the cells to this one and those that it needs; empty for all
+ * @param cell limits the cells to this one, those above it, and those that change their values; empty for all
  */
 export function typeErrorsOf(program: NotebookProgram, cell = ''): TypeProblem[] {
-  const cells = cell ? withUsedCells(program.cells, [{ id: cell, text: '' }]) : program.cells
+  const above = program.cells.slice(0, program.cells.findIndex(({ id }) => id === cell) + 1)
+  const cells = cell
+    ? withUsedCells(program.cells, [...above, ...cellsThatChange(program.cells, above)])
+    : program.cells
   const inCells = cells.flatMap(({ id, text }) => {
     const { path } = program.module(id)!
     return problemsOf(program, id, true)
