@@ -14,7 +14,7 @@ const passes: readonly { scope: Scope; pauseMs: number; factor: number }[] = [
   { scope: 'all', pauseMs: 3000, factor: 10 },
 ]
 /** How long background work waits for the nearest verdict. */
-const nearestMs = 2000
+const nearestMs = 4000
 /** Time until an unused kernel is ended, in milliseconds. */
 const kernelKeepAliveMs = 60_000
 const defaultBudgetMs = 300

@@ -16,7 +16,7 @@ import type { Server } from './server.js'
 /** Time without typing before a notebook is checked, in milliseconds. */
 const debounceMs = 150
 /** How long other work waits for the types of an edited cell. */
-const firstCellMs = 1500
+const firstCellMs = 3000
 /** Number of retries for cells without a response, which happens while TypeScript is being restarted. */
 const maxTries = 3
 
