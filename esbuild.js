@@ -7,6 +7,7 @@
  *     --platform NAME   takes the TypeScript 7 of another platform, such as win32-x64
  */
 import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import {
   chmodSync,
   copyFileSync,
@@ -63,7 +64,8 @@ const browser = { platform: 'browser', format: 'esm', target: 'es2022', jsx: 'au
  * A kernel's flags have sized its heap by the time that it runs. With the defaults back, V8 accepts the compiled code of
  * Node's own modules, and one code cache serves every memory limit.
  */
-const defaultHeapFlags = '--max-semi-space-size=0 --initial-old-space-size=0 --max-old-space-size=0'
+const defaultHeapFlags =
+  '--min-semi-space-size=0 --max-semi-space-size=0 --initial-old-space-size=0 --max-old-space-size=0'
 
 /**
  * Every bundle: its file in dist/, its entry, and how it differs from the others. They find one another as siblings.
@@ -238,11 +240,12 @@ function optionsOf({ file, entry, options, names, startsQuickly, isForeign }) {
 
 /**
  * V8 keeps a script's source, with two bytes for each letter if a single one is not Latin. esbuild escapes all others,
- * except those in comments and regular expressions.
+ * except those in comments and regular expressions. The last line is for server/common/threads/bundleDigest.ts.
  */
-function escapeLetters(file) {
+function finishBundle(file) {
   const escaped = (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`
-  writeFileSync(file, readFileSync(file, 'utf8').replace(/[\u0080-\uffff]/g, escaped))
+  const text = readFileSync(file, 'utf8').replace(/[\u0080-\uffff]/g, escaped)
+  writeFileSync(file, `${text}// digest ${createHash('sha1').update(text).digest('hex')}\n`)
 }
 
 /** The declarations of what programs import, by the name of its files in dist/. */
@@ -370,7 +373,7 @@ if (watch) {
       () => faults.push(`dist/${bundle.file} was not built: see above`),
     )
   if (faults.length === 0)
-    for (const bundle of bundles) if (bundle.startsQuickly) escapeLetters(optionsOf(bundle).outfile)
+    for (const bundle of bundles) if (bundle.startsQuickly) finishBundle(optionsOf(bundle).outfile)
   writeFileSync(join(dist, 'third-party-notices.txt'), noticesFor(inputs, [...typedPackages, 'typescript']))
 }
 try {

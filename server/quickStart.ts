@@ -4,7 +4,7 @@
  */
 import { isAscii } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { closeSync, openSync, readdirSync, readFileSync, readSync, rmSync, statSync } from 'node:fs'
 import { url as debuggerUrl } from 'node:inspector'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
@@ -12,7 +12,8 @@ import { cachedDataVersionTag, setFlagsFromString } from 'node:v8'
 import { constants, Script } from 'node:vm'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import { once } from 'es-toolkit'
-import { editorFlag } from './common/threads/editorFlag.js'
+import { bundleDigest } from './common/threads/bundleDigest.js'
+import { editorFlag, editorFlagReset } from './common/threads/editorFlag.js'
 import { warmedUp } from './common/threads/storeCode.js'
 import { unlessThrown } from './common/wire/errors.js'
 import { userCacheFolder } from './frontends/terminal/cache/cacheFolder.js'
@@ -21,6 +22,8 @@ import { makeFolder, writeWhole } from './runtime/execution/files.js'
 /** A process that has neither ended nor called `storeCode` writes its code cache after this long. */
 const settledMs = 10_000
 const maxAgeMs = 30 * 86_400_000
+
+const [head, tail] = ['(function (exports, require, module, __filename, __dirname) {', '\n})']
 
 /** Names the first bundle of this process. Each program calls other functions of TypeScript, so it has its own caches. */
 const program = 'protocol-notebook:program'
@@ -34,15 +37,14 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   const { filename } = module
   const [folder, name] = [dirname(filename), basename(filename)]
   if (name === 'server.cjs' && editorFlag) setFlagsFromString(editorFlag)
-  const bytes = readFileSync(join(folder, 'code', name))
+  const source = readWrapped(join(folder, 'code', name))
   // A cache keeps the script's name, so that is the same in every installation. Only a debugger needs the file.
   const scriptName = join(debuggerUrl() ? folder : 'protocol-notebook/dist', 'code', name)
   setEnvironmentData(program, getEnvironmentData(program) ?? name)
-  const key = identity(scriptName, bytes)
+  if (getEnvironmentData(program) === 'run-cli.cjs' && name !== 'typescript.cjs') tuneForRun()
+  const key = identity(scriptName, source.subarray(head.length, -tail.length))
   const stored = unlessThrown(() => join(userCacheFolder(), 'code', `${name}-${key}`))
   const cachedData = stored && unlessThrown(() => readFileSync(stored))
-  const head = '(function (exports, require, module, __filename, __dirname) {'
-  const source = Buffer.concat([Buffer.from(head), bytes, Buffer.from('\n})')])
   // Node.js keeps a long Latin-1 text outside the heap, and need not decode it.
   const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), {
     ...{ filename: scriptName, columnOffset: -head.length },
@@ -56,6 +58,27 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
     process.on('exit', store).on(warmedUp, (bundle = name) => bundle === name && store())
   }
   script.runInThisContext().call(module.exports, module.exports, createRequire(filename), module, filename, folder)
+}
+
+/** Reads a bundle as the body of a function, without copying it. */
+function readWrapped(file: string): Buffer {
+  const source = Buffer.allocUnsafe(head.length + statSync(file).size + tail.length)
+  const handle = openSync(file, 'r')
+  let end = source.write(head)
+  for (let count = 1; count > 0; end += count) count = readSync(handle, source, { offset: end })
+  closeSync(handle)
+  return source.subarray(0, end + source.write(tail, end))
+}
+
+/** Tunes V8 for a thread of `run`, which does little besides starting: the checks are in its kernels. */
+function tuneForRun(): void {
+  if (!editorFlag) return
+  // These 3 MB of survivors make the young generation grow at once. Many small collections would lead to a full one.
+  setFlagsFromString('--semi-space-growth-factor=16')
+  Array.from({ length: 48 }, () => new Array(8192))
+  setFlagsFromString(`--semi-space-growth-factor=2 ${editorFlag}`)
+  // Node's own compiled code is only valid for the default flags. The new thread loads it, and then comes here.
+  process.once('worker', () => setFlagsFromString(editorFlagReset!))
 }
 
 /** Also deletes old caches, which earlier versions leave behind. One that is still in use is simply written again. */
@@ -83,5 +106,5 @@ function identity(scriptName: string, source: Buffer): string {
     getEnvironmentData(program),
     scriptName,
   ].join()
-  return createHash('sha1').update(context).update('\n').update(source).digest('hex')
+  return createHash('sha1').update(context).update('\n').update(bundleDigest(source)).digest('hex')
 }

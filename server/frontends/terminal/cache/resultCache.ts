@@ -7,6 +7,7 @@ import { availableParallelism } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
+import { bundleDigest } from '../../../common/threads/bundleDigest.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import type { CellOutput } from '../../../common/wire/output.js'
 import type { LimitReport } from '../../../common/wire/report.js'
@@ -81,7 +82,7 @@ export class ResultCache {
    */
   constructor(folder: string, program: readonly (string | URL)[]) {
     this.#folder = folder
-    this.#program = digest(program.map((file) => digest(readFileSync(file))).join())
+    this.#program = program.map((file) => bundleDigest(readFileSync(file))).join()
   }
 
   /** @param asked cells that the user wants to run */

@@ -1,7 +1,8 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
+import { setEnvironmentData } from 'node:worker_threads'
 import { appendTo } from '../../../common/wire/collections.js'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
-import { compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
+import { checksOnce, compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
 import { ResultCache } from '../cache/resultCache.js'
 import type { CommandLineOptions, DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
@@ -27,6 +28,7 @@ export async function runNotebooks(
 ): Promise<RanNotebook[]> {
   const { signal, types, ending } = options
   const { screen, texts, terminals } = reporting
+  setEnvironmentData(checksOnce, files.length === 1)
   const services: TypeService[] = []
   // Notebooks that run at the same time would wait for each other if they shared one thread of TypeScript.
   const typeService = (job: number) => {

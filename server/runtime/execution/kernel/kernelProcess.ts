@@ -70,8 +70,8 @@ export class KernelProcess {
         ...(background && editorFlag ? [editorFlag] : []),
         '--max-semi-space-size=32',
         `--max-old-space-size=${Math.ceil(memoryLimitBytes / 2 ** 20)}`,
-        // Without a full collection while the kernel starts.
-        '--initial-old-space-size=32',
+        // Without a full collection while the kernel starts. One that ends with its run can afford more garbage.
+        ...(lingers ? ['--initial-old-space-size=32'] : ['--initial-old-space-size=64', '--min-semi-space-size=8']),
       ],
       // The kernel has a process group of its own, so that Ctrl+C in a terminal reaches only the program that runs the
       // notebook. That program then interrupts the kernel.

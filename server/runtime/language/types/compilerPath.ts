@@ -2,10 +2,15 @@
 import { spawnSync } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import { once } from 'es-toolkit'
 import { unlessThrown } from '../../../common/wire/errors.js'
 
 const platform = `${process.platform}-${process.arch}`
+
+/** Keys of the environment data that later threads inherit. */
+const foundCompiler = 'protocol-notebook:compiler'
+export const checksOnce = 'protocol-notebook:checksOnce'
 
 export const typesAreOff =
   `Types are off, because TypeScript for ${platform} is missing or cannot start. ` +
@@ -16,10 +21,13 @@ export const typesAreOff =
  * @returns `undefined` if neither can be executed
  */
 export const compilerPath = once((): string | undefined => {
+  if (getEnvironmentData(foundCompiler)) return getEnvironmentData(foundCompiler) as string
   const name = process.platform === 'win32' ? 'tsc.exe' : 'tsc'
   const manifest = `@typescript/typescript-${platform}/package.json`
   const installed = unlessThrown(() => join(createRequire(import.meta.url).resolve(manifest), '../lib', name))
-  return [join(import.meta.dirname, 'compiler', name), installed].find(
+  const found = [join(import.meta.dirname, 'compiler', name), installed].find(
     (path) => path && spawnSync(path, ['--version'], { stdio: 'ignore', windowsHide: true }).status === 0,
   )
+  if (found) setEnvironmentData(foundCompiler, found)
+  return found
 })
