@@ -111,11 +111,12 @@ module.exports = {
     {
       name: 'only-code-reads-functions',
       severity: 'error',
-      // These two read no function: one only collects garbage, and the test only attaches a debugger.
+      // These read no function: they only collect garbage, ask whether a debugger is attached, and attach one.
       from: {
         pathNot: [
           folder('server/engine/code'),
           '^server/common/threads/idleMemory',
+          '^server/quickStart',
           '^test/server/engine/checker/hiddenCode\\.test',
         ],
       },

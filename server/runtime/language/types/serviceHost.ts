@@ -4,12 +4,22 @@ import { isDeepStrictEqual } from 'node:util'
 import { once } from 'es-toolkit'
 import ts from 'typescript'
 import { baseLib, libOfVersion6 } from './hostLibs.js'
-import type { NotebookProgram } from './notebookProgram.js'
 import type { Sources } from './sources.js'
+
+interface ProgramFiles {
+  readonly libraries: ReadonlyMap<string, string>
+  readonly options: ts.CompilerOptions
+  readonly sources: Sources & { readonly version: number }
+  readonly system: ts.System
+  exists(path: string): boolean
+  read(path: string): string | undefined
+  versionOf(path: string): string
+  resolve(literal: ts.StringLiteralLike, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined
+}
 
 /** @param folders of the notebook, of TypeScript's own declarations, and of the bundled packages */
 export function serviceHost(
-  program: NotebookProgram,
+  program: ProgramFiles,
   folders: Record<'notebook' | 'lib' | 'packages', string>,
 ): ts.LanguageServiceHost {
   // If the libraries are not installed beside the notebook, TypeScript knows their import names only from `paths`.

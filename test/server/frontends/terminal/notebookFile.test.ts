@@ -60,13 +60,14 @@ test('the last lines name what is not as expected, count the results, and mentio
   }
   const good = { asExpected: true, properties: {} }
   const bad = {
+    type: 'check',
     protocol: 'Queue',
     line: 7,
     asExpected: false,
     properties: { safe: { asExpected: false, verdict: 'violated', judgement: 'violated' } },
   }
   assert.equal(
-    last({ checks: [good], simulations: [bad], sweeps: [{}] }),
+    last({ checks: [good], simulations: [{ ...bad, type: 'simulation' }], sweeps: [{}] }),
     'a.md:7: “Queue” is not as expected\na.md: 1 of 2 as expected (1 check, 1 simulation), 1 sweep\n',
   )
   assert.equal(last({ checks: [good], simulations: [good] }), 'a.md: 1 check and 1 simulation, as expected\n')
