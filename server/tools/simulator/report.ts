@@ -142,13 +142,7 @@ const deadlineOf = ({ options }: Setting, name: string): number | undefined =>
   options.deadlines?.[name]?.time ?? limitOf(options.liveness, name)
 
 /** Text for a property that no run has violated or reached. */
-function textOf(
-  setting: Setting,
-  { count, unjudged, effects }: Tally,
-  name: string,
-  kind: string,
-  judgement: Judgement,
-) {
+function textOf(setting: Setting, { count, unjudged }: Tally, name: string, kind: string, judgement: Judgement) {
   const runs = count === 1 ? 'this run' : plural(count, 'run')
   if (traitsOf(kind).isGoal) return `Not reached in ${runs}. Only a check can show that it is never reached.`
   if (traitsOf(kind).demand === 'possible')
@@ -158,11 +152,7 @@ function textOf(
   if (judgement === 'not violated') {
     const judged =
       count === 1 ? 'this run' : short > 0 ? plural(count - short - whole, 'whole run') : plural(count - whole, 'run')
-    const open = effects.of(`open deadline ${name}`).runs
-    const rest =
-      open > 0
-        ? ` A deadline that was open at the end${count > 1 ? ` of ${plural(open, 'run')}` : ''} is not judged.`
-        : ''
+    const rest = whole > 0 ? ` A deadline that was open at the end of ${plural(whole, 'run')} is not judged.` : ''
     return `${comesAbout ? 'It became true' : 'No violation'} in ${judged}. Other runs may differ.${rest}`
   }
   if (whole === 0) {
@@ -172,8 +162,13 @@ function textOf(
   const came = comesAbout && count > whole + short ? ` It became true in ${count - whole - short} of ${runs}.` : ''
   const ends = count === 1 ? `this run ends after ${duration}` : `runs end after ${duration}`
   const deadline = deadlineOf(setting, name)
-  if (deadline !== undefined)
-    return `Not judged: ${ends}, while a deadline of ${timeSpan(deadline)} is still open.${came} Use a shorter deadline or a longer duration.`
+  if (deadline !== undefined) {
+    const advice =
+      deadline * 1000 < setting.duration
+        ? "No deadline was missed. Let the run come to rest, for example with a workload's `until`."
+        : 'Use a shorter deadline or a longer duration.'
+    return `Not judged: ${ends}, while a deadline of ${timeSpan(deadline)} is still open.${came} ${advice}`
+  }
   const advised = Math.min(10_000, setting.duration / 1000 / 2)
   const code = advised >= 1000 ? `seconds(${Math.floor(advised / 1000)})` : advised
   return `Not judged: "${kind}" has no deadline, and ${ends}.${came} Set a deadline: liveness: ${code}.`

@@ -89,9 +89,9 @@ export const simulations = {
     test: 'an open obligation',
   },
   openDeadlineIsMet: {
-    file: 'server/tools/simulator/judging/obligation.ts',
-    replace: 'return this.since !== undefined &&',
-    by: 'return false &&',
+    file: 'server/tools/simulator/judging/deadlines.ts',
+    replace: 'time > now : since !== undefined',
+    by: 'time > now : false',
     trap,
     test: 'an open obligation',
   },

@@ -6,7 +6,6 @@ import { moment } from '../../../common/wire/text/amounts.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import type { Condition } from '../run/memory.js'
 import { toMicros, toMillis } from '../run/time.js'
-import { Obligation, type OpenDeadline } from './obligation.js'
 
 /** The part of `Run` that deadlines use. */
 export interface Moments {
@@ -33,8 +32,13 @@ interface Claim {
   readonly mode: 'once' | 'each' | 'again' | 'for ever' | 'one value'
 }
 
-/** A deadline in a run. `kept` is the value that must not change; `undefined` until the deadline is reached. */
-type Waiting = Claim & { readonly obligation: Obligation; kept?: number | boolean }
+/** A deadline in a run. */
+interface Waiting extends Claim {
+  /** Start of the current wait; `undefined` if there is none. */
+  since: number | undefined
+  /** The value that must not change; `undefined` until the deadline is reached. */
+  kept?: number | boolean
+}
 
 /** Deadline of a liveness property; `undefined` if it has none. */
 export const limitOf = (liveness: SimulationOptions['liveness'], name: string): number | undefined =>
@@ -68,8 +72,7 @@ export class Deadlines {
 
   /** Starts the deadlines of a new run. */
   start(run: Moments): void {
-    const met = new Map(this.claims.map(({ name }) => [name, { longest: -1 }]))
-    this.#open = new Set(this.claims.map((claim) => ({ ...claim, obligation: new Obligation(met.get(claim.name)) })))
+    this.#open = new Set(this.claims.map((claim) => ({ ...claim, since: undefined })))
     for (const waiting of this.#open) {
       const { mode, time } = waiting
       if (mode === 'for ever' || mode === 'one value') run.later(time, () => this.#check(waiting, run))
@@ -90,30 +93,29 @@ export class Deadlines {
         if (!is || (waiting.kept ?? is) !== is) this.#fail(waiting, run)
         else waiting.kept = is
       } else if (is) {
-        waiting.obligation.meet(run.now)
+        waiting.since = undefined
         if (mode === 'once') this.#open.delete(waiting)
-      } else if (
-        waiting.obligation.since === undefined &&
-        (mode === 'again' || (whenever !== undefined && holds(whenever)))
-      ) {
+      } else if (waiting.since === undefined && (mode === 'again' || (whenever !== undefined && holds(whenever)))) {
         this.#wait(waiting, run)
       }
     }
   }
 
-  openAt(now: number): OpenDeadline[] {
-    return [...this.#open].flatMap(({ name, mode, time, obligation }) => {
-      if (mode === 'for ever' || mode === 'one value') return time > now ? [{ name, isInDoubt: true }] : []
-      return obligation.since === undefined ? [] : [{ name, isInDoubt: obligation.isInDoubt(now, time) }]
-    })
+  /** Names of the properties that have an open deadline. */
+  openAt(now: number): string[] {
+    return [...this.#open]
+      .filter(({ mode, time, since }) =>
+        mode === 'for ever' || mode === 'one value' ? time > now : since !== undefined,
+      )
+      .map(({ name }) => name)
   }
 
   #holds: (condition: number) => boolean | number = () => true
 
   #wait(waiting: Waiting, run: Moments): void {
-    const since = (waiting.obligation.since = run.now)
+    const since = (waiting.since = run.now)
     run.later(run.now + waiting.time, () => {
-      if (waiting.obligation.since === since && this.#open.has(waiting)) this.#fail(waiting, run)
+      if (waiting.since === since && this.#open.has(waiting)) this.#fail(waiting, run)
     })
   }
 
@@ -126,8 +128,7 @@ export class Deadlines {
   }
 
   #fail(waiting: Waiting, run: Moments): void {
-    const { name, mode, time: limit, kept } = waiting
-    const { since = 0 } = waiting.obligation
+    const { name, mode, time: limit, kept, since = 0 } = waiting
     // The first instance of a `forEach` that misses its deadline decides the property.
     for (const each of this.#open) if (each.name === name) this.#open.delete(each)
     const time = (micros: number) => moment(toMillis(micros))

@@ -136,11 +136,8 @@ export class Judging {
   }
 
   noteOpenDeadlines(): void {
-    const { setting, now, effects } = this.run
-    for (const { name, isInDoubt } of [...setting.deadlines.openAt(now), ...setting.watchers.openAt(now)]) {
-      effects.note(`open deadline ${name}`)
-      if (isInDoubt) this.inDoubt.add(name)
-    }
+    const { setting, now } = this.run
+    for (const name of [...setting.deadlines.openAt(now), ...setting.watchers.openAt(now)]) this.inDoubt.add(name)
   }
 
   /** Ends a period of unavailability: the system is available again, or the run is over. */

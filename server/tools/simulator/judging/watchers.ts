@@ -32,7 +32,6 @@ import {
 } from '../../../engine/semantics/index.js'
 import { toMicros, toMillis } from '../run/time.js'
 import { limitOf, type Moments } from './deadlines.js'
-import { Obligation, type OpenDeadline } from './obligation.js'
 
 /** Maximum number of monitor steps that are remembered. */
 const maxCachedSteps = 10_000
@@ -43,7 +42,8 @@ class RunningMonitor {
   #start: Placed
   #at: Placed
   #known = new Map<string, Placed>()
-  obligation = new Obligation()
+  /** Start of the current wait, in microseconds; `undefined` if there is none. */
+  since: number | undefined
 
   /** @param limit how long the monitor may stay in `pending` states, in milliseconds */
   constructor(
@@ -60,7 +60,7 @@ class RunningMonitor {
 
   restart(): void {
     this.#at = this.#start
-    this.obligation = new Obligation()
+    this.since = undefined
   }
 
   /** @param key identifies the observation and its sender */
@@ -158,28 +158,23 @@ export class Watchers {
     return this.#monitors.flatMap(({ name, pending }) => (pending ? [name] : []))
   }
 
-  openAt(now: number): OpenDeadline[] {
-    const monitors = this.#monitors.filter(({ name, pending }) => pending && !this.#decided.has(name))
-    return [
-      ...monitors.map(({ name, limit, obligation }) => ({
-        name,
-        isInDoubt: limit === undefined || obligation.isInDoubt(now, toMicros(limit)),
-      })),
-      ...this.#agreements.flatMap(({ name, limit }) => (toMicros(limit) >= now ? [{ name, isInDoubt: true }] : [])),
-    ]
+  /** Names of the properties that have an open deadline. */
+  openAt(now: number): string[] {
+    const agreements = this.#agreements.filter(({ limit }) => toMicros(limit) >= now)
+    return [...this.pending.filter((name) => !this.#decided.has(name)), ...agreements.map(({ name }) => name)]
   }
 
   /** Sets a deadline for each monitor that has begun to wait. Call it at the start, and after each observation. */
   watchPending(run: Moments): void {
     for (const monitor of this.#monitors) {
-      const { name, limit, obligation } = monitor
+      const { name, limit } = monitor
       if (limit === undefined) continue
-      if (!monitor.pending) obligation.meet(run.now)
-      else if (obligation.since === undefined) {
+      if (!monitor.pending) monitor.since = undefined
+      else if (monitor.since === undefined) {
         const start = run.now
-        obligation.since = start
+        monitor.since = start
         run.later(run.now + toMicros(limit), () => {
-          if (obligation.since !== start || this.#decided.has(name)) return
+          if (monitor.since !== start || this.#decided.has(name)) return
           this.#decided.add(name)
           const since = start > 0 ? moment(toMillis(start)) : 'the start'
           run.violate(name, `The monitor has waited since ${since}, and may wait for only ${moment(limit)}.`)

@@ -61,7 +61,7 @@ test('an open deadline is not judged, and the advised one fits into the run', as
   assert.equal((await ends(10_000)).judgement, 'not judged')
 })
 
-test('a wait that outlasts all earlier ones leaves a leadsTo undecided', async () => {
+test('an open wait leaves a leadsTo undecided, until the load ends in time', async () => {
   const live = protocol({
     name: 'Live',
     nodes,
@@ -74,8 +74,10 @@ test('a wait that outlasts all earlier ones leaves a leadsTo undecided', async (
   })
   assert.match(
     (await run({ liveness: 500 }, live)).properties.served.text,
-    /^No violation.* open at the end is not judged/,
+    /^Not judged.* No deadline was missed.*`until`/,
   )
+  const rested = await run({ liveness: 500, workload: { ...reads, until: 1500 } }, live)
+  assert.equal(rested.properties.served.judgement, 'not violated')
   const dead = await run({ liveness: 500, timeline: ({ at }) => [at(1800).crash('server1')] }, live)
   assert.equal(dead.properties.served.judgement, 'not judged')
 })
@@ -265,7 +267,7 @@ test('a closed workload that only starts its nodes does not stall', async () => 
   assert.equal(warnings, undefined)
 })
 
-test('the first wait of one node is compared with the waits of the others', async () => {
+test('the waits of other nodes do not decide an open wait', async () => {
   const live = protocol({
     name: 'Live',
     nodes: { ...nodes, client: { ...nodes.client, count: 2 } },
@@ -279,10 +281,10 @@ test('the first wait of one node is compared with the waits of the others', asyn
     }),
   })
   const loads = [
-    { ...reads, to: 'client1' },
+    { ...reads, to: 'client1', until: 1500 },
     { ...reads, to: 'client2', from: 2000 },
   ]
-  assert.equal((await run({ workload: loads, liveness: 500 }, live)).properties.served.judgement, 'not violated')
+  assert.equal((await run({ workload: loads, liveness: 500 }, live)).properties.served.judgement, 'not judged')
 })
 
 test('a fair input comes however briefly its condition holds', async () => {
