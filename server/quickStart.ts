@@ -4,7 +4,7 @@
  */
 import { isAscii } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { closeSync, openSync, readdirSync, readFileSync, readSync, rmSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { url as debuggerUrl } from 'node:inspector'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
@@ -37,12 +37,13 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   const { filename } = module
   const [folder, name] = [dirname(filename), basename(filename)]
   if (name === 'server.cjs' && editorFlag) setFlagsFromString(editorFlag)
-  const source = readWrapped(join(folder, 'code', name))
+  const bundle = readFileSync(join(folder, 'code', name))
+  const source = Buffer.concat([Buffer.from(head), bundle, Buffer.from(tail)])
   // A cache keeps the script's name, so that is the same in every installation. Only a debugger needs the file.
   const scriptName = join(debuggerUrl() ? folder : 'protocol-notebook/dist', 'code', name)
   setEnvironmentData(program, getEnvironmentData(program) ?? name)
   if (getEnvironmentData(program) === 'run-cli.cjs' && name !== 'typescript.cjs') tuneForRun()
-  const key = identity(scriptName, source.subarray(head.length, -tail.length))
+  const key = identity(scriptName, bundle)
   const stored = unlessThrown(() => join(userCacheFolder(), 'code', `${name}-${key}`))
   const cachedData = stored && unlessThrown(() => readFileSync(stored))
   // Node.js keeps a long Latin-1 text outside the heap, and need not decode it.
@@ -55,19 +56,9 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   if (stored && (!cachedData || script.cachedDataRejected)) {
     const store = once(() => unlessThrown(() => writeCache(stored, script)))
     setTimeout(store, settledMs).unref()
-    process.on('exit', store).on(warmedUp, (bundle = name) => bundle === name && store())
+    process.on('exit', store).on(warmedUp, (warm = name) => warm === name && store())
   }
   script.runInThisContext().call(module.exports, module.exports, createRequire(filename), module, filename, folder)
-}
-
-/** Reads a bundle as the body of a function, without copying it. */
-function readWrapped(file: string): Buffer {
-  const source = Buffer.allocUnsafe(head.length + statSync(file).size + tail.length)
-  const handle = openSync(file, 'r')
-  let end = source.write(head)
-  for (let count = 1; count > 0; end += count) count = readSync(handle, source, { offset: end })
-  closeSync(handle)
-  return source.subarray(0, end + source.write(tail, end))
 }
 
 /** Tunes V8 for a thread of `run`, which does little besides starting: the checks are in its kernels. */

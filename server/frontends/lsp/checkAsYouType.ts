@@ -9,7 +9,8 @@ import { violationsIn } from './violations.js'
 
 /** The checks after an edit. Each waits for a pause after the one before, and multiplies the time limit by `factor`. */
 const passes: readonly { scope: Scope; pauseMs: number; factor: number }[] = [
-  { scope: 'nearest', pauseMs: 250, factor: 1 },
+  // The user waits for this verdict, and the next keystroke cancels it anyway.
+  { scope: 'nearest', pauseMs: 250, factor: 10 },
   { scope: 'all', pauseMs: 1000, factor: 1 },
   { scope: 'all', pauseMs: 3000, factor: 10 },
 ]

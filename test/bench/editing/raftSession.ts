@@ -50,9 +50,7 @@ export async function replayRaft(build: string): Promise<RaftCosts> {
   }
   const divideVotesBy = (digit: string, expected: string) =>
     keystroke('(context.peers.length + 1) / ', digit, async () => {
-      const verdict = await until(() => /holds|violated|unknown/.exec(screen.lensesOf(electionCell))?.[0])
-      if (verdict === 'unknown') console.error(`${build}: a check while typing ran out of time.`)
-      else assert.equal(verdict, expected)
+      assert.equal(await until(() => /holds|violated/.exec(screen.lensesOf(electionCell))?.[0]), expected)
     })
   const first = await divideVotesBy('4', 'violated')
   const fixed = await divideVotesBy('2', 'holds')
