@@ -17,16 +17,15 @@ import { addPluginPackage } from './pluginPackage.mjs'
 import { toolFile } from './tools/tools.mjs'
 import { ownTarget, platforms, vsixFile } from './vsix.mjs'
 
-const { values } = parseArgs({
-  options: {
-    target: { type: 'string', short: 't' },
-    out: { type: 'string', short: 'o' },
-    baseContentUrl: { type: 'string' },
-    baseImagesUrl: { type: 'string' },
-    'pre-release': { type: 'boolean' },
-    local: { type: 'boolean' },
-  },
-})
+const ownOptions = {
+  target: { type: 'string', short: 't' },
+  out: { type: 'string', short: 'o' },
+  baseContentUrl: { type: 'string' },
+  baseImagesUrl: { type: 'string' },
+  'pre-release': { type: 'boolean' },
+  local: { type: 'boolean' },
+}
+const { values, positionals } = parseArgs({ options: ownOptions, strict: false })
 const { target = ownTarget, out = vsixFile(target), local } = values
 if (target && !Object.hasOwn(platforms, target)) {
   console.error(`--target must be one of ${Object.keys(platforms).join(', ')}.`)
@@ -37,7 +36,7 @@ const page = 'extension/README.md'
 const shipped = fs.readFileSync(path.join(repository, '.vscodeignore'), 'utf8').match(/(?<=^!)(?!dist\/).+/gm)
 const copy = scratchFolder('protocol-notebook-package')
 process.once('exit', () => fs.rmSync(copy, { recursive: true, force: true }))
-for (const file of globSync([...shipped, page, 'package.json'], {
+for (const file of globSync([...shipped, page, 'package.json', '.vscodeignore'], {
   cwd: repository,
   nodir: true,
   dot: true,
@@ -54,6 +53,21 @@ if (status !== 0) process.exit(1)
 const read = (file) => fs.readFileSync(path.join(copy, file), 'utf8')
 if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(copy, page), withoutAddresses(read(page)))
 
+// Only vsce's own command, which is slower, knows a version, the other options, and the name of a file in a folder.
+const hasOthers = positionals.length > 0 || Object.keys(values).some((name) => !Object.hasOwn(ownOptions, name))
+if (hasOthers || fs.statSync(out, { throwIfNoEntry: false })?.isDirectory()) {
+  const given = process.argv.slice(2).filter((each) => each !== '--local')
+  // An option may name a file of the repository, such as another README.
+  for (const file of [...positionals, ...Object.values(values)].map(String))
+    if (!path.isAbsolute(file) && !file.includes('..') && fs.statSync(file, { throwIfNoEntry: false })?.isFile())
+      fs.cpSync(file, path.join(copy, file), { force: false })
+  const defaults = ['--dependencies', '--no-yarn', '--allow-missing-repository', '--readme-path', page]
+  const unlinked = ['--no-gitHubIssueLinking', '--no-gitLabIssueLinking']
+  const result = ['--out', path.resolve(out), ...(target ? ['--target', target] : [])]
+  const args = ['package', ...defaults, ...unlinked, ...given, ...result]
+  process.exit(spawn.sync(toolFile('packaging', '.bin/vsce'), args, { cwd: copy, stdio: 'inherit' }).status ?? 1)
+}
+
 // vsce validates the files, and writes the manifests. Its own search and zip would take as long as the bundles.
 const vsce = requireOfVsce('./out/package.js')
 // Otherwise vsce would make links to issues of the numbers in a trace, such as #1.
@@ -66,7 +80,13 @@ const options = {
   readmePath: page,
   allowMissingRepository: true,
 }
-const names = globSync('**', { cwd: copy, nodir: true, dot: true, posix: true, ignore: '**/.DS_Store' }).sort()
+const names = globSync('**', {
+  cwd: copy,
+  nodir: true,
+  dot: true,
+  posix: true,
+  ignore: ['**/.DS_Store', '.vscodeignore'],
+}).sort()
 const files = await vsce.processFiles(
   vsce.createDefaultProcessors(await vsce.readManifest(copy), options),
   names.map((name) => ({ path: `extension/${name}`, localPath: path.join(copy, name) })),
