@@ -82,3 +82,11 @@ test('no automatic import leads into the extension', async () => {
     )
   }
 })
+
+test('a project with a tsconfig.json keeps the error at which the extension advises an installation', async () => {
+  write('configured/tsconfig.json', '{}')
+  const textDocument = await open(write('configured/a.ts', machine))
+  const { items } = await connection.sendRequest('textDocument/diagnostic', { textDocument })
+  assert.deepEqual([items[0].source, items[0].code], ['ts', 2307])
+  assert.match(items[0].message, /'protocol-notebook'/)
+})
