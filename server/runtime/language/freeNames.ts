@@ -43,6 +43,7 @@ function useOf(identifier: ts.Identifier): { meaning: Meaning; typeOnly: boolean
   if (ts.isExportSpecifier(parent)) {
     return { meaning: 'both', typeOnly: parent.isTypeOnly || parent.parent.parent.isTypeOnly }
   }
+  if (identifier.flags & ts.NodeFlags.JSDoc) return { meaning: 'both', typeOnly: true }
   if (ts.isExportAssignment(parent)) return { meaning: 'both', typeOnly: false }
   const outermost = outermostName(identifier)
   if (ts.isTypeQueryNode(outermost.parent)) return { meaning: 'value', typeOnly: true }

@@ -1,10 +1,12 @@
 /** The names that a cell could import. TypeScript 7 would offer only those of packages that are installed beside it. */
 import { posix } from 'node:path'
 import { escapeRegExp, union } from 'es-toolkit'
-import type ts from 'typescript'
+import ts from 'typescript'
 import { InternalSymbolName } from 'typescript-native/ast'
 import { SymbolFlags, type Symbol as TypeSymbol } from 'typescript-native/sync'
 import { importedValues } from '../imports.js'
+import { resolvingOptions } from '../project/findImport.js'
+import { tsconfigOf } from '../project/tsconfigs.js'
 import type { Style } from '../questions.js'
 import { isIdentifier } from '../syntax.js'
 import { notebookOf } from '../types/importedNotebooks.js'
@@ -20,7 +22,7 @@ export interface Importable {
 /** The exports of the libraries, of all that the notebook and its files import, and optionally of Node's modules. */
 export function importables(
   program: NotebookProgram,
-  { path }: CellModule,
+  { path, cell }: CellModule,
   style?: Style,
   withNode = true,
 ): Importable[] {
@@ -32,7 +34,9 @@ export function importables(
     if (!file || files.has(file) || notebookOf(`${moduleName}.ts`) || !project.program.getSourceFileMetadata(file))
       continue
     const relative = posix.relative(posix.dirname(path), `${containingDirectory}/${moduleName}`)
-    files.set(file, moduleName.startsWith('.') ? relative.replace(/^(?!\.\.\/)/, './') : moduleName)
+    const written = moduleName.startsWith('.') ? relative.replace(/^(?!\.\.\/)/, './') : moduleName
+    const own = cell.imports.find(({ specifier }) => resolved(program, specifier, path)?.resolvedFileName === file)
+    files.set(file, own?.specifier ?? respelled(program, written, path, style))
   }
   for (const file of files.keys()) if (excluded.some((pattern) => pattern.test(file))) files.delete(file)
   const ambient = withNode ? checker.getAmbientModules().filter(({ name }) => name.startsWith('"node:')) : []
@@ -49,6 +53,24 @@ export function importables(
       })
       .filter(({ name }) => name !== 'default' && isIdentifier(name)),
   )
+}
+
+const resolved = (program: NotebookProgram, specifier: string, from: string): ts.ResolvedModuleFull | undefined =>
+  program.resolve(ts.factory.createStringLiteral(specifier), from, ts.ModuleKind.ESNext)
+
+/** The specifier of a user's file as the settings want it. By default, it stays as the user has written it elsewhere. */
+function respelled(program: NotebookProgram, written: string, fileName: string, style?: Style): string {
+  const { importModuleSpecifierPreference = 'shortest', importModuleSpecifierEnding = 'auto' } =
+    style?.preferences ?? {}
+  if (importModuleSpecifierPreference === 'shortest' && importModuleSpecifierEnding === 'auto') return written
+  const found = resolved(program, written, fileName)
+  if (!found || found.isExternalLibraryImport || !program.isAuthored(found.resolvedFileName)) return written
+  const config = tsconfigOf(fileName)
+  const options = { ...program.options, ...resolvingOptions(config?.options), configFilePath: config?.path }
+  const host = { ...program.system, useCaseSensitiveFileNames: () => ts.sys.useCaseSensitiveFileNames }
+  // TypeScript offers this in public only through its language service.
+  const spell = Reflect.get(ts, 'moduleSpecifiers').getLocalModuleSpecifierBetweenFileNames
+  return spell({ fileName }, found.resolvedFileName, options, host, style?.preferences)
 }
 
 function patternOf(glob: string): RegExp {

@@ -1,7 +1,7 @@
 /** Completions in a cell. All ranges are in the cell's own text. */
 import { escapeRegExp, unionBy } from 'es-toolkit'
 import ts from 'typescript'
-import { CompletionItemKind, SymbolFlags } from 'typescript-native/sync'
+import { type APIRequestGenerator, CompletionItemKind, SymbolFlags } from 'typescript-native/sync'
 import { type CompletionItem, CompletionItemTag } from 'vscode-languageserver-types'
 import type { TextSpan } from '../cell.js'
 import { specifierOf } from '../imports.js'
@@ -9,7 +9,7 @@ import type { Asked, ItemOrigin } from '../questions.js'
 import { snippetsAt } from '../snippetOffers.js'
 import { nodeAt } from '../syntax.js'
 import type { CellAnswer, CellModule, NotebookProgram } from '../types/notebookProgram.js'
-import { importables, importOf } from './autoImports.js'
+import { type Importable, importables, importOf } from './autoImports.js'
 import { described, documented } from './descriptions.js'
 import { ownChanges } from './edits.js'
 import { itemKindOf } from './kinds.js'
@@ -104,10 +104,18 @@ function importsBeside(
   const letters = new RegExp([...word].map(escapeRegExp).join('.*'), 'i')
   // Node's two thousand names would bury those of the libraries. A quick fix still imports them.
   const all = importables(program, module, style, !program.borrowsNodeTypes).filter(({ name }) => letters.test(name))
-  const flags = program.batch(all.map(({ symbol }) => program.types.checker.getSymbolFlags.gen(symbol)))
-  return all.flatMap((each, index) =>
-    flags[index] & meaning && orders.get(each.name) !== localOrder ? { ...each, kind: itemKindOf(flags[index]) } : [],
-  )
+  const { checker } = program.types
+  function* entryOf(each: Importable): APIRequestGenerator<Entry[]> {
+    const flags = yield* checker.getSymbolFlags.gen(each.symbol)
+    if (!(flags & meaning) || orders.get(each.name) === localOrder) return []
+    const symbol =
+      each.symbol.flags & SymbolFlags.Alias ? yield* checker.getAliasedSymbol.gen(each.symbol) : each.symbol
+    const tags = yield* checker.getJsDocTagsOfSymbol.gen(symbol)
+    // One deprecated overload does not deprecate a function.
+    const count = tags.filter(({ name }) => name === 'deprecated').length
+    return [{ ...each, kind: itemKindOf(flags), sortText: count > 0 && count >= symbol.declarations.length ? 'z' : '' }]
+  }
+  return program.batch(all.map(entryOf)).flat()
 }
 
 function asImportClause({ name, kind, source, symbol }: Entry): Entry {

@@ -143,22 +143,21 @@ export const signatureHelpAt: CellAnswer<'signatureHelp'> = (program, module, { 
   const at = within(module, offset)
   const ofType = typeArgumentHelp(types, program.treeOf(module.path)!, at)
   if (ofType) return ofType
-  const signsOf = (call: Call) =>
-    call
-      .getChildren()
-      .flatMap((child) => (child.pos === call.arguments?.pos && !ts.isToken(child) ? child.getChildren() : child))
-      .filter(({ end }) => end <= at)
-  const isOpen = (node: ts.Node): node is Call =>
-    ts.isCallOrNewExpression(node) &&
-    node.arguments !== undefined &&
-    node.arguments.pos <= at &&
-    signsOf(node).at(-1)!.getText() !== ')'
+  const signsOf = (node: ts.Node) => partsOf(node).filter(({ end }) => end <= at)
+  const isOpen = (node: ts.Node) => {
+    const kinds = signsOf(node).map(({ kind }) => kind)
+    if (!kinds.includes(ts.SyntaxKind.OpenParenToken) || kinds.includes(ts.SyntaxKind.CloseParenToken)) return false
+    return ts.isCallOrNewExpression(node) || expectedSignatures(types, node).length > 0
+  }
   // A call without its closing parenthesis ends before the spaces that follow it.
   const end = module.text.slice(0, at).trimEnd().length
   const around = nodesAround(program.treeOf(module.path)!, { start: end - 1, end })
   const call = around.slice(again ? around.findLastIndex(ts.isBlock) + 1 : 0).findLast(isOpen)
-  if (!call || (trigger && !again && (around.at(-1) !== call || signsOf(call).at(-1)!.end !== at))) return null
-  const { all, active } = overloadsOf(types, call)
+  if (!call || (trigger && !again && !signsOf(call).some((sign) => sign.end === at && sign.getText() === trigger)))
+    return null
+  const { all, active } = ts.isCallOrNewExpression(call)
+    ? overloadsOf(types, call)
+    : { all: expectedSignatures(types, call), active: 0 }
   const index = signsOf(call).filter(({ kind }) => kind === ts.SyntaxKind.CommaToken).length
   const fits = ({ parameters, hasRestParameter }: Signature) => hasRestParameter || index < parameters.length
   const shown = [all[active], ...all].find((each) => each && fits(each)) ?? all[active]
@@ -168,6 +167,20 @@ export const signatureHelpAt: CellAnswer<'signatureHelp'> = (program, module, { 
     activeSignature: all.indexOf(shown),
     activeParameter: shown.hasRestParameter ? Math.min(index, shown.parameters.length - 1) : index,
   }
+}
+
+/** The children of a node, with its arguments or parameters and the commas between them. */
+const partsOf = (node: ts.Node): ts.Node[] =>
+  node.getChildren().flatMap((child, index, all) => {
+    const isList = child.kind === ts.SyntaxKind.SyntaxList && all[index - 1]?.kind === ts.SyntaxKind.OpenParenToken
+    return isList || ts.isBinaryExpression(child) ? partsOf(child) : child
+  })
+
+/** The signatures that a callback may have. Until its arrow is typed, it parses as an expression in parentheses. */
+function expectedSignatures(types: Types, node: ts.Node): Signature[] {
+  const keys = ts.isMethodDeclaration(node) ? expectedKeys(types, node.name) : []
+  const expected = [types.expectedAt(node), ...keys.map((key) => types.typeOf(key))]
+  return expected.flatMap((type) => choicesOf(type)).flatMap((type) => type.getCallSignatures())
 }
 
 /** Unfinished type arguments parse as a comparison, so they are found in the text. */
@@ -183,7 +196,7 @@ function typeArgumentHelp(types: Types, file: ts.SourceFile, at: number): Signat
 const typeParametersOf = (declaration: (Node & { typeParameters?: readonly Node[] }) | undefined): string[] =>
   Array.from(declaration?.typeParameters ?? [], (each) => each.getText())
 
-function signatureOf(types: Types, signature: Signature, call: Call): SignatureInformation {
+function signatureOf(types: Types, signature: Signature, call: ts.Node): SignatureInformation {
   const flags =
     TypeFormatFlags.UseAliasDefinedOutsideCurrentScope |
     TypeFormatFlags.NoTruncation |
@@ -192,7 +205,8 @@ function signatureOf(types: Types, signature: Signature, call: Call): SignatureI
   const [parsed] = ts.createSourceFile('', text, ts.ScriptTarget.ESNext, true).statements
   const list = (parsed as ts.FunctionDeclaration).parameters
   const comments = signature.getParameters().map((each) => each.getDocumentationComment(types.checker))
-  const prefix = (lastName(call.expression) ?? '') + text.slice('function f'.length, list.pos)
+  const name = ts.isCallOrNewExpression(call) ? lastName(call.expression) : undefined
+  const prefix = (name ?? '') + text.slice('function f'.length, list.pos)
   const parts = list.map((each) => each.getText())
   const documentation = markdownOf(commentOf(signature.declaration?.resolve()) ?? '', 'param')
   return { ...labelled(prefix, parts, text.slice(list.end), comments), ...documented(documentation) }

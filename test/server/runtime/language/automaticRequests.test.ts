@@ -20,6 +20,7 @@ writeFileSync(
   join(folder, 'own.ts'),
   'export const size = 1, quorum = 2\nexport interface Ballot {}\nexport default function elect() {}',
 )
+writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions: { paths: { '@/*': ['./*'] } } }))
 const compiler = startCompiler()
 const registry = ts.createDocumentRegistry()
 const program = new NotebookProgram(join(folder, 'test.protocol.md'), {
@@ -107,6 +108,37 @@ test('imports follow the settings', () => {
   assert.match(completed('let b: Ba¦', 'Ballot', { preferTypeOnlyAutoImports: true })!, /{ type Ballot }/)
 })
 
+test('the settings choose the specifier, unless the cell already imports the file', () => {
+  for (const [marked, importModuleSpecifierPreference, importModuleSpecifierEnding, expected] of [
+    ['quo¦', 'shortest', 'auto', "import { quorum } from './own'"],
+    ['quo¦', 'relative', 'js', "import { quorum } from './own.ts'"],
+    ['quo¦', 'project-relative', 'minimal', "import { quorum } from './own'"],
+    ['quo¦', 'non-relative', 'auto', "import { quorum } from '@/own'"],
+    ["import { size } from './own.js'\nquo¦", 'non-relative', 'minimal', "import { quorum, size } from './own.js'"],
+  ]) {
+    const text = completed(marked, 'quorum', { importModuleSpecifierPreference, importModuleSpecifierEnding })
+    assert.equal(text?.split('\n')[0], expected)
+  }
+})
+
+test('a deprecated export is struck out before it is imported', () => {
+  const { items } = answers.completion(program, 'cell', write('e¦'))!
+  const isStruck = (name: string) => items.find(({ label }) => label === name)!.tags !== undefined
+  assert.deepEqual(['interpret', 'createActor'].map(isStruck), [true, false])
+})
+
+test('a link in a documentation comment uses an import', () => {
+  for (const [comment, unused] of [
+    ['/** {@link Ballot} */', 0],
+    ['/** @returns a {@linkcode Ballot.name | name} */', 0],
+    ['/** {@link size.Ballot} is no Ballot */', 1],
+    ['// {@link Ballot}', 1],
+  ] as const) {
+    write(`import type { Ballot } from './own'\n${comment}\nfunction vote() {}`)
+    assert.equal(answers.diagnostics(program, 'cell', {})!.length, unused, comment)
+  }
+})
+
 test('the light bulb offers the common fixes, and refactorings', () => {
   for (const [text, expected] of [
     ['send', "import { send } from 'protocol-notebook'\n\nsend"],
@@ -150,6 +182,13 @@ test('signature help finds the parameter, also in an unfinished call', () => {
     ['add(1)¦', undefined],
     ["add('a,¦')", undefined, ','],
     ['add([1,¦])', undefined, ','],
+    ['[1].map((¦) => 1)', 'value: number', '('],
+    ['[1].map((¦))', 'value: number', '('],
+    ['[1].map((a, b,¦))', 'array: number[]', ','],
+    ['[1].map(function (a, b¦) {})', 'index: number'],
+    ['[1].map((a) => a, ¦)', 'thisArg?: any'],
+    ['const o: { m(a: 1, b: 2): void } = { m(a, ¦) {} }', 'b: 2'],
+    ['add((¦1))', 'a: number'],
     ['new Map<string, ¦', 'V'],
     ['let r: Record<¦', 'K extends keyof any', '<'],
     ['size<¦', undefined, '<'],

@@ -13,7 +13,8 @@ export function unusedImportsOf(program: NotebookProgram, { id, tree, syntax }: 
   const imports = tree.statements.filter(ts.isImportDeclaration)
   if (imports.length === 0 || syntax.length > 0) return []
   const elsewhere = usedElsewhere(program.cells).get(id)
-  const used = new Set(nodesIn(tree).filter(ts.isIdentifier).filter(isReference).map(declarationMeantBy))
+  const nodes = nodesIn(tree).flatMap((node) => [node, ...linkedBy(node)])
+  const used = new Set(nodes.filter(ts.isIdentifier).filter(isUse).map(declarationMeantBy))
   return imports.flatMap((statement) => {
     const names = namesDeclaredBy(statement)
     const unused = names.filter((name) => !used.has(name) && !elsewhere?.has(name.text) && !name.text.startsWith('_'))
@@ -24,6 +25,12 @@ export function unusedImportsOf(program: NotebookProgram, { id, tree, syntax }: 
     )
   })
 }
+
+/** The nodes within the links of a node's documentation comments. */
+const linkedBy = ({ jsDoc = [] }: ts.Node & { jsDoc?: ts.JSDoc[] }): ts.Node[] =>
+  jsDoc.flatMap(nodesIn).filter(ts.isJSDocLinkLike).flatMap(nodesIn)
+
+const isUse = (name: ts.Identifier): boolean => isReference(name) || ts.isJSDocLinkLike(name.parent)
 
 const hint = { severity: 'suggestion', unnecessary: true, deprecated: false, related: [] } as const
 
