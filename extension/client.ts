@@ -4,7 +4,6 @@ import {
   type CancellationToken,
   CodeLens,
   ColorThemeKind,
-  commands,
   type Disposable,
   type ExtensionContext,
   l10n,
@@ -143,13 +142,9 @@ function clientOptions(
   file: (name: string) => string,
   promptly: (document: TextDocument, asked: Promise<CodeLens[]>) => Promise<CodeLens[]>,
 ): LanguageClientOptions {
-  let knownCommands: Thenable<ReadonlySet<string>> | undefined
   const options = (): ServerOptions => {
     const settings = workspace.getConfiguration('protocolNotebook')
     const megabytes = settings.get<number>('kernelMemory')
-    const redis = settings.get<string>('redis')
-    const key = settings.get<string>('key')
-    const store = settings.get<string>('store')
     return {
       trusted: workspace.isTrusted,
       typesRoot: file('types'),
@@ -157,9 +152,9 @@ function clientOptions(
       theme: themeNow(),
       ...(l10n.bundle && { translations: l10n.bundle }),
       ...(megabytes && { memoryLimit: megabytes * 2 ** 20 }),
-      ...(redis && { redis }),
-      ...(key && { key }),
-      ...(store && { store }),
+      redis: settings.get<string>('redis') || undefined,
+      key: settings.get<string>('key') || undefined,
+      store: settings.get<string>('store') || undefined,
     }
   }
   return {
@@ -187,17 +182,12 @@ function clientOptions(
         const found = await next(document, position, token)
         return found && targetsInCells(found)
       },
-      async provideCodeLenses(document, token, next) {
+      provideCodeLenses(document, token, next) {
         const asked = Promise.resolve(next(document, token)).then((found) => {
           if (token.isCancellationRequested) throw new CancellationError()
           return found ?? []
         })
-        const lenses = await promptly(document, asked)
-        // Cache the command list, because VS Code delays the next lens request by as long as this one takes.
-        knownCommands ??= commands.getCommands(true).then((all) => new Set(all))
-        const known = await knownCommands
-        // Drop lenses whose command this version of the extension lacks: clicking them would fail.
-        return lenses.filter(({ command }) => !command?.command || known.has(command.command))
+        return promptly(document, asked)
       },
     },
     synchronize: { fileEvents: workspace.createFileSystemWatcher('**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs,json,md}') },

@@ -11,7 +11,6 @@ import { storeCode } from './common/threads/storeCode.js'
 import { getOrMake } from './common/wire/collections.js'
 import { allAnswers } from './frontends/init/answers.js'
 import type { Answers } from './runtime/language/answers/answers.js'
-import type { CellSource } from './runtime/language/cells.js'
 import type { QuestionKind } from './runtime/language/questions.js'
 import { startCompiler } from './runtime/language/types/compiler.js'
 import { compilerPath, typesAreOff } from './runtime/language/types/compilerPath.js'
@@ -27,14 +26,13 @@ const port = parentPort
 if (!port) throw new Error('typeServiceWorker is the entry of a worker thread; start it with new TypeService()')
 
 const { typesRoot, urgent, compilerId } = workerData as TypeServiceStart
-const urgentCount = new Int32Array(urgent)
-const programs = new Map<string, { program: NotebookProgram; cells: Map<string, CellSource> }>()
+const programs = new Map<string, NotebookProgram>()
 const queue = new RequestQueue((id) => send({ type: 'answer', id, result: undefined }))
 
-/** Value of `urgentCount` when the current request started; `undefined` unless an interruptible request is running. */
+/** Value of `urgent` when the current request started; `undefined` unless an interruptible request is running. */
 let countAtStart: number | undefined
 const cancellation: ts.HostCancellationToken = {
-  isCancellationRequested: () => countAtStart !== undefined && Atomics.load(urgentCount, 0) !== countAtStart,
+  isCancellationRequested: () => countAtStart !== undefined && Atomics.load(urgent, 0) !== countAtStart,
 }
 const shared: Shared = {
   layout: typesLayout(typesRoot),
@@ -66,7 +64,7 @@ function schedule(): void {
 }
 
 function step(): void {
-  const count = Atomics.load(urgentCount, 0)
+  const count = Atomics.load(urgent, 0)
   // Drain the port before answering, so that the texts are current and superseded requests are dropped.
   for (let next = receiveMessageOnPort(port!); next; next = receiveMessageOnPort(port!)) receive(next.message)
   const queued = queue.take()
@@ -76,21 +74,21 @@ function step(): void {
 function receive(message: ToWorker): void {
   switch (message.type) {
     case 'update':
-      queue.textChanged(message.notebook)
-      update(message.notebook, message.path, message.order, message.changed)
+      queue.textChanged(message.uri)
+      getOrMake(programs, message.uri, () => new NotebookProgram(message.path, shared)).update(message.cells)
       break
     case 'close':
       queue.closed(message.notebook)
       closed?.dispose()
-      closed = programs.get(message.notebook)?.program.close()
+      closed = programs.get(message.notebook)?.close()
       programs.delete(message.notebook)
       break
     case 'filesChanged':
-      for (const { program } of programs.values()) program.filesChanged()
+      for (const program of programs.values()) program.filesChanged()
       break
     case 'file':
       shared.edited.set(message.path, message.text)
-      for (const { program } of programs.values()) program.filesEdited()
+      for (const program of programs.values()) program.filesEdited()
       break
     case 'releaseMemory':
       closed?.dispose()
@@ -103,18 +101,6 @@ function receive(message: ToWorker): void {
     case 'cancel':
       queue.cancel(message.id)
   }
-}
-
-function update(notebook: string, path: string, order: readonly string[], changed: readonly CellSource[]): void {
-  const known = getOrMake(programs, notebook, () => ({
-    program: new NotebookProgram(path, shared),
-    cells: new Map(),
-  }))
-  const { program, cells } = known
-  for (const cell of changed) cells.set(cell.id, cell)
-  const present = new Set(order)
-  for (const id of cells.keys()) if (!present.has(id)) cells.delete(id)
-  program.update(order.flatMap((id) => cells.get(id) ?? []))
 }
 
 function answer(queued: QueuedRequest, count: number): void {
@@ -138,7 +124,7 @@ function answer(queued: QueuedRequest, count: number): void {
 const needAllNames: readonly QuestionKind[] = ['completion', 'completionDetails', 'actions', 'action', 'rename']
 
 function resultOf({ kind, notebook, cell, asked }: TypeRequest): unknown {
-  const program = programs.get(notebook)?.program
+  const program = programs.get(notebook)
   if (needAllNames.includes(kind)) program?.focus(cell)
   const answerOf = allAnswers[kind] as Answers[QuestionKind]
   return program && answerOf(program, cell, asked as never)

@@ -1,7 +1,8 @@
 /** Answers requests of drawn machines, in outputs and in panels: for layouts, and for places in the source. */
-import { type Disposable, type NotebookDocument, Range, Uri } from 'vscode'
+import { type Disposable, type NotebookDocument, Uri } from 'vscode'
 import { layoutChart, layoutGraph, placeOfPart } from '../../server/common/wire/editor/messages.js'
 import type { Server } from '../client.js'
+import { rangeOf } from '../notebook/cellPlaces.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
 import { showSource } from '../viewers/columns.js'
 import type { Received, Viewers } from '../viewers/viewers.js'
@@ -28,8 +29,6 @@ export async function answerChart(
     const of = 'states' in message.of ? { ...message.of, cell: cell && server.uriOf(Uri.parse(cell)) } : message.of
     const asked = { notebook: uri, of, part: message.part }
     const place = await server.request(placeOfPart, asked).catch(() => null)
-    if (!place) return
-    const { start, end } = place.range
-    await showSource(Uri.parse(place.uri), new Range(start.line, start.character, end.line, end.character), notebook)
+    if (place) await showSource(Uri.parse(place.uri), rangeOf(place.range), notebook)
   }
 }

@@ -5,7 +5,6 @@
 import {
   type Definition,
   type DefinitionLink,
-  Location,
   NotebookCellKind,
   type NotebookDocument,
   Range,
@@ -13,6 +12,7 @@ import {
   workspace,
 } from 'vscode'
 import { parseNotebook } from '../../notebooks/format/index.js'
+import type { SourceRange } from '../../server/common/wire/editor/places.js'
 import { textOfNotebook } from './serializer.js'
 
 /** The first line of each code cell in the notebook's file, from 0, by the URI of the cell. */
@@ -26,40 +26,25 @@ export function firstLinesOf(notebook: NotebookDocument): Record<string, number>
 }
 
 /** Returns the targets of a definition. Targets in the files of notebooks are moved into cells. */
-export async function targetsInCells(found: Definition | DefinitionLink[]): Promise<Definition | DefinitionLink[]> {
-  if (!Array.isArray(found)) return locationInCell(found)
-  const moved = await Promise.all(found.map((each) => ('targetUri' in each ? linkToCell(each) : locationInCell(each))))
-  return moved as Location[] | DefinitionLink[]
-}
-
-async function locationInCell({ uri, range }: Location): Promise<Location> {
-  const place = await cellAt(uri, range.start.line)
-  return place ? new Location(place.uri, above(range, place.line)) : new Location(uri, range)
+export function targetsInCells(found: Definition | DefinitionLink[]): Promise<DefinitionLink[]> {
+  const links = [found].flat().map((each) => ('uri' in each ? { targetUri: each.uri, targetRange: each.range } : each))
+  return Promise.all(links.map(linkToCell))
 }
 
 async function linkToCell(link: DefinitionLink): Promise<DefinitionLink> {
   const { targetUri, targetRange, targetSelectionRange } = link
-  const place = await cellAt(targetUri, targetRange.start.line)
-  if (!place) return link
+  if (targetUri.scheme !== 'file' || !targetUri.path.endsWith('.protocol.md')) return link
+  const firstLines = firstLinesOf(await workspace.openNotebookDocument(targetUri))
+  const cell = Object.keys(firstLines).findLast((each) => firstLines[each] <= targetRange.start.line)
+  if (!cell) return link
   return {
     ...link,
-    targetUri: place.uri,
-    targetRange: above(targetRange, place.line),
-    ...(targetSelectionRange && { targetSelectionRange: above(targetSelectionRange, place.line) }),
+    targetUri: Uri.parse(cell),
+    targetRange: rangeOf(targetRange, -firstLines[cell]),
+    ...(targetSelectionRange && { targetSelectionRange: rangeOf(targetSelectionRange, -firstLines[cell]) }),
   }
 }
 
-/**
- * Returns the cell at a line of a notebook's file, and the line of the file where the cell begins; `undefined` if the
- * file is not a notebook.
- */
-async function cellAt(uri: Uri, line: number): Promise<{ uri: Uri; line: number } | undefined> {
-  if (uri.scheme !== 'file' || !uri.path.endsWith('.protocol.md')) return undefined
-  const notebook = await workspace.openNotebookDocument(uri)
-  const found = Object.entries(firstLinesOf(notebook)).findLast(([, first]) => first <= line)
-  return found && { uri: Uri.parse(found[0]), line: found[1] }
-}
-
-/** Returns the range, moved up by a number of lines. */
-const above = ({ start, end }: Range, lines: number): Range =>
-  new Range(start.line - lines, start.character, end.line - lines, end.character)
+/** A range as VS Code needs it, moved down by a number of lines. */
+export const rangeOf = ({ start, end }: SourceRange['range'], lines = 0): Range =>
+  new Range(start.line + lines, start.character, end.line + lines, end.character)

@@ -2,6 +2,7 @@
  * Warnings about the file of a notebook: code blocks that look like cells but never run, and bytes that are not valid
  * text.
  */
+import { debounce } from 'es-toolkit'
 import { Diagnostic, DiagnosticSeverity, Disposable, languages, type NotebookDocument, workspace } from 'vscode'
 import { lineInCell, warningsOf } from '../../notebooks/format/index.js'
 import { notebookType } from '../../server/common/wire/editor/messages.js'
@@ -13,11 +14,6 @@ const debounceMs = 500
 /** Shows the warnings in the list of problems while a notebook is open. */
 export function registerFileWarnings(): Disposable {
   const shown = languages.createDiagnosticCollection('protocol-notebook-file')
-  const timers = new Map<NotebookDocument, NodeJS.Timeout>()
-  const forget = (notebook: NotebookDocument) => {
-    clearTimeout(timers.get(notebook))
-    timers.delete(notebook)
-  }
   const showWarnings = (notebook: NotebookDocument) => {
     if (notebook.notebookType !== notebookType) return
     const file = textOfNotebook(notebook)
@@ -33,19 +29,17 @@ export function registerFileWarnings(): Disposable {
     }
     for (const [index, { document }] of notebook.getCells().entries()) shown.set(document.uri, found[index])
   }
-  workspace.notebookDocuments.forEach(showWarnings)
+  const showAll = () => {
+    shown.clear()
+    workspace.notebookDocuments.forEach(showWarnings)
+  }
+  const showLater = debounce(showAll, debounceMs)
+  showAll()
   return Disposable.from(
     shown,
     workspace.onDidOpenNotebookDocument(showWarnings),
-    workspace.onDidChangeNotebookDocument(({ notebook, contentChanges }) => {
-      for (const { document } of contentChanges.flatMap(({ removedCells }) => removedCells)) shown.delete(document.uri)
-      forget(notebook)
-      timers.set(notebook, setTimeout(showWarnings, debounceMs, notebook))
-    }),
-    workspace.onDidCloseNotebookDocument((notebook) => {
-      forget(notebook)
-      for (const { document } of notebook.getCells()) shown.delete(document.uri)
-    }),
-    new Disposable(() => timers.forEach(clearTimeout)),
+    workspace.onDidChangeNotebookDocument(showLater),
+    workspace.onDidCloseNotebookDocument(showLater),
+    new Disposable(showLater.cancel),
   )
 }

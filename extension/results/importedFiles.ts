@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
+import { memoize } from 'es-toolkit'
 import type { ReadFile } from '../../server/common/wire/editor/messages.js'
 
 export interface HashedFile {
@@ -41,13 +42,9 @@ export class ImportedFiles {
 
   /** Returns a test of whether a file has changed. It caches hashes, because most cells import the same files. */
   changeTest(): (file: HashedFile) => boolean {
-    const hashes = new Map<string, string>()
+    const hashOf = memoize((path: string) => this.#contentOf(resolve(this.folder, path)).hash)
     const unsaved = this.unsaved().map((path) => relative(this.folder, path))
-    return ({ path, hash }) => {
-      if (unsaved.includes(path)) return true
-      if (!hashes.has(path)) hashes.set(path, this.#contentOf(resolve(this.folder, path)).hash)
-      return hashes.get(path) !== hash
-    }
+    return ({ path, hash }) => unsaved.includes(path) || hashOf(path) !== hash
   }
 
   #contentOf(path: string): Content {

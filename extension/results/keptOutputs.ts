@@ -3,11 +3,11 @@ import { l10n, type NotebookCell, NotebookCellOutput, NotebookCellOutputItem } f
 import { type PrintedText, printedMime, type ResultAge } from '../../server/common/wire/editor/resultAge.js'
 import { liveMime, outputKinds } from '../../server/common/wire/output.js'
 import { valueMime } from '../../server/common/wire/value/display.js'
+import { errorMime } from '../notebook/outputValues.js'
 import { linksIn, withoutLinks } from '../notebook/stackText.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
 import type { DrawnKind, KeptOutput } from './result.js'
 
-const errorMime = 'application/vnd.code.notebook.error'
 const drawnKinds = { ...outputKinds, value: { mime: valueMime } }
 const kinds = new Map(Object.entries(drawnKinds).map(([kind, { mime }]) => [mime as string, kind as DrawnKind]))
 

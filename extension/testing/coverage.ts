@@ -9,13 +9,12 @@ import {
   FileCoverage,
   type FileCoverageDetail,
   type NotebookDocument,
-  Range,
   StatementCoverage,
   TestCoverageCount,
   Uri,
 } from 'vscode'
 import type { CoveredPart, CoveredText, CoveredTransition } from '../../server/common/wire/editor/tests.js'
-import { firstLinesOf } from '../notebook/cellPlaces.js'
+import { firstLinesOf, rangeOf } from '../notebook/cellPlaces.js'
 
 /** Coverage of a notebook's cells, as one file, and of the files that they import. */
 export function coveredFiles(
@@ -39,13 +38,7 @@ export function coveredFiles(
 }
 
 function movedDown({ uri, states, transitions }: CoveredText, lines: number): CoveredText {
-  const part = <P extends CoveredPart>(of: P): P => ({
-    ...of,
-    range: {
-      start: { ...of.range.start, line: of.range.start.line + lines },
-      end: { ...of.range.end, line: of.range.end.line + lines },
-    },
-  })
+  const part = <P extends CoveredPart>(of: P): P => ({ ...of, range: rangeOf(of.range, lines) })
   const transition = (of: CoveredTransition) => ({ ...part(of), branches: of.branches.map(part) })
   return { uri, states: states.map(part), transitions: transitions.map(transition) }
 }
@@ -77,6 +70,3 @@ export function detailsOf(file: FileCoverage): FileCoverageDetail[] {
 
 const countOf = (parts: readonly CoveredPart[]): TestCoverageCount =>
   new TestCoverageCount(parts.filter(({ taken }) => Number(taken) > 0).length, parts.length)
-
-const rangeOf = ({ start, end }: CoveredPart['range']): Range =>
-  new Range(start.line, start.character, end.line, end.character)

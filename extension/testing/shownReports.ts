@@ -1,7 +1,8 @@
 /** Reads the outputs of cells that have run. */
-import { type NotebookCell, type NotebookDocument, workspace } from 'vscode'
+import { type Disposable, type NotebookCell, type NotebookDocument, workspace } from 'vscode'
 import { outputKinds } from '../../server/common/wire/output.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
+import { errorMime, valuesIn } from '../notebook/outputValues.js'
 
 /**
  * Time limit for VS Code to show the end of a run, in milliseconds. It never shows the end of some interrupted runs.
@@ -34,26 +35,16 @@ export function endOf(cell: NotebookCell, before: number | undefined): Promise<v
 
 /** @returns an object whose `done` resolves when the notebook is closed */
 export function closingOf(notebook: NotebookDocument): { readonly done: Promise<void>; dispose(): void } {
-  let end = () => {}
+  let listening: Disposable | undefined
   const done = new Promise<void>((resolve) => {
-    end = resolve
+    if (notebook.isClosed) resolve()
+    else listening = workspace.onDidCloseNotebookDocument((each) => each === notebook && resolve())
   })
-  if (notebook.isClosed) end()
-  const listening = workspace.onDidCloseNotebookDocument((each) => {
-    if (each === notebook) end()
-  })
-  return { done, dispose: () => listening.dispose() }
+  return { done, dispose: () => listening?.dispose() }
 }
 
-export const reportsIn = ({ outputs }: NotebookCell): CheckReport[] =>
-  outputs
-    .flatMap(({ items }) => items.filter(({ mime }) => mime === outputKinds.check.mime))
-    .map(({ data }) => JSON.parse(new TextDecoder().decode(data)) as CheckReport)
+export const reportsIn = ({ outputs }: NotebookCell): CheckReport[] => valuesIn(outputs, outputKinds.check.mime)
 
 /** Error message that a cell shows; `undefined` if it shows none. */
-export function errorIn({ outputs }: NotebookCell): string | undefined {
-  const found = outputs.flatMap(({ items }) => items).find(({ mime }) => mime === 'application/vnd.code.notebook.error')
-  if (!found) return undefined
-  const { message } = JSON.parse(new TextDecoder().decode(found.data)) as { readonly message?: string }
-  return message
-}
+export const errorIn = ({ outputs }: NotebookCell): string | undefined =>
+  valuesIn<Error>(outputs, errorMime)[0]?.message

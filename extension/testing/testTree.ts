@@ -2,23 +2,14 @@
  * Tree of tests, read from the texts of notebooks without running them. The checks of a closed notebook are
  * read when a user opens its item.
  */
-import {
-  Disposable,
-  l10n,
-  type NotebookDocument,
-  Range,
-  type TestController,
-  type TestItem,
-  Uri,
-  workspace,
-} from 'vscode'
+import { Disposable, l10n, type NotebookDocument, type TestController, type TestItem, Uri, workspace } from 'vscode'
 import { countIn } from '../../server/common/wire/collections.js'
 import { notebookType, testsIn } from '../../server/common/wire/editor/messages.js'
 import type { SourceRange } from '../../server/common/wire/editor/places.js'
 import type { DeclaredTest } from '../../server/common/wire/editor/tests.js'
 import { errorMessage } from '../../server/common/wire/errors.js'
 import type { Server } from '../client.js'
-import { firstLinesOf } from '../notebook/cellPlaces.js'
+import { firstLinesOf, rangeOf } from '../notebook/cellPlaces.js'
 import { findNotebookFiles, watchNotebookFiles } from '../notebook/notebookFiles.js'
 import { type FirstLines, placeText } from '../notebook/stackText.js'
 
@@ -50,7 +41,6 @@ export class TestTree implements Disposable {
         if (contentChanges.length > 0 || cellChanges.some(({ document }) => document)) this.#follow(notebook)
       }),
       workspace.onDidCloseNotebookDocument(({ uri, isUntitled }) => {
-        clearTimeout(this.#resting.get(uri.toString()))
         if (isUntitled) controller.items.delete(uri.toString())
       }),
     )
@@ -120,11 +110,8 @@ export class TestTree implements Disposable {
     if (notebook.notebookType !== notebookType) return
     const key = notebook.uri.toString()
     clearTimeout(this.#resting.get(key))
-    const timer = setTimeout(() => {
-      this.#resting.delete(key)
-      if (!notebook.isClosed) void this.resolve(this.#root(notebook.uri))
-    }, debounceMs)
-    this.#resting.set(key, timer)
+    const read = () => !notebook.isClosed && this.resolve(this.#root(notebook.uri))
+    this.#resting.set(key, setTimeout(read, debounceMs))
   }
 
   #item(id: string, test: DeclaredTest, notebook: NotebookDocument, firstLines: FirstLines): TestItem {
@@ -149,7 +136,7 @@ export class TestTree implements Disposable {
 
   #at(id: string, label: string, { uri, range }: SourceRange): TestItem {
     const item = this.controller.createTestItem(id, label, Uri.parse(uri))
-    item.range = new Range(range.start.line, range.start.character, range.end.line, range.end.character)
+    item.range = rangeOf(range)
     return item
   }
 }

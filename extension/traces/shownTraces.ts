@@ -5,6 +5,7 @@ import { reportOfWalk } from '../../server/common/wire/exploring/walkReport.js'
 import { outputKinds } from '../../server/common/wire/output.js'
 import { type ReportedTrace, tracedMimes, tracesOfReport } from '../../server/common/wire/outputTraces.js'
 import { isRepeatable } from '../../server/common/wire/trace/trace.js'
+import { valuesIn } from '../notebook/outputValues.js'
 
 export interface ShownTrace extends ReportedTrace {
   readonly cell: NotebookCell
@@ -47,16 +48,11 @@ function tracesInOutput(output: NotebookCellOutput): readonly ReportedTrace[] {
   const { items } = output
   const known = read.get(output)
   if (known?.items === items) return known.traces
-  const traces = items.flatMap(({ mime, data }) =>
-    tracedMimes.includes(mime) ? tracesOfReport(JSON.parse(new TextDecoder().decode(data))) : [],
-  )
+  const traces = valuesIn<Parameters<typeof tracesOfReport>[0]>([output], ...tracedMimes).flatMap(tracesOfReport)
   read.set(output, { items, traces })
   return traces
 }
 
 const read = new WeakMap<NotebookCellOutput, { items: unknown; traces: readonly ReportedTrace[] }>()
 
-const walksIn = ({ items }: NotebookCellOutput): Exploration[] =>
-  items
-    .filter(({ mime }) => mime === outputKinds.exploration.mime)
-    .map(({ data }) => JSON.parse(new TextDecoder().decode(data)))
+const walksIn = (output: NotebookCellOutput): Exploration[] => valuesIn([output], outputKinds.exploration.mime)

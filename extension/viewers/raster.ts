@@ -1,5 +1,5 @@
 /** Makes PNG files from SVG drawings. A page that shows the notebook's outputs or its trace does the drawing. */
-import { l10n, type NotebookDocument } from 'vscode'
+import { type Disposable, l10n, type NotebookDocument } from 'vscode'
 import type { RasterAnswer } from '../../server/common/wire/editor/viewer.js'
 import type { Viewers } from './viewers.js'
 
@@ -15,25 +15,21 @@ let requests = 0
  */
 export async function rasterised(viewers: Viewers, notebook: NotebookDocument, svg: string): Promise<Uint8Array> {
   const request = ++requests
-  const answer = await new Promise<RasterAnswer>((resolve, reject) => {
-    const end = setTimeout(() => {
-      listening.dispose()
-      reject(
-        new Error(
-          l10n.t(
-            'A PNG file can only be made while the notebook shows the trace. Scroll to the trace and try again, or export an SVG file.',
-          ),
-        ),
-      )
-    }, answerTimeoutMs)
-    const listening = viewers.onMessage(({ message }) => {
-      if (message.type !== 'rasterised' || message.request !== request) return
-      clearTimeout(end)
-      listening.dispose()
-      resolve(message)
+  let listening: Disposable | undefined
+  const answer = await new Promise<RasterAnswer | undefined>((resolve) => {
+    setTimeout(() => resolve(undefined), answerTimeoutMs)
+    listening = viewers.onMessage(({ message }) => {
+      if (message.type === 'rasterised' && message.request === request) resolve(message)
     })
     viewers.post(notebook, { type: 'rasterise', request, svg })
   })
+  listening?.dispose()
+  if (!answer)
+    throw new Error(
+      l10n.t(
+        'A PNG file can only be made while the notebook shows the trace. Scroll to the trace and try again, or export an SVG file.',
+      ),
+    )
   if ('error' in answer) throw new Error(l10n.t('The PNG file could not be made: {0}', answer.error))
   return Buffer.from(answer.png, 'base64')
 }

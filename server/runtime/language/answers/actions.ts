@@ -1,12 +1,14 @@
 /** Quick fixes, refactorings, and actions for a whole cell, such as "Organize Imports". */
 import ts from 'typescript'
+import { TextDocument } from 'vscode-languageserver-textdocument'
+import { firstResult } from '../../../common/wire/collections.js'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
 import { isIdentifier } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { importables, importOf } from './autoImports.js'
-import { changesOf, ownChanges } from './edits.js'
-import { changesIn, positionAt, spanOf, tsSpan } from './places.js'
+import { changesOf } from './edits.js'
+import { changesIn, documentOf, positionAt, spanOf, tsSpan } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 import { problemsOf } from './problems/cellProblems.js'
 import { withExports } from './problems/unusedImports.js'
@@ -57,9 +59,10 @@ export function actionDone(
   const changes = found && changesOf(program, found.edits)
   if (!changes) return null
   const rename = found.renameFilename === module.path ? found.renameLocation : undefined
-  const own = found.edits.find(({ fileName }) => fileName === module.path)
+  const own = changes[module.cell.id]
   if (rename === undefined || !own) return { changes }
-  return { changes, rename: { uri: module.cell.id, ...positionAt(textAfter(module, own.textChanges), rename) } }
+  const edited = TextDocument.applyEdits(documentOf(own.text), own.changes)
+  return { changes, rename: { uri: module.cell.id, ...positionAt(edited, rename) } }
 }
 
 function quickFixes(program: NotebookProgram, module: CellModule, asked: Asked<'actions'>): Action[] {
@@ -207,13 +210,11 @@ const sourceActions: readonly SourceAction[] = [
 
 /** A source action that tries each "fix all" in `fixIds`, and returns the first that changes anything. */
 function combined(...fixIds: readonly string[]): SourceAction['changes'] {
-  return (program, module, style) => {
-    for (const fixId of fixIds) {
+  return (program, module, style) =>
+    firstResult(fixIds, (fixId) => {
       const changes = fixAll(program, module, fixId, style)
-      if (changes && Object.keys(changes).length > 0) return changes
-    }
-    return undefined
-  }
+      return changes && Object.keys(changes).length > 0 ? changes : undefined
+    })
 }
 
 function fixAll(program: NotebookProgram, module: CellModule, fixId: string, style?: Style): Changes | undefined {
@@ -245,7 +246,7 @@ function imports(mode: ts.OrganizeImportsMode): SourceAction['changes'] {
   return (program, { cell }, style) => {
     // Half-typed code does not show which names are used.
     if (cell.syntax.length > 0) return undefined
-    const [file] = bareService(withExports(program, cell.id)).organizeImports(
+    const [file] = bareService(withExports(program, cell)).organizeImports(
       { type: 'file', fileName: barePath, mode },
       formatOfNew(program, style),
       preferencesOf(program, style),
@@ -254,13 +255,4 @@ function imports(mode: ts.OrganizeImportsMode): SourceAction['changes'] {
     const changes = changesIn(cell.text, own)
     return changes.length > 0 ? { [cell.id]: { text: cell.text, changes } } : undefined
   }
-}
-
-/** The cell's text after applying changes that TypeScript computed for its virtual module. */
-function textAfter(module: CellModule, changes: readonly ts.TextChange[]): string {
-  const own = [...(ownChanges(module, changes) ?? [])].sort((a, b) => b.span.start - a.span.start)
-  return own.reduce(
-    (text, { span, newText }) => text.slice(0, span.start) + newText + text.slice(span.start + span.length),
-    module.cell.text,
-  )
 }

@@ -17,7 +17,7 @@ import { filePath } from '../../../common/wire/editor/fileAddress.js'
 import { assignedBy, nodeAt } from '../syntax.js'
 import type { CellAnswer, NotebookProgram } from '../types/notebookProgram.js'
 import { symbolKindOf, tagsOf } from './kinds.js'
-import { extentOf, offsetAt, placeOf, rangeIn, tsSpan, within } from './places.js'
+import { extentOf, type FilePlace, offsetAt, placeOf, rangeIn, tsSpan, within } from './places.js'
 import { barePath, bareService } from './problems/bare.js'
 
 export const definitionAt: CellAnswer<'definition'> = (program, module, { offset }) => {
@@ -144,29 +144,17 @@ function callableOf(program: NotebookProgram, item: ts.CallHierarchyItem): CallH
     const name = placeOf(program, item.file, { start: 0, length: 0 })
     return whole && name && { ...whole, selectionRange: name.range, name: '(cell)', kind }
   }
-  const [link] = linksTo(program, [{ fileName: item.file, textSpan: item.selectionSpan, contextSpan: item.span }])
-  if (!link) return undefined
-  const { targetUri: uri, targetRange: range, targetSelectionRange: selectionRange } = link
-  return {
-    name: item.name,
-    kind,
-    uri,
-    range,
-    selectionRange,
-    ...(item.containerName && { detail: item.containerName }),
-  }
+  const name = placeOf(program, item.file, item.selectionSpan)
+  const whole = extentOf(program, item.file, item.span)
+  return name && { ...(whole ?? name), selectionRange: name.range, name: item.name, kind, detail: item.containerName }
 }
 
 const rangesOf = (program: NotebookProgram, path: string, spans: readonly ts.TextSpan[]): Range[] =>
   spans.flatMap((span) => placeOf(program, path, span)?.range ?? [])
 
 /** File path and offset of a function's name; `undefined` if the file cannot be read. */
-function locate(
-  program: NotebookProgram,
-  { uri, selectionRange }: CallHierarchyItem,
-): { path: string; offset: number } | undefined {
-  const module = program.module(uri)
-  const path = module?.path ?? filePath(uri)
-  const text = module ? module.cell.text : path && program.read(path)
-  return path !== undefined && text !== undefined ? { path, offset: offsetAt(text, selectionRange.start) } : undefined
+function locate(program: NotebookProgram, { uri, selectionRange }: CallHierarchyItem): FilePlace | undefined {
+  const path = program.module(uri)?.path ?? filePath(uri)
+  const text = path && program.read(path)
+  return text ? { path, offset: offsetAt(text, selectionRange.start) } : undefined
 }

@@ -1,11 +1,16 @@
 /** Converts TypeScript's spans to the positions of editors. Generated text has no position. */
 
 import type ts from 'typescript'
+import { TextDocument } from 'vscode-languageserver-textdocument'
 import type { Location, Position, Range, TextEdit } from 'vscode-languageserver-types'
-import { bisect } from '../../../common/wire/collections.js'
 import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
 import type { TextSpan } from '../cell.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
+
+export interface FilePlace {
+  readonly path: string
+  readonly offset: number
+}
 
 /** Cell or file, and range, of a span; `undefined` if the span touches generated text. */
 export function placeOf(program: NotebookProgram, path: string, span: ts.TextSpan): Location | undefined {
@@ -68,33 +73,15 @@ export function rangeOfText(text: string, { start, length }: ts.TextSpan): Range
 export const changesIn = (text: string, changes: readonly ts.TextChange[]): TextEdit[] =>
   changes.map(({ span, newText }) => ({ range: rangeOfText(text, span), newText }))
 
-/** Offset of a position. The inverse of {@link positionAt}. */
-export function offsetAt(text: string, { line, character }: Position): number {
-  const starts = lineStarts(text)
-  const start = starts[line]
-  if (start === undefined) return line < 0 ? 0 : text.length
-  return Math.min(start + character, starts[line + 1] ?? text.length)
-}
+export const offsetAt = (text: string, position: Position): number => documentOf(text).offsetAt(position)
 
-/**
- * Line and character of an offset, with line breaks as LSP defines them. TypeScript's own function is not used, because
- * it recognises two more kinds of line break.
- */
-export function positionAt(text: string, offset: number): Position {
-  const starts = lineStarts(text)
-  const line = bisect(1, starts.length, (at) => starts[at] > offset) - 1
-  return { line, character: offset - starts[line] }
-}
+/** TypeScript's own function recognises two more kinds of line break than LSP. */
+export const positionAt = (text: string, offset: number): Position => documentOf(text).positionAt(offset)
 
-/** Line starts of the latest text, because several requests in a row concern the same text. */
-let latest: { readonly text: string; readonly starts: readonly number[] } = { text: '', starts: [0] }
+/** Several requests in a row concern the same text. */
+let latest: TextDocument | undefined
 
-function lineStarts(text: string): readonly number[] {
-  if (latest.text !== text) {
-    latest = {
-      text,
-      starts: [0, ...Array.from(text.matchAll(/\r\n|\r|\n/g), ({ index, 0: end }) => index + end.length)],
-    }
-  }
-  return latest.starts
+export function documentOf(text: string): TextDocument {
+  if (latest?.getText() !== text) latest = TextDocument.create('', '', 0, text)
+  return latest
 }

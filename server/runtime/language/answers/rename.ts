@@ -8,7 +8,7 @@ import type { DocumentChanges } from '../questions.js'
 import { isName } from '../syntax.js'
 import { notebookOf } from '../types/importedNotebooks.js'
 import type { CellAnswer, NotebookProgram } from '../types/notebookProgram.js'
-import { documentAt, isOwn, rangeIn, rangeOfText, within } from './places.js'
+import { documentAt, type FilePlace, isOwn, rangeIn, rangeOfText, within } from './places.js'
 import { preferencesOf } from './style.js'
 
 export const prepareRename: CellAnswer<'prepareRename'> = (program, module, { offset }) => {
@@ -73,11 +73,6 @@ function occurrencesOf(
     }
   }
   return { occurrences: [...found.values()] }
-}
-
-interface FilePlace {
-  readonly path: string
-  readonly offset: number
 }
 
 /** Places in other cells that declare or use the name at an offset of a cell. */

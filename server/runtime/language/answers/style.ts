@@ -46,12 +46,9 @@ function quotesOf(program: NotebookProgram): 'single' | 'double' {
 }
 
 function usesSemicolons(program: NotebookProgram): boolean {
-  const endings = program.cells.flatMap(({ id, text }) => {
-    const { statements } = program.treeOf(program.module(id)!.path)!
-    return statements
-      .filter((each) => ts.isVariableStatement(each) || ts.isImportDeclaration(each) || ts.isExpressionStatement(each))
-      .filter(({ end }) => end <= text.length)
-      .map(({ end }) => text[end - 1])
-  })
+  const endings = program.cells
+    .flatMap(({ tree }) => tree.statements)
+    .filter((each) => ts.isVariableStatement(each) || ts.isImportDeclaration(each) || ts.isExpressionStatement(each))
+    .map((each) => each.getText().at(-1))
   return endings.filter((ending) => ending === ';').length > endings.length / 2
 }

@@ -1,4 +1,5 @@
 /** The queue of requests to TypeScript. It chooses the next request and drops outdated ones. */
+import { remove } from 'es-toolkit'
 import type { QuestionKind } from '../questions.js'
 import type { TypeRequest } from './typeService.js'
 
@@ -9,12 +10,9 @@ export interface QueuedRequest {
 
 export class RequestQueue {
   readonly #waiting: QueuedRequest[] = []
-  readonly #drop: (id: number) => void
 
   /** @param drop called with the id of each request that leaves the queue without an answer */
-  constructor(drop: (id: number) => void) {
-    this.#drop = drop
-  }
+  constructor(readonly drop: (id: number) => void) {}
 
   /** Adds a request, and drops the queued requests of the same kind that it supersedes. */
   add(queued: QueuedRequest): void {
@@ -24,7 +22,7 @@ export class RequestQueue {
 
   /** Requeues an interrupted request, unless a newer one has superseded it. */
   putBack(queued: QueuedRequest): void {
-    if (this.#waiting.some(({ request }) => overtakes(request, queued.request))) this.#drop(queued.id)
+    if (this.#waiting.some(({ request }) => overtakes(request, queued.request))) this.drop(queued.id)
     else this.#waiting.unshift(queued)
   }
 
@@ -59,9 +57,7 @@ export class RequestQueue {
   }
 
   #remove(matches: (queued: QueuedRequest) => boolean): void {
-    for (let i = this.#waiting.length - 1; i >= 0; i--) {
-      if (matches(this.#waiting[i])) this.#drop(this.#waiting.splice(i, 1)[0].id)
-    }
+    for (const { id } of remove(this.#waiting, matches)) this.drop(id)
   }
 }
 

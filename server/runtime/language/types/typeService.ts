@@ -27,15 +27,7 @@ export interface TypeRequest<K extends QuestionKind = QuestionKind> extends Cell
 }
 
 export type ToWorker =
-  | {
-      readonly type: 'update'
-      readonly notebook: string
-      readonly path: string
-      /** Ids of all code cells, in the order of the notebook. */
-      readonly order: readonly string[]
-      /** New cells, and cells with a changed text. */
-      readonly changed: readonly CellSource[]
-    }
+  | ({ readonly type: 'update' } & NotebookSource)
   | { readonly type: 'close'; readonly notebook: string }
   | { readonly type: 'filesChanged' }
   | { readonly type: 'releaseMemory' }
@@ -51,6 +43,6 @@ export interface TypeServiceStart {
    * A shared Int32 that counts the urgent messages sent so far, which must interrupt diagnostics. The thread polls it
    * while type-checking, because it cannot receive messages then.
    */
-  readonly urgent: SharedArrayBuffer
+  readonly urgent: Int32Array
   readonly compilerId: Int32Array
 }

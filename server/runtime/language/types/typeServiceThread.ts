@@ -36,8 +36,7 @@ const resourceLimits = { maxOldGenerationSizeMb: 1024 }
  * aborted it, or, for diagnostics, if the text has changed.
  */
 export class TypeService {
-  readonly #urgent = new SharedArrayBuffer(4)
-  readonly #urgentCount = new Int32Array(this.#urgent)
+  readonly #urgent = new Int32Array(new SharedArrayBuffer(4))
   readonly #notebooks = new Map<string, NotebookSource>()
   /** Texts of the files that are open in an editor, by their paths. */
   readonly #files = new Map<string, string>()
@@ -49,16 +48,10 @@ export class TypeService {
   constructor(readonly options: TypeServiceOptions) {}
 
   /** Opens a notebook or updates its cells. */
-  update(notebook: NotebookSource): void {
-    const before = new Map(this.#notebooks.get(notebook.uri)?.cells.map(({ id, text }) => [id, text]))
-    this.#notebooks.set(notebook.uri, notebook)
-    this.#notify({
-      type: 'update',
-      notebook: notebook.uri,
-      path: notebook.path,
-      order: notebook.cells.map(({ id }) => id),
-      changed: notebook.cells.filter(({ id, text }) => before.get(id) !== text),
-    })
+  update({ uri, path, cells }: NotebookSource): void {
+    const notebook = { uri, path, cells: cells.map(({ id, text }) => ({ id, text })) }
+    this.#notebooks.set(uri, notebook)
+    this.#notify({ type: 'update', ...notebook })
   }
 
   close(uri: string): void {
@@ -141,10 +134,7 @@ export class TypeService {
     process.on('exit', kill)
     this.#thread = thread
     for (const [path, text] of this.#files) this.#notify({ type: 'file', path, text })
-    for (const notebook of [...this.#notebooks.values()]) {
-      this.#notebooks.delete(notebook.uri)
-      this.update(notebook)
-    }
+    for (const notebook of this.#notebooks.values()) this.#notify({ type: 'update', ...notebook })
     return thread
   }
 
@@ -156,6 +146,6 @@ export class TypeService {
 
   /** Keeps the message that was just sent from waiting for running diagnostics. */
   #interrupt(): void {
-    Atomics.add(this.#urgentCount, 0, 1)
+    Atomics.add(this.#urgent, 0, 1)
   }
 }

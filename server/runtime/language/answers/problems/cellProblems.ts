@@ -32,6 +32,9 @@ const unknownName = new Set([
   18004, // No value exists in scope for the shorthand property '{0}'.
 ])
 
+/** By `ts.DiagnosticCategory`. */
+const severities: readonly CellProblem['severity'][] = ['warning', 'error']
+
 const plainError = { severity: 'error', unnecessary: false, deprecated: false, related: [] } as const
 
 /**
@@ -74,10 +77,7 @@ function withPackageFault(problem: CellProblem, { cell, path }: CellModule): Cel
   return fault ? { ...problem, message: `${problem.message} ${fault}` } : problem
 }
 
-/**
- * True if TypeScript cannot find the module of an import within a block. Such an import is an error in itself, and
- * TypeScript reports the missing module only if an earlier request has asked for the meaning of an imported name.
- */
+/** An import within a block is an error in itself. TypeScript also calls its module missing, even if it exists. */
 function isOfNestedImport({ code, file, start }: ts.Diagnostic): boolean {
   if (code !== cannotFindModule || !file || start === undefined) return false
   return nodesAround(file, { start, end: start + 1 }).some(
@@ -110,12 +110,7 @@ function problemOf(program: NotebookProgram, cell: LinkedCell, diagnostic: ts.Di
     message: later
       ? `'${later.name}' is declared in a later cell; move this cell below it`
       : readable(ts.flattenDiagnosticMessageText(diagnostic.messageText, '\n')),
-    severity:
-      category === ts.DiagnosticCategory.Error
-        ? 'error'
-        : category === ts.DiagnosticCategory.Warning
-          ? 'warning'
-          : 'suggestion',
+    severity: severities[category] ?? 'suggestion',
     unnecessary: diagnostic.reportsUnnecessary !== undefined,
     deprecated: diagnostic.reportsDeprecated !== undefined,
     related: later
@@ -149,7 +144,6 @@ function readable(message: string): string {
 }
 
 /**
- * Finds the imports of a cell that lead to a version of XState that is not supported.
  * The first import of a file that uses an unsupported XState, with the same message that running the cell gives.
  * @param path path of the cell's module
  */

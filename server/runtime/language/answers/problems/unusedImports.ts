@@ -39,9 +39,8 @@ function hintAt(node: ts.Node, code: number, message: string): CellProblem {
 }
 
 /** Text of a cell, followed by an export of the names that other cells use. */
-export function withExports(program: NotebookProgram, id: string): string {
-  const cell = program.module(id)?.cell
+export function withExports(program: NotebookProgram, { id, text, declarations }: LinkedCell): string {
   const used = usedElsewhere(program.cells).get(id)
-  const names = (cell?.declarations ?? []).filter(({ name, exported }) => !exported && used?.has(name))
-  return `${cell?.text ?? ''}\nexport { ${names.map(({ name }) => name).join(', ')} }`
+  const names = declarations.filter(({ name, exported }) => !exported && used?.has(name))
+  return `${text}\nexport { ${names.map(({ name }) => name).join(', ')} }`
 }
