@@ -26,8 +26,9 @@ export class TestTree implements Disposable {
     readonly controller: TestController,
     readonly server: Server,
   ) {
-    controller.resolveHandler = (item) => (item ? this.resolve(item) : this.#find())
-    controller.refreshHandler = () => this.#find()
+    const find = async () => this.#addRoots(await findNotebookFiles())
+    controller.resolveHandler = (item) => (item ? this.resolve(item) : find())
+    controller.refreshHandler = find
     this.#disposable = Disposable.from(
       watchNotebookFiles({
         found: (files) => this.#addRoots(files),
@@ -79,10 +80,6 @@ export class TestTree implements Disposable {
   dispose(): void {
     for (const timer of this.#resting.values()) clearTimeout(timer)
     this.#disposable.dispose()
-  }
-
-  async #find(): Promise<void> {
-    this.#addRoots(await findNotebookFiles())
   }
 
   #addRoots(files: readonly Uri[]): void {

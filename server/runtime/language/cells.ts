@@ -258,11 +258,9 @@ const reexportsOf = (file: ts.SourceFile): Pick<Declaration, 'name' | 'meaning'>
 
 /** Names in export lists, as other modules see them: `a` and `c` for `export { a, b as c }`. */
 function namesExportedByLists(file: ts.SourceFile): Set<string> {
-  const names = new Set<string>()
-  for (const statement of file.statements) {
-    if (!ts.isExportDeclaration(statement) || !statement.exportClause) continue
-    if (ts.isNamespaceExport(statement.exportClause)) names.add(statement.exportClause.name.text)
-    else for (const { name } of statement.exportClause.elements) names.add(name.text)
-  }
-  return names
+  const clauses = file.statements.filter(ts.isExportDeclaration).flatMap(({ exportClause }) => exportClause ?? [])
+  const named = clauses.flatMap((each) =>
+    ts.isNamespaceExport(each) ? each.name : each.elements.map(({ name }) => name),
+  )
+  return new Set(named.map(({ text }) => text))
 }

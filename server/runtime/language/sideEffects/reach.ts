@@ -5,7 +5,7 @@ import ts from 'typescript'
 import { traitsOf } from '../../../common/wire/globals.js'
 import { type LinkedCell, tooDeep } from '../cells.js'
 import { listedBy, originalName, specifierOf } from '../imports.js'
-import { calledName, nodesIn } from '../syntax.js'
+import { calledName, isCallee, nodesIn } from '../syntax.js'
 import { words } from './effects.js'
 import { usesHarmlessNames } from './harmless.js'
 
@@ -77,12 +77,12 @@ export function reachOf(cell: LinkedCell): Reach {
   const visitName = (node: ts.Identifier): void => {
     const { parent, text } = node
     const global = globals.get(node.getStart(file)) ?? ''
-    if (loadingGlobals.has(global) && !isCallee(node, 'require')) unknowns.add('files')
+    if (loadingGlobals.has(global) && !(text === 'require' && isCallee(node))) unknowns.add('files')
     // The column holds for a global as a whole, except for `Math`.
     const member = ts.isPropertyAccessExpression(parent) ? parent.name.text : 'random'
     if (global === 'Math' && traitsOf(`Math.${member}`).conduct !== 'computes') unknowns.add('world')
     if (text === 'openLog' || text === 'judgeHistory') {
-      const [path] = isCallee(node, text) ? (parent as ts.CallExpression).arguments : []
+      const [path] = isCallee(node) ? (parent as ts.CallExpression).arguments : []
       if (path && ts.isStringLiteralLike(path)) logs.push(path.text)
       else if (!ts.isImportSpecifier(parent) || parent.propertyName) unknowns.add('files')
     } else if (isMember(node)) addMember(text)
@@ -100,7 +100,8 @@ export function reachOf(cell: LinkedCell): Reach {
       else if (parent.arguments[0] === node) written.push(node.text)
     } else if (ts.isCallExpression(node)) {
       const { expression } = node
-      if (expression.kind === ts.SyntaxKind.ImportKeyword || isCallee(expression, 'require')) load(node.arguments[0])
+      const isRequire = ts.isIdentifier(expression) && expression.text === 'require'
+      if (expression.kind === ts.SyntaxKind.ImportKeyword || isRequire) load(node.arguments[0])
     } else if (ts.isExternalModuleReference(node)) load(node.expression)
     else if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
       if (readsFiles(specifierOf(node)?.text ?? '') && !importsOnlyWriters(node)) unknowns.add('files')
@@ -122,9 +123,6 @@ function importsOnlyWriters(node: ts.ImportDeclaration | ts.ExportDeclaration): 
   if (!ts.isImportDeclaration(node) || node.importClause?.name) return false
   return listedBy(node)?.every((each) => writingFunction.test(originalName(each))) ?? false
 }
-
-const isCallee = (node: ts.Node, name: string): boolean =>
-  ts.isIdentifier(node) && node.text === name && ts.isCallExpression(node.parent) && node.parent.expression === node
 
 /** True for a name that is taken from an object or a module: `a.name`, `const { name } = a`, `import { name }`. */
 function isMember(node: ts.Identifier): boolean {
