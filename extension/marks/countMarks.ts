@@ -77,7 +77,7 @@ export class CountMarks implements Disposable {
   }
 
   #paint(): void {
-    const isOn = workspace.getConfiguration('protocolNotebook').get<boolean>('transitionCounts') ?? true
+    const isOn = workspace.getConfiguration('protocolNotebook').get<boolean>('transitionCounts') ?? false
     const all = isOn && !this.selected.current ? [...this.#counts.values()].flat() : []
     for (const editor of window.visibleTextEditors) editor.setDecorations(this.#marks, this.#marksIn(editor, all))
   }

@@ -1,5 +1,13 @@
 /** The trace that the user looks at, and the current step. All viewers of the trace show this step. */
-import { commands, type Disposable, EventEmitter, type NotebookCell, type NotebookDocument, workspace } from 'vscode'
+import {
+  commands,
+  type Disposable,
+  EventEmitter,
+  type NotebookCell,
+  type NotebookDocument,
+  window,
+  workspace,
+} from 'vscode'
 import {
   momentOf,
   type TraceBranch,
@@ -30,13 +38,16 @@ export class SelectedTrace implements Disposable {
   #current: Selection | undefined
 
   constructor(readonly viewers: Viewers) {
+    offerCommands()
     this.#disposables = [
       this.#changed,
+      window.onDidChangeVisibleNotebookEditors(offerCommands),
       viewers.onMessage((received) => this.#receive(received)),
       workspace.onDidCloseNotebookDocument((notebook) => {
         if (notebook === this.#current?.cell.notebook) this.clear()
       }),
-      workspace.onDidChangeNotebookDocument(({ notebook }) => {
+      workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
+        if (contentChanges.length > 0 || cellChanges.some(({ outputs }) => outputs)) offerCommands()
         const { cell, protocol = '', trace, leaves } = this.#current ?? {}
         if (!trace || cell?.notebook !== notebook) return
         if (cell.index < 0 || !shownAs({ cell, protocol, trace: leaves?.trace ?? trace })) this.clear()
@@ -113,6 +124,13 @@ export class SelectedTrace implements Disposable {
     void commands.executeCommand('setContext', 'protocolNotebook.traceSelected', selection !== undefined)
     this.#changed.fire(selection)
   }
+}
+
+/** Menus offer the commands about a trace only while a visible notebook has one. */
+function offerCommands(): void {
+  const cells = window.visibleNotebookEditors.flatMap(({ notebook }) => notebook.getCells())
+  const hasTrace = cells.some((cell) => tracesInCell(cell).length > 0)
+  void commands.executeCommand('setContext', 'protocolNotebook.hasTrace', hasTrace)
 }
 
 function commandOf({ protocol, trace, step, leaves }: Selection): ViewerCommand {

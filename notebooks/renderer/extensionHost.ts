@@ -12,14 +12,10 @@ import type { Host } from './host.js'
 type PostMessage = (message: ViewerMessage) => void
 type Listener = (command: ViewerCommand) => void
 
-/** Time after which a missing layout counts as failed. */
-const layoutTimeoutMs = 20_000
-
 export class ExtensionHost {
   readonly #listeners = new Set<Listener>()
   readonly #charts = new OpenRequests<Chart | undefined>()
   readonly #graphs = new OpenRequests<LaidGraph | undefined>()
-  /** Requests about walks have no time limit, because a search can take long. */
   readonly #walks = new OpenRequests<WalkAnswer>()
   /** Ages of the outputs by their cells. */
   #ages: Extract<ViewerCommand, { type: 'ages' }>['ages'] = {}
@@ -59,9 +55,8 @@ export class ExtensionHost {
       keepWalk: (exploration, how) => postMessage({ type: 'keepWalk', exploration, how }),
       onProgress: (cell, listen) =>
         this.#listen((command) => command.type === 'progress' && command.cell === cell && listen(command.progress)),
-      layoutGraph: (request) => layoutBy(this.#graphs, (id) => postMessage({ type: 'graphWanted', id, request })),
-      layoutChart: (request) =>
-        layoutBy(this.#charts, (id) => postMessage({ type: 'chartWanted', id, request, origin })),
+      layoutGraph: (request) => this.#graphs.ask((id) => postMessage({ type: 'graphWanted', id, request })),
+      layoutChart: (request) => this.#charts.ask((id) => postMessage({ type: 'chartWanted', id, request, origin })),
     }
   }
 
@@ -69,15 +64,4 @@ export class ExtensionHost {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
-}
-
-/** @returns the layout; `undefined` if none arrives in time */
-function layoutBy<Layout>(
-  requests: OpenRequests<Layout | undefined>,
-  post: (id: number) => void,
-): Promise<Layout | undefined> {
-  return requests.ask((id) => {
-    setTimeout(() => requests.answer(id, undefined), layoutTimeoutMs)
-    post(id)
-  })
 }

@@ -98,7 +98,9 @@ export interface ItemOptions<Item> {
 /** Implementation of {@link FigureKinds}. */
 export const figureKinds: FigureKinds = {
   ring: (things, value, messages = []) => {
-    const rows = rowsOf('ring', things, (thing) => [{ value: value?.(thing) }])
+    // A function that only reads a key of the context gives the value its name.
+    const column = /^[^>]*=>\s*(?:\w+\.)?context\.([\w.]+)$/.exec(String(value))?.[1]
+    const rows = rowsOf('ring', things, (thing) => [{ column, value: value?.(thing) }])
     return { kind: 'ring', rows, messages }
   },
   table: (things, row) => {

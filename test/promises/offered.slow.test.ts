@@ -14,6 +14,10 @@ for (const [file, textOf] of Object.entries(offers)) {
   })
 }
 
+/** The one default that has changed on purpose, as the changelog says. It decides only what the editor shows. */
+const withPresentDefaults = (text: string): string =>
+  text.replace('transitionCounts: boolean, true', 'transitionCounts: boolean, false')
+
 for (const version of releases) {
   const then = (file: string) => recordedText(version, file)
 
@@ -24,7 +28,7 @@ for (const version of releases) {
         return lines.map((line) => `${title}: ${line}`)
       })
     const now = new Set(linesOf(read(writtenOffer('program.txt'))))
-    const promised = linesOf(then('program.txt'))
+    const promised = linesOf(withPresentDefaults(then('program.txt')))
     assert.ok(promised.length > 100)
     assert.deepEqual(
       promised.filter((line) => !now.has(line)),

@@ -62,10 +62,10 @@ function State({ state, initial = false, ...rest }: StateProps) {
           {does.map((text) => (
             <li class="pn-muted">{text}</li>
           ))}
-          {transitions.map(({ key: id, on, guard, target, actions }) => (
+          {transitions.map(({ key: id, on, guard, condition = guard, target, actions }) => (
             <li>
               <span class="pn-code">{on}</span>
-              {guard && <span class="pn-guard"> [{guard}]</span>}
+              {condition && <span class="pn-guard"> [{condition}]</span>}
               <span class="pn-muted"> {target.length ? '→' : l10n.t('stays')} </span>
               {target.join(', ')}
               {actions && <span class="pn-muted"> / {actions.join(', ')}</span>}{' '}

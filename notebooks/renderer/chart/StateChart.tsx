@@ -73,7 +73,7 @@ export function StateChart({
       classes={`${classesOf(each.transition ?? '', { taken, marked })}${coverage?.isNever(each.transition ?? '') ? ' pns-never' : ''}`}
       attributes={attributesOf(
         each.transition ?? from,
-        `${from || name}: ${each.full ?? each.text}${each.note ? `, ${each.note}` : ''}`,
+        `${each.continues ? each.text : `${from || name}: ${each.full ?? each.text}`}${each.note ? `, ${each.note}` : ''}`,
       )}
     />
   )

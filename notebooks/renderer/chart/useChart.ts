@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Chart, ChartRequest } from '../../../server/common/wire/chart/chart.js'
 import type { StateOutline } from '../../../server/common/wire/outline.js'
+import { awaitLayout } from '../awaitLayout.js'
 import { useHost } from '../host.js'
 
 /** Requested widths are rounded to a multiple of this, so that a small resize needs no new layout. */
@@ -23,15 +24,8 @@ export function useChart(
   useEffect(() => {
     if (!room) return
     if (!layoutChart) return setChart('none')
-    let isCurrent = true
-    const show = (answer: Chart | 'none') => isCurrent && setChart(answer)
-    layoutChart({ name, machine, room: Math.max(widthStepPx, width), ...(notes && { notes }) }).then(
-      (answer) => show(answer ?? 'none'),
-      () => show('none'),
-    )
-    return () => {
-      isCurrent = false
-    }
+    const layout = layoutChart({ name, machine, room: Math.max(widthStepPx, width), ...(notes && { notes }) })
+    return awaitLayout(layout, (answer) => setChart(answer ?? 'none'))
   }, [layoutChart, name, machine, width, notes])
   return chart
 }

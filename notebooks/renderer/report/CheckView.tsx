@@ -44,7 +44,7 @@ export function CheckView({ report }: { report: CheckReport }) {
   const { tone, text, names } = headlineOf(report)
   const traced = byUrgency(properties).filter((name) => properties[name].trace)
   const first = traced.find((name) => !tone || properties[name].verdict === 'violated')
-  const opened = useOpenTrace(protocol, traces, first)
+  const opened = useOpenTrace(protocol, traces, report.repeated ? undefined : first)
   const shown = { open: opened.open, onOpen: opened.setOpen, traceId }
 
   const all = Object.values<PropertyReport>(properties)
@@ -53,7 +53,8 @@ export function CheckView({ report }: { report: CheckReport }) {
   const scope = scopeNotes(scopeOfHolding(report))
   // Omit the list of properties if it would only repeat the heading.
   const others = all.length - plain - names.filter((name) => !isPlain(properties[name])).length
-  const hasLine = isGood ? !!opened.trace && all.length > 1 : others > 0 || traced.length > 1
+  const isFolded = report.repeated && !opened.trace
+  const hasLine = isGood ? !!opened.trace && all.length > 1 : !isFolded && (others > 0 || traced.length > 1)
   const { verdict, asExpected, trace } = properties[names[0]] ?? {}
   const summaries = unknownSummaries(report)
   const isSummarised = summaries.some((each) => each.names.includes(names[0]))

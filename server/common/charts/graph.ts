@@ -7,8 +7,6 @@ import { type ChartArrow, type ChartRequest, type ChartState, type Keyed, keyed 
 import { getOrMake } from '../wire/collections.js'
 import type { StateOutline } from '../wire/outline.js'
 import {
-  arrowText,
-  innerText,
   lineHeight,
   type Notes,
   noteWidth,
@@ -17,6 +15,7 @@ import {
   titleHeight,
   titleText,
   titleWidth,
+  transitionTexts,
 } from './texts.js'
 
 export interface Graph {
@@ -49,9 +48,10 @@ const marginPx = 10
 export function graphOf(
   { name, machine, notes = {} }: Omit<ChartRequest, 'room'>,
   direction: Direction,
+  labelWidth: number,
   missing: ReadonlyMap<string, number> = new Map(),
 ): Graph {
-  const builder = new Builder(missing, notes)
+  const builder = new Builder(missing, notes, labelWidth)
   const top = builder.node(machine, '', name, 0)
   builder.join()
   const root: ElkNode = {
@@ -97,12 +97,14 @@ class Builder {
   readonly #nodes = new Map<string, ElkNode>()
   readonly #missing: ReadonlyMap<string, number>
   readonly #notes: Notes
+  readonly #labelWidth: number
   /** Transitions that are drawn as arrows, with the state that declares each. */
   readonly #leading: { readonly from: string; readonly transition: Keyed }[] = []
 
-  constructor(missing: ReadonlyMap<string, number>, notes: Notes) {
+  constructor(missing: ReadonlyMap<string, number>, notes: Notes, labelWidth: number) {
     this.#missing = missing
     this.#notes = notes
+    this.#labelWidth = labelWidth
   }
 
   node(state: StateOutline, path: string, name: string, depth: number): ElkNode {
@@ -110,7 +112,10 @@ class Builder {
     const transitions = keyed(path, state.transitions)
     // A compound state that re-enters itself is listed as text, because its arrow would have no place.
     const stays = ({ target }: Keyed) => target.length === 0 || (inside && target.every((to) => pathOf(to) === path))
-    const texts = [...ownTexts(state), ...transitions.filter(stays).map((each) => innerText(each, this.#notes))]
+    const inner = transitions
+      .filter(stays)
+      .flatMap((each) => transitionTexts(each, this.#notes, this.#labelWidth, true))
+    const texts = [...ownTexts(state, this.#labelWidth), ...inner]
     this.#leading.push(...transitions.filter((each) => !stays(each)).map((transition) => ({ from: path, transition })))
     const title = titleText(state, name)
     const note = this.#notes[path]
@@ -154,7 +159,7 @@ class Builder {
       }
     }
     for (const { from, to, all, transitions } of joined.values()) {
-      const texts = transitions.map((each) => arrowText(each, this.#notes))
+      const texts = transitions.flatMap((each) => transitionTexts(each, this.#notes, this.#labelWidth))
       const keys = transitions.map(({ key }) => key)
       if (all) this.#fromAll(from, to, keys, texts)
       else this.#edge(idOf(from), idOf(to), { kind: 'transition', from, to, keys, texts }, texts)

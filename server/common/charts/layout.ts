@@ -5,6 +5,9 @@ import type { Box, Chart, ChartArrow, ChartLine, ChartRequest, ChartState } from
 import { type Direction, type Graph, graphOf } from './graph.js'
 import { lineHeight, type Text, titleHeight } from './texts.js'
 
+/** Widths at which labels wrap, in pixels. A chart uses a narrower one if it does not fit otherwise. */
+const labelWidths = { wide: 480, medium: 260, narrow: 160 }
+
 /**
  * Lays out a machine from left to right and from top to bottom, and returns the layout that fits better. It blocks the
  * event loop, so call it only in a worker thread.
@@ -12,14 +15,16 @@ import { lineHeight, type Text, titleHeight } from './texts.js'
  * @throws ELK's own error if the layout fails
  */
 export async function layoutOf(request: ChartRequest): Promise<Chart> {
-  const wide = await laidOut(request, 'RIGHT')
-  const tall = await laidOut(request, 'DOWN')
+  const wide = await laidOut(request, 'RIGHT', labelWidths.medium)
+  let tall = await laidOut(request, 'DOWN', labelWidths.wide)
+  for (const width of [labelWidths.medium, labelWidths.narrow])
+    if (Math.min(wide.width, tall.width) > request.room) tall = await laidOut(request, 'DOWN', width)
   if (wide.width <= request.room && (tall.width > request.room || wide.height <= tall.height)) return wide
   return tall.width <= wide.width ? tall : wide
 }
 
-async function laidOut(request: ChartRequest, direction: Direction): Promise<Chart> {
-  const graph = graphOf(request, direction)
+async function laidOut(request: ChartRequest, direction: Direction, labelWidth: number): Promise<Chart> {
+  const graph = graphOf(request, direction, labelWidth)
   const chart = chartOf(graph, await laidOutByElk(graph.root))
   const missing = new Map(
     [...graph.states].flatMap(([id, { width }], index) =>
@@ -27,7 +32,7 @@ async function laidOut(request: ChartRequest, direction: Direction): Promise<Cha
     ),
   )
   if (missing.size === 0) return chart
-  const wider = graphOf(request, direction, missing)
+  const wider = graphOf(request, direction, labelWidth, missing)
   return chartOf(wider, await laidOutByElk(wider.root))
 }
 

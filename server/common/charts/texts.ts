@@ -1,37 +1,40 @@
 /** Texts of a chart, and the room that they need. */
 
 import type { ChartLine, Keyed } from '../wire/chart/chart.js'
-import type { StateOutline, TransitionOutline } from '../wire/outline.js'
+import type { StateOutline } from '../wire/outline.js'
 import { isWide } from '../wire/text/wideCharacters.js'
 
 /** Line heights in pixels: for the name of a state, and for all other texts. */
 export const titleHeight = 20
 export const lineHeight = 16
-/** Largest width of a line, in pixels. A longer text is cut. */
-const maxLineWidthPx = 250
+/** Indentation of the later lines of a label. SVG would collapse ordinary spaces. */
+const indent = '\u2002\u2002'
 
 export type Notes = { readonly [keyOrPath: string]: string }
 
 /** A line of text without a position. */
 export type Text = Omit<ChartLine, 'x' | 'y'>
 
-/** Text on an arrow: event and guard. The actions are part of the full text, which a tooltip shows. */
-export function arrowText(transition: Keyed, notes: Notes): Text {
-  return noted(fitted(triggerText(transition), fullText(transition), transition.key), notes)
-}
-
-/** Text inside a state's box, for a transition that stays in that state. */
-export function innerText(transition: Keyed, notes: Notes): Text {
-  const again = transition.target.length > 0 ? ' ↻' : ''
-  const text = `${triggerText(transition)}${again}${doing(transition.actions)}`
-  return noted(fitted(text, fullText(transition), transition.key), notes)
+/**
+ * Label of a transition: event, guard and actions.
+ * @param isInner true if the label is inside its state's box, where no arrow shows that it re-enters the state
+ */
+export function transitionTexts(transition: Keyed, notes: Notes, maxWidth: number, isInner = false): Text[] {
+  const { key, on, guard, condition = guard, target, actions } = transition
+  const trigger = [on.replace(/^on /, ''), ...(condition ? [`[${condition}]`] : [])]
+  const full = [...trigger, ...(target.length > 0 ? ['→', target.join(', ')] : []), ...doing(actions)].join(' ')
+  const again = isInner && target.length > 0 ? ['↻'] : []
+  return wrapped([...trigger, ...again, ...doing(actions)], maxWidth).map((line, index, { length }) => {
+    const note = index === length - 1 && notes[key]
+    return { ...line, full, transition: key, ...(note && { note, width: line.width + noteWidth(note) }) }
+  })
 }
 
 /** Texts for the entry actions, exit actions and invoked actors of a state. */
-export const ownTexts = ({ entry, exit, invokes }: StateOutline): Text[] => [
-  ...(entry ? [fitted(`entry${doing(entry)}`)] : []),
-  ...(exit ? [fitted(`exit${doing(exit)}`)] : []),
-  ...(invokes ?? []).map((src) => fitted(`runs ${src}`)),
+export const ownTexts = ({ entry, exit, invokes }: StateOutline, maxWidth: number): Text[] => [
+  ...(entry ? wrapped(['entry', ...doing(entry)], maxWidth) : []),
+  ...(exit ? wrapped(['exit', ...doing(exit)], maxWidth) : []),
+  ...(invokes ?? []).flatMap((src) => wrapped(['runs', src], maxWidth)),
 ]
 
 /** Name of a state in its box. */
@@ -42,29 +45,17 @@ export function titleText({ type, deep }: StateOutline, name: string): string {
 /** Width of a state's name, which is bold. */
 export const titleWidth = (text: string): number => widthOf(text) * 1.18
 
-function fullText(transition: Keyed): string {
-  const { target, actions } = transition
-  const to = target.length > 0 ? ` → ${target.join(', ')}` : ''
-  return `${triggerText(transition)}${to}${doing(actions)}`
-}
+/** One phrase for each action, also for each one that an `enqueueActions` lists. */
+const doing = (actions: readonly string[] = []): string[] =>
+  actions.length > 0 ? `/ ${actions.join(', ')}`.split(/(?<=,) (?![^{]*})/) : []
 
-const triggerText = ({ on, guard }: TransitionOutline): string =>
-  `${on.replace(/^on /, '')}${guard ? ` [${guard}]` : ''}`
-
-const doing = (actions: readonly string[] = []): string => (actions.length > 0 ? ` / ${actions.join(', ')}` : '')
-
-function fitted(text: string, full = text, transition?: string): Text {
-  let shown = text
-  if (widthOf(text) > maxLineWidthPx) {
-    while (widthOf(`${shown}…`) > maxLineWidthPx) shown = shown.slice(0, -1)
-    shown = `${shown.trimEnd()}…`
-  }
-  return { text: shown, width: widthOf(shown), ...(full !== shown && { full }), ...(transition && { transition }) }
-}
-
-function noted(text: Text, notes: Notes): Text {
-  const note = notes[text.transition ?? '']
-  return note === undefined ? text : { ...text, note, width: text.width + noteWidth(note) }
+/** Breaks a label into lines: between its phrases, and within those that are too wide for a line. */
+function wrapped(phrases: readonly string[], maxWidth: number): Text[] {
+  const fits = (text: string) => widthOf(text) <= maxWidth
+  const [first, ...pieces] = phrases.flatMap((phrase) => (fits(indent + phrase) ? phrase : phrase.split(' ')))
+  const lines = [first]
+  for (const piece of pieces) lines.push(fits(`${lines.at(-1)} ${piece}`) ? `${lines.pop()} ${piece}` : indent + piece)
+  return lines.map((text, index) => ({ text, width: widthOf(text), ...(index > 0 && { continues: true }) }))
 }
 
 /** Width of a note, with the gap before it. */

@@ -130,7 +130,7 @@ function hasOwnChanges(spans: readonly StateSpan[]): boolean {
   return new Set(up.map(({ node, state }) => `${node} ${state}`)).size > new Set(up.map(({ node }) => node)).size
 }
 
-/** Violations come first, then what the author has measured, then outages, latencies and throughput. */
+/** Violations come first, then outages, the author's metrics, latencies and throughput. Flat plots come last. */
 function ofSweep(report: SweepReport): readonly Plot[] {
   const { points } = report
   if (points.length < 2) return []
@@ -153,8 +153,7 @@ function ofSweep(report: SweepReport): readonly Plot[] {
   const hasLatencies = points.every(({ histograms }) =>
     histograms.some(({ name }) => name === ('latency' satisfies Metric)),
   )
-  return [
-    ...(violated.length > 0 ? [sweepCurves(report, violated)] : []),
+  const measured = [
     ...outages.map((name) => sweepCurves(report, name)),
     ...each((metric) => isOwn(metric) && !isOfNode(metric)),
     ...(latencies.length > 0 ? [sweepCurves(report, latencies)] : []),
@@ -163,5 +162,12 @@ function ofSweep(report: SweepReport): readonly Plot[] {
     ...(hasBoth ? [scatter(report, { x: throughput, y: tail })] : []),
     ...(hasLatencies ? [cdf(report)] : []),
     ...each((metric) => (isOwn(metric) && isOfNode(metric)) || metric === 'messages per second'),
-  ]
+  ].sort((a, b) => Number(isFlat(a)) - Number(isFlat(b)))
+  return violated.length > 0 ? [sweepCurves(report, violated), ...measured] : measured
+}
+
+/** Does each curve stay within a tenth of its largest value? */
+function isFlat({ curves }: CurvePlot): boolean {
+  const values = curves.map(({ y }) => y.filter((value) => value !== null))
+  return values.every((y) => Math.min(...y) >= 0.9 * Math.max(...y))
 }

@@ -30,9 +30,9 @@ export const machineLines = (machine: StateOutline, margin: string): string[] =>
 ]
 
 const transitionLines = ({ transitions }: StateOutline, margin: string): string[] =>
-  transitions.map(({ on, guard, target }) => {
-    const condition = guard ? ` [${guard}]` : ''
-    return `${margin}${on}${condition}${target.length > 0 ? ` → ${target.join(', ')}` : ''}`
+  transitions.map(({ on, guard, condition = guard, target }) => {
+    const guarded = condition ? `${on} [${condition}]` : on
+    return `${margin}${guarded}${target.length > 0 ? ` → ${target.join(', ')}` : ''}`
   })
 
 function stateLines(state: StateOutline, parent: StateOutline, margin: string): string[] {

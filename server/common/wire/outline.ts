@@ -20,6 +20,8 @@ export interface TransitionOutline {
   /** Trigger: "on requestVote", "after electionTimeout", "always", "when done". */
   readonly on: string
   readonly guard?: string
+  /** The guard as a chart shows it, if that says more than its name in `guard`: `event.term > term`. */
+  readonly condition?: string
   /** Paths of the target states. */
   readonly target: readonly string[]
   /** Names of the actions. `undefined` if there are none. */

@@ -285,6 +285,8 @@ export interface CheckReport<P extends string = string> {
   readonly version: 1
   /** Name of the protocol. */
   readonly protocol: string
+  /** True in the output of a cell if an earlier check of that cell has a similar counterexample. The trace is then folded. */
+  readonly repeated?: true
   /** Assumptions of the model, one phrase each: "unordered network", "loss unbounded", "at most 1 crash", ... */
   readonly assumptions: readonly string[]
   /** The same assumptions as records, in the same order. Stored reports of earlier releases lack them. */

@@ -86,7 +86,7 @@ export class Coverage {
   }
 
   #watchSite(role: string, transition: AnyTransition, guard: unknown): unknown {
-    if (joined.get(checkOf(guard)) === ' and ')
+    if (operatorOf(guard) === 'and')
       return and(Object(guard).guards.map((member: unknown) => this.#watchSite(role, transition, member)))
     const site = { role, transition, guard, wasFalse: false }
     this.#sites.push(site)
@@ -297,20 +297,21 @@ export function transitionText(transition: AnyTransition): string {
 
 /** Function with which XState evaluates a combined guard. It shows whether and(), or() or not() made the guard. */
 const checkOf = (guard: unknown) => (guard as { check?: unknown }).check
-const joined = new Map([
-  [checkOf(and([])), ' and '],
-  [checkOf(or([])), ' or '],
+const operators = new Map([
+  [checkOf(and([])), 'and'],
+  [checkOf(or([])), 'or'],
+  [checkOf(not('')), 'not'],
 ])
-const negated = checkOf(not(''))
+export const operatorOf = (guard: unknown): string | undefined => operators.get(checkOf(guard))
 const inState = checkOf(stateIn(''))
 
 export function guardText(guard: unknown): string {
   if (typeof guard === 'string') return guard
   const { guards, type, written } = guard as { guards?: readonly unknown[]; type?: string; written?: unknown }
   if (written) return guardText(written)
-  const join = joined.get(checkOf(guard))
-  if (guards && join) return guards.map(guardText).join(join)
-  if (guards && checkOf(guard) === negated) return `not ${guards.map(guardText).join()}`
+  const operator = operatorOf(guard)
+  if (guards && operator === 'not') return `not ${guards.map(guardText).join()}`
+  if (guards && operator) return guards.map(guardText).join(` ${operator} `)
   // A bundler numbers the name of this function.
   if (checkOf(guard) === inState) return 'stateIn'
   if (typeof guard === 'function') return guard.name && guard.name !== 'guard' ? guard.name : 'a condition'

@@ -54,6 +54,7 @@ export {
   type Gaps,
   guardText,
   isViolation,
+  operatorOf,
   transitionId,
   transitionParts,
   transitionText,

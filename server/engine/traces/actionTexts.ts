@@ -1,14 +1,15 @@
 /**
- * Labels of a machine's actions in its statechart: `assign`, `send post`, `restartTimer`. They match the labels that
+ * Labels of a machine's actions in its statechart: `assign {term}`, `send post`, `restartTimer`. They match those that
  * the editor derives from the source (`machineOutline`). No function is called: its source and closure are inspected.
  */
 
 import { originOf } from '../../../protocols/model/actions/action.js'
+import { assignLabel } from '../../common/wire/chart/labels.js'
 import { creators } from '../code/effects/builtins.js'
 import { type AnyFunction, isFunction, referencesOf, syntaxOf } from '../code/functions.js'
 import { closureOf, scopeWith } from '../code/inspector.js'
 import { exportOf, isModule } from '../code/objects.js'
-import { type AnyNode, type CallExpression, childrenOf, memoize, textOf } from '../code/syntax.js'
+import { type AnyNode, type CallExpression, childrenOf, memoize, nameOf, stringOf, textOf } from '../code/syntax.js'
 
 /** An expression in a function. */
 class Code {
@@ -29,6 +30,7 @@ interface BuiltIn {
   readonly to?: unknown
   readonly event?: unknown
   readonly collect?: unknown
+  readonly assignment?: unknown
 }
 
 const unnamed = 'an action'
@@ -54,20 +56,22 @@ export const actionTexts = (actions: unknown): string[] =>
 function actionText(action: unknown, depth: number): string {
   if (typeof action === 'string') return action
   if (action instanceof Code) return writtenText(action, depth)
-  const { type, name = '', to, event, collect }: BuiltIn = Object(action)
+  const { type, name = '', to, event, collect, assignment }: BuiltIn = Object(action)
   const origin = originOf(Object(action))
   if (origin) return createdText(origin.creator, origin.message, depth)
   // An anonymous function is named after its property key, such as `entry`, which is no useful label.
   if (typeof type !== 'string') return /^(|actions|entry|exit)$/.test(name) ? unnamed : name
   if (typeof action !== 'function') return type
-  return createdText(to === '#_parent' ? 'sendParent' : type.replace(/^xstate\./, ''), collect ?? event, depth)
+  const creator = to === '#_parent' ? 'sendParent' : type.replace(/^xstate\./, '')
+  return createdText(creator, collect ?? assignment ?? event, depth)
 }
 
 /**
  * Label of an action made by a creator such as `send`.
- * @param given its message, or the function of `enqueueActions`
+ * @param given its message, its assignment, or the function of `enqueueActions`
  */
 function createdText(creator: string, given: unknown, depth: number): string {
+  if (creator === 'assign') return assignLabel(keysOf(given, depth))
   if (creator === 'enqueueActions') return [...new Set(enqueuedBy(given, depth))].join(', ') || unnamed
   return `${creator} ${[...new Set(typesOf(given, depth))].join(' or ')}`.trimEnd()
 }
@@ -84,7 +88,7 @@ function writtenText(code: Code, depth: number): string {
 }
 
 function calledText(creator: string, { arguments: given }: CallExpression, code: Code, depth: number): string {
-  const index = creator === 'enqueueActions' ? 0 : messageAt[creator]
+  const index = creator === 'enqueueActions' || creator === 'assign' ? 0 : messageAt[creator]
   return createdText(creator, index === undefined ? undefined : code.at(given[index]), depth)
 }
 
@@ -108,29 +112,47 @@ const passesEnqueue = (node: AnyNode): boolean =>
     ? node.name === 'enqueue'
     : !node.type.includes('Function') && childrenOf(node).some(passesEnqueue)
 
-/** Types that a message may have. @param message a message, a function that returns one, or the code of either */
-function typesOf(message: unknown, depth: number): string[] {
-  if (!(message instanceof Code)) {
-    const type = typeof message === 'function' ? undefined : dataOf(message, 'type')
-    return typeof type === 'string' ? [type] : returnedTypes(message, depth)
-  }
-  return alternativesOf(message).flatMap((code) => {
+/** Types that a message may have. */
+const typesOf = (message: unknown, depth: number): string[] =>
+  objectsOf(message, depth)
+    .flatMap((object) => {
+      if (!(object instanceof Code)) return [dataOf(object, 'type')]
+      const type = childrenOf(object.node).findLast((each) => keyOf(each) === 'type')
+      return type?.type === 'Property' ? alternativesOf(object.at(type.value)!).map(valueAt) : []
+    })
+    .filter((type) => typeof type === 'string')
+
+/** Keys that an assignment may have; `undefined` stands for unknown ones. */
+const keysOf = (assignment: unknown, depth: number): (string | undefined)[] =>
+  objectsOf(assignment, depth).flatMap((object) => {
+    if (!(object instanceof Code)) return object ? Object.keys(object) : [undefined]
+    return childrenOf(object.node).flatMap((each) =>
+      each.type === 'SpreadElement' ? keysOf(object.at(each.argument), depth + 1) : [keyOf(each)],
+    )
+  })
+
+const keyOf = (node: AnyNode) => (node.type === 'Property' ? nameOf(node) || stringOf(node.key) : undefined)
+
+/**
+ * The objects that something may give: each as a value, as the code of a literal, or `undefined` if it is unknown.
+ * @param given an object, a function that returns one, or the code of either
+ */
+function objectsOf(given: unknown, depth: number): unknown[] {
+  if (!(given instanceof Code)) return isFunction(given) ? returnedBy(given, depth) : [given]
+  return alternativesOf(given).flatMap((code) => {
     const { node } = code
-    if (node.type === 'CallExpression') return returnedTypes(code.at(node.callee), depth)
-    if (node.type.includes('Function')) return returnedTypes(code, depth)
-    if (node.type !== 'ObjectExpression') return typesOf(valueAt(code), depth + 1)
-    const type = node.properties.findLast((each) => each.type === 'Property' && textOf(each.key) === 'type')
-    const values = type?.type === 'Property' ? alternativesOf(code.at(type.value)!).map(valueAt) : []
-    return values.filter((value) => typeof value === 'string')
+    if (node.type === 'CallExpression') return returnedBy(code.at(node.callee), depth)
+    if (node.type.includes('Function')) return returnedBy(code, depth)
+    return node.type === 'ObjectExpression' ? [code] : objectsOf(valueAt(code), depth + 1)
   })
 }
 
-function returnedTypes(of: unknown, depth: number): string[] {
+function returnedBy(of: unknown, depth: number): unknown[] {
   const code = functionOf(of, depth)
-  if (!code || !('body' in code.node)) return []
+  if (!code || !('body' in code.node)) return [undefined]
   const body = code.node.body as AnyNode
   const results = body.type === 'BlockStatement' ? returnsIn(body) : [body]
-  return results.flatMap((result) => typesOf(code.at(result), depth + 1))
+  return results.flatMap((result) => objectsOf(code.at(result), depth + 1))
 }
 
 function returnsIn(node: AnyNode): AnyNode[] {

@@ -3,13 +3,15 @@
 import type { AnyStateMachine } from 'xstate'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { combinedLabel, expressionLabel } from '../../common/wire/chart/labels.js'
 import { stateOrderOf } from '../../common/wire/chart/stateColours.js'
 import type { StateOutline } from '../../common/wire/outline.js'
 import { valueText } from '../../common/wire/text/values.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
-import { memoize } from '../code/syntax.js'
+import { isFunction, sourceOf, syntaxOf } from '../code/functions.js'
+import { memoize, writtenText } from '../code/syntax.js'
 import { type AnyStateNode, transitionsOf } from '../confinement/index.js'
-import { type Fitted, transitionParts } from '../semantics/index.js'
+import { type Fitted, guardText, operatorOf, transitionParts } from '../semantics/index.js'
 import { actionTexts } from './actionTexts.js'
 
 /** Outlines of all machines, by role. */
@@ -35,6 +37,22 @@ function paramsText(guard: unknown): string {
   return params === undefined || typeof params === 'function' ? '' : `(${valueText(params)})`
 }
 
+/** Label of a guard. An anonymous function that only returns an expression is shown as that expression. */
+function guardLabel(guard: unknown): string {
+  const { written, guards } = Object(guard)
+  if (written) return guardLabel(written)
+  const operator = operatorOf(guard)
+  if (operator) return combinedLabel(operator, guards.map(guardLabel))
+  const name = guardText(guard) + paramsText(guard)
+  if (!isFunction(guard) || name !== 'a condition') return name
+  const body = syntaxOf(guard)?.body
+  const result =
+    body?.type === 'BlockStatement' ? body.body[0]?.type === 'ReturnStatement' && body.body[0].argument : body
+  if (!result) return name
+  // The parser saw a prefix before the source, so align the two at their ends.
+  return expressionLabel(writtenText({ text: sourceOf(guard).padStart(syntaxOf(guard)!.end) }, result))
+}
+
 function outline(node: AnyStateNode): StateOutline {
   const { initial, target, entry, exit } = node.config as Config
   // The actions of handlers and services are the library's, and say nothing about the author's code.
@@ -54,9 +72,12 @@ function outline(node: AnyStateNode): StateOutline {
     transitions: transitionsOf(node).map((transition) => {
       const { on, guard, target } = transitionParts(transition)
       const { actions, reenter } = transition
+      const name = guard && guard + paramsText(transition.guard)
+      const condition = guard && guardLabel(transition.guard)
       return {
         on,
-        ...(guard && { guard: guard + paramsText(transition.guard) }),
+        ...(name && { guard: name }),
+        ...(condition !== name && { condition }),
         target,
         ...(showsActions && actions.length > 0 && { actions: actionTexts(actions) }),
         ...(reenter && target.length > 0 && { reenter: true }),

@@ -90,7 +90,7 @@ function drawn(figure: DrawnFigure): Figure {
         kind,
         places: rows.map(({ shown, cells }) => ({
           ...thingOf(shown),
-          text: cells.map(({ value }) => textOf(value)).join(),
+          text: cells.map(namedText).join(),
         })),
         arrows: figure.messages.flatMap(({ from, to, message }) => {
           const [start, end] = [ids.indexOf(from), ids.indexOf(to)]
@@ -116,6 +116,10 @@ function drawn(figure: DrawnFigure): Figure {
       }
   }
 }
+
+/** A bare number or boolean says nothing, so it follows its name: `received 2`. */
+const namedText = ({ column, value }: FigureRow['cells'][number]): string =>
+  column && ['number', 'boolean'].includes(typeof value) ? `${column} ${textOf(value)}` : textOf(value)
 
 const cellIn =
   ({ cells }: FigureRow) =>

@@ -184,8 +184,6 @@ interface Said {
   readonly word: string
   /** How far the verdict goes, such as its bound. */
   readonly note?: string
-  /** True if the protocol has the property from its base. */
-  readonly isVariant?: boolean
   /** Icon and verdict, followed by the length of the trace or the reason why the verdict is unknown. */
   readonly text: string
   readonly tooltip?: string
@@ -193,6 +191,7 @@ interface Said {
 
 /**
  * The lens above a property: its verdicts for the present text, from runs of cells or from checks while typing.
+ * Variants that only inherit the property do not count.
  */
 function verdictLens(
   property: DeclaredProperty,
@@ -203,6 +202,7 @@ function verdictLens(
 ): Command | undefined {
   const { name } = property.name
   const has = ({ properties }: DeclaredProtocol) => properties.some((each) => isAt(each.name, property.name))
+  const owns = (protocol: DeclaredProtocol) => has(protocol) && !inherits(protocol, property)
   const checkedIn = (cell: string) => index.checks.flatMap((check) => (check.source === cell && check.protocol) || [])
   // While the user types, protocols that no cell checks are checked where they are declared.
   const triedIn = (cell: string) => [
@@ -216,19 +216,18 @@ function verdictLens(
     // The report does not say which of two protocols with one name it is about.
     const isOurs =
       named.length > 0 && named.every((each) => has(each) || !each.properties.some((other) => other.name.name === name))
-    if (!isOurs || !named.some(has) || !report.properties[name]) return []
+    if (!isOurs || !named.some(owns) || !report.properties[name]) return []
     const found = isMistyped ? withTypeError(report.properties[name]) : report.properties[name]
-    return [{ ...said(report, found), isVariant: named.every((each) => inherits(each, property)) }]
+    return [said(report, found)]
   }
   const current = ran.filter(({ stale }) => !stale)
-  const tried = typed.filter(({ cell }) => !current.some((each) => each.cell === cell) && triedIn(cell).some(has))
+  const tried = typed.filter(({ cell }) => !current.some((each) => each.cell === cell) && triedIn(cell).some(owns))
   const lens = lensOf([
     ...current.flatMap(({ cell, report }) => saidBy(report, checkedIn(cell))),
     ...tried.flatMap(({ cell, state, reports }) => {
       const found = reports.flatMap((report) => saidBy(report, triedIn(cell)))
       if (found.length > 0 || state !== 'givenUp') return found
-      const protocol = triedIn(cell).find(has)!
-      return [{ ...unknown(protocol.title?.name ?? '', reasonOf('seconds')), isVariant: inherits(protocol, property) }]
+      return [unknown(triedIn(cell).find(owns)!.title?.name ?? '', reasonOf('seconds'))]
     }),
   ])
   if (tried.some(({ state }) => state === 'checking'))
@@ -247,17 +246,9 @@ const unsavedLens = (path: string): Command => ({
   command: '',
 })
 
-/**
- * Two verdicts name their protocols. More would not fit on the line, so they are counted after that of the protocol
- * which declares the property, and the tooltip names them.
- */
+/** Protocols that one function makes share a lens. Two verdicts are named; more are counted, and named in the tooltip. */
 function lensOf(all: readonly Said[]): Command | undefined {
-  const results = all
-    .toSorted((a, b) => Number(a.isVariant) - Number(b.isVariant))
-    .filter(
-      (each, at, sorted) =>
-        at === sorted.findIndex(({ protocol, text }) => protocol === each.protocol && text === each.text),
-    )
+  const results = distinctBy(all, ({ protocol, text }) => `${protocol}: ${text}`)
   if (results.length === 0) return undefined
   if (results.length === 1) {
     const [{ text, tooltip }] = results
@@ -266,17 +257,15 @@ function lensOf(all: readonly Said[]): Command | undefined {
   const named = results.map(({ protocol, text }) => `${protocol}: ${text}`)
   const [first, ...others] = results
   if (others.length === 1 && first.protocol !== others[0].protocol) return { title: named.join(' · '), command: '' }
-  const hasBase = !first.isVariant && others.every(({ isVariant }) => isVariant)
-  const parts = hasBase ? [first.text, ...counted(others, 'variant')] : counted(results, 'check')
+  const parts = counted(results)
   return { title: parts.join(' · '), tooltip: named.join('\n').replaceAll(/\$\([a-z]+\) /g, ''), command: '' }
 }
 
-function counted(results: readonly Said[], noun: 'check' | 'variant'): string[] {
+function counted(results: readonly Said[]): string[] {
   const groups = groupBy(results, ({ word, note }) => `${word} ${note}`)
   return [...groups.values()].map((group) => {
     const [{ word, note = '' }] = group
-    const count = noun === 'check' ? l10n.count(group.length, 'check') : l10n.count(group.length, 'variant')
-    return l10n.t('{0} in {1}', word, count) + note
+    return l10n.t('{0} in {1}', word, l10n.count(group.length, 'check')) + note
   })
 }
 

@@ -20,6 +20,7 @@ import { type CellRun, codeKeys, filesOf, freshCells, neededCells, planRun } fro
 import type { FromKernel, Outcome, ReadFile, StreamTail, Trial } from './kernel/kernelMessages.js'
 import { type KernelOptions, KernelProcess } from './kernel/kernelProcess.js'
 import { cellName, type NotebookLayout, placeName, withPlaceNames } from './placeNames.js'
+import { withRepeated } from './repeats.js'
 
 export interface SessionOptions extends KernelOptions {
   /** URI or path of the notebook, for messages. */
@@ -92,7 +93,7 @@ export class NotebookSession {
   #stale: readonly string[] = []
   #order = 0
   /** The cell that the kernel runs or ran last. Errors of timers are blamed on it. */
-  #latest: { readonly cell: LinkedCell; readonly job: Job } | undefined
+  #latest: { readonly cell: LinkedCell; readonly job: Job; readonly seenChecks: Set<string> } | undefined
   #kernel: KernelProcess | undefined
   /** Set while the kernel is ending. */
   #kernelEnd: KernelEnd | undefined
@@ -262,7 +263,7 @@ export class NotebookSession {
     if (!compiled) return this.#failed(cell, job, { name: 'SyntaxError', message: tooDeep, frames: [] })
     this.#running = { cell, tails: new Map(), ended, end }
     if (this.#latest?.job !== job) kernel.send({ type: 'layout', layout: job.layout })
-    this.#latest = { cell, job }
+    this.#latest = { cell, job, seenChecks: new Set() }
     const trial = this.options.trial?.(cell)
     kernel.send({
       type: 'run',
@@ -338,10 +339,10 @@ export class NotebookSession {
 
   #explained(output: CellOutput): CellOutput {
     if (!this.#latest) return output
-    const { cell, job } = this.#latest
+    const { cell, job, seenChecks } = this.#latest
     if (output.type === 'error') return recordError(output.error, cell, job)
     if (!('report' in output)) return { ...output, text: withPlaceNames(job.layout, output.text) }
-    return this.#running ? withPlotted(output, cell, this.#cells) : output
+    return this.#running ? withRepeated(withPlotted(output, cell, this.#cells), seenChecks) : output
   }
 
   /** Lets the kernel finish its writes and end. Later runs wait for that. */

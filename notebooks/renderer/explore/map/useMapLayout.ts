@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
+import { awaitLayout } from '../../awaitLayout.js'
 import { useHost } from '../../host.js'
 import type { MapGraph } from './mapGraph.js'
 import { laidOut, levelByLevel, type MapLayout, requestOf } from './mapLayout.js'
@@ -15,15 +16,9 @@ export function useMapLayout(graph: MapGraph | undefined): { layout: MapLayout |
   const plain = useMemo(() => (graph && !layoutGraph ? levelByLevel(graph) : undefined), [graph, layoutGraph])
   useEffect(() => {
     if (!graph || !layoutGraph) return
-    let isCurrent = true
-    const show = (layout: MapLayout) => isCurrent && setReceived({ of: graph, layout })
-    layoutGraph(requestOf(graph)).then(
-      (laid) => show(laid ? laidOut(graph, laid) : levelByLevel(graph)),
-      () => show(levelByLevel(graph)),
+    return awaitLayout(layoutGraph(requestOf(graph)), (laid) =>
+      setReceived({ of: graph, layout: laid ? laidOut(graph, laid) : levelByLevel(graph) }),
     )
-    return () => {
-      isCurrent = false
-    }
   }, [graph, layoutGraph])
   return { layout: plain ?? received?.layout, waiting: graph !== undefined && !plain && received?.of !== graph }
 }

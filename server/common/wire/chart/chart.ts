@@ -129,7 +129,9 @@ export interface ChartLine {
   readonly text: string
   /** Note from {@link ChartRequest.notes}. It follows the text, and `width` includes it. */
   readonly note?: string
-  /** Full text, shown when the reader points at the line. `undefined` if `text` is complete. */
+  /** True for the second and later lines of a label. */
+  readonly continues?: true
+  /** The whole transition with its target, shown when the reader points at the line. */
   readonly full?: string
   /** Key of the transition that the line describes, see `transitionKey`. */
   readonly transition?: string
@@ -149,7 +151,7 @@ export interface ChartArrow {
   /** Points of the arrow, at least two. The last one is its head. */
   readonly points: readonly (readonly [x: number, y: number])[]
   readonly label?: Box
-  /** Text of the arrow, one line for each transition. Empty if another arrow of the same transition has the text. */
+  /** Text of the arrow, a label for each transition. Empty if another arrow of the same transition has the text. */
   readonly lines: readonly ChartLine[]
 }
 

@@ -1,6 +1,5 @@
 /** Finds out whether the author plots the results of a cell. If so, its reports collapse their default plots. */
 import ts from 'typescript'
-import { plotsOf } from '../../../common/plots/plotsOf.js'
 import type { CellOutput } from '../../../common/wire/output.js'
 import type { LinkedCell } from '../../language/cells.js'
 import { contains, nodesIn } from '../../language/syntax.js'
@@ -8,8 +7,6 @@ import { contains, nodesIn } from '../../language/syntax.js'
 /** The output of a cell, marked as `plotted` if it is a simulation or a sweep that the notebook plots. */
 export function withPlotted(output: CellOutput, cell: LinkedCell, cells: readonly LinkedCell[]): CellOutput {
   if ((output.type !== 'simulation' && output.type !== 'sweep') || !isPlotted(cell, cells)) return output
-  // A sweep would have nothing to show until the later cell has run.
-  if (output.type === 'sweep' && !makesPlots(cell) && plotsOf(output.report).length === 1) return output
   return { ...output, report: { ...output.report, plotted: true } } as CellOutput
 }
 

@@ -171,8 +171,8 @@ export type SendKind = 'send' | 'reply' | 'broadcast' | 'sendTo' | 'sendParent' 
 
 export type Effect =
   | ({ readonly kind: 'named'; readonly use: Use } & Code)
-  /** An `assign`. Its uses are the actors that it spawns by name. */
-  | ({ readonly kind: 'assign'; readonly uses: readonly Use[] } & Code)
+  /** An `assign`. Its uses are the actors that it spawns by name. A key that cannot be read is `undefined`. */
+  | ({ readonly kind: 'assign'; readonly keys: readonly (string | undefined)[]; readonly uses: readonly Use[] } & Code)
   | Sending
   /** A plain function. `dropped`: its calls of action creators whose results nobody uses. */
   | ({ readonly kind: 'inline'; readonly dropped: readonly ts.CallExpression[] } & Code)

@@ -1,5 +1,6 @@
 /** Outline of a machine's source, for charts, and the source ranges of its states and transitions. */
 import { transitionKey } from '../../../common/wire/chart/chart.js'
+import { assignLabel } from '../../../common/wire/chart/labels.js'
 import type { StateOutline } from '../../../common/wire/outline.js'
 import type { Effect, Machine, StateNode, Transition } from './machine.js'
 import { guardText } from './names/stateNeighbours.js'
@@ -74,7 +75,7 @@ function effectText(effect: Effect): string {
     case 'enqueue':
       return [...new Set(effect.effects.map(effectText))].join(', ') || 'an action'
     case 'assign':
-      return 'assign'
+      return assignLabel(effect.keys)
     default:
       return 'an action'
   }

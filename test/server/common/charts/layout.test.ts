@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { createMachine } from 'xstate'
+import { and, assign, createMachine, not, or } from 'xstate'
 import { layoutOf } from '../../../../server/common/charts/layout.js'
 import { type Box, type Chart, statesOf } from '../../../../server/common/wire/chart/chart.js'
 import type { StateOutline, TransitionOutline } from '../../../../server/common/wire/outline.js'
@@ -119,7 +119,7 @@ function verify(machine: StateOutline, chart: Chart): void {
   })
   // the chart contains every transition once
   const drawnKeys = [...chart.states, ...chart.arrows].flatMap(({ lines }) =>
-    lines.flatMap(({ transition }) => transition ?? []),
+    lines.flatMap(({ transition, continues }) => (!continues && transition) || []),
   )
   const keys = located.flatMap(({ transitions }) => transitions.map(({ key }) => key))
   assert.deepEqual(drawnKeys.sort(), keys.sort())
@@ -217,5 +217,44 @@ test('a guard is shown with its parameters', () => {
   assert.deepEqual(
     outlineOf(createMachine({ always })).transitions.map(({ guard }) => guard),
     ['wrote(commit)', 'wrote'],
+  )
+})
+
+test('an inline guard is shown as its expression, and keeps its name in reports', () => {
+  const machine = createMachine({
+    context: { term: 0 },
+    on: {
+      vote: [
+        { guard: ({ context, event }) => event.term > context.term },
+        {
+          guard({ context }) {
+            return context.term === 0
+          },
+        },
+        { guard: and([or(['old', 'new']), not(({ context }) => context.term > 1)]) },
+        { guard: 'granted' },
+      ],
+    },
+  })
+  assert.deepEqual(
+    outlineOf(machine).transitions.map(({ guard, condition }) => [guard, condition]),
+    [
+      ['a condition', 'event.term > term'],
+      ['a condition', 'term === 0'],
+      ['old or new and not a condition', '(old or new) and not (term > 1)'],
+      ['granted', undefined],
+    ],
+  )
+})
+
+test('a long label wraps, and loses nothing', async () => {
+  const actions = [assign({ term: 1, votedFor: null }), 'restartElectionTimer', 'tellAllTheOthers']
+  const states = { idle: { on: { vote: { guard: 'isNewer', target: 'busy', actions } } }, busy: {} }
+  const machine = outlineOf(createMachine({ initial: 'idle', states }))
+  const chart = await layoutOf({ name: 'voter', machine, room: 240 })
+  assert.ok(chart.width <= 240)
+  assert.equal(
+    chart.arrows.flatMap(({ lines }) => lines.map(({ text }) => text.trim())).join(' '),
+    'vote [isNewer] / assign {term, votedFor}, restartElectionTimer, tellAllTheOthers',
   )
 })

@@ -64,3 +64,20 @@ test('a plot with another title is the same plot', () => {
   assert.ok(contents.includes(contentOf(plot.states(sample, ['server'], { title: 'Who leads' }))))
   assert.ok(!contents.includes(contentOf(plot.series(sample, 'messages lost'))))
 })
+
+test('a flat plot of a sweep comes last', () => {
+  const flat = sweepOf('longest unavailable', [
+    [2, 24],
+    [3, 23],
+  ])
+  const steep = sweepOf('unavailable', [
+    [2, 0.1],
+    [3, 0.01],
+  ])
+  const points = flat.points.map((point, at) => ({
+    ...point,
+    metrics: { ...point.metrics, ...steep.points[at].metrics },
+  }))
+  const titles = plotsOf({ ...flat, points }).map(({ title }) => title)
+  assert.deepEqual(titles.slice(1), ['Unavailable by workers', 'Longest unavailable by workers'])
+})

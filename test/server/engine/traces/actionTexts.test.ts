@@ -40,10 +40,29 @@ test('`enqueueActions` lists what it may enqueue, and is not run', () => {
     enqueue(kept as never)
     tidy(enqueue)
   })
-  assert.deepEqual(actionTexts(action), ['assign, send vote, send post, tidy'])
+  assert.deepEqual(actionTexts(action), ['assign {count}, send vote, send post, tidy'])
 })
 
 test('a variable of the function is not taken for one of the same name outside', () => {
   const action = send('mailer1', ({ event: post }) => post)
   assert.deepEqual(actionTexts(action), ['send'])
+})
+
+test('an assignment names its keys, as far as the syntax tells them', () => {
+  const reset = () => ({ votes: [] })
+  const endless = (): object => ({ depth: 1, ...endless() })
+  const actions = [
+    assign({ term: 1, type: 'a' }),
+    assign(({ context }) => (context.term ? { term: 0, ...reset() } : { term: 1 })),
+    assign(({ event }) => ({ term: 0, [event.key]: 1 })),
+    assign(({ event }) => event.changes),
+    assign(endless),
+  ]
+  assert.deepEqual(actionTexts(actions), [
+    'assign {term, type}',
+    'assign {term, votes}',
+    'assign {term, …}',
+    'assign',
+    'assign {depth, …}',
+  ])
 })

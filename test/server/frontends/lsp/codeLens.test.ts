@@ -107,7 +107,7 @@ test('the output of a check waits for the types, and keeps its place', async (co
   assert.match(checked.text, /the property has a type error/)
 })
 
-longTest('properties show the verdicts of a protocol and of its variant', async () => {
+longTest('properties show the verdict of their protocol, and not that of its variant', async () => {
   const notebook = await editor.open('variants.protocol.md', [
     declaration,
     "const dark = lights.with({ name: 'Dark', network: { order: 'fifo' } })",
@@ -123,10 +123,7 @@ longTest('properties show the verdicts of a protocol and of its variant', async 
   )
   await run(notebook, 2)
   const first = (await lenses(notebook, 0)).find(([line]) => line === 7)
-  assert.match(
-    String(first?.[1]),
-    /^Lights: \$\(error\) violated in 1 step · Dark: \$\(error\) violated in 1 step, as expected$/,
-  )
+  assert.equal(first?.[1], '$(error) violated in 1 step')
 })
 
 longTest('a protocol that holds can be doubted, and the findings are marked while they are current', async () => {
@@ -175,13 +172,13 @@ longTest('a property with a type error gets no check mark, however the check com
   }
 })
 
-longTest('many results of a property are counted', async () => {
+longTest('the verdict of a variant is not shown as that of its base', async () => {
   const variant = (name: string) =>
     `await check(lights.with({ name: '${name}' }), { expect: { 'never green': 'violated' } })`
   const notebook = await editor.open('many.protocol.md', [declaration, ['A', 'B', 'C'].map(variant).join('\n')])
   await run(notebook, 1)
   const first = (await lenses(notebook, 0)).find(([line]) => line === 7)
-  assert.equal(first?.[1], '$(error) violated in 3 checks')
+  assert.equal(first, undefined)
 })
 
 longTest(
@@ -213,7 +210,7 @@ longTest(
   },
 )
 
-longTest('a lens has the verdict of its own protocol first, and only once', async () => {
+longTest('a lens has the verdict of its own protocol, and only once', async () => {
   const variant = (name: string) => `await check(lights.with({ name: '${name}' }))`
   const cells = [declaration, 'await check(lights)', 'await check(lights)', ['A', 'B'].map(variant).join('\n')]
   const notebook = await editor.open('own.protocol.md', cells)
@@ -221,5 +218,18 @@ longTest('a lens has the verdict of its own protocol first, and only once', asyn
   await run(notebook, 1, 2)
   assert.equal(await title(), '$(pass) reached in 1 step')
   await run(notebook, 3)
-  assert.equal(await title(), '$(pass) reached in 1 step · $(pass) reached in 2 variants')
+  assert.equal(await title(), '$(pass) reached in 1 step')
+})
+
+longTest('a check that repeats an earlier one of its cell is marked, in each run of the cell', async (context) => {
+  const marks: unknown[] = []
+  const listening = editor.connection.onNotification(cellOutput.method, ({ output }: { output: CellOutput }) => {
+    if (output.type === 'check') marks.push(output.report.repeated)
+  })
+  context.after(() => listening.dispose())
+  const loop = "for (const name of 'ABC') await check(lights.with({ name }), { expect: { 'never green': 'violated' } })"
+  const notebook = await editor.open('repeats.protocol.md', [declaration, loop])
+  await run(notebook, 1)
+  await run(notebook, 1)
+  assert.deepEqual(marks, [undefined, true, true, undefined, true, true])
 })

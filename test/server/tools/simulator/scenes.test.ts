@@ -127,5 +127,5 @@ test('a long run without messages shows its latest states, also those from befor
   const scene = run.scenes.at(-1)!
   const rings = ringsOf(scene)
   assert.ok(rings.length > 1500 && rings[0][0] < 8000 && scene.from === rings[0][0])
-  for (const [since, { places }] of rings) assert.equal(places[0].text, String(since))
+  for (const [since, { places }] of rings) assert.equal(places[0].text, `count ${since}`)
 })

@@ -1,10 +1,11 @@
 /** Neighbours of a state in its chart, and the messages that it handles and sends. */
 
 import { uniqBy } from 'es-toolkit'
+import ts from 'typescript'
+import { combinedLabel, expressionLabel } from '../../../../common/wire/chart/labels.js'
 import type { Group } from '../groups.js'
 import type { Guard, Machine, StateNode, Transition } from '../machine.js'
 import { eventsOf, handledTypes, sendingsOf, transitionsOf } from '../messages.js'
-import { guardUses } from '../reading/effects.js'
 import { lineageOf } from './targets.js'
 import { triggerText } from './triggerText.js'
 
@@ -62,11 +63,15 @@ export function labelOf(transition: Transition): string {
 /** Text of a guard; `''` if there is none. */
 export function guardText(guard: Guard | undefined): string {
   if (!guard) return ''
-  const names = guardUses(guard).map(({ name }) => name.name)
-  if (guard.kind === 'named' || (guard.kind === 'and' && names.length === guard.guards.length))
-    return names.join(' and ')
-  if (guard.kind === 'or' && names.length === guard.guards.length) return names.join(' or ')
-  return guard.kind === 'not' && names.length === 1 ? `not ${names[0]}` : 'a condition'
+  if (guard.kind === 'named') return guard.use.name.name
+  if ('guards' in guard) return combinedLabel(guard.kind, guard.guards.map(guardText))
+  if (guard.kind !== 'inline') return expressionLabel(guard.node.getText())
+  const name = ts.getNameOfDeclaration(guard.node as ts.Expression)?.getText()
+  if (name && name !== 'guard') return name
+  const { body } = guard.node as ts.FunctionLikeDeclaration
+  const first = body && ts.isBlock(body) ? body.statements[0] : body
+  const result = first && ts.isReturnStatement(first) ? first.expression : first
+  return result && ts.isExpression(result) ? expressionLabel(result.getText()) : 'a condition'
 }
 
 function handledIn(state: StateNode): Neighbours['handles'] {

@@ -111,7 +111,8 @@ function isSetup(reader: Reader, value: Value): boolean {
 function created(reader: Reader, creator: string, call: Value): Effect | undefined {
   const code = reader.code(call.node)
   const first = argumentOf(call, 0)
-  if (creator === 'assign') return { kind: 'assign', uses: spawnsIn(reader, call), ...code }
+  if (creator === 'assign')
+    return { kind: 'assign', keys: first ? keysOf(reader, first) : [], uses: spawnsIn(reader, call), ...code }
   if (Object.hasOwn(senders, creator)) return sending(reader, creator as SendKind, call)
   if (creator === 'enqueueActions') return enqueued(reader, call.node, first && reader.follower.follow(first))
   if (!others.has(creator)) return undefined
@@ -132,13 +133,26 @@ function sending(reader: Reader, how: SendKind, call: Value): Sending {
   }
 }
 
+/** Values that an expression may be, or that a function may return. */
+const choicesOf = ({ follower }: Reader, value: Value): Value[] =>
+  follower.alternatives(value).flatMap((each) => (ts.isFunctionLike(each.node) ? follower.results(each) : [each]))
+
+/** Keys that an assignment may have. @param outer the literals that spread it, which end a recursion */
+const keysOf = (reader: Reader, value: Value, outer: readonly ts.Node[] = []): (string | undefined)[] =>
+  choicesOf(reader, value).flatMap(({ node, frame }) => {
+    if (!ts.isObjectLiteralExpression(node) || outer.includes(node)) return [undefined]
+    return node.properties.flatMap((each) =>
+      ts.isSpreadAssignment(each)
+        ? keysOf(reader, { node: each.expression, frame }, [...outer, node])
+        : [plainName(each.name)],
+    )
+  })
+
 /** Messages that an expression may be, or that a function may return. */
 export function messagesOf(reader: Reader, value: Value | undefined): Pick<Sending, 'messages' | 'complete'> {
   if (!value) return { messages: [], complete: false }
   const messages: SentMessage[] = []
-  const choices = reader.follower
-    .alternatives(value)
-    .flatMap((choice) => (ts.isFunctionLike(choice.node) ? reader.follower.results(choice) : [choice]))
+  const choices = choicesOf(reader, value)
   let complete = choices.length > 0
   for (const choice of choices) {
     if (!ts.isObjectLiteralExpression(choice.node)) {

@@ -24,7 +24,7 @@ const shape = ({ key, ...outline }: StateOutline): unknown => ({
   // keys.
   transitions: [...outline.transitions]
     .sort((a, b) => (a.on < b.on ? -1 : a.on > b.on ? 1 : 0))
-    .map(({ on, guard, target, actions, reenter }) => ({ on, guard, target, actions, reenter })),
+    .map(({ on, guard, condition = guard, target, actions, reenter }) => ({ on, condition, target, actions, reenter })),
   states: outline.states.map(shape),
 })
 const below = (outline: StateOutline) => shape({ ...outline, key: '' })
