@@ -99,7 +99,7 @@ export interface ItemOptions<Item> {
 export const figureKinds: FigureKinds = {
   ring: (things, value, messages = []) => {
     // A function that only reads a key of the context gives the value its name.
-    const column = /^[^>]*=>\s*(?:\w+\.)?context\.([\w.]+)$/.exec(String(value))?.[1]
+    const column = /^[^>]*=>\s*(?:\w+\.)?context\.([\w.]+?)(?:\.length|\.size)?$/.exec(String(value))?.[1]
     const rows = rowsOf('ring', things, (thing) => [{ column, value: value?.(thing) }])
     return { kind: 'ring', rows, messages }
   },

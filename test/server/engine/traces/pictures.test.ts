@@ -78,7 +78,12 @@ const ringsOf = (trace: Trace | undefined) =>
 
 test('every kind of trace has the picture of each of its states', async () => {
   const checked = (await check(ringed, { expect })).properties['one stays'].trace
-  assert.deepEqual(ringsOf(checked), ['2 0', '1 0 token 1', '1 1', '0 1 token 2'])
+  assert.deepEqual(ringsOf(checked), [
+    'tokens 2 tokens 0',
+    'tokens 1 tokens 0 token 1',
+    'tokens 1 tokens 1',
+    'tokens 0 tokens 1 token 2',
+  ])
   const pass = { input: { type: 'pass' }, at: 'holder1' } as const
   const given = [pass, { deliver: { type: 'token' }, to: 'holder2' } as const, pass]
   const replayed = (await replay(ringed, given, { expect })).properties['one stays'].trace
@@ -165,7 +170,7 @@ test('another picture does not change the name of a protocol, by which checkpoin
 
 test('the text of a trace has a small picture of its last state, and what changes in nodes without states', async () => {
   const text = reportText(await check(ringed, { expect }))
-  assert.match(text, /Picture of the last state\n +holder1 +0 +token 2 → holder2\n +holder2 +1$/m)
+  assert.match(text, /Picture of the last state\n +holder1 +tokens 0 +token 2 → holder2\n +holder2 +tokens 1$/m)
   assert.match(text, /▷ pass +│\n +tokens: 1 taken out/)
   const tall = draws((_, { ring }) => ring(Array.from({ length: 40 }, (_, index) => ({ id: `thing${index}` }))))
   assert.doesNotMatch(reportText(await check(tall, { expect })), /Picture/)
