@@ -55,8 +55,8 @@ function guardLabel(guard: unknown): string {
 
 function outline(node: AnyStateNode): StateOutline {
   const { initial, target, entry, exit } = node.config as Config
-  // The actions of handlers and services are the library's, and say nothing about the author's code.
-  const showsActions = !asyncTraitsOf(node.machine)
+  // The actions and guards of handlers and services are the library's, and say nothing about the author's code.
+  const showsCode = !asyncTraitsOf(node.machine)
   const first = node.type === 'history' ? target : ((initial as { target?: unknown } | undefined)?.target ?? initial)
   const invokes = node.invoke.map(({ src }) =>
     typeof src === 'string' && !src.startsWith('xstate.invoke.') ? src : 'an actor',
@@ -66,7 +66,7 @@ function outline(node: AnyStateNode): StateOutline {
     type: node.type,
     ...(typeof first === 'string' && { initial: first }),
     ...(node.history === 'deep' && { deep: true }),
-    ...(showsActions && entry !== undefined && { entry: actionTexts(entry) }),
+    ...(showsCode && entry !== undefined && { entry: actionTexts(entry) }),
     ...(exit !== undefined && { exit: actionTexts(exit) }),
     ...(invokes.length > 0 && { invokes }),
     transitions: transitionsOf(node).map((transition) => {
@@ -77,9 +77,9 @@ function outline(node: AnyStateNode): StateOutline {
       return {
         on,
         ...(name && { guard: name }),
-        ...(condition !== name && { condition }),
+        ...(showsCode && condition !== name && { condition }),
         target,
-        ...(showsActions && actions.length > 0 && { actions: actionTexts(actions) }),
+        ...(showsCode && actions.length > 0 && { actions: actionTexts(actions) }),
         ...(reenter && target.length > 0 && { reenter: true }),
       }
     }),

@@ -1,7 +1,7 @@
 /** Wording of guards and assignments in a statechart, whether it is drawn from a machine or from its source. */
 import { shortened } from '../text/amounts.js'
 
-const maxGuardChars = 80
+const maxGuardChars = 160
 
 /** The expression that a guard returns, on one line: `event.term > term`. */
 export const expressionLabel = (source: string): string =>
