@@ -92,7 +92,7 @@ test('every kind of trace has the picture of each of its states', async () => {
   assert.deepEqual(ringsOf(walk.trace), ringsOf(replayed))
   assert.ok(walk.enabled.every(({ step }) => !step.picture))
   const { causes } = (await simulate(ringed, { seed: 3, runs: 5, duration: 10_000, expect })).properties['one stays']
-  assert.equal(ringsOf(causes[0].trace).at(-1), '0 1 token 2')
+  assert.equal(ringsOf(causes[0].trace).at(-1), 'tokens 0 tokens 1 token 2')
 })
 
 test('a picture may have several figures, and a step without changes repeats none', async () => {
