@@ -1,4 +1,4 @@
-/** Law 4: counterexamples replay, and their loops are fair. */
+/** Law 4: counterexamples replay in the order shown, their late messages matter, and their loops are fair. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { Protocol, RunStep } from '../../protocols/model/index.js'
@@ -6,6 +6,8 @@ import { readLog } from '../../server/common/exchange/logs/readLog.js'
 import { jsonlOf, recordedStart, recordedSteps } from '../../server/common/exchange/recorded.js'
 import { regressionCell } from '../../server/common/exchange/regression.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
+import { messagesOf } from '../../server/common/wire/trace/actions.js'
+import { nodesAfter } from '../../server/common/wire/trace/presentState.js'
 import type { Trace } from '../../server/common/wire/trace/trace.js'
 import { inTask } from '../../server/engine/confinement/index.js'
 import { conforms, replay } from '../../server/tools/conformance/index.js'
@@ -58,6 +60,27 @@ export async function assertReplays(trace: Trace, protocol: Protocol): Promise<v
   assert.equal(taken, trace.steps.length, `the debugger does not follow the trace of "${trace.property}"`)
 }
 
+/** A late message is under way when its receiver takes the step that it misses, and sooner it changes the run. */
+async function assertLateness(trace: Trace, protocol: Protocol): Promise<void> {
+  const { steps, property, loop, trap, tick } = trace
+  for (const { id: message, lateFor: misses } of messagesOf(trace).values()) {
+    if (!misses) continue
+    const before = [trace.initial, ...steps].slice(0, misses).flatMap(({ sent }) => sent)
+    assert.equal(before.find(({ id }) => id === message)?.to, Object(steps[misses - 1].action).node)
+    const arrival = steps.findIndex(({ action }) => Object(action).message === message)
+    if (arrival < 0) continue
+    assert.ok(arrival >= misses, `${message} is not late for step ${misses} of "${property}"`)
+    if (loop !== undefined || trap) continue
+    const sooner = steps.toSpliced(arrival, 1).toSpliced(misses - 1, 0, steps[arrival])
+    const { properties } = await replay(protocol, stepsOf({ ...trace, steps: sooner }), { tick })
+    const isRun = Object.values(properties).some(({ kind, verdict }) => kind === 'run' && verdict === 'holds')
+    const again = properties[property]?.trace
+    const endOf = (each: Trace) => [nodesAfter(each, steps.length), each.steps.length]
+    if (isRun && again)
+      assert.notDeepEqual(endOf(again), endOf(trace), `"${property}" does not need ${message} to be late`)
+  }
+}
+
 export const counterexamples: Law = {
   protocols: fc
     .tuple(protocolSpec, fc.constantFrom(...loopFinders))
@@ -78,6 +101,7 @@ export const counterexamples: Law = {
       const full = isFailure ? await checked(protocolOf(spec), { everyFailure: true }) : undefined
       for (const each of [trace, ...(full?.properties[name]?.otherTraces ?? [])])
         await assertReplays(each, protocolOf(spec))
+      await assertLateness(trace, protocolOf(spec))
       if (trace.loop !== undefined) {
         assertFair(trace, spec, { ...spec.fairness, ...spec.properties[Number.parseInt(name, 10)]!.fairness })
         compared = 'a loop'

@@ -1,6 +1,7 @@
 /** Picture of a trace: the space-time diagram with the text of its steps, as an SVG file that needs no other files. */
 
 import { type PaletteName, palettes } from '../../../server/common/wire/text/palettes.js'
+import { causeLines } from '../../../server/common/wire/trace/mishaps.js'
 import { reasonOf } from '../../../server/common/wire/trace/reason.js'
 import { contentsAt } from '../../../server/common/wire/trace/schedule/contents.js'
 import { hasSchedule } from '../../../server/common/wire/trace/schedule/hasSchedule.js'
@@ -78,7 +79,7 @@ function drawingOf(trace: Trace, protocol: string) {
   const title = traceTitle(trace)
   const titles = wrapped(`${title} (${protocol})`, width, measureAt(15, true))
   const sentences = wrapped(
-    [reasonOf(trace), trace.stall?.text, lengthSentence(trace)].filter(Boolean).join(' ').replaceAll('`', ''),
+    [reasonOf(trace), ...causeLines(trace), lengthSentence(trace)].filter(Boolean).join(' ').replaceAll('`', ''),
     width,
     measureAt(12),
   )

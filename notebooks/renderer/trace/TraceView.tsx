@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { causeLines } from '../../../server/common/wire/trace/mishaps.js'
 import { errorLinkOf, reasonOf } from '../../../server/common/wire/trace/reason.js'
 import { hasSchedule } from '../../../server/common/wire/trace/schedule/hasSchedule.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
@@ -74,11 +75,11 @@ function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => Schedul
           <Code text={reasonOf(trace)} link={errorLinkOf(trace)} />
         </p>
       )}
-      {trace.stall && (
+      {causeLines(trace).map((text) => (
         <p class="pn-aftermath">
-          <Code text={trace.stall.text} />
+          <Code text={text} />
         </p>
-      )}
+      ))}
       {compared ? (
         <Comparison
           reading={viewer.reading}

@@ -5,6 +5,7 @@ import { evidenceOf, isLate } from '../wire/trace/notes/evidence.js'
 import { notedWrites } from '../wire/trace/notes/notedWrites.js'
 import { payloadLabels } from '../wire/trace/notes/payloads.js'
 import { watcherNote } from '../wire/trace/notes/watcherNote.js'
+import { isSetBack, writeText } from '../wire/trace/notes/writes.js'
 import { emittedIn } from '../wire/trace/skippedActions.js'
 import { numberOf } from '../wire/trace/stepNumbers.js'
 import type { JsonValue, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
@@ -31,7 +32,7 @@ export function messageLabels(trace: Trace, message: TraceMessage): string[] {
  * @returns texts that say when it was sent, the longest first; none if that does not matter
  */
 export function latenessTexts(trace: Trace, message: TraceMessage, index: number): string[] {
-  return isLate(trace, message, index + 1) ? sentTexts(trace, message) : []
+  return message.lateFor || isLate(trace, message, index + 1) ? sentTexts(trace, message) : []
 }
 
 /** Texts that say when a message was sent, the longest first. */
@@ -48,10 +49,11 @@ export function enteredText(before: NodeState, after: NodeState): string {
 
 /** The changes of a node that a step notes, apart from that of its state. @param number of the step, from 1 */
 export function changesNote(trace: Trace, number: number, node: string): string {
-  const noted = notedWrites(trace, number, node).flatMap(({ changes }) => changes)
+  const writes = notedWrites(trace, number, node)
+  const noted = writes.flatMap((write) => (isSetBack(write) ? [] : write.changes))
   const own = trace.steps[number - 1].changes[node] ?? []
   const shown = own.filter((change) => noted.includes(change) || /^(clock|error)$/.test(change.path))
-  return changesText(shown, shortText)
+  return [...writes.filter(isSetBack).map(writeText), changesText(shown, shortText)].filter(Boolean).join(', ')
 }
 
 /** What the acting node chooses and reports. @param number of the step, from 1 */

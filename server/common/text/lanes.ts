@@ -140,7 +140,8 @@ class Lanes {
     const mark = (node: string, label: string): Shape => ({ mark: [this.#laneIn(step, node), label] })
     switch (action.type) {
       case 'deliver': {
-        const remarks = [action.connection && `${action.connection} connection`, !action.handled && 'ignored']
+        const late = messagesOf(this.trace).get(action.message)?.lateFor && 'late'
+        const remarks = [late, action.connection && `${action.connection} connection`, !action.handled && 'ignored']
         const remark = remarks.filter(Boolean).join(', ')
         return arrow(action.message, remark && ` (${remark})`, action.handled ? '●' : '○')
       }

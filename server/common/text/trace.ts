@@ -5,6 +5,7 @@ import { moment, plural } from '../wire/text/amounts.js'
 import { changesText, eventText, nodeChangesTexts } from '../wire/text/values.js'
 import { failedCallText } from '../wire/trace/awaits.js'
 import { lengthText, type ShownStep } from '../wire/trace/mergedTicks.js'
+import { causeLines } from '../wire/trace/mishaps.js'
 import { pictureAfter } from '../wire/trace/presentState.js'
 import { idleText, remarksOf } from '../wire/trace/reason.js'
 import { skippedIn } from '../wire/trace/skippedActions.js'
@@ -66,7 +67,7 @@ export function runLines(trace: Trace, layout: Layout, isWhole = false): string[
   // The diagram alone is enough, unless the steps have times, which only the list shows.
   const isDrawn = layout.verbose === false && lanes && trace.steps.every(({ time }) => time === undefined)
   const blocks = [
-    trace.stall ? wrap(trace.stall.text, layout.width) : [],
+    causeLines(trace).flatMap((line) => wrap(line, layout.width)),
     lanes ?? [],
     isDrawn ? [] : listLines(trace, all, layout, isWhole),
     pictureLines(pictureAfter(trace, trace.steps.length), 'Picture of the last state', layout),

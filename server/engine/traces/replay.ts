@@ -52,7 +52,10 @@ import { Awaits, awaitsText, shownChanges, shownSessions, shownState } from './a
 import { datedStep } from './datedStep.js'
 import { coneOf } from './explain/cone.js'
 import { explanationOf } from './explain/explanation.js'
+import { withLateMessages } from './explain/lateMessages.js'
 import { isMinimal } from './explain/minimise.js'
+import { naturalOrder } from './explain/naturalOrder.js'
+import { type OrderTrials, tryOrders } from './explain/orderTrials.js'
 import type { Replayed } from './explain/replayed.js'
 import { failureIn, located } from './failure.js'
 import { MessagesInFlight } from './messagesInFlight.js'
@@ -88,7 +91,8 @@ export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: str
   const replay = new Replay(search, finding.property)
   return pure(() => {
     const initial = replay.initial(minimal?.steps[0].from ?? pathTo(search.states, finding.state)[0])
-    const found = minimal ? minimal.steps.map(({ from, action }) => replay.step(from, action)) : replay.upTo(finding)
+    const take = (by: Replay) => minimal?.steps.map(({ from, action }) => by.step(from, action)) ?? by.upTo(finding)
+    const found = purpose === 'violation' ? replay.inNaturalOrder(take) : take(replay)
     const steps = [...replay.given, ...found]
     const judged = judgedHistory(search.model, finding.property, replay.observed)
     const trace = explained(replay, {
@@ -129,7 +133,7 @@ export function lassoTraceOf(
   const replay = new Replay(run ?? search, property)
   replay.instance = instance
   return pure(() => {
-    const trace = replayStem(replay, { stem, least }, text, shortest)
+    const trace = replayStem(replay, { stem, least }, text, shortest, true)
     const { steps } = trace
     const start = replay.messages.now()
     for (const { from, action, to } of loop) steps.push(replay.step(from, action, to))
@@ -174,10 +178,10 @@ export const plainTraceOf = (search: Search, property: string, stem: readonly nu
 
 type Stem = Pick<FairViolation, 'stem' | 'least' | 'run'> & Pick<Replayed, 'instance'>
 
-function replayStem(replay: Replay, { stem, least }: Stem, text: string, shortest: boolean) {
+function replayStem(replay: Replay, { stem, least }: Stem, text: string, shortest: boolean, isOfLasso = false) {
   const initial = replay.initial(least?.states[0] ?? stem[0])
-  const found = least ? least.steps.map(({ from, action }) => replay.step(from, action)) : replay.along(stem)
-  const steps = [...replay.given, ...found]
+  const take = (by: Replay) => least?.steps.map(({ from, action }) => by.step(from, action)) ?? by.along(stem)
+  const steps = [...replay.given, ...(isOfLasso ? replay.inNaturalOrder(take) : take(replay))]
   const known = shortest && least && { least: { faults: least.faults, nodes: least.nodes } }
   return {
     purpose: 'violation' as const,
@@ -196,7 +200,11 @@ export function explained(replay: Replay, trace: Trace): Trace {
   const { inside, ...cone } = coneOf(trace, replay)
   const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
   const explanation = explanationOf(trace, replay)
-  const told = replay.told({ ...trace, steps, cone, ...(explanation && { explanation }) })
+  const sliced = { ...trace, steps, cone, ...(explanation && { explanation }) }
+  const mark = (trials: OrderTrials) => withLateMessages(trials, sliced)
+  const marked =
+    trace.purpose === 'violation' && tryOrders(replay, replay.given.length, trace.loop ?? steps.length, mark)
+  const told = replay.told(marked || sliced)
   const start = replay.startText(relatedChoices(told))
   return withGivenSteps(replay, start ? { ...told, text: `${told.text} ${start}` } : told)
 }
@@ -314,6 +322,19 @@ export class Replay implements Replayed {
       ...(watcher && { watcher }),
       ...this.pictures.next(this.views, first),
     }
+  }
+
+  /** Takes the steps that `take` would take, in their {@link naturalOrder}. */
+  inNaturalOrder(take: (replay: Replay) => TraceStep[]): TraceStep[] {
+    const draft = new Replay(this.search, this.property, this)
+    draft.instance = this.instance
+    const steps = take(draft)
+    const actions = tryOrders(draft, this.coded.length, draft.coded.length, (trials) => naturalOrder(trials, steps))
+    const next = (action: CodedAction) => {
+      const { locals, network } = this.states.at(-1)!
+      return this.#take(() => copyInto(this.search.successors, { configuration: locals, network }), action)
+    }
+    return actions?.map(next) ?? take(this)
   }
 
   /** The steps by which the search reached a finding. */

@@ -3,6 +3,7 @@ import { shortText } from '../../common/text/laneTexts.js'
 import { plural } from '../../common/wire/text/amounts.js'
 import { nodeChangesTexts } from '../../common/wire/text/values.js'
 import { reasonedText } from '../../common/wire/trace/explanation.js'
+import { causeLines } from '../../common/wire/trace/mishaps.js'
 import { verdictText } from '../../common/wire/trace/reason.js'
 import { isShown } from '../../common/wire/trace/shownSteps.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
@@ -98,7 +99,7 @@ function shownSteps(known: KnownTrace): string[] {
     ...(left > 0 ? [`(${plural(left, 'earlier step is', 'earlier steps are')} in explain_protocol_trace)`] : []),
     ...texts.slice(-maxSteps),
     ...(repeats ? [`(${repeats.ends})`] : []),
-    ...(trace.stall ? [`(${trace.stall.text})`] : []),
+    ...causeLines(trace).map((line) => `(${line})`),
   ]
 }
 

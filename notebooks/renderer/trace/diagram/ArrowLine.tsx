@@ -11,16 +11,17 @@ type Props = Pick<Arrow, 'x1' | 'y1' | 'x2' | 'y2' | 'via' | 'kind' | 'ignored' 
    */
   arriving?: boolean
   dimmed?: boolean
+  stressed?: boolean
   /** Length clipped off the start of the arrow, in CSS pixels. The dash pattern is offset by it, to stay in place. */
   cut?: number
 }
 
 export function ArrowLine(props: Props) {
-  const { x1, y1, x2, y2, via, kind, ignored, order, index, selected, arriving, dimmed, cut } = props
+  const { x1, y1, x2, y2, via, kind, ignored, order, index, selected, arriving, dimmed, stressed, cut } = props
   const path = `M${x1} ${y1}${via ? `Q${via.x} ${via.y} ` : 'L'}${x2} ${y2}`
   return (
     <g
-      class={`pn-arrow pn-${kind}${order === 'duplicate' ? ' pn-copy' : ''}${ignored ? ' pn-ignored' : ''}${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}`}
+      class={`pn-arrow pn-${kind}${order === 'duplicate' ? ' pn-copy' : ''}${ignored ? ' pn-ignored' : ''}${stressed ? ' pn-mishap' : ''}${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}`}
       data-arrow={index}
     >
       <path class="pn-reach" d={path} />

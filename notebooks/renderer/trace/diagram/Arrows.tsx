@@ -1,5 +1,5 @@
 /** Arrows of the messages near the visible area. */
-import type { Arrow } from '../geometry/arrows.js'
+import { type Arrow, isMishap } from '../geometry/arrows.js'
 import { type Extent, meets, partOf } from '../geometry/box.js'
 import { ArrowLine } from './ArrowLine.js'
 import type { StepLooks } from './highlights.js'
@@ -29,6 +29,7 @@ export function Arrows({ arrows, extent, isNow, isDimmed }: Props) {
         {...arrow}
         {...(arrow.via ? {} : drawnPart(arrow, extent))}
         index={index}
+        stressed={isMishap(arrow)}
         selected={isNow(arrow.to) || isNow(arrow.from)}
         arriving={isNow(arrow.to)}
         dimmed={isDimmed(arrow.from, arrow.to)}

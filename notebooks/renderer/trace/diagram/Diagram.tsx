@@ -28,7 +28,7 @@ export const maxHeightPx = 650
 const walkHeightPx = 450
 const scrollBarPx = 12
 /** A trace with at most this many rows is shown whole, because its cause is often in the first steps. */
-const mostWholeRows = 26
+const mostWholeRows = 36
 
 export interface DiagramProps extends Highlights {
   readonly reading: Reading

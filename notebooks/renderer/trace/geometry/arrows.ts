@@ -30,6 +30,9 @@ export interface Arrow extends Curve {
   readonly receivers?: readonly NodeId[]
 }
 
+export const isMishap = ({ journey: { message }, order }: Arrow): boolean =>
+  Boolean(message.lateFor || message.stuck) || order === 'duplicate'
+
 /** Distances of an arrow's middle from the straight line, in the order of trying. In CSS pixels, as are all sizes. */
 const bowsPx = [0, 8, -8, 15, -15, 22, -22, 32, -32]
 /** An arrow that passes more marks stays straight: it is one of a crowd, or the reader sees only a piece of it. */
@@ -127,7 +130,7 @@ function withStubs(
     return sender && receiver ? [{ journey, sender, side: receiver.x < sender.x ? -1 : 1 }] : []
   })
   const broadcasts = groupBy(leaving, ({ journey: { sent, message }, sender, side }) =>
-    JSON.stringify([sent, sender.x, side, message.event, message.stuck]),
+    JSON.stringify([sent, sender.x, side, message.event, message.stuck, !message.lateFor]),
   )
   const arrows = [...arrived]
   const boxes = marks.map(({ box }) => box)

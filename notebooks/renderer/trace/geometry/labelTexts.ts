@@ -5,7 +5,7 @@ import { stuckTexts } from '../../../../server/common/wire/trace/stuck.js'
 import type { Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import type { Note } from '../reading/notes.js'
-import type { Arrow } from './arrows.js'
+import { type Arrow, isMishap } from './arrows.js'
 import type { Mark } from './marks.js'
 import type { Size } from './spots.js'
 
@@ -86,7 +86,7 @@ export function wordingsOf(
 /** A label says what became of its message, so that no legend is needed. @param texts the longest first */
 function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly string[], measure: Measure): Draft[] {
   const { kind, journey } = arrow
-  const tone = kind === 'lost' || journey.message.stuck ? 'fault' : 'message'
+  const tone = kind === 'lost' || isMishap(arrow) ? 'fault' : 'message'
   const drafts = (text: string, fate: string | undefined, loss: number, most: number): Draft[] =>
     wrapsPx
       .map((width) => {
@@ -121,7 +121,8 @@ function fatesOf({ kind, order, to, journey, receivers = [] }: Arrow, { steps }:
     const { action } = steps[to - 1]
     return [l10n.t(action.type === 'lose' && 'node' in action ? 'queue full' : 'lost')]
   }
-  return order ? [l10n.t(order === 'duplicate' ? 'duplicate' : 'overtaken')] : []
+  if (order) return [l10n.t(order === 'duplicate' ? 'duplicate' : 'overtaken')]
+  return journey.message.lateFor ? [l10n.t('late')] : []
 }
 
 export const lossOf = (lost: readonly Note[]): number =>

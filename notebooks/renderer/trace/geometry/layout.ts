@@ -85,7 +85,7 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
   const unplaced = marksOf(trace, slots, lanes, stretches, measure)
   // In a walk, the reader chooses among the messages in flight, and has to tell them apart.
   const isBrief = ({ kind, from, to, journey }: Arrow) =>
-    folded(from) || folded(to) || (kind === 'inFlight' && !isWalk && !journey.message.stuck)
+    folded(from) || folded(to) || (kind === 'inFlight' && !isWalk && !journey.message.stuck && !journey.message.lateFor)
   const wordings = wordingsOf(trace, textsOf, isBrief, measure)
 
   const withHeights = (heights: readonly number[]): Layout => {

@@ -73,7 +73,7 @@ export function overtakenOf(journeys: readonly Journey[]): ReadonlySet<Journey> 
 
 /**
  * Undelivered messages whose absence helps to explain the trace, because the receiver goes on without them or decides
- * the verdict. For broadcasts, only the last message that a node missed while waiting or serving clients is included.
+ * the verdict. Of a broadcast, only the copies whose lateness matters are included.
  */
 export function missedOf(trace: Trace, journeys: readonly Journey[]): ReadonlySet<Journey> {
   const waiting = journeys.filter(({ arrivals }) => arrivals.length === 0)
@@ -86,21 +86,7 @@ export function missedOf(trace: Trace, journeys: readonly Journey[]): ReadonlySe
   const lastActs = new Map(trace.steps.map(({ action }, index) => [actsOn(action), index + 1]))
   const isMissed = ({ sent, message: { to } }: Journey) =>
     (lastActs.get(to) ?? 0) > sent || (sent < trace.steps.length && (trace.cone?.nodes.includes(to) ?? true))
-  const missed = new Set(waiting.filter((journey) => journey.message.stuck || (isAlone(journey) && isMissed(journey))))
-  const latest = new Map<string | undefined, Journey>()
-  const addressed = new Set<string | undefined>()
-  let next = 0
-  trace.steps.forEach(({ action }, before) => {
-    for (; next < waiting.length && waiting[next].sent <= before; next++) {
-      latest.set(waiting[next].message.to, waiting[next])
-    }
-    const node = actsOn(action)
-    const journey = latest.get(node)
-    // The last step breaks the property, and the message might have prevented it.
-    const isTooLate = before === trace.steps.length - 1 && action.type === 'input'
-    if (journey && (trace.operations || isTooLate || (action.type === 'timer' && addressed.has(node))))
-      missed.add(journey)
-    if ('message' in action) addressed.add(node)
-  })
-  return missed
+  return new Set(
+    waiting.filter((each) => each.message.stuck || each.message.lateFor || (isAlone(each) && isMissed(each))),
+  )
 }

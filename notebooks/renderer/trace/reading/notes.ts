@@ -12,10 +12,10 @@ import {
   isAboutFailure,
   shownChoices,
 } from '../../../../server/common/wire/trace/awaits.js'
-import { peersOf } from '../../../../server/common/wire/trace/notes/evidence.js'
+import { evidenceOf, peersOf } from '../../../../server/common/wire/trace/notes/evidence.js'
 import { notedWrites } from '../../../../server/common/wire/trace/notes/notedWrites.js'
 import { watcherNote } from '../../../../server/common/wire/trace/notes/watcherNote.js'
-import { lossText, shortValueChars, writeText } from '../../../../server/common/wire/trace/notes/writes.js'
+import { isSetBack, lossText, shortValueChars, writeText } from '../../../../server/common/wire/trace/notes/writes.js'
 import type {
   Clocks,
   JsonValue,
@@ -74,12 +74,13 @@ function allNotesOf(trace: Trace, step: number, node: NodeId): Note[] {
   )
   const brief = withoutValues(cause)
   const decides = action.type === 'input' && brief !== cause
+  const isEarly = action.type === 'timer' && evidenceOf(trace).early.has(step)
   return [
     ...changes.flatMap((change): Note[] =>
       change.path === 'error' && change.after !== undefined ? [{ text: changesText([change]), tone: 'fault' }] : [],
     ),
     ...(cause && failures.length === 0
-      ? [{ text: cause, brief, tone: decides ? 'change' : 'cause', decides } as const]
+      ? [{ text: cause, brief, tone: isEarly ? 'fault' : decides ? 'change' : 'cause', decides } as const]
       : failures),
     ...operations,
     ...choiceNotes(trace, shownChoices(taken.chosen, taken)),
@@ -211,7 +212,11 @@ function changeNotes(trace: Trace, step: number, node: NodeId): Note[] {
   return [
     ...clock.map((change): Note => ({ text: changesText([change]), tone: 'change' })),
     ...notedWrites(trace, step, node).map(
-      (write): Note => ({ text: writeText(write), tone: 'change', decides: write.decides }),
+      (write): Note => ({
+        text: writeText(write),
+        tone: isSetBack(write) && evidenceOf(trace).centralKeys.has(write.name) ? 'fault' : 'change',
+        decides: write.decides,
+      }),
     ),
   ]
 }

@@ -58,6 +58,8 @@ export interface TraceMessage {
    * none is known to.
    */
   readonly deciding?: readonly string[]
+  /** Number of a step of its receiver. Had it arrived before that step, this run would not show the violation. */
+  readonly lateFor?: number
   /**
    * Why the message never arrives, in a run after whose last state nothing happens. `refused`: the receiver has no
    * enabled transition for it. `down`: the receiver is down. `cutOff`: a partition blocks it. `queued`: it waits behind

@@ -170,11 +170,11 @@ test('under a monitor, a message that no arrow follows shows its effect, and the
   assert.deepEqual(told(trace), [
     'append; emits stored; monitor: waiting → kept',
     'ok',
-    'beat; log = []',
+    'beat; log = [], was ["an entry of so many characters that its value is clutter"]',
     'ask; cleared = [true]; emits missing',
   ])
   const terminal = laneLines(trace, mergedTicks(trace), 200)!.join('\n')
-  assert.match(terminal, /monitor: waiting → kept.*log: .* taken out.*cleared\[0] false → true/s)
+  assert.match(terminal, /monitor: waiting → kept.*log = \[], was.*cleared\[0] false → true/s)
   assert.doesNotMatch(terminal, /seen|broken|gone/)
   assert.match(consequencesText(trace.steps.at(-1)!), /monitor: kept → broken, seen/)
 })
@@ -187,6 +187,11 @@ test('changes read as code', () => {
     [{ 'a.b': 1, a: 1 }, { 'a.b': 2, a: 1 }, 'x["a.b"] = 2'],
     [many, [...many, 'to be'], 'x[3] = "to be"'],
     [many, many.slice(1), 'x: "first item" taken out'],
+    [{ a: 1, b: 2 }, {}, 'x = {}, was {a: 1, b: 2}'],
+    [many, many.slice(0, 2), 'x = […], was […, "third item"]'],
+    [[{ seq: 1, doc: 'a' }], [{ seq: 2, doc: 'b' }], 'x = [{seq: 2, doc: b}], was [{seq: 1, doc: a}]'],
+    [[{ seq: 1, doc: 'a' }], [{ seq: 1, doc: 'b' }], 'x = [{seq: 1, doc: b}]'],
+    [[0, 1], [0, 2], 'x = [0, 2]'],
     [{ $set: many }, { $set: [...many, 'b'] }, 'x.add(b)'],
     [{ $map: [['apple', 1]] }, { $map: [['apple', 0]] }, 'x[apple] = 0'],
   ]

@@ -14,6 +14,8 @@ export interface Evidence {
   readonly sentIn: ReadonlyMap<string, number>
   /** By the id of a message: the last step that delivers or loses it. */
   readonly takenIn: ReadonlyMap<string, number>
+  /** The steps for which a message is late. */
+  readonly early: ReadonlySet<number | undefined>
   /** The messages by their types. */
   readonly ofType: ReadonlyMap<string, readonly TraceMessage[]>
   /** The context keys, of any node, that the property reads, or that decide and are erased by a crash. */
@@ -43,7 +45,8 @@ function gather({ initial, steps, matters, judged = {} }: Trace): Evidence {
     if (action.type !== 'crash') continue
     for (const change of changes[action.node] ?? []) if (change.decides) centralKeys.add(keyOfChange(change) ?? '')
   }
-  return { knowsCauses, states, sentIn, takenIn, ofType, centralKeys }
+  const early = new Set([...ofType.values()].flat().map(({ lateFor }) => lateFor))
+  return { knowsCauses, early, states, sentIn, takenIn, ofType, centralKeys }
 }
 
 export const isMonitored = ({ initial }: Trace): boolean => initial.watcher?.role === 'monitor'

@@ -8,7 +8,7 @@ import { messagesOf } from '../actions.js'
 import type { Change, NodeId, Trace, TraceStep } from '../trace.js'
 import { evidenceOf, isMonitored, keyOfPath, peersOf } from './evidence.js'
 import { certainFields } from './payloads.js'
-import { isLong, lossText, shortValueChars, type Write, writesOf, writeText } from './writes.js'
+import { isLong, isSetBack, lossText, shortValueChars, type Write, writesOf, writeText } from './writes.js'
 
 /** A write with its place in the trace. */
 interface Candidate extends Write {
@@ -123,6 +123,8 @@ class Ranking {
       if (write.before === undefined) return undefined
       return decides ? 'undone' : 'guessed'
     }
+    const matters = (decides && this.#mattersAt(node, write)) || evidenceOf(this.trace).centralKeys.has(name)
+    if (matters && isSetBack(write) && !this.#isBookkeeping(write)) return 'undone'
     if (!decides) return this.#isGuessed(write) && !this.#isEcho(write) ? 'guessed' : undefined
     if (this.#undone.has(history)) return 'undone'
     const judged = (this.trace.judged?.[node] ?? []).filter((path) => keyOfPath(path) === key)

@@ -103,7 +103,7 @@ const isBlank = ({ value }: Field): boolean => /^(0|null|undefined|""|\[\]|\w*\{
 
 function arrivesLate(trace: Trace, message: TraceMessage): boolean {
   const step = evidenceOf(trace).takenIn.get(message.id)
-  return step !== undefined && isLate(trace, message, step)
+  return message.lateFor !== undefined || (step !== undefined && isLate(trace, message, step))
 }
 
 /** Counts the signs that a field has a part in the verdict. */

@@ -2,8 +2,9 @@
 import { groupBy } from '../../collections.js'
 import { shortened } from '../../text/amounts.js'
 import { withShortIds } from '../../text/ids.js'
+import { l10n } from '../../text/l10n.js'
 import { itemText, memberText, movedText, pathText } from '../../text/values.js'
-import { keyOfChange, partsOf } from '../changes.js'
+import { changesBetween, keyOfChange, partsOf } from '../changes.js'
 import type { Change, JsonValue, NodeState } from '../trace.js'
 
 /** A part of a context, before and after a step. */
@@ -69,11 +70,25 @@ function partsAlong(context: Part, path: string): Part[] {
   return parts
 }
 
-/** The outermost part that says a change better than the change itself: a short list, or an object that is all new. */
+/** Is a collection emptied, or is the end of a list cut off or replaced by other records? */
+export function isSetBack({ before, after }: Part): boolean {
+  const [was, is] = [before, after].map(partsOf)
+  if (!was || !is) return false
+  if (is.items.length + is.byPlace.size === 0) return true
+  const last = was.items.at(-1)
+  if (is.kind !== 'list' || last === undefined || is.items.map(itemText).includes(itemText(last))) return false
+  if (is.items.length < was.items.length) return true
+  // A record that keeps half of its fields is only updated.
+  const kept = Math.max(1, Object.keys(Object(last)).length / 2)
+  return is.items.slice(was.items.length - 1).every((item) => changesBetween(last, item).length > kept)
+}
+
+/** The outermost part that says a change better than the change itself: one set back, a short list, an all-new object. */
 function shownPart(parts: readonly Part[], { path, before, after }: Change): Part {
   const isBetter = (part: Part) => {
     const [was, is] = [part.before, part.after].map(partsOf)
     if (!was || !is) return false
+    if (isSetBack(part)) return true
     const { length } = itemText(part.after)
     if (is.kind === 'list') return length <= shortValueChars
     const isNew = ([member, value]: [string, JsonValue]) => itemText(value) !== itemText(was.byPlace.get(member))
@@ -84,10 +99,22 @@ function shownPart(parts: readonly Part[], { path, before, after }: Change): Par
 
 const briefText = (value: JsonValue | undefined): string => shortened(itemText(value), mostValueChars)
 
-export const isLong = (write: Write): boolean => writeText(write).length > `${write.name} = `.length + longValueChars
+export const isLong = (write: Write): boolean =>
+  !isSetBack(write) && writeText(write).length > `${write.name} = `.length + longValueChars
 
-/** Leaves out the old value, which is further up the lane. */
-export function writeText({ name, after, changes: [change] }: Write): string {
+/** `log = […, c], was […, b]`. */
+function setBackText({ name, before, after }: Part): string {
+  const [was, is] = [before, after].map((value) => partsOf(value)!.items.map(itemText))
+  const shared = itemText(before).length > shortValueChars ? was.findIndex((item, at) => item !== is[at]) : 0
+  const end = (items: string[]) => shortened(`[${['…', ...items.slice(shared)].join(', ')}]`, mostValueChars)
+  return l10n.t('{0} = {1}, was {2}', name, ...(shared > 0 ? [is, was].map(end) : [after, before].map(briefText)))
+}
+
+/** Leaves out the old value, which is further up the lane, unless the write takes it back. */
+export function writeText(write: Write): string {
+  if (isSetBack(write)) return setBackText(write)
+  const { name, after } = write
+  const [change] = write.changes
   if (after === undefined) return `delete ${name}`
   const { taken = [], put = [] } = change
   if (taken.length + put.length === 0 || itemText(after).length <= shortValueChars)
