@@ -59,7 +59,7 @@ export function written(
 const shownOf = ({ report, property, trace }: ReportedTrace): object =>
   trace.purpose === 'record'
     ? { type: 'logReport', version: 1, file: report.protocol, entries: trace.steps.length, trace }
-    : { ...report, properties: { [property]: report.properties[property] } }
+    : { ...report, repeated: undefined, properties: { [property]: report.properties[property] } }
 
 const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`
 
