@@ -12,6 +12,9 @@ import { drawingOf } from '../Lazy.js'
 import { LogView } from '../log/LogView.js'
 import { ProtocolView } from '../protocol/ProtocolView.js'
 import { protocolStyle } from '../protocol/protocolStyle.js'
+import { LargeParts } from '../report/LargeParts.js'
+import { Statistics } from '../report/Statistics.js'
+import { Vacuity } from '../report/Vacuity.js'
 import { campaignStyle } from '../simulation/campaignStyle.js'
 import { SimulationView } from '../simulation/SimulationView.js'
 import { SweepView } from '../simulation/SweepView.js'
@@ -23,6 +26,14 @@ interface Shown extends Reports {
 }
 
 const views = {
+  // Only the tab on the state space.
+  check: (report) => (
+    <>
+      <Statistics report={report} />
+      <LargeParts report={report} />
+      <Vacuity report={report} />
+    </>
+  ),
   doubt: (report) => <DoubtView report={report} />,
   frontier: (report) => <FrontierView report={report} />,
   simulation: (report) => <SimulationView report={report} />,

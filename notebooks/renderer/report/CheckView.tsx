@@ -17,6 +17,7 @@ import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/co
 import { unknownSummaries } from '../../../server/common/wire/text/unknown/summary.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { Statecharts } from '../chart/Statecharts.js'
+import { Lazy } from '../Lazy.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
@@ -26,12 +27,9 @@ import { Assumptions } from './frame/Assumptions.js'
 import { Details } from './frame/Details.js'
 import { Heading } from './frame/Heading.js'
 import { Warnings } from './frame/Warnings.js'
-import { LargeParts } from './LargeParts.js'
 import { PropertyLine } from './PropertyLine.js'
-import { Statistics } from './Statistics.js'
 import { TraceButton } from './TraceButton.js'
 import { Limits, Unknown } from './Unknown.js'
-import { Vacuity } from './Vacuity.js'
 import { traceNameOf, VerdictTable } from './VerdictTable.js'
 import { WhyItHolds } from './WhyItHolds.js'
 
@@ -95,13 +93,7 @@ export function CheckView({ report }: { report: CheckReport }) {
     [l10n.t('Properties')]: all.length > 0 && (
       <VerdictTable report={report} said={[reason || '', opened.trace?.text ?? '']} {...shown} />
     ),
-    [l10n.t('State space')]: (
-      <>
-        <Statistics report={report} />
-        <LargeParts report={report} />
-        <Vacuity report={report} />
-      </>
-    ),
+    [l10n.t('State space')]: <Lazy load={() => import('../further/entry.js')} value={report} />,
   }
   // The small print stays above the run of a warning, so that the button of that run keeps its place.
   const hasSmallPrint = isGood || !opened.trace || (warned.length > 0 && first === undefined)
