@@ -18,9 +18,22 @@ import { proofs } from './planted/proofs.mjs'
 import { reductions } from './planted/reductions.mjs'
 import { semantics } from './planted/semantics.mjs'
 import { simulations } from './planted/simulations.mjs'
+import { traces } from './planted/traces.mjs'
 import { weather } from './planted/weather.mjs'
 
-const areas = { chance, directSteps, forEach, handlers, liveness, proofs, reductions, semantics, simulations, weather }
+const areas = {
+  chance,
+  directSteps,
+  forEach,
+  handlers,
+  liveness,
+  proofs,
+  reductions,
+  semantics,
+  simulations,
+  traces,
+  weather,
+}
 
 /** @type {Record<string, Fault>} by `AREA/NAME` */
 export const faults = Object.fromEntries(

@@ -11,7 +11,7 @@ import { useOpenTrace } from '../trace/useOpenTrace.js'
 export function LogView({ report: { file, trace } }: { report: LogReport }) {
   const traces = useMemo(() => ({ log: trace }), [trace])
   const opened = useOpenTrace(file, traces, 'log')
-  const unchecked = (
+  const unchecked = trace.purpose === 'record' && (
     <p class="pn-aftermath pn-muted">
       {l10n.t('This log was not checked against a protocol. To check it, run')}{' '}
       <code>await conforms(protocol, log)</code>.

@@ -66,7 +66,9 @@ function peer(args: Args, to: NodeId) {
   const actor = args.system.get(to)
   if (actor) return actor
   const advice = args.system.get(`${to}1`) ? ` That is a role. Name one of its nodes, such as "${to}1".` : ''
-  throw refusal(bug(about(new Error(`There is no node "${to}" to send to.${advice}`), { name: to })))
+  throw refusal(
+    bug(about(new Error(`There is no node "${to}" to send to.${advice}`), { call: 'send', name: String(to) })),
+  )
 }
 
 /**
@@ -181,14 +183,10 @@ export function reply<
   }
   const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
     if (event.from === undefined) {
-      throw refusal(
-        bug(
-          new Error(
-            `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
-              'only an actor with a systemId is named as the sender of its messages.)',
-          ),
-        ),
-      )
+      const message =
+        `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
+        'only an actor with a systemId is named as the sender of its messages.)'
+      throw refusal(bug(about(new Error(message), { call: 'reply' })))
     }
     return event.from
   }
@@ -277,11 +275,9 @@ export function broadcast(
 function peersOf(context: MachineContext): readonly NodeId[] {
   const { peers } = context as { peers?: readonly NodeId[] }
   if (Array.isArray(peers)) return peers
-  throw refusal(
-    new Error(
-      'broadcast() needs the receivers in context.peers, as in context: ({ input }) => ({ peers: input.peers }), or in { to: "server" }.',
-    ),
-  )
+  const message =
+    'broadcast() needs the receivers in context.peers, as in context: ({ input }) => ({ peers: input.peers }), or in { to: "server" }.'
+  throw refusal(about(new Error(message), { call: 'broadcast' }))
 }
 
 /** Ids of the named nodes and of all nodes of the named roles, each once and without the node itself. */
@@ -293,7 +289,9 @@ function receiversOf(args: Args, names: Receivers): readonly NodeId[] {
     const members: NodeId[] = []
     while (system.get(`${name}${members.length + 1}`)) members.push(`${name}${members.length + 1}`)
     if (members.length === 0)
-      throw refusal(bug(about(new Error(`There is no node or role "${name}" to send to.`), { name })))
+      throw refusal(
+        bug(about(new Error(`There is no node or role "${name}" to send to.`), { call: 'broadcast', name })),
+      )
     return members
   })
   return [...new Set(ids)].filter((id) => id !== own)

@@ -8,6 +8,7 @@ import { lengthText, type ShownStep } from '../wire/trace/mergedTicks.js'
 import { causeLines } from '../wire/trace/mishaps.js'
 import { pictureAfter } from '../wire/trace/presentState.js'
 import { idleText, remarksOf } from '../wire/trace/reason.js'
+import { isAlwaysShown, isNeedless } from '../wire/trace/shownSteps.js'
 import { skippedIn } from '../wire/trace/skippedActions.js'
 import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import { loopTexts, shortestText } from '../wire/trace/traceTexts.js'
@@ -82,17 +83,21 @@ function listLines(trace: Trace, all: readonly TraceRow[], layout: Layout, isWho
   const linesOf = (row: TraceRow, index: number): string[] => {
     const number = rowNumbers(trace, row).padStart(width)
     if (row.folded) return [layout.style.dim(`${number}  ${row.folded}`)]
-    const isIdle = row.step.inCone === false && !trace.stall?.shown
+    const isIdle = isNeedless(row.step) && !trace.stall?.shown
     return isIdle ? idleLines(trace, all, index, width, layout) : stepLines(row.step, number, layout)
   }
   const steps = all.map((row, index) => [...rulesBefore(trace, row).map(rule), ...linesOf(row, index)])
-  const first = isWhole ? 0 : firstShown(steps)
+  const first = isWhole || trace.stall?.shown ? 0 : firstShown(steps)
   const before = first === 0 ? 0 : (all[first]?.first ?? 1) - 1 + (trace.part?.before ?? 0)
   const advice = layout.verbose === undefined ? '' : ' With --traces FOLDER all steps are written to a file.'
-  const left = `The first ${plural(before, 'step is', 'steps are')} not shown.${advice}`
+  const faults = steps
+    .slice(0, first)
+    .filter((_, index) => trace.purpose !== 'record' && isAlwaysShown(all[index].step))
+  const except = faults.length > 0 ? ', except for faults and their repairs' : ''
+  const left = `The first ${plural(before, 'step is', 'steps are')} not shown${except}.${advice}`
   return [
     ...(before > 0 ? wrap(left, layout.width).map(layout.style.dim) : []),
-    ...steps.slice(first).flat(),
+    ...[...faults, ...steps.slice(first)].flat(),
     ...(loop ? [rule(loop.ends)] : []),
   ]
 }
@@ -131,8 +136,8 @@ function idleLines(
   margin: number,
   { style, width }: Layout,
 ): string[] {
-  if (all[index - 1]?.step.inCone === false) return []
-  const end = all.findIndex(({ step }, other) => other > index && step.inCone !== false)
+  if (index > 0 && isNeedless(all[index - 1].step)) return []
+  const end = all.findIndex(({ step }, other) => other > index && !isNeedless(step))
   const idle = all.slice(index, end < 0 ? all.length : end)
   const [first, last] = [idle[0]!.first, idle.at(-1)!.last]
   const text =

@@ -27,7 +27,7 @@ export function rowsOf(trace: Trace, isWhole: boolean): TraceRow[] {
       ...row,
       first: earlier.first,
       step,
-      folded: `${plural(row.last - earlier.first + 1, 'step')} left out`,
+      folded: `${plural(row.last - earlier.first + 1, 'step')} not shown`,
     })
   }
   return rows

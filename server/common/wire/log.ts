@@ -81,7 +81,8 @@ export interface LogReport {
   readonly type: 'logReport'
   readonly version: 1
   readonly file: string
-  readonly format: LogFormat
+  /** `undefined` for the run that leads to an error. */
+  readonly format?: LogFormat
   /** Number of entries of the whole log. */
   readonly entries: number
   readonly trace: Trace

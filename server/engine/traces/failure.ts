@@ -4,6 +4,7 @@ import type { AnyStateMachine } from 'xstate'
 import { failedNodes, isEndlessStep } from '../../../protocols/model/roles/failedNodes.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { valueText } from '../../common/wire/text/values.js'
+import { sentencesOf } from '../../common/wire/trace/reason.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { stackOfLastThrow } from '../code/inspector.js'
 import { runOnProxies } from '../confinement/index.js'
@@ -84,6 +85,18 @@ export function located(failure: Failure, repeat: () => void): Failure {
   const isUnplaced = failure.isRethrown || (failure.actor === undefined && !placeOf(failure.stack))
   return isUnplaced ? { ...failure, stack: stackOfLastThrow(repeat) ?? failure.stack } : failure
 }
+
+const runs = new WeakMap<object, Trace>()
+
+/** Notes the run after which a step has aborted a check or a simulation. Node prints `steps` with an uncaught error. */
+export function attachRun(error: Error, trace: Trace): void {
+  if (trace.steps.length === 0) return
+  const text = `The next step fails: ${sentencesOf(error.message)[0]}`
+  runs.set(error, { ...trace, purpose: 'violation', property: 'no error in a step', text })
+  Object.assign(error, { steps: trace.steps.map((step) => step.text) })
+}
+
+export const runTo = (error: unknown): Trace | undefined => runs.get(error as object)
 
 const errorText = (error: unknown): string =>
   error instanceof Error ? `${error.name}${error.message && `: ${error.message.replace(/\.$/, '')}`}` : valueText(error)

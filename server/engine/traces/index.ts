@@ -14,7 +14,7 @@ export {
 export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
 export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
-export { failureIn } from './failure.js'
+export { attachRun, failureIn, runTo } from './failure.js'
 export { lanesOf, machinesOf, outlineOf } from './outline.js'
 export { Pictures } from './pictures.js'
 export { withDeadlineReason } from './reason/reason.js'

@@ -1,3 +1,4 @@
+import type { AnyEventObject, EventObject } from 'xstate'
 import { toJson } from '../../common/wire/text/json.js'
 import type { TraceMessage } from '../../common/wire/trace/trace.js'
 import { envelopesIn } from '../search/index.js'
@@ -13,6 +14,9 @@ import {
   nowhere,
   type Step,
 } from '../semantics/index.js'
+
+/** A forwarded message still has its former `from`, which the network replaces before the receiver sees it. */
+export const payloadOf = ({ from: _, ...payload }: AnyEventObject): EventObject => payload
 
 interface InFlight {
   readonly envelope: number
@@ -225,7 +229,7 @@ export class MessagesInFlight {
   #messageOf(envelope: number, id: string): TraceMessage {
     const { envelopes, nodes } = this.model
     const { from, to, sent } = envelopes.all[envelope]
-    return { id, from: nodes[from].id, to: nodes[to].id, type: sent.type, event: toJson(sent) }
+    return { id, from: nodes[from].id, to: nodes[to].id, type: sent.type, event: toJson(payloadOf(sent)) }
   }
 }
 

@@ -58,7 +58,7 @@ import { naturalOrder } from './explain/naturalOrder.js'
 import { type OrderTrials, tryOrders } from './explain/orderTrials.js'
 import type { Replayed } from './explain/replayed.js'
 import { failureIn, located } from './failure.js'
-import { MessagesInFlight } from './messagesInFlight.js'
+import { MessagesInFlight, payloadOf } from './messagesInFlight.js'
 import { lanesOf } from './outline.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
@@ -170,7 +170,12 @@ export function trapTraceOf(search: Search, property: string, run: Stem, text: s
 }
 
 /** Trace of a run that decides nothing, so that there is nothing to explain. */
-export const plainTraceOf = (search: Search, property: string, stem: readonly number[], text: string): Trace =>
+export const plainTraceOf = (
+  search: ReplayableStates,
+  property: string,
+  stem: readonly number[],
+  text: string,
+): Trace =>
   pure(() => {
     const replay = new Replay(search, property)
     return withGivenSteps(replay, replayStem(replay, { stem }, text, false))
@@ -497,12 +502,12 @@ export class Replay implements Replayed {
         const { type, from, to, turnedAway } = action
         const message = this.messages.take(a, indexIn(b), false)
         if (!turnedAway) {
-          const text = stepText({ lose: action.message, from, to })
+          const text = stepText({ lose: payloadOf(action.message), from, to })
           return model.mayLoseToCrash(a, was[model.envelopes.all[a].to])
             ? { action: { type, message, byCrash: true }, text: `${text}, because ${to} is down` }
             : { action: { type, message }, text }
         }
-        const text = `${to} turns ${eventText(action.message)} from ${from} away, because its queue is full`
+        const text = `${to} turns ${eventText(payloadOf(action.message))} from ${from} away, because its queue is full`
         return { action: { type, message, node: to }, text }
       }
       case 'timer':
@@ -511,7 +516,7 @@ export class Replay implements Replayed {
         return shownInput(action.node, action.event)
       case 'byzantine': {
         const { type, node, to, message } = action
-        return { action: { type, node, to }, text: stepText({ byzantine: message, at: node, to }) }
+        return { action: { type, node, to }, text: stepText({ byzantine: payloadOf(message), at: node, to }) }
       }
       case 'tick':
         return shownAction(action, action)
@@ -529,7 +534,8 @@ export class Replay implements Replayed {
 
   #arrivalText(envelope: number, handled: boolean, was: Int32Array, became: Int32Array): string {
     const { envelopes, nodes, localStates } = this.model
-    const { from: sender, to: receiver, sent } = envelopes.all[envelope]
+    const { from: sender, to: receiver } = envelopes.all[envelope]
+    const sent = payloadOf(envelopes.all[envelope].sent)
     const [from, to] = [nodes[sender].id, nodes[receiver].id]
     const [before, after] = [was, became].map((locals) => localStates.all[locals[receiver]])
     if (before.isAbsent && !after.up) return `${eventText(sent)} from ${from} arrives, but ${to} is absent`

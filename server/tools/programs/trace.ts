@@ -36,7 +36,6 @@ import {
   shownTimer,
 } from '../../engine/traces/index.js'
 import type { Happening, Run } from '../simulator/index.js'
-import { followsModel } from './options.js'
 import type { Visible } from './visible.js'
 
 /** Maximum number of steps in a trace. For a longer run, the last ones are shown. */
@@ -80,26 +79,11 @@ function drawn(run: Run, visible: Visible, caption: Caption, events: number | un
     ...lanesOf(visible.protocol),
     programs: nodes.flatMap(({ id, role }) => (visible.isProgram(role) ? [id] : [])),
     initial: before === 0 ? initial : drawing.stateAfter(initial, all.slice(0, before)),
-    steps: caption.property === followsModel ? withCone(steps) : steps,
+    steps,
     ...(end - before < all.length && { part: { before, of: all.length } }),
     ...(operations && { operations }),
     ...(history?.cycle && { cycle: history.cycle }),
   }
-}
-
-/**
- * Marks the causal cone for a program that deviates from its machine in the last step: that node's steps, and the steps
- * that sent it a message.
- */
-function withCone(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const nodeOf = ({ action }: TraceStep) => ('node' in action ? action.node : undefined)
-  const node = nodeOf(steps[steps.length - 1])
-  const own = steps.filter((step) => nodeOf(step) === node)
-  const received = new Set(own.flatMap(({ action }) => ('message' in action ? [action.message] : [])))
-  return steps.map((step) => ({
-    ...step,
-    inCone: nodeOf(step) === node || step.sent.some(({ id }) => received.has(id)),
-  }))
 }
 
 class Drawing {

@@ -79,7 +79,7 @@ export function marksOf(
       const ended = present.get(x)
       if (stretch) present.set(x, stretch)
       const kind = action && acting === lane ? kindOf(action) : 'state'
-      if (kind === 'state' && (!stretch?.state || stretch.absent)) return []
+      if (rowKind === 'folded' || (kind === 'state' && (!stretch?.state || stretch.absent))) return []
       const icon = kind === 'state' || kind === 'delivery' ? 0 : 15
       // A mark that is alone in its row may extend towards the neighbouring lanes.
       const room = (isAlone ? 1.3 : 1) * lane.width - 4 - icon - 12

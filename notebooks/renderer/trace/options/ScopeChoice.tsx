@@ -25,9 +25,11 @@ export function ScopeChoice({ viewer: { reading, options, step, setOptions } }: 
         {cone && (
           <option value="cone">
             {l10n.t(
-              trace.purpose === 'violation'
-                ? 'steps that led to the violation ({0} of {1})'
-                : 'steps that led to the end ({0} of {1})',
+              trace.stall?.shown
+                ? 'an abridged run ({0} of {1})'
+                : trace.purpose === 'violation'
+                  ? 'steps that led to the violation ({0} of {1})'
+                  : 'steps that led to the end ({0} of {1})',
               cone.size,
               trace.steps.length,
             )}

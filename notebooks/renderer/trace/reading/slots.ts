@@ -68,7 +68,7 @@ export function slotText({ kind, first, last }: Slot, { steps }: Pick<Trace, 'st
     return l10n.t('Time passes: {0} ms', passed)
   }
   const count = last - first + 1
-  return kind === 'folded' ? l10n.t('{0} left out', l10n.count(count, 'step')) : ''
+  return kind === 'folded' ? l10n.t('{0} not shown', l10n.count(count, 'step')) : ''
 }
 
 const timeOf = (action: Trace['steps'][number]['action']): number => (action.type === 'tick' ? action.milliseconds : 0)

@@ -68,7 +68,7 @@ function Position({ viewer: { reading, view, row, step } }: { viewer: Viewer }) 
         {step > 0 &&
           (slot.said ? (
             <Code {...slot.said} />
-          ) : slot.kind === 'step' ? (
+          ) : slot.kind === 'step' || slot.kind === 'folded' ? (
             <Happening trace={trace} step={trace.steps[step - 1]} />
           ) : (
             slotText(slot, trace)

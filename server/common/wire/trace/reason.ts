@@ -3,6 +3,7 @@ import type { SourceLink } from '../sourcePosition.js'
 import { storedErrorPlace } from '../storedReports.js'
 import { listed, number, plural } from '../text/amounts.js'
 import { reasonedText } from './explanation.js'
+import { isNeedless } from './shownSteps.js'
 import type { Trace } from './trace.js'
 
 type Reasoned = Pick<Trace, 'text' | 'reason' | 'explanation'>
@@ -51,7 +52,7 @@ const mostNamed = 3
  * Names the steps outside the causal cone in one sentence. Empty if there are none, or if the cone was not computed.
  */
 export function idleText({ steps, purpose, stall }: Pick<Trace, 'steps' | 'purpose' | 'stall'>): string {
-  const idle = steps.flatMap(({ inCone }, index) => (inCone === false ? [index + 1] : []))
+  const idle = steps.flatMap((step, index) => (isNeedless(step) ? [index + 1] : []))
   if (idle.length === 0 || stall?.shown) return ''
   const which =
     idle.length > mostNamed

@@ -20,6 +20,7 @@ import { roundLess } from './rules/lessRounding.js'
 import { judgeLivingKeys } from './rules/livingKeys.js'
 import { noteMessageBound } from './rules/messageBound.js'
 import { reuseIds } from './rules/reuseIds.js'
+import { showRunToError } from './rules/runToError.js'
 import { noteRefusal, sayWhy } from './rules/sayWhy.js'
 import { seekPremises } from './rules/seekPremises.js'
 import { seekTraps } from './rules/seekTraps.js'
@@ -84,6 +85,7 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
       seekPremises, // A property holds, and no search has told whether its premise occurs: check that as a goal.
       tryAdvice, // A limit has left a property unknown: walk to see what grows, and check smaller models.
       drawStarts, // The initial states are too many to list: hunt from some of them.
+      showRunToError, // A step has aborted the check: probe for the run that leads to it.
     ],
   },
   beyondGoals: { rules: [...ofCheck, ignoreMessageBound], inherits: 'beyondGoals', isSpeculative: true },

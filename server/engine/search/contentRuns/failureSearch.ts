@@ -37,6 +37,8 @@ interface FailureTask {
   /** Are states the same if they differ only in absolute time, or in the size of growing numbers? */
   readonly isRelative: boolean
   readonly maxStates: number
+  /** An error that has aborted the check. The search ends at the first state in which a step throws it. */
+  readonly error?: Error
   onFailure(failure: FoundFailure): void
 }
 
@@ -46,6 +48,7 @@ interface FailureTask {
  */
 export class FailureSearch {
   isComplete = false
+  runToError: ShownRun | undefined
   readonly #store: TableStore
   readonly #judge: Judge
   readonly #order: ContentOrder
@@ -65,6 +68,11 @@ export class FailureSearch {
     this.#deadlockTests = tests.filter((test) => test.isOfStuckStates)
   }
 
+  /** The check may have ended before it took some of these steps. */
+  get isSpeculative(): boolean {
+    return this.task.error !== undefined
+  }
+
   get bytes(): number {
     return this.#store.bytes + this.model.bytes
   }
@@ -74,7 +82,8 @@ export class FailureSearch {
     try {
       this.#start()
       let state = 0
-      for (; state < Math.min(this.#store.size, this.task.maxStates); state++) yield this.#expand(state)
+      for (; state < Math.min(this.#store.size, this.task.maxStates) && !this.runToError; state++)
+        yield this.#visit(state)
       this.isComplete = state === this.#store.size
     } catch (error) {
       // A machine or predicate can fail in a state that the verdicts did not need.
@@ -91,6 +100,15 @@ export class FailureSearch {
     for (let state = 0; state < this.#store.size; state++) {
       const initial = this.#store.numbered(pairOf(this.#store, state))
       for (const test of this.#invariantTests) if (test.isDecidedAt(initial)) this.#report(test, state, initial)
+    }
+  }
+
+  #visit(state: number): void {
+    try {
+      this.#expand(state)
+    } catch (error) {
+      if (!this.task.error || !(error instanceof ProtocolError)) throw error
+      if (error.message === this.task.error.message) this.runToError = this.#runTo(state, '')
     }
   }
 
@@ -129,10 +147,11 @@ export class FailureSearch {
     { locals }: StateVectors,
     last?: FoundFailure['last'],
   ): void {
-    const makeRun = (): ShownRun => {
-      const path = pathTo(this.#store, state).map((each) => pairOf(this.#store, each))
-      return runOf({ model: this.model, limits: {}, shortest: false }, path, { property, last: last?.action })
-    }
-    this.task.onFailure({ property, locals, last, makeRun })
+    this.task.onFailure({ property, locals, last, makeRun: () => this.#runTo(state, property, last?.action) })
+  }
+
+  #runTo(state: number, property: string, last?: CodedAction): ShownRun {
+    const path = pathTo(this.#store, state).map((each) => pairOf(this.#store, each))
+    return runOf({ model: this.model, limits: {}, shortest: false }, path, { property, last })
   }
 }

@@ -1,13 +1,12 @@
 /**
- * Causal cone of a trace: the steps that lead to its violation or goal, closed under happens-before. The cone starts
- * from the values that the property reads, and omits a node's last steps if they changed none of those values. So the
- * cone is itself a run with the same outcome. A deadlock or a loop depends on everything that nodes can do, so there
- * `ownRun.ts` finds the unnecessary steps by trial.
+ * Causal cone of a trace: the steps that remain if all needless ones are left out. Only a replay (`ownRun.ts`) shows
+ * that steps are needless. This file says which are kept in any case: the faults, and whatever the reason may name.
  */
 
-import { actionTraits } from '../../../common/wire/actionKinds.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import { toJson } from '../../../common/wire/text/json.js'
-import type { Trace, TraceCone, TraceStep } from '../../../common/wire/trace/trace.js'
+import { isAlwaysShown } from '../../../common/wire/trace/shownSteps.js'
+import type { NodeId, Trace, TraceCone } from '../../../common/wire/trace/trace.js'
 import { runOnProxies } from '../../confinement/index.js'
 import type { KnownProperty } from '../../properties/index.js'
 import {
@@ -19,7 +18,7 @@ import {
   wholeNode,
   withNodes,
 } from '../../semantics/index.js'
-import { actingNode, directlyBefore } from './happensBefore.js'
+import { actingNode } from './happensBefore.js'
 import { decidedIn } from './instance.js'
 import { neededSteps } from './ownRun.js'
 import type { Replayed } from './replayed.js'
@@ -30,181 +29,89 @@ export interface Cone extends TraceCone {
 }
 
 export function coneOf(trace: Trace, replayed: Replayed): Cone {
-  const { model } = replayed
-  const property = decidedIn(replayed)
-  const steps = new Closure(trace, model.mailboxes.discipline === 'fifo')
-  const nodes = seed(steps, trace, property!, replayed) ?? steps.addAll()
-  return { inside: steps.inside, nodes, messages: steps.messages() }
+  const { steps, loop = steps.length - 1 } = trace
+  const property = decidedIn(replayed)!
+  // Such a verdict depends on everything that nodes can and cannot do.
+  const isOfAllNodes = trace.loop !== undefined || property.decidedBy === 'deadlock' || property.decidedBy === 'path'
+  const judged = property.decidedBy === 'observations' ? observed(trace, replayed) : read(trace, property, replayed)
+  const arrived = new Set(steps.flatMap(({ action }) => ('message' in action ? action.message : [])))
+  const isNamed = (step: number) =>
+    !judged ||
+    judged.steps.includes(step) ||
+    step >= loop ||
+    (isOfAllNodes && steps[step].sent.some(({ id }) => !arrived.has(id)))
+  const kept = [...steps.keys()].filter((step) => isAlwaysShown(steps[step]) || isNamed(step))
+  const inside = neededSteps(trace, kept, replayed)
+  const delivered = steps.flatMap(({ action }, step) => (inside.has(step) && 'handled' in action ? action.message : []))
+  const nodes = trace.nodes.flatMap(({ id }) => (isOfAllNodes || !judged || judged.nodes.includes(id) ? id : []))
+  return { inside, nodes, messages: [...new Set(delivered)] }
 }
 
-/**
- * Adds the steps from which the causal cone is grown.
- * @returns ids of the nodes that the cone starts from; `undefined` if every step matters
- */
-function seed(
-  steps: Closure,
-  trace: Trace,
-  property: KnownProperty,
-  replayed: Replayed,
-): readonly string[] | undefined {
-  // Whether a shorter run ends in a trap cannot be seen from that run.
-  if (property.demand === 'possible') return undefined
-  if (trace.loop !== undefined) return seedTried(steps, trace, replayed)
-  switch (property.decidedBy) {
-    case 'state':
-    case 'step':
-      return seedRead(steps, trace, property, replayed)
-    case 'observations':
-      return addObservedSteps(steps, trace, replayed)
-    case 'deadlock':
-    case 'path':
-      return seedTried(steps, trace, replayed)
-  }
+/** The nodes that a property looks at, and the indices of the steps that produce what it sees. */
+interface Judged {
+  readonly nodes: readonly (NodeId | undefined)[]
+  readonly steps: readonly number[]
 }
 
-type Reading = Extract<KnownProperty, { decidedBy: 'state' | 'step' }>
+/** The steps that change the property's observer. `undefined` if it merely waits at the end of a finite run. */
+function observed(trace: Trace, { model, states, property }: Replayed): Judged | undefined {
+  const all = states.map(({ locals }) => model.observers.of(property, locals)!)
+  const { observer, state } = all.at(-1)!
+  if (trace.loop === undefined && !observer.violation(state)) return undefined
+  const steps = [...trace.steps.keys()].filter((step) => all[step].state !== all[step + 1].state)
+  return { steps, nodes: steps.map((step) => actingNode(trace.steps[step])) }
+}
 
-/**
- * Adds the steps that give each node the values that the property reads. Later steps that change none
- * of these values stay outside.
- */
-function seedRead(steps: Closure, trace: Trace, property: Reading, replayed: Replayed): readonly string[] | undefined {
+/** Of each node, the last step that changes what the property reads. `undefined` if that may be anything. */
+function read({ steps, loop }: Trace, property: KnownProperty, replayed: Replayed): Judged | undefined {
   const { model, states } = replayed
+  if (property.decidedBy === 'path' && loop === undefined) return undefined
   const views = new Views(model)
-  const read = runOnProxies(() => readAtEnd(property, views, replayed))
-  if (!read) return undefined
-  const last = trace.steps.length - 1
-  const ids = new Set(read.keys())
-  if (property.decidedBy === 'step' && last >= 0) {
-    steps.add(last)
-    const actor = actingNode(trace.steps[last])
-    if (actor !== undefined) {
-      ids.add(actor)
-      // The last step of the trace is in the cone, and so are all earlier steps of its node.
-      read.delete(actor)
-    }
-  }
-  const isBehind = ([id, readings]: [string, Readings]) => {
+  const factsByNode = unlessThrown(() => runOnProxies(() => factsRead(property, views, replayed)))
+  if (!factsByNode) return undefined
+  const lastChanges = [...factsByNode].map(([id, facts]) => {
     const node = model.nodes.findIndex((other) => other.id === id)
-    const view = views.node(states[steps.lastOf(id) + 1].locals[node])
-    return [...readings.values()].some(({ fact, text }) => textOf(fact, view) !== text)
-  }
-  for (;;) {
-    const behind = [...read].find(isBehind)
-    if (!behind) break
-    steps.addNextOf(behind[0])
-  }
-  return model.nodes.flatMap(({ id }) => (ids.has(id) ? [id] : []))
+    const textIn = (state: number) => {
+      const view = views.node(states[state].locals[node])
+      // A reason says which state a node is in, not only which it is not in.
+      const dataOf = (fact: NodeFact) =>
+        fact.kind === 'matches' || fact.kind === 'hasTag' ? view.value : fact.dataIn(view)
+      return JSON.stringify(toJson([...facts.values()].map(dataOf)))
+    }
+    const end = textIn(steps.length)
+    return steps.findLastIndex((_, step) => textIn(step) !== end)
+  })
+  const actors = property.decidedBy === 'step' ? steps.slice(-1).map(actingNode) : []
+  return { nodes: [...factsByNode.keys(), ...actors], steps: lastChanges }
 }
 
-/** The facts that were read of one node, by their ids, with the first value of each. */
-type Readings = Map<string, { readonly fact: NodeFact; readonly text: string }>
-
-const textOf = (fact: NodeFact, node: InnerNodeView): string => JSON.stringify(toJson(fact.dataIn(node)))
-
-/**
- * Records what the property reads of each node at the end of the trace.
- * @returns `undefined` if it reads the network, or if recording changes its result
- */
-function readAtEnd(property: Reading, views: Views, { states, actions }: Replayed): Map<string, Readings> | undefined {
-  const read = new Map<string, Readings>()
+/** What the property reads of each node, by the ids of the facts. `undefined` if it depends on more than nodes. */
+function factsRead(
+  property: KnownProperty,
+  views: Views,
+  { states, actions }: Replayed,
+): Map<NodeId, Map<string, NodeFact>> | undefined {
+  const facts = new Map<NodeId, Map<string, NodeFact>>()
   let readsNetwork = false
   const watch = (node: InnerNodeView) => {
     const note = (fact: NodeFact) => {
-      const readings: Readings = read.get(node.id) ?? new Map()
       // A spread of the node also reports each field, which is more exact.
-      if (fact === wholeNode || readings.has(fact.id)) return
-      read.set(node.id, readings.set(fact.id, { fact, text: textOf(fact, node) }))
+      if (fact !== wholeNode) facts.set(node.id, (facts.get(node.id) ?? new Map()).set(fact.id, fact))
     }
     return watchNode(() => node, note)
   }
-  const view = (state: number) => {
-    const { locals, network } = states[state]
-    return watchObject(withNodes(views.of(locals, network), watch), (key) => {
+  const first = property.decidedBy === 'path' ? 0 : property.decidedBy === 'step' ? -2 : -1
+  const judged = states.slice(first).map(({ locals, network }) =>
+    watchObject(withNodes(views.of(locals, network), watch), (key) => {
       readsNetwork ||= key === 'messages' || key === 'stabilised'
-    }) as never
+    }),
+  ) as never[]
+  if (property.judges === 'steps') property.predicate(judged[0], judged[1], actions.at(-1)!)
+  for (const state of judged) {
+    if (property.judges === 'states') property.predicate(state)
+    if (property.kind === 'leadsTo') property.antecedent(state)
+    if (property.kind === 'settles') property.value(state)
+    if (property.kind === 'refines') property.map(state)
   }
-  const last = states.length - 1
-  if (!property.judges) {
-    property.map(view(last))
-    if (last > 0) property.map(view(last - 1))
-    return readsNetwork ? undefined : read
-  }
-  const value =
-    property.judges === 'steps'
-      ? property.predicate(view(last - 1), view(last), actions[last - 1])
-      : property.predicate(view(last))
-  return Boolean(value) === property.decisive && !readsNetwork ? read : undefined
+  return readsNetwork || facts.size === 0 ? undefined : facts
 }
-
-/** Adds the steps that a fair loop or a deadlock needs, found by trial replays. All nodes then count as involved. */
-function seedTried(steps: Closure, trace: Trace, replayed: Replayed): readonly string[] | undefined {
-  // Time passes for all nodes at once, so what is due at the end depends on every step.
-  if (replayed.model.clock) return undefined
-  for (const step of neededSteps(trace, steps.before, replayed)) steps.add(step)
-  return trace.nodes.map(({ id }) => id)
-}
-
-/** Adds the steps that changed the state of the property's observer. */
-function addObservedSteps(steps: Closure, trace: Trace, { model, states, property }: Replayed): readonly string[] {
-  const stateOf = (state: number) => model.observers.of(property, states[state].locals)?.state
-  const ids = new Set<string>()
-  trace.steps.forEach((step, index) => {
-    if (stateOf(index) === stateOf(index + 1)) return
-    steps.add(index)
-    const actor = actingNode(step)
-    if (actor !== undefined) ids.add(actor)
-  })
-  return model.nodes.flatMap(({ id }) => (ids.has(id) ? [id] : []))
-}
-
-/** A set of steps that contains, with each step, all steps that happened before it. */
-class Closure {
-  readonly inside = new Set<number>()
-  /** For each step, the indices of its direct predecessors in the happens-before order. */
-  readonly before: readonly (readonly number[])[]
-
-  constructor(
-    readonly trace: Trace,
-    inOrder: boolean,
-  ) {
-    this.before = directlyBefore(trace, inOrder)
-  }
-
-  add(step: number): void {
-    const open = [step]
-    for (let next = open.pop(); next !== undefined; next = open.pop()) {
-      if (this.inside.has(next)) continue
-      this.inside.add(next)
-      open.push(...this.before[next])
-    }
-  }
-
-  /** Adds every step of the trace. @returns the ids of all nodes */
-  addAll(): readonly string[] {
-    for (const step of this.trace.steps.keys()) this.inside.add(step)
-    return this.trace.nodes.map(({ id }) => id)
-  }
-
-  /** Index of the last step in the set that may have changed the node; -1 if there is none. */
-  lastOf(node: string): number {
-    return this.trace.steps.findLastIndex((step, index) => this.inside.has(index) && concerns(step, node))
-  }
-
-  /** Adds the next step that may change the node, after the node's last step in the set. */
-  addNextOf(node: string): void {
-    const last = this.lastOf(node)
-    this.add(this.trace.steps.findIndex((step, index) => index > last && concerns(step, node)))
-  }
-
-  /** Ids of the messages that the steps in the set deliver. */
-  messages(): readonly string[] {
-    const delivered = this.trace.steps.flatMap(({ action }, index) =>
-      this.inside.has(index) && (action.type === 'deliver' || action.type === 'duplicate') ? [action.message] : [],
-    )
-    return [...new Set(delivered)]
-  }
-}
-
-const concerns = (step: TraceStep, node: string): boolean =>
-  actingNode(step) === node || actionTraits(step.action.type).subject === 'time'

@@ -1,14 +1,14 @@
 /**
- * Finds the steps that a trace needs if it ends in a deadlock or a loop. Both depend on everything that nodes can and
- * cannot do, so each step is tested by replaying the trace without it and its dependents. The step is unnecessary if
- * the rest still ends in a deadlock or a fair loop, and still violates the property.
+ * Finds the steps that a trace needs, by replaying it without the others. Happens-before only proposes what to leave
+ * out: it does not know that an input's `when` waits for a crash, or that a queue is full.
  */
 import type { Trace } from '../../../common/wire/trace/trace.js'
 import { tryBriefly } from '../../confinement/index.js'
-import { fairnessFor, isAlmostSure, type KnownProperty } from '../../properties/index.js'
-import { FairLabels, isOneValue, Level, Obligations } from '../../search/index.js'
+import { fairnessFor, isAlmostSure, Judge, type KnownProperty } from '../../properties/index.js'
+import { FairLabels, isOneValue, Level, Obligations, PropertyTest, TableStore } from '../../search/index.js'
 import { copyInto, follow, isLike, isSameState, Successors, type VectorPair, Views } from '../../semantics/index.js'
 import { forbiddenAmong, isAboutPaths } from './forbiddenAmong.js'
+import { directlyBefore } from './happensBefore.js'
 import { decidedIn } from './instance.js'
 import type { Replayed } from './replayed.js'
 
@@ -16,32 +16,29 @@ import type { Replayed } from './replayed.js'
 const mostReplayedSteps = 20_000
 
 /**
- * @param before for each step, the steps directly before it
- * @returns indices of the needed steps, and of the steps that were not tried
+ * @param kept indices of the steps that stay in any case
+ * @returns indices of steps that are a run with the same verdict: all, or those that a replay has confirmed
  */
-export function neededSteps(
-  { steps, loop }: Trace,
-  before: readonly (readonly number[])[],
-  replayed: Replayed,
-): ReadonlySet<number> {
-  const run = new OwnRun(replayed, loop)
-  let needed = [...steps.keys()]
+export function neededSteps(trace: Trace, kept: readonly number[], replayed: Replayed): ReadonlySet<number> {
+  const before = directlyBefore(trace, replayed.model.mailboxes.discipline === 'fifo')
+  const past = new Set(kept)
+  for (const step of past) for (const earlier of before[step]) past.add(earlier)
+  let needed = [...trace.steps.keys()]
+  const candidates = needed.filter((step) => !past.has(step))
+  if (candidates.length === 0) return past
+  const run = new OwnRun(replayed, trace.loop)
   let taken = 0
-  // A fair loop that is left after fewer steps may need bad luck.
-  if (loop !== undefined && loop < steps.length && run.isAlmostSure) return new Set(needed)
-  if (!run.shows(needed)) return new Set(needed)
-  const leaveOutSteps = () => {
-    for (const step of steps.keys()) {
-      if (taken > mostReplayedSteps) break
-      if (!needed.includes(step)) continue
-      const removed = new Set([step])
-      for (const later of needed) if (before[later].some((earlier) => removed.has(earlier))) removed.add(later)
-      const rest = needed.filter((other) => !removed.has(other))
-      taken += rest.length
-      if (run.shows(rest)) needed = rest
-    }
+  const tryWithout = (removed: Set<number>) => {
+    for (const later of needed) if (before[later].some((earlier) => removed.has(earlier))) removed.add(later)
+    const rest = needed.filter((other) => !removed.has(other))
+    taken += rest.length
+    if (run.shows(rest)) needed = rest
   }
-  tryBriefly(leaveOutSteps)
+  tryBriefly(() => {
+    if (!run.canJudge) return
+    tryWithout(new Set(candidates))
+    for (const step of candidates) if (taken <= mostReplayedSteps && needed.includes(step)) tryWithout(new Set([step]))
+  })
   return new Set(needed)
 }
 
@@ -51,6 +48,8 @@ class OwnRun {
   readonly #views: Views
   readonly #successors: Successors
   readonly #obligations: Obligations
+  readonly #test: PropertyTest
+  readonly #store: TableStore
 
   /** @param loop number of steps before the part that repeats */
   constructor(
@@ -63,21 +62,26 @@ class OwnRun {
     this.#successors = new Successors(model)
     const labels = new FairLabels(model, fairnessFor(model.protocol, this.#property))
     this.#obligations = new Obligations(this.#successors, labels)
+    this.#test = new PropertyTest(replayed.property, new Judge(model, this.#views), this.#views)
+    this.#store = new TableStore(this.#successors)
   }
 
-  get isAlmostSure(): boolean {
-    return isAlmostSure(this.replayed.model.protocol, this.#property)
+  /** A replay cannot tell whether a loop needs bad luck, or whether time lets a run rest. */
+  get canJudge(): boolean {
+    const { model, coded } = this.replayed
+    if (this.loop === undefined && !this.#test.isOfStuckStates) return true
+    const repeats = this.loop !== undefined && this.loop < coded.length
+    return !model.clock && !(repeats && isAlmostSure(model.protocol, this.#property))
   }
 
   /** True if these steps alone, in this order, are still a counterexample. */
   shows(steps: readonly number[]): boolean {
-    const { loop, replayed } = this
+    const { loop } = this
     try {
       const path = this.#path(steps)
       if (!path?.every((state) => this.#isInside(state))) return false
-      if (loop === undefined) return this.#successors.isStuck() && this.#violates(path, 0)
+      if (loop === undefined) return this.#isDecidedAtEnd(path)
       const start = steps.filter((step) => step < loop).length
-      if (start === steps.length && loop < replayed.coded.length) return false
       return (
         isSameState(path[start], path[path.length - 1]) &&
         this.#isFair(steps, path, start) &&
@@ -99,6 +103,13 @@ class OwnRun {
       path.push(next)
     }
     return path
+  }
+
+  /** The last step is always that of the trace. */
+  #isDecidedAtEnd(path: readonly VectorPair[]): boolean {
+    const [before, after] = path.slice(-2).map((state) => this.#store.numbered(state))
+    if (!this.#test.isOfStuckStates) return this.#test.isDecidedBy(before, this.replayed.coded.at(-1)!, after)
+    return this.#successors.isStuck() && this.#test.isDecidedIn(after)
   }
 
   #isInside({ configuration, network }: VectorPair): boolean {
@@ -128,11 +139,7 @@ class OwnRun {
   /** @param start index of the state from which the path repeats */
   #violates(path: readonly VectorPair[], start: number): boolean {
     const property = this.#property
-    if (!isAboutPaths(property)) {
-      if (property.decidedBy !== 'deadlock') return false
-      const { configuration, network } = path.at(-1)!
-      return !property.judges || !property.predicate(this.#views.of(configuration, network) as never)
-    }
+    if (!isAboutPaths(property)) return false
     const forbidden = forbiddenAmong(path, this.#views, this.replayed.property, property)
     const { among, entered = any, visiting = any, valueIn } = forbidden
     const states = [...path.keys()]

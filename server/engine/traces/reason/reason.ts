@@ -1,7 +1,7 @@
 /** Gives a trace its reason: why the property has its value, in the words of the protocol or of its author. */
 
 import { finished } from '../../../../protocols/model/results.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
+import { listed, shortened } from '../../../common/wire/text/amounts.js'
 import { eventText, stateText, valueText } from '../../../common/wire/text/values.js'
 import { messagesOf } from '../../../common/wire/trace/actions.js'
 import { failedCallText } from '../../../common/wire/trace/awaits.js'
@@ -21,7 +21,7 @@ import { nodeIn, placesIn } from './facts.js'
 import { hasValue, neverTrue, repeatedText } from './forEver.js'
 import { Story, type Told } from './story.js'
 import { unfairText } from './unfair.js'
-import { code, differingIn, few, groupsOf, placeKey, placeText } from './words.js'
+import { code, differingIn, few, groupsOf, keyWithValue, placeKey, placeText } from './words.js'
 
 /**
  * @param replayed the run, of which the trace may show only the end
@@ -233,7 +233,8 @@ function authored(
 function monitorText({ trace, replayed, last }: Story): string | undefined {
   const { model, states, property, observed } = replayed
   const monitors = states.map(({ locals }) => model.observers.of(property, locals))
-  const places = monitors.map((found) => code(stateText(found?.observer.shown?.(found.state).value ?? {})))
+  const shown = monitors.map((found) => found?.observer.shown?.(found.state))
+  const places = shown.map((each) => code(stateText(each?.value ?? {})))
   const emitted = (step: number) => {
     const own = observed.filter((each) => each.step === step)
     const events = own.map(({ event }) => code(eventText(event)))
@@ -242,13 +243,19 @@ function monitorText({ trace, replayed, last }: Story): string | undefined {
   const movedBefore = (state: number) =>
     monitors.findLastIndex((found, index) => index > 0 && index < state && found?.state !== monitors[index - 1]?.state)
   const entered = places.findLastIndex((place) => place !== places[last]) + 1
+  // The context says what the monitor waits for.
+  const ids = model.nodes.map(({ id }) => id)
+  const values = Object.entries(shown[last]?.context ?? {}).map(([key, value]) => keyWithValue(key, value, ids))
+  const holding = values.length > 0 ? `, with ${listed(values)}` : ''
   if (trace.loop !== undefined) {
-    if (entered > trace.loop) return 'the monitor loops for ever, in states that are all tagged `pending`'
+    if (entered > trace.loop) return `the monitor loops for ever, in states that are all tagged \`pending\`${holding}`
     const cause = emitted(entered)
-    return `${cause ? `${cause}, and from then on ` : ''}the monitor waits for ever in ${places[last]}`
+    return `${cause ? `${cause}, and from then on ` : ''}the monitor waits for ever in ${places[last]}${holding}`
   }
   const cause = emitted(entered)
   const end = monitors[last]
+  if (end && !end.observer.violation(end.state))
+    return holding && `${sentencesOf(trace.text)[0]} At the end, the monitor is in ${places[last]}${holding}`
   if (!cause || !end?.observer.violation(end.state) || end.observer.hasOwnText?.(end.state)) return undefined
   const earlier = emitted(movedBefore(entered))
   const move = `takes the monitor from ${places[entered - 1]} to ${places[last]}`

@@ -4,7 +4,7 @@ import { listed, moment, plural } from '../../../common/wire/text/amounts.js'
 import { stateText } from '../../../common/wire/text/values.js'
 import { messagesOf } from '../../../common/wire/trace/actions.js'
 import { numbersText } from '../../../common/wire/trace/mergedTicks.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
 import { code, isLong, shortValue } from '../reason/words.js'
 import { type Fault, lastingFaults, missedIn, unheardMessages } from './faults.js'
 import { type Outage, outagesOf } from './outages.js'
@@ -12,7 +12,7 @@ import { ownChanges, type Progress, pausesBetween, progressOf, type Recurs, recu
 import { type Round, roundAfter } from './round.js'
 
 /** A trace with no more steps than this is shown whole. */
-const maxWholeSteps = 20
+const maxWholeSteps = 50
 /** If the last progress comes no later than this step, all steps up to it are shown. */
 const maxWholeStart = 8
 const maxFaults = 3
@@ -115,19 +115,41 @@ const stepsOf = ({ step, end }: Fault): number[] => (end === undefined ? [step] 
 
 /** The steps that explain a stall, with those that sent the messages that its faults hit. */
 function shownSteps(
-  { steps }: Trace,
+  trace: Trace,
   progress: Progress | undefined,
   faults: readonly Fault[],
   repeated: readonly number[],
 ): number[] {
   const at = progress?.step ?? 0
+  const { steps } = trace
   const messages = faults.map(({ message }) => message)
   const senders = steps.flatMap(({ sent }, index) => (sent.some(({ id }) => messages.includes(id)) ? index + 1 : []))
   const start = at <= maxWholeStart ? Array.from({ length: at }, (_, index) => index + 1) : [at]
   // Folding a single step of the loop saves no room.
   const between = repeated.flatMap((step) => (repeated.includes(step + 2) ? step + 1 : []))
-  const shown = new Set([...start, ...senders, ...faults.flatMap(stepsOf), ...repeated, ...between])
+  const shown = new Set([
+    ...start,
+    ...namedSteps(trace),
+    ...senders,
+    ...faults.flatMap(stepsOf),
+    ...repeated,
+    ...between,
+  ])
   return [...shown].sort((a, b) => a - b)
+}
+
+/** The steps that the reason is about: by their number, a stuck message, or the last change of what the property sees. */
+function namedSteps({ steps, reason = '', judged = {} }: Trace): number[] {
+  const last = (fits: (step: TraceStep) => unknown) => steps.findLastIndex(fits) + 1
+  const lastChanges = Object.entries(judged).flatMap(([node, paths]) =>
+    paths.map((read) => last(({ changes }) => changes[node]?.some(({ path }) => path.startsWith(`context.${read}`)))),
+  )
+  return [
+    ...Array.from(reason.matchAll(/\bstep (\d+)/g), ([, step]) => Number(step)),
+    ...steps.flatMap(({ sent }, index) => (sent.some(({ stuck }) => stuck) ? index + 1 : [])),
+    ...lastChanges,
+    last(({ watcherChanges }) => watcherChanges?.some(({ path }) => path.startsWith('value'))),
+  ].filter((step) => steps[step - 1])
 }
 
 function onsetText(trace: Trace, progress: Progress | undefined, faults: readonly Fault[]): string {

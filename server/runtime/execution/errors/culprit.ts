@@ -58,7 +58,17 @@ function culpritInMachine(code: readonly ts.Node[], subject: ErrorSubject): ts.N
     only(nodes.filter(ts.isCallExpression).filter(isCulprit)) ??
     only(stringsIn(nodes, name)) ??
     only(entriesIn(nodes, root === 'context' ? key : undefined))
-  return (transition && namedIn(nodesIn(transition))) ?? namedIn(code) ?? transition
+  // A computed name is nowhere in the code. The call is then in the transition, or in a state that it enters.
+  const computedIn = (nodes: readonly ts.Node[]) =>
+    only(
+      nodes
+        .filter(ts.isCallExpression)
+        .filter((each) => calledName(each) === call && !each.arguments.some(ts.isStringLiteralLike)),
+    )
+  const own = transition ? nodesIn(transition) : []
+  const targets = own.filter(ts.isStringLiteralLike).flatMap(({ text }) => entriesIn(code, keysOf(text).at(-1)))
+  const entered = entriesIn(targets.flatMap(nodesIn), 'entry').flatMap(nodesIn)
+  return namedIn(own) ?? namedIn(code) ?? computedIn(own) ?? computedIn(entered) ?? computedIn(code) ?? transition
 }
 
 /** The innermost entry on a path, such as `faults.crash.max`, that the literal has. */

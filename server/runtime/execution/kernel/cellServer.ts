@@ -15,6 +15,7 @@ import { localSources, type Sources } from '../modules/sources.js'
 import { cellName, type NotebookLayout } from '../placeNames.js'
 import { xstateVersion } from '../xstateVersion.js'
 import { CellRun, Interrupted, type RunSink } from './cellRun.js'
+import { outputsOfError } from './display.js'
 import { type Expression, Inspections } from './inspections.js'
 import type { Answer, CompiledCell, FromKernel, Outcome, ReadFile, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
@@ -144,7 +145,7 @@ export class CellServer {
       // One failing call in a `Promise.all` ends the cell. Let the other calls write their reports and checkpoints.
       await this.#stopCalls((each) => each === run)
       outcome = error instanceof Interrupted ? 'interrupted' : 'failed'
-      if (showsError && !this.#isEnding) this.#output(id, { type: 'error', error: cellErrorOf(error) })
+      if (showsError && !this.#isEnding) for (const output of outputsOfError(error)) this.#output(id, output)
     }
     this.#isEvaluating = false
     // If the kernel is exiting, send no `ended`: the session learns the outcome from the exit.

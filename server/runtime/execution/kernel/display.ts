@@ -4,12 +4,20 @@ import { isProtocol } from '../../../../protocols/model/index.js'
 import { logReportOf } from '../../../common/exchange/logs/logTrace.js'
 import { isPlot } from '../../../common/plots/index.js'
 import { textOfReport } from '../../../common/text/index.js'
-import { type OutputKind, outputKinds, type ReportOutput, type Reports } from '../../../common/wire/output.js'
+import {
+  type CellOutput,
+  type OutputKind,
+  outputKinds,
+  type ReportOutput,
+  type Reports,
+} from '../../../common/wire/output.js'
 import type { ValueOutput } from '../../../common/wire/value/display.js'
 import { protocolCard } from '../../../engine/checker/index.js'
+import { runTo } from '../../../engine/traces/index.js'
 import { isLog } from '../logs/openLog.js'
 import { fieldOf, typeOf } from '../values/summary.js'
 import { type Variables, valueOutputOf } from '../values/valueOutput.js'
+import { cellErrorOf } from './stacks.js'
 
 /** Result of `check`, `frontier`, `simulate`, `sweep` or `explore`. */
 export type Report = {
@@ -32,6 +40,15 @@ export function outputOf(value: unknown, variables: Variables = () => []): Shown
   const plots = Array.isArray(value) && typeOf(fieldOf(value, 0)) ? value : [value]
   if (typeOf(plots[0]) && plots.every(isPlot)) return shown('plots', { type: 'plots', version: 1, plots })
   return valueOutputOf(value, variables)
+}
+
+/** The error that ends a cell, below the run that leads to it, if a step has thrown it. */
+export function outputsOfError(thrown: unknown): CellOutput[] {
+  const error = { type: 'error', error: cellErrorOf(thrown) } as const
+  const trace = runTo(thrown)
+  if (!trace) return [error]
+  const { property: file, steps } = trace
+  return [shown('logReport', { type: 'logReport', version: 1, file, entries: steps.length, trace }), error]
 }
 
 const shown = <Kind extends OutputKind>(type: Kind, report: Reports[Kind]): ReportOutput =>

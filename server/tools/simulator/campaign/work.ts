@@ -5,7 +5,15 @@ import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
 import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
 import type { RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { substitutionsOf } from '../../../engine/confinement/index.js'
-import { columnUsesOf, type PlacedUse, type Reach, reachOf, skippedWarnings } from '../../../engine/semantics/index.js'
+import {
+  columnUsesOf,
+  MachineError,
+  type PlacedUse,
+  type Reach,
+  reachOf,
+  skippedWarnings,
+} from '../../../engine/semantics/index.js'
+import { attachRun } from '../../../engine/traces/index.js'
 import type { HdrHistogram } from '../metrics/histogram.js'
 import { closeUpOf, traceOfRun } from '../record/closeUp.js'
 import type { Effect, Subject } from '../record/effects.js'
@@ -99,7 +107,12 @@ export class Work {
       detail: isFirst ? 'in full' : 'in short',
       ...(isFirst && { recorded: [], requests: this.#requests }),
     })
-    yield* this.#follow(run)
+    try {
+      yield* this.#follow(run)
+    } catch (error) {
+      if (error instanceof MachineError) yield* this.#attachRun(error, plan)
+      throw error
+    }
     if (isFirst) {
       this.first = recordOf(run)
       const { start, timeline, prefixLength } = run
@@ -107,6 +120,17 @@ export class Work {
         if (actions) this.#known.set(property, { setting, start, timeline, actions, prefixLength, at, text })
     }
     return resultOf(run, plan, this.coverage)
+  }
+
+  /** Only the first run records its steps, so one that fails is repeated. */
+  *#attachRun(error: Error, plan: Plan): Generator<undefined, void> {
+    const run = new Run(this.#settingOf(plan), plan.seed, this.options.stop, { recorded: [] })
+    try {
+      yield* this.#follow(run)
+    } catch {
+      const trace = yield* traceOfRun(run)
+      if (trace) attachRun(error, trace)
+    }
   }
 
   /** Repeats a run, and records it in full. */

@@ -3,7 +3,6 @@
  */
 
 import type { Deadline } from '../../../../protocols/model/index.js'
-import { actionTraits } from '../../../common/wire/actionKinds.js'
 import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
 import type { TakenStep } from '../../../engine/following/index.js'
 import { StateSpace } from '../../../engine/properties/index.js'
@@ -76,7 +75,7 @@ function withWorld(trace: Trace, actions: readonly Happening[], shown: readonly 
     if (action.type === 'partition') blocked = JSON.stringify(action.blocked)
     if (added && (index >= start || trace.part === undefined)) steps.push(added)
     if (action !== shown[places.length - 1]) continue
-    steps.push(faulty(trace.steps[places.length - 1]))
+    steps.push(trace.steps[places.length - 1])
     places.push(steps.length)
   }
   if (steps.length === trace.steps.length) return { ...trace, steps }
@@ -104,12 +103,6 @@ function withWorld(trace: Trace, actions: readonly Happening[], shown: readonly 
     }),
   }
 }
-
-/**
- * Puts a fault into the causal cone, because in virtual time a fault also matters through the events that it prevents.
- */
-const faulty = (step: TraceStep): TraceStep =>
-  step.inCone === false && actionTraits(step.action.type).isDisruption ? { ...step, inCone: true } : step
 
 function worldStep(
   action: Happening & { readonly type: 'partition' | 'world' },

@@ -80,7 +80,10 @@ function* smallTrace(
   const isSafety = decidedBy !== undefined && decidedBy !== 'deadlock' && decidedBy !== 'path'
   const steps = first.actions.length
   effort.found(steps)
-  const mayIgnoreTime = isSafety && protocol.timing.kind === 'asynchronous' && !hasConditionalInput(first)
+  // A schedule would give such an input without the steps that its `when` waits for.
+  const guarded = first.setting.memory.model.inputs.flatMap(({ when, event }) => (when ? event.type : []))
+  const hasGuarded = first.actions.some((action) => action.type === 'input' && guarded.includes(action.event.type))
+  const mayIgnoreTime = isSafety && protocol.timing.kind === 'asynchronous' && !hasGuarded && !hasConditionalInput(first)
   const untimed = mayIgnoreTime ? yield* untimedViolationOf(first, property, effort) : undefined
   const possible = untimed && (yield* inTime(first, untimed.taken.actions, property))
   if (possible) return { ...possible, steps }
@@ -102,17 +105,18 @@ function* smallTrace(
   const missed = isOverdue || deadline || decidedBy === 'path' ? { at: small.at, deadline } : undefined
   const trace = yield* shownRun(schedule, small.actions, taken, text, missed)
   if (!trace) return undefined
-  const shown = { trace: isOverdue ? withoutCone(trace) : trace, actions: taken.actions, said: taken.said, steps }
+  const mayFold = mayIgnoreTime && !protocol.capacity
+  const shown = { trace: mayFold ? trace : unfolded(trace), actions: taken.actions, said: taken.said, steps }
   if (!untimed || 2 * untimed.taken.actions.length > taken.actions.length) return shown
   const { actions } = untimed.taken
   const timeless = yield* shownRun(untimed.schedule, actions, untimed.taken, textOf(first, untimed.taken.said))
   return timeless ? { ...shown, timeless: { trace: withoutTimes(timeless), actions } } : shown
 }
 
-/** A monitor that waits in vain has observed nothing that could tell which steps matter. */
-const withoutCone = ({ cone: _, steps, ...trace }: Trace): Trace => ({
+/** A schedule has no time, queues or conditions of inputs. Where these matter, its replay proves nothing. */
+const unfolded = (trace: Trace): Trace => ({
   ...trace,
-  steps: steps.map(({ inCone: _, ...step }) => step),
+  steps: trace.steps.map((step) => (step.inCone === false ? { ...step, inCone: true } : step)),
 })
 
 /** Text about the violation, with the initial state of the run if there are several. */

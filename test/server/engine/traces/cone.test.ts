@@ -82,10 +82,10 @@ const has = (trace: Trace, ...wanted: string[]) =>
 test('steps that do not affect the data which the property reads are not in the cone', async () => {
   const trace = await longTrace('nothing arrives', (found) => has(found, 'c1 input', 'partition', 'heal'))
   assert.deepEqual(
-    kinds(trace, true).filter((kind) => kind !== 'b1 input'),
+    kinds(trace, true).filter((kind) => !['b1 input', 'partition', 'heal'].includes(kind)),
     ['a1 input', 'b1 deliver'],
   )
-  assert.ok(kinds(trace, false).includes('partition'))
+  assert.deepEqual(new Set(kinds(trace, false)), new Set(['c1 input']))
   assert.deepEqual(trace.cone, { nodes: ['b1'], messages: ['m1'] })
 })
 
@@ -115,9 +115,9 @@ test('the cone of a step property contains its last step and the causes of that 
   assert.deepEqual(trace.cone?.nodes, ['b1'])
 })
 
-test('faults are not in the cone of a deadlock', async () => {
+test('faults stay in the cone of a deadlock', async () => {
   const trace = await longTrace('never stuck', (found) => has(found, 'partition', 'heal'))
-  assert.deepEqual(kinds(trace, false), ['partition', 'heal'])
+  assert.deepEqual(kinds(trace, false), [])
 })
 
 test('a step is needed if the promised state would come again and again without it', async () => {
@@ -158,10 +158,10 @@ test('the cone of a loop contains the steps that make it fair and that violate t
   const { trace } = (await check(asked, { order: 'depth-first', only: ['answered' as never] })).properties[
     'answered' as never
   ] as { trace: Trace }
-  assert.deepEqual(kinds(trace, true), ['c1 input', 'c1 input'])
+  assert.deepEqual(kinds(trace, true), ['partition', 'heal', 'c1 input', 'c1 input'])
   assert.ok(kinds(trace, false).length > 0, 'a way that goes round about')
   const steps = trace.steps.filter(({ inCone }) => inCone)
-  replay(asked as never, { ...trace, steps, loop: 2 })
+  replay(asked as never, { ...trace, steps, loop: 4 })
 })
 
 test('the shortest trace has nothing to leave out', async () => {

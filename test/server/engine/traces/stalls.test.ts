@@ -98,7 +98,7 @@ test('a missed deadline shows the last progress, the fault, and the loop once', 
   )
   const text = traceText(trace, plainLayout)
   assert.equal(text.match(/receives wait/g)!.length, 1)
-  assert.match(text, /← last progress.*crash.*repeats until the end.*steps left out/s)
+  assert.match(text, /← last progress.*crash.*repeats until the end.*steps not shown/s)
   assert.ok(traceText(trace, plainLayout, true).match(/receives wait/g)!.length > 100)
 })
 

@@ -51,6 +51,7 @@ export const slips: readonly Slip[] = [
   ['hotel[0]', 'hotel[1]', /`hotel\[1\]` is undefined.* `hotel\[0\]`/],
   ["send('hotel1', { type: 'release'", "send('hotel2', { type: 'release'", /no node "hotel2"/],
   ["send('hotel1', { type: 'release'", "send(() => 'hotel', { type: 'release'", /a role.* such as "hotel1"/],
+  ["send('hotel1', { type: 'release'", "send(() => ['hotel1'][1], { type: 'release'", /no node "undefined"/],
   ["reserved: 'booked'", "reserved: 'boked'", /boked/],
   ['booked: {}', 'booked: { states: { paying: {} } }', /initial: "paying"/],
   ['released: true', 'released: () => Symbol() as never', /new symbol/],

@@ -1,0 +1,172 @@
+/** Law: a trace without its folded steps is a run with the same verdict, and has all its faults. The reference judges. */
+import assert from 'node:assert/strict'
+import fc from 'fast-check'
+import { assign, createMachine, emit } from 'xstate'
+import { type PropertyKinds, type Protocol, protocol, send } from '../../../../protocols/model/index.js'
+import { plainLayout } from '../../../../server/common/text/style.js'
+import { traceText } from '../../../../server/common/text/trace.js'
+import { isShown } from '../../../../server/common/wire/trace/shownSteps.js'
+import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { check } from '../../../../server/engine/checker/check.js'
+import { simulate } from '../../../../server/tools/simulator/simulate.js'
+import { effort, scaledTest, test } from '../../../effort.js'
+import { replay } from '../../../reference/replay.js'
+import type { AnyView } from '../../../reference/view.js'
+import { Counts, seedOr } from '../../../seeded.js'
+
+const faults = ['crash', 'restart', 'partition', 'heal', 'lose', 'duplicate']
+
+/** @returns the number of needless steps */
+function assertHidesNothing(subject: Protocol, trace: Trace): number {
+  const named = Array.from(`${trace.reason}`.matchAll(/step (\d+)/g), ([, step]) => Number(step))
+  for (const [index, { action, sent, inCone, text }] of trace.steps.entries()) {
+    if (faults.includes(action.type) || named.includes(index + 1) || sent.some(({ stuck }) => stuck))
+      assert.ok(inCone && isShown(trace, index + 1), `"${text}" is folded`)
+  }
+  const needed = (end?: number) => trace.steps.slice(0, end).filter(({ inCone }) => inCone)
+  replay(subject, { ...trace, steps: needed(), ...(trace.loop !== undefined && { loop: needed(trace.loop).length }) })
+  return trace.steps.length - needed().length
+}
+
+const roles = ['a', 'b', 'c', 'd']
+const role = fc.constantFrom(...roles)
+const countOf = (view: AnyView, name: string): number => Object(view[name]![0]!.context).n ?? 0
+const conditions = {
+  none: undefined,
+  down: (name: string) => (view: AnyView) => !view[name]![0]!.up,
+  counted: (name: string) => (view: AnyView) => countOf(view, name) > 0,
+  late: (name: string) => (view: AnyView) => view[name]![0]!.matches('late' as never),
+}
+
+/** Nodes that rarely talk, so that many steps are needless, and whose inputs wait for other nodes. */
+const looseNodes = fc.record({
+  nodes: fc.array(
+    fc.record({
+      to: fc.option(role, { freq: 2 }),
+      hasTimer: fc.boolean(),
+      waitsFor: fc.constantFrom('none', 'none', 'down', 'counted', 'late'),
+      watched: role,
+    }),
+    { minLength: 4, maxLength: 4 },
+  ),
+  order: fc.constantFrom('fifo', 'unordered'),
+  crash: fc.record({ max: fc.nat(1), restart: fc.boolean(), nodes: fc.tuple(role) }),
+  partitions: fc.nat(1),
+  losses: fc.nat(1),
+})
+type Spec = typeof looseNodes extends fc.Arbitrary<infer T> ? T : never
+
+const watcher = (tags: string) =>
+  createMachine({
+    initial: 'calm',
+    states: {
+      calm: { on: { counted: { guard: ({ event }) => event.from === 'a1', target: 'upset' } } },
+      upset: { tags },
+    },
+  })
+
+function protocolOf({ nodes, order, crash, partitions, losses }: Spec): Protocol {
+  const byRole = (of: (node: Spec['nodes'][number], name: string) => object) =>
+    Object.fromEntries(nodes.map((node, index) => [roles[index], of(node, roles[index]!)]))
+  const count = [assign({ n: ({ context }) => context.n + 1 }), emit({ type: 'counted' })] as never[]
+  return protocol({
+    name: 'loose nodes',
+    nodes: byRole(({ to, hasTimer }, name) => ({
+      machine: createMachine({
+        context: { n: 0 },
+        initial: 'early',
+        states: { early: hasTimer ? { after: { 10: 'late' } } : {}, late: {} },
+        on: {
+          go: { actions: [...count, ...(to && to !== name ? [send(`${to}1`, { type: 'pass' })] : [])] },
+          pass: { actions: count },
+        },
+      }),
+    })),
+    inputs: byRole(({ waitsFor, watched }) => [
+      { event: { type: 'go' }, max: 1, when: conditions[waitsFor]?.(watched) },
+    ]),
+    network: { order, loss: { max: losses } },
+    faults: { crash, partition: { max: partitions, shape: 'isolate' } },
+    properties: ({ always, step, leadsTo, quiescent, monitor }: PropertyKinds<AnyView>) => ({
+      state: always((view) => countOf(view, 'a') === 0),
+      step: step((before, after) => countOf(after, 'd') <= countOf(before, 'd')),
+      end: quiescent((view) => countOf(view, 'b') === 0),
+      answered: leadsTo(conditions.counted('c'), (view) => countOf(view, 'b') > 1),
+      forbidden: monitor(watcher('violation')),
+      owed: monitor(watcher('pending')),
+    }),
+  } as never) as unknown as Protocol
+}
+
+scaledTest('on random protocols, a check folds only what the run can do without', async () => {
+  const least = effort(8, 100)
+  const counts = new Counts({
+    compared: effort(15, 200),
+    folded: least,
+    foldedInLasso: least,
+    heal: least,
+    crash: least,
+  })
+  const property = fc.asyncProperty(looseNodes, async (spec) => {
+    const subject = protocolOf(spec)
+    for (const order of ['depth-first', 'breadth-first'] as const) {
+      const { properties } = await check(subject, { order, threads: 1 })
+      for (const trace of Object.values(properties).flatMap(({ trace }) => trace ?? [])) {
+        counts.add(trace.loop === undefined ? 'folded' : 'foldedInLasso', assertHidesNothing(subject, trace))
+        for (const { action } of trace.steps) counts.add(action.type)
+      }
+    }
+    counts.add('compared')
+  })
+  await counts.draw(property, { seed: seedOr(20270102) })
+})
+
+scaledTest('on random protocols, so does a simulation', async () => {
+  const counts = new Counts({ compared: effort(30, 300), folded: effort(4, 40) })
+  const property = fc.asyncProperty(looseNodes, fc.boolean(), async (spec, hasConditions) => {
+    const nodes = spec.nodes.map((node) => (hasConditions ? node : { ...node, waitsFor: 'none' as const }))
+    const subject = protocolOf({ ...spec, nodes })
+    const { properties } = await simulate(subject, { threads: 1, shortest: 0, only: ['state', 'step', 'forbidden'] })
+    for (const { trace } of Object.values(properties).flatMap(({ causes }) => causes)) {
+      counts.add('folded', assertHidesNothing(subject, trace!))
+      counts.add('compared')
+    }
+  })
+  await counts.draw(property, { seed: seedOr(20270102) })
+})
+
+/** Asks a server that may crash, after some ticks of its own, and then keeps ticking for a while. */
+function lateQuestion(ticks: number) {
+  const states = Array.from({ length: ticks + 1 }, (_, at) => ({
+    ...(at === 12 && { entry: send('server1', { type: 'ask' }) }),
+    ...(at < ticks && { after: { 10: `s${at + 1}` } }),
+  }))
+  const client = createMachine({
+    initial: 's0',
+    states: Object.fromEntries(states.map((each, at) => [`s${at}`, each])),
+  })
+  const server = createMachine({ initial: 'idle', states: { idle: { on: { ask: 'asked' } }, asked: {} } })
+  return protocol({
+    name: 'late question',
+    nodes: { client: { machine: client }, server: { machine: server } },
+    faults: { crash: { max: 1, nodes: ['server'], restart: false } },
+    properties: ({ eventually }) => ({ asked: eventually(({ server }) => server[0]!.matches('asked')) }),
+  })
+}
+
+test('a short stall is shown whole, and a long one keeps the message that its reason blames', async () => {
+  const short = (await check(lateQuestion(24))).properties.asked.trace!
+  assert.ok(short.steps.every((_, index) => isShown(short, index + 1)))
+  const long = (await check(lateQuestion(70))).properties.asked.trace!
+  assert.match(long.reason!, /`ask` from client1/)
+  assert.equal(assertHidesNothing(lateQuestion(70) as never, long), 0)
+  assert.match(traceText(long, plainLayout), /steps not shown/)
+  assert.doesNotMatch(traceText(long, plainLayout), /no part|left out/)
+})
+
+test('a stored trace shows a fault that it calls needless', async () => {
+  const trace = (await check(lateQuestion(12))).properties.asked.trace!
+  const stored = { ...trace, steps: trace.steps.map((step) => ({ ...step, inCone: step.action.type !== 'crash' })) }
+  assert.ok(stored.steps.every((_, index) => isShown(stored, index + 1)))
+  assert.doesNotMatch(traceText(stored, plainLayout), /no part|left out/)
+})
