@@ -128,7 +128,8 @@ export class Work {
     try {
       yield* this.#follow(run)
     } catch {
-      const trace = yield* traceOfRun(run)
+      // The step that has failed may be recorded already.
+      const trace = (yield* traceOfRun(run)) ?? (run.log.recorded?.pop() && (yield* traceOfRun(run)))
       if (trace) attachRun(error, trace)
     }
   }

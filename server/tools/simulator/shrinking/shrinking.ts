@@ -83,7 +83,8 @@ function* smallTrace(
   // A schedule would give such an input without the steps that its `when` waits for.
   const guarded = first.setting.memory.model.inputs.flatMap(({ when, event }) => (when ? event.type : []))
   const hasGuarded = first.actions.some((action) => action.type === 'input' && guarded.includes(action.event.type))
-  const mayIgnoreTime = isSafety && protocol.timing.kind === 'asynchronous' && !hasGuarded && !hasConditionalInput(first)
+  const mayIgnoreTime =
+    isSafety && protocol.timing.kind === 'asynchronous' && !hasGuarded && !hasConditionalInput(first)
   const untimed = mayIgnoreTime ? yield* untimedViolationOf(first, property, effort) : undefined
   const possible = untimed && (yield* inTime(first, untimed.taken.actions, property))
   if (possible) return { ...possible, steps }

@@ -159,7 +159,7 @@ test('the cone of a loop contains the steps that make it fair and that violate t
     'answered' as never
   ] as { trace: Trace }
   assert.deepEqual(kinds(trace, true), ['partition', 'heal', 'c1 input', 'c1 input'])
-  assert.ok(kinds(trace, false).length > 0, 'a way that goes round about')
+  assert.deepEqual(kinds(trace, false), [])
   const steps = trace.steps.filter(({ inCone }) => inCone)
   replay(asked as never, { ...trace, steps, loop: 4 })
 })

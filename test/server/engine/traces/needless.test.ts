@@ -122,13 +122,15 @@ scaledTest('on random protocols, a check folds only what the run can do without'
 })
 
 scaledTest('on random protocols, so does a simulation', async () => {
-  const counts = new Counts({ compared: effort(30, 300), folded: effort(4, 40) })
-  const property = fc.asyncProperty(looseNodes, fc.boolean(), async (spec, hasConditions) => {
-    const nodes = spec.nodes.map((node) => (hasConditions ? node : { ...node, waitsFor: 'none' as const }))
-    const subject = protocolOf({ ...spec, nodes })
+  const counts = new Counts({ compared: effort(30, 300), conditional: effort(3, 30) })
+  const property = fc.asyncProperty(looseNodes, async (spec) => {
+    const subject = protocolOf(spec)
+    const waiting = roles.flatMap((name, index) => (spec.nodes[index]!.waitsFor === 'none' ? [] : `${name}1`))
     const { properties } = await simulate(subject, { threads: 1, shortest: 0, only: ['state', 'step', 'forbidden'] })
     for (const { trace } of Object.values(properties).flatMap(({ causes }) => causes)) {
-      counts.add('folded', assertHidesNothing(subject, trace!))
+      assertHidesNothing(subject, trace!)
+      if (trace!.steps.some(({ action }) => action.type === 'input' && waiting.includes(action.node)))
+        counts.add('conditional')
       counts.add('compared')
     }
   })
