@@ -109,12 +109,11 @@ scaledTest('on random protocols, a check folds only what the run can do without'
   })
   const property = fc.asyncProperty(looseNodes, async (spec) => {
     const subject = protocolOf(spec)
-    for (const order of ['depth-first', 'breadth-first'] as const) {
-      const { properties } = await check(subject, { order, threads: 1 })
-      for (const trace of Object.values(properties).flatMap(({ trace }) => trace ?? [])) {
-        counts.add(trace.loop === undefined ? 'folded' : 'foldedInLasso', assertHidesNothing(subject, trace))
-        for (const { action } of trace.steps) counts.add(action.type)
-      }
+    // Depth-first runs take detours, which shortest runs do not.
+    const { properties } = await check(subject, { order: 'depth-first', threads: 1 })
+    for (const trace of Object.values(properties).flatMap(({ trace }) => trace ?? [])) {
+      counts.add(trace.loop === undefined ? 'folded' : 'foldedInLasso', assertHidesNothing(subject, trace))
+      for (const { action } of trace.steps) counts.add(action.type)
     }
     counts.add('compared')
   })
