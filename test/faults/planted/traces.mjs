@@ -27,7 +27,7 @@ export const traces = {
   },
   stallHidesBlamedMessage: {
     file: 'server/engine/traces/stall/stall.ts',
-    replace: '...namedSteps(trace), ',
+    replace: '...namedSteps(trace),',
     by: '',
     trap,
     test: 'a short stall is shown whole, and a long one keeps the message that its reason blames',

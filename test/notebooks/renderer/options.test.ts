@@ -52,14 +52,14 @@ test('hidden nodes and messages have no lane, no arrow and no step of their own 
 
 test('steps outside the cone are hidden at first, and shown on demand', () => {
   const whole = doubleVote()
-  const steps = whole.steps.map((step, index) => ({ ...step, inCone: ![1, 10].includes(index) }))
+  const steps = whole.steps.map((step, index) => ({ ...step, inCone: ![0, 10].includes(index) }))
   const trace = { ...whole, steps }
   const options = optionsFor(trace)
   assert.equal(options.scope, 'cone')
-  assert.deepEqual(shownSteps(trace, options), [1, 3, 4, 5, 6, 7, 8, 9, 10, 12])
+  assert.deepEqual(shownSteps(trace, options), [2, 3, 4, 5, 6, 7, 8, 9, 10, 12])
   assert.equal(shownSteps(trace, { ...options, scope: 'all' }).length, 12)
-  assert.equal(shownSteps(trace, { ...options, opened: new Set([2]) }).length, 11)
-  assert.deepEqual([...(coneOf(trace) ?? [])], [1, 3, 4, 5, 6, 7, 8, 9, 10, 12])
+  assert.equal(shownSteps(trace, { ...options, opened: new Set([1]) }).length, 11)
+  assert.deepEqual([...(coneOf(trace) ?? [])], [2, 3, 4, 5, 6, 7, 8, 9, 10, 12])
   assert.equal(optionsFor(whole).scope, 'all')
   assert.equal(coneOf(whole), undefined)
 })
