@@ -23,7 +23,7 @@ test('an error says as data what it is about', async () => {
   const cases: [() => Promise<unknown>, ErrorSubject][] = [
     [async () => model([], { faults: { crash: { max: -1 } } }), { option: 'faults.crash.max' }],
     [async () => model([], { faults: { crush: 1 } }), { option: 'faults.crush' }],
-    [() => check(model(send('q1', { type: 'hello' }))), { ...step, name: 'q1' }],
+    [() => check(model(send('q1', { type: 'hello' }))), { ...step, call: 'send', name: 'q1' }],
     [() => check(model(assign({ id: () => Symbol() }))), { ...step, value: 'context.id' }],
     [
       () => check(model([], { properties: ({ always }: never) => ({ a: Object(always)(failing) }) })),
