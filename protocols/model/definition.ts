@@ -7,7 +7,7 @@ import type { Budget, Faults, Input, Network } from './environment.js'
 import type { Fairness } from './fairness.js'
 import type { Membership } from './membership.js'
 import type { FigureKinds, Picture } from './pictures.js'
-import type { Observation, Property, PropertyKinds, View } from './properties.js'
+import type { Observation, Property, PropertyKinds, SentEvent, View } from './properties.js'
 import type { ActorOptions } from './roles/actors.js'
 import type { Meaning } from './roles/meaning.js'
 import type { OneOf } from './roles/oneOf.js'
@@ -195,6 +195,11 @@ export interface Definition<R extends Machines, P extends string, MaxCrashes = n
    * typed for the nodes of this protocol. Default: only the implicit `noUnhandledError`.
    */
   readonly properties?: (
-    kinds: PropertyKinds<View<NoInfer<R>>, EventFrom<NoInfer<R>[keyof R]>['type'], Observation<NoInfer<R>[keyof R]>>,
+    kinds: PropertyKinds<
+      View<NoInfer<R>>,
+      EventFrom<NoInfer<R>[keyof R]>['type'],
+      Observation<NoInfer<R>[keyof R]>,
+      SentEvent<EventFrom<NoInfer<R>[keyof R]>>
+    >,
   ) => Record<P, Property<View<NoInfer<R>>>>
 }

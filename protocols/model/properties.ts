@@ -44,21 +44,27 @@ export interface ChildView {
   readonly children: { readonly [id: string]: ChildView | undefined }
 }
 
+/**
+ * One of the events `E` as it is sent, without `from`. A test of its `type` gives access to the declared fields. Nodes
+ * may also send what no machine declares, so every `type` is allowed.
+ */
+export type SentEvent<E> = (EventObject & (E extends DeclaredEvent<E> ? Omit<E, 'from'> : never)) | AnyEvent
+
 /** A message in flight, with its sender and its receiver. */
-export interface EnvelopeView {
+export interface EnvelopeView<E = EventObject> {
   /** The sender. */
   readonly from: NodeId
   /** The receiver. */
   readonly to: NodeId
   /** The event that was sent. */
-  readonly message: EventObject
+  readonly message: E
 }
 
 /** A state of the whole protocol as a property sees it: the nodes by role, and the messages in flight. */
 export type View<R extends Record<string, AnyStateMachine>> = {
   readonly [K in keyof R]: readonly NodeView<R[K]>[]
 } & {
-  readonly messages: readonly EnvelopeView[]
+  readonly messages: readonly EnvelopeView<SentEvent<EventFrom<R[keyof R]>>>[]
   /**
    * True if messages and timers respect their time bounds: always in a synchronous model, never in an asynchronous
    * model, and in a partially synchronous model from its stabilisation on.
@@ -67,12 +73,12 @@ export type View<R extends Record<string, AnyStateMachine>> = {
 }
 
 /** An action: the step from one state to the next. */
-export type Action =
+export type Action<E = EventObject> =
   | {
       readonly type: 'deliver' | 'duplicate'
       readonly node: NodeId
       readonly from: NodeId
-      readonly message: EventObject
+      readonly message: E
       /** True if time could not pass before this delivery. Only in timed models. */
       readonly due?: true
     }
@@ -80,12 +86,12 @@ export type Action =
       readonly type: 'lose'
       readonly from: NodeId
       readonly to: NodeId
-      readonly message: EventObject
+      readonly message: E
       /** True if the receiver has turned the message away, because its queue was full. */
       readonly turnedAway?: true
     }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
-  | { readonly type: 'input'; readonly node: NodeId; readonly event: EventObject }
+  | { readonly type: 'input'; readonly node: NodeId; readonly event: E }
   | { readonly type: 'crash' | 'restart' | 'join' | 'leave'; readonly node: NodeId }
   | { readonly type: 'partition'; readonly blocked: readonly (readonly [NodeId, NodeId])[] }
   | { readonly type: 'heal' }
@@ -99,7 +105,7 @@ export type Action =
    */
   | { readonly type: 'stabilise' }
   /** A Byzantine node sends one of the messages that the protocol allows it. */
-  | { readonly type: 'byzantine'; readonly node: NodeId; readonly to: NodeId; readonly message: EventObject }
+  | { readonly type: 'byzantine'; readonly node: NodeId; readonly to: NodeId; readonly message: E }
 
 /**
  * An event that a machine emitted, with the name of its node. If no machine declares `types.emitted`, every field is
@@ -241,9 +247,9 @@ export type Property<S> = ReasonOptions<never[]> & {
 
 /**
  * The functions that make properties, typed for one protocol. `protocol({ properties })` passes them to its function.
- * `S` is the type of a state, `Type` has the types of the machines' events, and `Observed` is what they emit.
+ * `S` is the type of a state, `Sent` are the machines' events, `Type` their types, and `Observed` is what they emit.
  */
-export interface PropertyKinds<S, Type extends string = string, Observed = Observation> {
+export interface PropertyKinds<S, Type extends string = string, Observed = Observation, Sent = EventObject> {
   /** An invariant: `p` holds in every reachable state. */
   always(p: (state: S) => boolean, options?: ReasonOptions<[state: S]>): Property<S>
   /**
@@ -253,8 +259,8 @@ export interface PropertyKinds<S, Type extends string = string, Observed = Obser
   always(p: (state: S) => boolean, q: (state: S) => boolean, options?: ReasonOptions<[state: S]>): Property<S>
   /** A safety property of steps: `p(before, after, action)` holds on every transition. */
   step(
-    p: (before: S, after: S, action: Action) => boolean,
-    options?: ReasonOptions<[before: S, after: S, action: Action]>,
+    p: (before: S, after: S, action: Action<Sent>) => boolean,
+    options?: ReasonOptions<[before: S, after: S, action: Action<Sent>]>,
   ): Property<S>
   /** Reachability: `p` holds in some reachable state. The report shows a witness, a run that leads there. */
   reachable(p: (state: S) => boolean, options?: ReasonOptions<[state: S]>): Property<S>

@@ -61,10 +61,7 @@ const lossy = copied.with({ name: 'A copy that may be lost', network: { loss: { 
 test('a copy that arrives late is no violation', async () => {
   const { properties } = await check(copied)
   assert.equal(properties['all see the same'].verdict, 'holds')
-  assert.match(
-    properties['all see the same'].text,
-    /^If the clients stop writing, their answers agree from some moment on/,
-  )
+  assert.match(properties['all see the same'].text, /^If the clients stop writing, their answers eventually agree/)
 })
 
 test('a copy that never arrives is one, and the trace has the answer that stays wrong', async () => {

@@ -201,8 +201,8 @@ export function limitLine({ limit, value, cut, advice }: LimitReport): string {
     seconds: `${value} s`,
     memory: bytes(value ?? 0),
   }
-  const bound = value === undefined ? limit : `${limit} (${units[limit]})`
-  return `limit ${bound}${cut > 0 ? `: ${plural(cut, 'state')} not explored` : ''}. ${advice}`
+  const bound = value === undefined ? `on \`${limit}\`` : `of ${units[limit]}`
+  return `The limit ${bound} was reached${cut > 0 ? `: ${plural(cut, 'state')} not explored` : ''}. ${advice}`
 }
 
 /** The value that grows without bound, then the parts that multiply the states, each with what to do about it. */

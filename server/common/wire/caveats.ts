@@ -389,7 +389,7 @@ export const caveats: Table = {
   },
   crash: {
     text: (crash) => `at most ${crashesText(crash)}`,
-    brief: ({ max, nodes, restart }) => `${upTo(max, 'crash')}${briefTargets(nodes)}${restart ? '' : ' for good'}`,
+    brief: ({ max, nodes, restart }) => `${upTo(max, restart ? 'crash' : 'permanent crash')}${briefTargets(nodes)}`,
   },
   unboundedCrashes: { text: unboundedCrashesText, brief: unboundedCrashesText },
   failedCalls: {
@@ -458,7 +458,7 @@ export const caveats: Table = {
     text: ({ keys, apart, period }) =>
       `${period ? `adding multiples of ${period} to` : 'the size of'} ${listed(keys)} makes no difference ${probed}${apart === undefined ? '' : `, but no two of them are more than ${apart} apart`}`,
     implies: ({ kind }) => [{ kind }],
-    note: () => l10n.t('if larger counters act alike'),
+    note: () => l10n.t('assuming counter size does not matter'),
   },
   initialInputs: {
     text: ({ role, count }) => `each ${role} starts with any of ${count} inputs`,

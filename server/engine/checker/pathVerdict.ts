@@ -78,7 +78,7 @@ export function pathVerdict(
   const isExcused = owed?.isOutside === false && !boundsOf(search)
   if (search.outside > 0 && !isExcused)
     return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }
-  const paid = isUncut() ? '' : ', and no run is cut while it still owes the goal'
+  const paid = isUncut() ? '' : ', and no run is truncated while its goal is pending'
   return {
     verdict: 'holds',
     text: `${guaranteeText(protocol, name)} ${allVisited(search)}${paid}.${assumed}${inTicks}`,
@@ -158,18 +158,18 @@ const timeStandsStill =
 const promises: Record<PathDemand, string> = {
   once: 'It becomes true in every run',
   possible: 'It can still become true from every state, without the help of a fault',
-  each: 'The promised state always follows',
+  each: 'The condition always leads to the goal',
   again: 'It becomes true again and again in every run',
-  'for ever': 'It stays true from some moment on in every run',
-  'one value': 'It keeps one value from some moment on in every run',
+  'for ever': 'In every run, it eventually stays true',
+  'one value': 'In every run, it eventually settles on one value',
   'not pending': 'The monitor never stays pending for ever',
-  'right answers': 'If the clients stop writing, their answers agree from some moment on in every run',
+  'right answers': 'If the clients stop writing, their answers eventually agree in every run',
 }
 
 const consequences: Record<PathDemand, (name: string) => string> = {
   once: (name) => `“${name}” has never come true`,
   possible: (name) => `the goal of “${name}” is out of reach`,
-  each: (name) => `what “${name}” promises never follows`,
+  each: (name) => `the goal of “${name}” is never reached`,
   again: (name) => `“${name}” is never true again`,
   'for ever': (name) => `“${name}” is false again and again`,
   'one value': (name) => `“${name}” never settles on one value`,

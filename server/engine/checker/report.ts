@@ -307,7 +307,7 @@ function unknownText(search: Search, limits: readonly LimitReport[], { isGoal }:
     return `${found} in ${plural(search.result.counts.distinct, 'state')}, and none was left. But the states were stored as fingerprints, so one may have been missed: the probability is ${chance}.`
   }
   const why = namesOf(limits)
-  return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but the search was cut: ${why}` : ' so far'}.`
+  return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but ${why}` : ' so far'}.`
 }
 
 /** For a liveness property whose paths were not judged in all states. @param judged number of the first states in which they were */
@@ -319,19 +319,19 @@ function unjudgedText({ result, storage }: Search, limits: readonly LimitReport[
       : `The search has found ${visited}, but has not judged the runs through them`
   if (storage) return `${extent}. Liveness properties need states that are stored exactly.`
   const why = namesOf(limits)
-  return `${extent}${why && `, because the check was cut: ${why}`}.`
+  return `${extent}${why && `, because ${why}`}.`
 }
 
 /** Whoever has interrupted the check says so: the cell, or the command. */
 const namesOf = (limits: readonly LimitReport[]): string =>
-  limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(', ')
+  limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(' and ')
 
 const limitNames: Record<Exclude<LimitReport['limit'], 'cancelled'>, string> = {
-  depth: 'the limit on the depth',
-  states: 'the limit on the number of states',
-  inFlight: 'the limit on messages in flight',
-  seconds: 'the limit on time',
-  memory: 'the limit on memory',
+  depth: 'the depth limit was reached',
+  states: 'the state limit was reached',
+  inFlight: 'the limit on messages in flight was reached',
+  seconds: 'the time limit was reached',
+  memory: 'the memory limit was reached',
   disk: 'states could not be written to disk',
   fingerprints: 'states were stored as fingerprints',
 }

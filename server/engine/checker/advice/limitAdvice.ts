@@ -26,7 +26,7 @@ function hintText(hint: Hint): string | undefined {
     case 'ids':
       return `Each new id of ${listed(hint.roles)} makes new states, because an id that was sent or computed with never comes again.`
     case 'symmetry':
-      return `If the nodes of ${listed(hint.roles)} are interchangeable, add \`reductions: { symmetry: true }\`.`
+      return `If the ${listed(hint.roles)} nodes are interchangeable, add \`reductions: { symmetry: true }\`.`
     case 'hunt':
       return `To look for violations beyond the limit, ${hint.replacesReductions ? 'replace `reductions` with' : 'add'} \`order: 'hunt'\`.`
     default:

@@ -20,11 +20,11 @@ import {
   few,
   groupsOf,
   isLong,
-  keyWithValue,
   mostNames,
   placeKey,
   placeText,
   shortValue,
+  sizeText,
 } from './words.js'
 
 /** The states that facts are about. */
@@ -39,6 +39,12 @@ export interface Scene {
 /** A verb phrase about nodes: the singular verb, the plural verb, and the words that follow. */
 type Phrase = readonly [one: string, many: string, rest: string]
 
+/** What is said of a node itself, and of its keys. */
+interface Said {
+  readonly phrases: readonly Phrase[]
+  readonly values: readonly (readonly [key: string, verb: string, value: string])[]
+}
+
 /** Maximum number of clauses about nodes in a sentence. Further nodes are summarised as a count. */
 const mostClauses = 3
 
@@ -47,18 +53,22 @@ export function clausesOf(facts: readonly Fact[], scene: Scene): string {
   const last = scene.states.at(-1)!
   const ofNodes = facts.filter(({ node }) => node)
   const byNode = groupsOf(ofNodes, ({ node }) => node!.id)
-  const told = byNode.map((own) => ({ node: own[0].node!, own, phrases: phrasesOf(own, facts, scene) }))
+  const told = byNode.map((own) => ({ node: own[0].node!, own, ...saidOf(own, facts, scene) }))
   const nobody = groupsOf(told, ({ node }) => node.role).flatMap((group) => {
     const lacked = group.map(({ own }) => lackedStates(own, scene))
     const isAll = group.length > 1 && group.length === last[group[0].node.role].length
     return isAll && lacked[0] && lacked.every((each) => each === lacked[0]) ? [{ ...group[0].node, lacked }] : []
   })
   const groups = groupsOf(
-    told.filter(({ node, phrases }) => phrases.length > 0 && !nobody.some(({ role }) => role === node.role)),
+    told.filter(
+      ({ node, phrases, values }) =>
+        phrases.length + values.length > 0 && !nobody.some(({ role }) => role === node.role),
+    ),
     // Group by the actual values too: phrases may be abbreviated, and "both" must not join nodes that differ.
-    ({ node, own, phrases }) =>
+    ({ node, own, phrases, values }) =>
       keyOf([
         phrases,
+        values,
         own
           .filter(isValue)
           .map((fact) => `${fact.name} ${keyOf(shownValue(fact, last))}`)
@@ -78,14 +88,22 @@ export function clausesOf(facts: readonly Fact[], scene: Scene): string {
   return clauses.join(clauses.length === 2 ? ', while ' : '; ')
 }
 
-function clauseOf(group: readonly { readonly node: NodePlace; readonly phrases: readonly Phrase[] }[]): string {
+function clauseOf(group: readonly (Said & { readonly node: NodePlace })[]): string {
+  const [{ phrases, values }] = group
   const ids = group.map(({ node }) => node.id)
   const all = ids.length === 2 ? 'both' : 'all'
-  const texts = group[0].phrases.map(([one, many, rest], index) => {
+  const texts = phrases.map(([one, many, rest], index) => {
     const verb = ids.length === 1 ? one : index > 0 ? many : many === 'are' ? `are ${all}` : `${all} ${many}`
     return `${verb} ${rest}`.trim()
   })
-  return `${few(ids)} ${listed(texts)}`
+  const stated = few(values.map((words) => words.join(' '))) + (values.length > mostNames ? ' keys matter' : '')
+  if (texts.length === 0) return ids.length === 1 ? `${ids[0]}'s ${stated}` : `${stated} at ${few(ids)}`
+  const lead = `${few(ids)} ${listed(texts)}`
+  if (values.length === 0) return lead
+  const [[key, , value]] = values
+  // A number that nodes share reads as a name: "term 1".
+  const isName = ids.length > 1 && values.length === 1 && /^`\w+` \d+$/.test(`${key} ${value}`)
+  return isName ? `${lead}, with ${key} ${value}` : `${lead} and ${ids.length === 1 ? 'its' : 'their'} ${stated}`
 }
 
 /** If a node's facts only say which states it is not in, lists those states; otherwise `undefined`. */
@@ -105,7 +123,7 @@ const isUnfinished = ({ kind, name, node }: Fact, { tense, states }: Scene): boo
   tense === 'now' && kind === 'field' && name === 'status' && nodeIn(states[0], node!).status === 'active'
 
 /** @param own facts about one node @param all facts about all nodes */
-function phrasesOf(own: readonly Fact[], all: readonly Fact[], scene: Scene): Phrase[] {
+function saidOf(own: readonly Fact[], all: readonly Fact[], scene: Scene): Said {
   const { tense, states, wanted } = scene
   const [first, last] = [states[0], states.at(-1)!]
   const node = own[0].node!
@@ -123,12 +141,14 @@ function phrasesOf(own: readonly Fact[], all: readonly Fact[], scene: Scene): Ph
   const kept = once.filter((fact) => isValue(fact) && !changed.includes(fact) && !isUnfinished(fact, scene))
   // If there are too many values to list, prefer those that differ between nodes.
   const differing = kept.length > mostNames ? kept.filter((fact) => new Set(compared(fact).map(keyOf)).size > 1) : []
-  const values = (differing.length > 0 ? differing : kept)
+  const parts = (differing.length > 0 ? differing : kept)
     .sort((one, other) => Number(wanted?.has(one) ?? 0) - Number(wanted?.has(other) ?? 0))
     .map((fact) => {
       const { name, value } = contrasted({ name: fact.name, value: shownValue(fact, last) }, compared(fact))
-      const text = rowCountText({ name, value }, nodeIn(last, node).context) ?? keyWithValue(name, value, ids)
-      return wanted?.has(fact) ? `${text} instead of ${shortValue(wanted.get(fact), ids)}` : text
+      const size = rowCountText({ name, value }, nodeIn(last, node).context) ?? sizeText(name, value)
+      const instead = wanted?.has(fact) ? ` instead of ${shortValue(wanted.get(fact), ids)}` : ''
+      const words = [code(name), tense === 'for ever' ? 'stays' : 'is', shortValue(value, ids) + instead] as const
+      return size ? size + instead : words
     })
   const place = hasMoved ? [movePhrase(node, first, last)] : placePhrases(once.filter(isAboutPlace), all, scene)
   if (once.some((fact) => isUnfinished(fact, scene))) {
@@ -146,10 +166,9 @@ function phrasesOf(own: readonly Fact[], all: readonly Fact[], scene: Scene): Ph
         return [verb, verb, `take ${code(fact.name)}`]
       }),
   ]
-  if (values.length === 0) return phrases
-  const [one, many, rest] = phrases.pop() ?? []
-  if (one && many) return [...phrases, [one, many, `${rest}, with ${few(values)}`]]
-  return [tense === 'for ever' ? ['keeps', 'keep', few(values)] : ['has', 'have', few(values)]]
+  const sizes = few(parts.filter((part) => typeof part === 'string'))
+  if (sizes) phrases.push(tense === 'for ever' ? ['always has', 'always have', sizes] : ['has', 'have', sizes])
+  return { phrases, values: parts.filter((part) => typeof part !== 'string') }
 }
 
 /** Such as "2 rows in `orders`", if the part is the length of a table of a database. */

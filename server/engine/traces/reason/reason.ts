@@ -36,7 +36,7 @@ export function withReason(trace: Trace, replayed: Story['replayed'], failure: s
   const isAboutErrors = property.kind === 'noUnhandledError'
   const { loop } = trace
   const unfair = loop === undefined ? undefined : apart(() => unfairText(story, property, loop))
-  // "Nothing more happens" would read as if nothing could.
+  // The advice on fairness already says what could still happen.
   const repeated = loop === undefined || (unfair && loop === story.last) ? '' : ` ${repeatedText(story, loop)}`
   const told = isAboutErrors ? undefined : apart(() => derived(story, property, repeated))
   // Properties without a predicate already have an informative text, so use its first sentence as a fallback.
@@ -57,7 +57,7 @@ export function withReason(trace: Trace, replayed: Story['replayed'], failure: s
 
 /** Says which instance of a `forEach` a reason is about, unless it begins with that node. */
 const naming = (label: string, reason: string): string =>
-  reason.startsWith(`${label} `) ? reason : `For ${label}: ${reason}`
+  reason.startsWith(`${label} `) || reason.startsWith(`${label}'s `) ? reason : `For ${label}: ${reason}`
 
 const joined = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ')
 

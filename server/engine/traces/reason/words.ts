@@ -26,10 +26,11 @@ export function shortValue(value: unknown, ids: readonly string[]): string {
   return typeof value === 'string' && !ids.includes(value) ? `"${text}"` : text
 }
 
-/**
- * A key with its value: "`term` 1". A long collection is shown by its size, which is more useful than its first items.
- */
-export function keyWithValue(key: string, value: unknown, ids: readonly string[]): string {
+export const keyWithValue = (key: string, value: unknown, ids: readonly string[]): string =>
+  sizeText(key, value) ?? `${code(key)} = ${shortValue(value, ids)}`
+
+/** The size of an empty or a long collection, which is more useful than its first items. */
+export function sizeText(key: string, value: unknown): string | undefined {
   const size = Array.isArray(value)
     ? value.length
     : value instanceof Set || value instanceof Map
@@ -37,7 +38,7 @@ export function keyWithValue(key: string, value: unknown, ids: readonly string[]
       : undefined
   if (size === 0 || valueText(value) === '{}') return `nothing in ${code(key)}`
   const isCounted = size !== undefined && size > mostNames && isLong(value)
-  return isCounted ? `${plural(size, 'item')} in ${code(key)}` : `${code(key)} ${shortValue(value, ids)}`
+  return isCounted ? `${plural(size, 'item')} in ${code(key)}` : undefined
 }
 
 /** Joins names, abbreviating a long list: `a, b and 5 more`. */

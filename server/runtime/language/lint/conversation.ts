@@ -2,9 +2,9 @@
 
 import type { Machine, Sending, SentMessage } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
-import { allSendingsOf, handledTypes, matchesType } from '../machines/messages.js'
+import { allSendingsOf, eventsOf, handledTypes, matchesType, transitionsOf } from '../machines/messages.js'
 import type { DeclaredProtocol, DeclaredRole } from '../machines/reading/declaredProtocol.js'
-import type { Name } from '../machines/reading/place.js'
+import { encloses, type Name } from '../machines/reading/place.js'
 import { codeOf, plainActionsOf } from './codeOf.js'
 
 /** A message in the text, and the role that sends it. */
@@ -27,15 +27,25 @@ export interface KnownRole extends DeclaredRole {
 export function knownRoles({ roles, complete }: DeclaredProtocol): readonly KnownRole[] | undefined {
   if (!complete || roles.length === 0) return undefined
   const known = roles.filter((role): role is KnownRole => role.machine !== undefined)
-  return known.length === roles.length && known.every(({ machine }) => machine.unfollowed.length === 0)
-    ? known
-    : undefined
+  return known.length === roles.length && known.every(({ machine }) => isStructureKnown(machine)) ? known : undefined
 }
+
+/** True if all states, transitions and actions are known. An unreadable message hides none of them. */
+export const isStructureKnown = ({ unfollowed }: Machine): boolean => unfollowed.every(({ what }) => what === 'message')
 
 /** True if the machine invokes or spawns actors, which handle and send events that its source does not show. */
 export const hasActors = (machine: Machine): boolean =>
   machine.states.some(({ invokes }) => invokes.length > 0) ||
   codeOf(machine).some(({ node }) => /\bspawn(Child)?\(/.test(node.getText()))
+
+/** A forwarded event has the type that its transition waits for. */
+function messagesIn(machine: Machine, sending: Sending): readonly SentMessage[] {
+  const { forwarded: body, messages } = sending
+  if (!body) return messages
+  return eventsOf(transitionsOf(machine).filter((each) => encloses(each, sending) || each.actions.includes(sending)))
+    .filter(({ name }) => !name.endsWith('*'))
+    .map(({ name }) => ({ type: { ...body, name, form: 'other' }, body, fields: [], open: true }))
+}
 
 /** Messages that the roles send over the network. */
 export function messagesSentBy(roles: readonly KnownRole[]): RoleMessage[] {
@@ -43,7 +53,9 @@ export function messagesSentBy(roles: readonly KnownRole[]): RoleMessage[] {
     allSendingsOf(role.machine)
       .filter(({ how }) => how !== 'raise' && how !== 'emit' && how !== 'sendParent')
       .filter(({ how }) => !(how === 'sendTo' || how === 'forwardTo') || !hasActors(role.machine))
-      .flatMap((sending) => sending.messages.map((message) => ({ role, machine: role.machine, sending, message }))),
+      .flatMap((sending) =>
+        messagesIn(role.machine, sending).map((message) => ({ role, machine: role.machine, sending, message })),
+      ),
   )
 }
 

@@ -194,6 +194,8 @@ export interface Sending extends Code {
   /** Name of the receiver, if it is a literal. */
   readonly receiver?: Name
   readonly messages: readonly SentMessage[]
+  /** The expression that passes on the event being handled, as in `({ event }) => event`. */
+  readonly forwarded?: Code
   /** False if the source does not show all messages. */
   readonly complete: boolean
   readonly uses: readonly Use[]

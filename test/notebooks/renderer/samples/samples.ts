@@ -218,7 +218,7 @@ export function sampleReports(): { [name: string]: CheckReport } {
   const undecided: PropertyReport = {
     kind: 'always',
     verdict: 'unknown',
-    text: 'No violation was found in 1,000,000 states, but the search was cut: the limit on the number of states.',
+    text: 'No violation was found in 1,000,000 states, but the state limit was reached.',
     asExpected: false,
   }
   return {

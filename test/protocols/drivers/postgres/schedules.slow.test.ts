@@ -88,7 +88,7 @@ test('a wait names both runs, the lock, and the line that has taken it', async (
     "api2 waits for api1's KEY SHARE lock on shelf, from N, which checks a foreign key",
   ])
   assert.equal(matching(rows, /→ error: deadlock detected \(40P01\)$/).length, 1)
-  assert.match(trace.reason!, /^All runs have ended: .*`error` "deadlock detected \(40P01\)"/)
+  assert.match(trace.reason!, /^All runs have ended: .*`error` is "deadlock detected \(40P01\)"/)
   const { entries, spans } = scheduleOf(trace)
   const victim = [...entries.values()].flat().find((entry) => entryText(entry).includes('→ error'))!
   assert.deepEqual(

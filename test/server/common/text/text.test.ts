@@ -213,7 +213,7 @@ test('the text about a property stays beside its name, if there is room', () => 
 test('numbers, limits and unreached parts are written in words', () => {
   const text = reportText(reportOf(traceOf([])))
   assert.match(text, /1,234,567 distinct states, 2,345,678 steps, depth 3, 12\.3 s, 3 GB/)
-  assert.match(text, /limit memory \(3 GB\): 1 state not explored\. Raise it\./)
+  assert.match(text, /The limit of 3 GB was reached: 1 state not explored\. Raise it\./)
   assert.match(text, /never entered: x \(a\)/)
 })
 

@@ -42,7 +42,7 @@ const failing: Record<string, (kinds: PropertyKinds<State>, i: number) => Proper
   alwaysPossible: ({ alwaysPossible }, i) => alwaysPossible(goalOf(i)),
 }
 
-const namesSecond = /^(For client2:|client2 )/
+const namesSecond = /^(For client2:|client2[ '])/
 
 for (const [kind, make] of Object.entries(failing)) {
   test(`a check and a simulation name the node that violates ${kind}`, async () => {

@@ -242,7 +242,9 @@ test('a step that is possible but not fair is named, with an option that cures t
     assert.deepEqual(JSON.parse(option.replace(/'?(\w+)'?/g, '"$1"')), fairness)
     if ('inputs' in fairness) assert.equal((await check(declared.with({ fairness }))).verdict, 'holds')
   }
-  assert.match((await traceOf(desk({}, {}))).reason!, /is never `served`\. Nothing more happens\.$/)
+  assert.match((await traceOf(desk({}, {}))).reason!, /is never `served`\. Nothing more has to happen\.$/)
+  const { reason } = await traceOf(desk({ on: { ask: 'away' } }, { inputs }))
+  assert.match(reason!, /Nothing more has to happen\.$/)
 })
 
 test('an `onError` whose guard is false is named, with what the guard read', async () => {
@@ -255,7 +257,7 @@ test('an `onError` whose guard is false is named, with what the guard read', asy
       },
     )
     const { text } = await traceOf(protocol({ name: 'Upload', nodes: { upload: { machine } }, properties: () => ({}) }))
-    assert.match(text, /fails and the guard of its `onError` is false, with `tries` 3: /)
+    assert.match(text, /fails and the guard of its `onError` is false, with `tries` = 3: /)
   }
 })
 

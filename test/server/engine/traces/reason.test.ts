@@ -109,7 +109,7 @@ test('what matters is what the property read, then what decided the steps on the
 })
 
 const cases: Record<string, Make> = {
-  'server1 has `lease.until` 5.': ({ always }) =>
+  "server1's `lease.until` is 5.": ({ always }) =>
     always(({ server }) => server.every(({ context }) => context.lease.until < 5)),
   'server1 is `asking`, not `idle`.': ({ always }) =>
     always(({ server }) => server.every((node) => node.matches('idle'))),
@@ -220,7 +220,7 @@ test('of a long list, the reason gives the item that was read, or its size', asy
   const changes = { nodes: { desk: { machine: createMachine({ context: { queue } }) } } }
   const about = (predicate: (jobs: typeof queue) => boolean) =>
     reason(({ always }) => always((state) => predicate(Reflect.get(state, 'desk')[0].context.queue)), changes)
-  assert.equal(await about((jobs) => jobs[2]!.owner !== 'nobody'), 'desk1 has `queue[2].owner` "nobody".')
+  assert.equal(await about((jobs) => jobs[2]!.owner !== 'nobody'), 'desk1\'s `queue[2].owner` is "nobody".')
   assert.equal(await about((jobs) => jobs.every(({ job }) => job < 5)), 'desk1 has 9 items in `queue`.')
 })
 
@@ -248,7 +248,7 @@ longTest('a predicate that does not end on made-up values still gets a reason', 
     for (let left = server[0]!.context.term; left !== 0; left--);
     return server[0]!.context.term > 0
   }
-  assert.equal(await reason(({ always }) => always(countsDown)), 'server1 has `term` 0.')
+  assert.equal(await reason(({ always }) => always(countsDown)), "server1's `term` is 0.")
 })
 
 test('`because` gives the sentence, with the arguments of the property', async () => {

@@ -27,19 +27,19 @@ const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.st
 const words = ['alpha', 'beta', 'gamma', 'delta', 'epsilon', 'zeta', 'eta', 'theta']
 
 const pairs: Record<string, readonly [unknown, unknown]> = {
-  '`x[5]` {term: 5, command: f}, while node2 has `x[5]` {term: 5, command: g}': [logOf('abcdef'), logOf('abcdeg')],
-  '`x[2]` {term: 2, command: c}, while node2 has `x[2]` {term: 2, command: d}': [logOf('abc'), logOf('abd')],
-  '`x.get(last)` 1, while node2 has `x.get(last)` 2': [1, 2].map(
+  "`x[5]` is {term: 5, command: f}, while node2's `x[5]` is {term: 5, command: g}": [logOf('abcdef'), logOf('abcdeg')],
+  "`x[2]` is {term: 2, command: c}, while node2's `x[2]` is {term: 2, command: d}": [logOf('abc'), logOf('abd')],
+  "`x.get(last)` is 1, while node2's `x.get(last)` is 2": [1, 2].map(
     (last) => new Map([...words.map((word) => [word, 0] as const), ['last', last]]),
   ) as never,
-  '`x.has(one)` true, while node2 has `x.has(one)` false': [new Set([...words, 'one']), new Set([...words, 'two'])],
-  '`x` "…------------1", while node2 has `x` "…------------2"': [`${'-'.repeat(60)}1`, `${'-'.repeat(60)}2`],
+  "`x.has(one)` is true, while node2's `x.has(one)` is false": [new Set([...words, 'one']), new Set([...words, 'two'])],
+  '`x` is "…------------1", while node2\'s `x` is "…------------2"': [`${'-'.repeat(60)}1`, `${'-'.repeat(60)}2`],
 }
 for (const [expected, pair] of Object.entries(pairs)) {
   test(`long values are told apart: ${expected}`, async () => {
     const areEqual = ({ node: [one, other] }: State) => isSame([...one!.context.x], [...other!.context.x])
     const inputs = pair.map((x) => ({ x }))
-    assert.equal(await reason(holder, inputs, ({ always }) => always(areEqual)), `node1 has ${expected}.`)
+    assert.equal(await reason(holder, inputs, ({ always }) => always(areEqual)), `node1's ${expected}.`)
   })
 }
 
@@ -48,7 +48,7 @@ test('three long values are told apart, although two of them lack the same entry
   const twoAreEqual = ({ node }: State) => new Set(node.map(({ context }) => JSON.stringify([...context.x]))).size < 3
   assert.equal(
     await reason(holder, inputs, ({ always }) => always(twoAreEqual)),
-    'node1 has `x[3]` {term: 3, command: d}; node2 has `x[2]` {term: 2, command: c}; node3 has `x[2]` {term: 2, command: e}.',
+    "node1's `x[3]` is {term: 3, command: d}; node2's `x[2]` is {term: 2, command: c}; node3's `x[2]` is {term: 2, command: e}.",
   )
 })
 
@@ -56,7 +56,7 @@ test('of many keys, those are named that differ', async () => {
   const inputs = [1, 2].map((e) => ({ a: 1, b: 1, c: 1, d: 1, e }))
   assert.equal(
     await reason(holder, inputs, ({ always }) => always(({ node }) => isSame(node[0]!.context, node[1]!.context))),
-    'node1 has `e` 1, while node2 has `e` 2.',
+    "node1's `e` is 1, while node2's `e` is 2.",
   )
 })
 
@@ -127,14 +127,14 @@ test('a predicate that walks until it meets the same object again gets a reason'
     return length === 3
   }
   const ring = { a: { next: 'b' }, b: { next: 'a' } }
-  assert.match((await reason(holder, [{ ring }], ({ always }) => always(isRingOfThree)))!, /^node1 has `ring\./)
+  assert.match((await reason(holder, [{ ring }], ({ always }) => always(isRingOfThree)))!, /^node1's `ring\./)
 })
 
 test('what is read of the context of a child is named', async () => {
   const parent = createMachine({ invoke: { id: 'job', src: createMachine({ context: { tries: 4, other: 0 } }) } })
   assert.match(
     (await reason(parent, [{}], ({ always }) => always(({ node }) => node[0]!.children.job!.context.tries < 3)))!,
-    /`children\.job\.context\.tries` 4\.$/,
+    /`children\.job\.context\.tries` is 4\.$/,
   )
 })
 

@@ -83,7 +83,7 @@ test('an assistant finds out why a queue loses jobs, and that a correction helps
   const [violation] = found.checks[0].violated
   assert.equal(violation.property, 'no job is lost')
   assert.equal(violation.at, `line ${lineOf("'no job is lost'")}`)
-  assert.match(violation.why, /^queue1 has .*`waiting`/)
+  assert.match(violation.why, /^queue1\b.*`waiting`/)
   assert.equal(violation.steps.at(-1), `5. worker1 ignores job(job 1) from queue1 (line ${lineOf('idle: {')})`)
   assert.ok(JSON.stringify(found).length < 1600, 'the answer has some hundred tokens')
 

@@ -237,3 +237,40 @@ test('an action in a constant is refused where it lacks what it needs', async ()
   assert.match(reply, /^no: `reply` needs a message/)
   assert.deepEqual(others, [])
 })
+
+test('inputs that are made from a list need `as const`, and the advice works', async () => {
+  const written = "[{ event: { type: 'poke', n: 1 }, max: 1 }]"
+  const mapped = "[1, 2].map((n) => ({ event: { type: 'poke', n }, max: 1 }))"
+  const variants: Replacements[] = [
+    [[written, mapped]],
+    [[written, `[...${mapped}]`]],
+    [
+      [written, 'pokes'],
+      ['// constants', `const pokes = ${mapped}`],
+    ],
+  ]
+  for (const edits of variants) {
+    assert.match((await shownAfter(...edits)).join(), /`type: 'poke' as const`\.$/)
+    assert.deepEqual(await shownAfter(...edits, ["'poke', n }", "'poke' as const, n }"]), [])
+  }
+})
+
+test('a message in flight has the fields that the machines declare, and may still be cast', async () => {
+  const shownFor = (condition: string) =>
+    shownAfter([
+      '({ always }) => ({',
+      `({ always, step }) => ({
+        sent: always(({ messages }) => messages.every(({ message }) => ${condition})),
+        taken: step((_, __, action) => action.type !== 'deliver' || [action.message].every((message) => ${condition})),`,
+    ])
+  for (const condition of [
+    "message.type !== 'grant' || message.number < 2",
+    "message.type !== 'undeclared'",
+    "(message as { type: 'other'; size: number }).size < 2",
+    "message.type !== 'grant' || (message as { type: string; size: number }).size < 2",
+    "'want' in message && message.want === 1",
+  ])
+    assert.deepEqual(await shownFor(condition), [], condition)
+  assert.match((await shownFor("message.type !== 'grant' || message.nubmer < 2"))[0], /Did you mean 'number'/)
+  assert.match((await shownFor('message.number < 2'))[0], /Test `message.type === 'grant'` first/)
+})

@@ -43,7 +43,8 @@ export const growth: Rule = (situation) => {
   if (!growing || limits.length === 0) return undefined
   const dead = growing.unit === 'messages' && !growing.timer && !growing.others && situation.hint('deadLetters')
   const next = stepAgainst(growing, situation)
-  if (dead) return { cause: l10n.t('Messages pile up at {0}, which has crashed for good.', dead.node), ...next }
+  if (dead)
+    return { cause: l10n.t('Messages pile up at {0}, which has crashed and never restarts.', dead.node), ...next }
   const clause = growing.endless
     ? l10n.t('The states are infinite: {0}', growthClause(growing))
     : l10n.t('The states seem infinite: {0}', growthClause(growing))

@@ -72,7 +72,7 @@ function remainderText({ limit, cut }: LimitReport, { report: { estimate, statis
     return l10n.t('Memory was too small to store the states exactly, so one may have been missed.')
   if (statistics.complete)
     return l10n.t('All states were visited, but the search for endless runs among them did not end.')
-  if (estimate?.states) return l10n.t('Remaining work: {0}.', estimateText(estimate))
+  if (estimate?.states) return l10n.t('The search still needs {0}.', estimateText(estimate))
   if (estimate && estimate.growth >= 1.05)
     return l10n.t('The states multiply: each further step finds {0} times as many.', rounded(estimate.growth, 2))
   return cut > 0

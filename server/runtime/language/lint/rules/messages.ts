@@ -164,7 +164,11 @@ export const unsentMessage: Rule = {
         const roles = knownRoles(protocol)
         if (!roles || !areAllMessagesKnown(roles) || protocol.inputs.some(({ complete }) => !complete)) return undefined
         return [
-          ...messagesSentBy(roles).map(({ message }) => message.type.name),
+          // Forwarding makes no new type, but it may pass on an event that the forwarding machine has raised.
+          ...messagesSentBy(roles).flatMap(({ sending, message }) => (sending.forwarded ? [] : message.type.name)),
+          ...roles
+            .filter((role) => allSendingsOf(role.machine).some(({ forwarded }) => forwarded))
+            .flatMap((role) => raisedBy(role.machine).map(({ name }) => name)),
           ...[...protocol.inputs, ...protocol.faults].flatMap(({ messages }) => messages.map(({ type }) => type.name)),
           // Any declared network may have connections, because its value need not be a literal.
           ...(protocol.settings.has('network') && handles(machine, 'disconnected') ? ['disconnected'] : []),

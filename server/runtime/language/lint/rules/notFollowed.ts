@@ -6,8 +6,8 @@ export const notFollowed: Rule = {
   name: 'not-followed',
   severity: 'hint',
   *find({ index }) {
-    for (const { source, start, end, what, reason } of index.unfollowed) {
-      const message = `The editor cannot read this (${what}): ${reason}. It offers no completions and finds no mistakes here. Checks are not affected.`
+    for (const { source, start, end, reason } of index.unfollowed) {
+      const message = `The editor cannot analyse this code, because ${reason}. Completions and warnings that depend on it are missing. Checks are not affected.`
       yield { source, start, end, message }
     }
   },

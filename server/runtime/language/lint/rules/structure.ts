@@ -7,6 +7,7 @@ import type { MachineIndex } from '../../machines/machineIndex.js'
 import { implementationOf, transitionsOf } from '../../machines/messages.js'
 import { isInside, lineageOf } from '../../machines/names/targets.js'
 import { propertyNamed } from '../../syntax.js'
+import { isStructureKnown } from '../conversation.js'
 import type { Finding, Rule } from '../rule.js'
 
 /** A state that no transition leads to. */
@@ -16,7 +17,7 @@ export const unreachableState: Rule = {
   severity: 'warning',
   *find({ index }) {
     for (const machine of index.origins) {
-      if (machine.unfollowed.length > 0) continue
+      if (!isStructureKnown(machine)) continue
       // An unknown target may be a misspelt name of any state.
       if (machine.states.some(hasUnknownTarget)) continue
       const entered = enteredIn(machine)

@@ -9,7 +9,7 @@ import type { StateTest } from '../../machines/names/stateTests.js'
 import type { Name } from '../../machines/reading/place.js'
 import { isKeyBesideOn } from '../../refactor/misplaced.js'
 import { nodeAt } from '../../syntax.js'
-import { conversationsIn, type KnownRole, knownRoles, raisedBy, roleOfNode } from '../conversation.js'
+import { conversationsIn, isStructureKnown, type KnownRole, knownRoles, raisedBy, roleOfNode } from '../conversation.js'
 import type { Finding, Rule } from '../rule.js'
 import { simulatedTargetsIn } from '../simulated.js'
 import { unknownImplementations, unknownName } from '../unknown.js'
@@ -189,7 +189,7 @@ export const unknownTag: Rule = {
       if (kind !== 'hasTag' || name.name === '' || machines.length === 0) continue
       const given = machines.flatMap(tagsOf)
       // A machine that is not fully known may have any tag.
-      if (machines.some(({ unfollowed }) => unfollowed.length > 0) || given.includes(name.name)) continue
+      if (!machines.every(isStructureKnown) || given.includes(name.name)) continue
       yield unknownName(index, name, `No state has the tag "${name.name}".`, given)
     }
     for (const machine of [...index.machines, ...index.parts]) {

@@ -3,7 +3,7 @@ import ts from 'typescript'
 import { containsName, nodesIn, operatorOf, plainName } from '../../syntax.js'
 import type { Effect, Guard, Sending, SendKind, SentMessage, Target, Use } from '../machine.js'
 import { argumentOf, type Frame, type Value } from './follow.js'
-import type { Name } from './place.js'
+import type { Code, Name } from './place.js'
 import { isNothing, type Reader } from './reader.js'
 
 /** Indices of an action creator's arguments: receiver, message and options. */
@@ -123,11 +123,12 @@ function created(reader: Reader, creator: string, call: Value): Effect | undefin
 function sending(reader: Reader, how: SendKind, call: Value): Sending {
   const { to = -1, message = -1, options = -1 } = senders[how]
   const delay = reader.name(reader.follower.part(argumentOf(call, options), 'delay'))
+  const forwarded = forwardedBy(reader, argumentOf(call, message))
   return {
     kind: 'send-message',
     how,
     ...reader.code(call.node),
-    ...messagesOf(reader, argumentOf(call, message)),
+    ...(forwarded ? { forwarded, messages: [], complete: true } : messagesOf(reader, argumentOf(call, message))),
     receiver: reader.name(argumentOf(call, to)),
     uses: delay?.form === 'string' ? [{ kind: 'delay', name: delay }] : [],
   }
@@ -147,6 +148,18 @@ const keysOf = (reader: Reader, value: Value, outer: readonly ts.Node[] = []): (
         : [plainName(each.name)],
     )
   })
+
+/** The `event` of a message that always has its type: `event` itself, or `{ ...event, hops: 1 }`. */
+function forwardedBy(reader: Reader, message: Value | undefined): Code | undefined {
+  const [only, ...others] = message ? choicesOf(reader, message) : []
+  if (!only || others.length > 0) return undefined
+  const last = ts.isObjectLiteralExpression(only.node)
+    ? only.node.properties.findLast(({ name }) => !name || plainName(name) === 'type')
+    : undefined
+  const node = last && ts.isSpreadAssignment(last) ? last.expression : only.node
+  const declaration = reader.sources.declarationOf(node)
+  return declaration?.kind === 'parameter' && declaration.path.join() === 'event' ? reader.code(node) : undefined
+}
 
 /** Messages that an expression may be, or that a function may return. */
 export function messagesOf(reader: Reader, value: Value | undefined): Pick<Sending, 'messages' | 'complete'> {

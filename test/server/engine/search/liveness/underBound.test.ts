@@ -165,7 +165,7 @@ test('the verdict names the bound, and does not claim any number of messages', a
     bounds?.map((bound) => bound.text),
     ['≤ 2 messages'],
   )
-  assert.match(text, /no run is cut while it still owes the goal.*any number of messages was not tried/)
+  assert.match(text, /no run is truncated while its goal is pending.*any number of messages was not tried/)
   const lossy = (await check(notes.with({ network: { loss: 'unbounded' } }))).properties.ticks
   assert.deepEqual([lossy.verdict, lossy.bounds, lossy.anyMessages], ['holds', undefined, true])
 })

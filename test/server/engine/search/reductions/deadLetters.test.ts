@@ -72,7 +72,7 @@ test('a property that reads dead letters gets no verdict without them, and the a
   const report = await check(reading, { threads: 1, states: 3000 })
   assert.equal(report.verdict, 'unknown')
   const [{ cause, step }] = unknownSummaries(report)
-  assert.match(cause, /server1, which has crashed for good/)
+  assert.match(cause, /server1, which has crashed and never restarts/)
   // With `losesMessages` they only may be lost, and so still pile up.
   assert.match(step, /duplication: 'unbounded'/)
 })

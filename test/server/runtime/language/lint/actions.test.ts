@@ -132,3 +132,22 @@ test('a quick fix moves a key of the state out of `on`', () => {
     "{\n  on: {\n    go: 'a', // Why.\n  },\n  after: {\n    9: 'a',\n  },\n}",
   )
 })
+
+test('a forwarded or unreadable message silences no other warning', () => {
+  const codes = (message: string, { sent = 'write', tail = 'write: {}' } = {}) =>
+    problemsOf(`${imports}
+      const client = createMachine({ entry: send('head1', { type: '${sent}' }) })
+      const head = createMachine({ on: { write: { actions: send('tail1', ({ context, event }) => (${message})) } } })
+      const tail = createMachine({ on: { ${tail} } })
+      protocol({ nodes: { client: { machine: client }, head: { machine: head }, tail: { machine: tail } } })`)
+      .map(({ rule }) => rule.code)
+      .filter((code) => code !== 'PN130')
+  for (const message of ['event', '{ ...event, hops: 1 }']) {
+    assert.deepEqual(codes(message), [])
+    assert.deepEqual(codes(message, { sent: 'wirte' }), ['PN104'])
+    assert.deepEqual(codes(message, { tail: '' }), ['PN104'])
+    assert.deepEqual(codes(message, { tail: 'write: {}, read: {}' }), ['PN106'])
+  }
+  assert.deepEqual(codes("{ ...event, type: 'read' }", { tail: 'read: {}' }), [])
+  assert.deepEqual(codes('context.event', { sent: 'wirte', tail: 'read: {}' }), ['PN104'])
+})

@@ -290,11 +290,27 @@ function wrongShape({ types, value, given, expected, cause }: Mismatch): string 
   const [part, ...otherParts] = ts.isObjectLiteralExpression(value) ? partsOf(value) : []
   if (part && otherParts.length === 0 && /^a (?:string|number)$/.test(wanted) && fits(types, part, expected))
     return `${subject} cannot be an object. Write only \`${quoted(part)}\`.`
+  const [name, ...literals] = (!ts.isObjectLiteralExpression(value) && widenedField(types, given, [expected])) || []
+  const literal = literals.find((each) => value.getText().includes(`'${each}'`)) ?? literals[0]
+  if (name)
+    return `TypeScript has widened \`${name}\` to \`string\`. Keep its literal type, as in \`${name}: '${literal}' as const\`.`
   const problem = is === wanted ? 'has the wrong shape' : `cannot be ${is}`
   const examples = examplesOf(types, expected, value)
   if (/^\{ max: 0?\.\d/.test(examples[0]))
     return `${subject} takes a count, not a probability: a check tries every case. Write ${listed(examplesOf(types, expected))}.`
   return `${subject} ${problem}. Write ${examples[0] === '1' ? 'a number' : listed(examples)}.${meaningOf(types, value, wanted)}`
+}
+
+/** The name of a field that is a `string` where only some literals are allowed, followed by those literals. */
+function widenedField(types: Types, given: Type, expected: readonly Type[], depth = 3): string[] | undefined {
+  const fieldsIn = (type: Type) => choicesOf(type).flatMap((each) => fieldsOf(types, each.getNumberIndexType() ?? each))
+  return firstResult(depth > 0 ? fieldsIn(given) : [], (field) => {
+    const type = types.typeOf(field)
+    const wanted = expected.flatMap(fieldsIn).flatMap((each) => (each.name === field.name ? types.typeOf(each) : []))
+    if (wanted.length === 0 || wanted.some((each) => types.checker.isTypeAssignableTo(type, each))) return undefined
+    const literals = type.flags & TypeFlags.String ? wanted.flatMap(literalsOf) : []
+    return literals.length > 0 ? [field.name, ...literals] : widenedField(types, type, wanted, depth - 1)
+  })
 }
 
 /** The first sentence of a number's documentation, which gives its unit. */
