@@ -15,7 +15,7 @@ export async function copyRaft(folder, uriScheme) {
   const { withGalleryLinks } = await importSource('extension/examples/galleryLinks.ts')
   const copies = path.join(folder, 'protocol-gallery')
   fs.mkdirSync(path.join(copies, 'raft'), { recursive: true })
-  for (const file of [notebook, 'raft.ts']) {
+  for (const file of [notebook, 'raft-log.protocol.md', 'raft.ts']) {
     const copy = path.join(copies, 'raft', file)
     if (fs.existsSync(copy)) continue
     const text = fs.readFileSync(path.join(repository, 'notebooks', 'gallery', file), 'utf8')

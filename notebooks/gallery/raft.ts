@@ -1,7 +1,7 @@
 /**
  * Raft, as in the paper: D. Ongaro, J. Ousterhout, "In search of an understandable consensus algorithm", 2014.
  *
- * `raft.protocol.md` tells the story of this machine, and `raft-advanced.protocol.md` goes on with it.
+ * `raft-log.protocol.md` tells the story of this machine, and `raft-advanced.protocol.md` goes on with it.
  * `half-connected.protocol.md` builds a more careful server from its parts.
  *
  * The leader is simpler than that of figure 2: it sends only when a heartbeat is due, and one entry at a time.

@@ -51,7 +51,7 @@ async function editorTests() {
 /** Only the long tests get the whole gallery, because some requests read every notebook of the workspace. */
 function fillWorkspace(workspace) {
   const gallery = path.join(repository, 'notebooks', 'gallery')
-  for (const name of isLong ? fs.readdirSync(gallery) : ['raft.protocol.md', 'raft.ts'])
+  for (const name of isLong ? fs.readdirSync(gallery) : ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts'])
     fs.cpSync(path.join(gallery, name), path.join(workspace, name), { recursive: true })
 }
 

@@ -22,7 +22,8 @@ export type RaftCosts = Record<
 export async function replayRaft(build: string): Promise<RaftCosts> {
   const editor = await startEditor(build)
   const { connection, folder, pid } = editor
-  for (const file of ['raft.protocol.md', 'raft.ts']) cpSync(join(gallery, file), join(folder, file))
+  for (const file of ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts'])
+    cpSync(join(gallery, file), join(folder, file))
   const screen = await Screen.open(editor, 'raft.protocol.md')
   const { notebook } = screen
   void screen.show([0])

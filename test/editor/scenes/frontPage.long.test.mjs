@@ -15,7 +15,8 @@ const marginPx = 12
 scene('the front page', async (code, page) => {
   await page.setViewportSize(viewport)
   await code.command('workbench.action.closeSidebar')
-  fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
+  for (const name of ['raft-log.protocol.md', 'raft.ts'])
+    fs.writeFileSync(path.join(code.workspace, name), galleryText(name))
   await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
   const outputs = await frameWith(page, '.pn-trace')
   await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()

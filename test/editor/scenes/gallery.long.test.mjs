@@ -27,17 +27,19 @@ scene('the gallery', async (code, page) => {
       .some(({ outputs, executionSummary }) => outputs.length > 0 && executionSummary?.success)
   await until('the first check has run', () => code.evaluate(hasOutput))
   await screenshot(page, 'ui/gallery-copy')
-  for (const part of ['h1', 'pre']) assert.ok(await isOnScreen(page, copy.locator(part).first()), part)
+  await copy.locator('.pn-selectedrow').first().waitFor()
+  for (const part of ['h1', '.pn-selectedrow']) assert.ok(await isOnScreen(page, copy.locator(part).first()), part)
   await copy.locator('a[href*="two-generals.ko"]').first().click()
   await code.shows('two-generals.ko.protocol.md')
   await code.reset()
 
+  fs.writeFileSync(path.join(code.workspace, 'two-generals.ts'), galleryText('two-generals.ts'))
   const given = galleryText('two-generals.protocol.md')
   await code.open(file, solvedCopy(given))
   await code.command('workbench.action.closeSidebar')
   await code.runAll()
   await until('the exercise says that it is solved', async () => {
-    await code.reveal(5)
+    await code.reveal(4)
     return page.locator('.cell-status-item', { hasText: 'Exercise 1 solved' }).isVisible()
   })
   await code.command('protocolNotebook.openGallery')
@@ -65,7 +67,7 @@ scene('a lab of the gallery', async (code, page) => {
 function solvedCopy(text) {
   const cells = text.match(/^```ts protocol.*\n[\s\S]*?^```$/gm)
   const cellWith = (code) => cells.find((each) => each.includes(code)) ?? assert.fail(`no cell has "${code}"`)
-  const needed = ["from 'xstate'", 'const general =', 'const armies ='].map(cellWith)
+  const needed = ["from './two-generals.js'", "from 'xstate'"].map(cellWith)
   const solved = cellWith("name: 'Exercise 1'").replace('answer: number = 0', 'answer: number = 1')
   return ['# Two generals', ...needed, '**1. Who is alone?**', solved, ''].join('\n\n')
 }

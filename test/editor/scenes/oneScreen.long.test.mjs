@@ -18,7 +18,7 @@ const counterexamples = {
   raft: `import { check } from 'protocol-notebook'
 import { raft } from './raft.js'
 import { store } from './measured-store.js'
-import { generals } from './two-generals.protocol.md'
+import { generals } from './two-generals.js'
 const forgetful = { name: 'raft', nodes: { server: { durable: ['term', 'log'] } }, faults: { crash: { max: 1 } } } as const
 await check(raft.with(forgetful), { only: ['election safety'], expect: { 'election safety': 'violated' } })`,
   generals: `await check(generals(6).with({ name: 'generals' }), { expect: { 'nobody attacks alone': 'violated' } })`,
@@ -40,7 +40,7 @@ const proof = `await check(generals(1).with({ name: 'proof', network: { loss: { 
 
 scene('a counterexample fits on one screen', async (code, page) => {
   fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
-  fs.writeFileSync(path.join(code.workspace, 'two-generals.protocol.md'), galleryText('two-generals.protocol.md'))
+  fs.writeFileSync(path.join(code.workspace, 'two-generals.ts'), galleryText('two-generals.ts'))
   writeModule(code, 'quorum-store', 'store')
   const cells = [...Object.values(counterexamples), proof].map((code) => `\`\`\`ts protocol\n${code}\n\`\`\`\n`)
   await code.open(file, cells.join('\n'))

@@ -6,7 +6,8 @@ import { frameWith, isOnScreen, until } from '../../host/looking.mjs'
 import { galleryText, scene } from './scene.mjs'
 
 scene('the first minute with Raft', async (code, page) => {
-  fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
+  for (const name of ['raft-log.protocol.md', 'raft.ts'])
+    fs.writeFileSync(path.join(code.workspace, name), galleryText(name))
   await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
   const outputs = await frameWith(page, '.pn-check')
   await outputs

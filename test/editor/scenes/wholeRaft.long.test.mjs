@@ -7,7 +7,8 @@ import { frameWith, until } from '../../host/looking.mjs'
 import { galleryText, scene } from './scene.mjs'
 
 scene('Raft runs to its end', async (code, page) => {
-  fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
+  for (const name of ['raft-log.protocol.md', 'raft.ts'])
+    fs.writeFileSync(path.join(code.workspace, name), galleryText(name))
   await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
   await frameWith(page, '.pn-trace')
   await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()

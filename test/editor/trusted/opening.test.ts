@@ -36,7 +36,8 @@ describe('opening a notebook', () => {
 
   it('runs Raft as far as its first counterexample, but not if a file that it imports has changed @long', async () => {
     const changed = join(folder(), 'changed-raft')
-    for (const file of ['raft.protocol.md', 'raft.ts']) cpSync(join(folder(), file), join(changed, file))
+    for (const file of ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts'])
+      cpSync(join(folder(), file), join(changed, file))
     appendFileSync(join(changed, 'raft.ts'), '\nexport const more = 1\n')
     const other = await openNotebook(join(changed, 'raft.protocol.md'))
     const own = await openNotebook(join(folder(), 'raft.protocol.md'))
@@ -69,7 +70,7 @@ describe('opening a notebook', () => {
   })
 
   it('copies an example once, and brings the copy back @long', async () => {
-    const file = join(folder(), 'protocol-gallery', 'two-generals.protocol.md')
+    const file = join(folder(), 'protocol-gallery', 'two-generals', 'two-generals.protocol.md')
     await commands.executeCommand('protocolNotebook.openExample', 'two-generals.protocol.md')
     const copy = window.activeNotebookEditor?.notebook ?? assert.fail('no notebook is shown')
     assert.equal(copy.uri.fsPath, file)

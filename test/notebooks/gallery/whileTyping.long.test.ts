@@ -8,7 +8,15 @@ import { kernelPath } from '../../bundles.js'
 import { cellsIn } from '../../server/runtime/language/machines/gallery.js'
 import { fileOf } from './notebooks.js'
 
-for (const lesson of ['two-generals', 'primary-backup', 'map-reduce', 'raft', 'two-balancers']) {
+for (const lesson of [
+  'two-generals',
+  'two-generals-advanced',
+  'primary-backup',
+  'map-reduce',
+  'raft',
+  'raft-log',
+  'two-balancers',
+]) {
   test(`checks while typing find no unexpected violation in ${lesson}`, async (context) => {
     const notebook = fileOf(lesson)
     const cells = cellsIn(readFileSync(notebook, 'utf8'))

@@ -140,6 +140,10 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // Without a duplicate, no answer is counted twice.
   // `writesBack` is always true, which makes `forget` redundant. With one write, equal stamps mean equal values.
   'quorum-store': [['atomic', 'atomic.with({ nodes: { replica: { count: 2 } } })']],
+  // Election safety needs no winner, so mutants that only prevent one survive or exceed the limit. A server that has not
+  // voted in its term has learnt the term from its leader, so its vote elects nobody else. `>=` differs only for an even
+  // number of servers, stepping down is always safe, and `beginTerm` resets the votes anyway.
+  raft: [['election', 'election', 100_000]],
   // Many survivors are real bugs that need a larger instance:
   // - two commands: `sameTerm` for an `append`, the length in `isUpToDate`, keeping entries that do not conflict;
   // - a crash: `votedFor` on disk; an even number of servers: `>` in `isMajority`;
@@ -147,7 +151,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // Others serve only progress (timers, answers, `next`), repeat another condition (the lengths in `nextIsStored` and
   // `fits`, the term in `isFreeFor` and `vote`), or clear what is set again before use (`votes`, `next`, `stored`).
   // Mutants that withhold votes or entries reach the limit on states.
-  raft: [['raft, upToTerm2', 'raft.with({ within: upToTerm2 })', 20_000]],
+  'raft-log': [['twoTerms', 'twoTerms', 20_000]],
   // Survivors: `conflicting` has one candidate and one term, so it hardly tests elections. It kills mutants of
   // `success`, `fits` and `next`. The notebook's other checks kill more: `stormy` a `term` or `log` that is not on
   // disk, `fourTerms` mutants of `ownTermIsStored` and `isUpToDate`, `lateAnswer` those that accept an old `append` or
@@ -203,8 +207,10 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // This balancer never chooses early, and no property asks for an even load or that finished jobs are forgotten. A
   // mapper gets one part of each job, so it cannot confuse parts. One that confuses jobs exceeds the limit.
   'two-balancers': [['oneBalancer', 'oneBalancer', 4000]],
+  // The survivor sends one copy more, which does no harm.
+  'two-generals': [['repeating', 'repeating(2)']],
   // `isConvinced` need not ask whether a general knows anything: he does once all his messengers have come.
-  'two-generals': [['everyRun', 'everyRun(3)']],
+  'two-generals-advanced': [['everyRun', 'everyRun(3)']],
   // The counter only adds, so its check does not test how `record` notes a removal. In `single`, nobody removes
   // an item, and only one cluster edits, so equal times mean equal carts.
   'version-conflicts': [

@@ -43,10 +43,6 @@ test('the election of five servers is proved from the three facts that the text 
   assert.match(facts.join('\n'), /from at least 2 nodes.*\n.*to at most one node.*\n.*is never in `leader`/)
 })
 
-test('the whole Raft has two leaders, too, if it counts a late vote', async () => {
-  await raft.run("check(lateVote, { only: ['election safety'], expect: { 'election safety': 'violated' } })")
-})
-
 test('a crashed leader is replaced in about one election timeout', async () => {
   await raft.run(recovery(200, 20))
   await raft.edit('uniform(150, 300)', 'uniform(75, 150)').run(recovery(100, 2))
@@ -77,9 +73,4 @@ test('exercise 1 rejects too few keys, and too many', async () => {
 test('exercises 2 and 3 reject one too few, and one too many', async () => {
   await raft.assertExercise(2, ['const needed = 2', 'const needed = 4'])
   await raft.assertExercise(3, ['const crashes = 1', 'const crashes = 3'])
-})
-
-// `test/server/engine/search/proofs` has the proof for five servers.
-test('it is safe with two commands, which the notebook checks only on request', async () => {
-  await raft.run('check(twoCommands, { reductions: { symmetry: true } })')
 })

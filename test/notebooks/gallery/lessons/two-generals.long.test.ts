@@ -5,42 +5,22 @@ import { assertShare } from './share.js'
 
 const lesson = lessonOf('two-generals')
 
-test('twelve messengers or copies are not enough, unless none is captured', async () => {
-  await lesson.run(`
-    await check(everyRun(12))
-    for (const each of [generals(12), copies(12)]) {
-      await check(each, { expect: { 'nobody attacks alone': 'violated' } })
-      await check(each.with({ network: { loss: { max: 0 } } }))
-    }`)
+test('each change that the text suggests leaves a general alone', async () => {
+  await lesson.edit('generals(3)', 'generals(6)').runCell('generals(6)')
+  await lesson
+    .edit('{ max: 1 }', "'unbounded'")
+    .run("await check(repeating(2), { expect: { 'nobody attacks alone': 'violated' } })")
 })
 
-test('a general who does not answer leaves the other one waiting', async () => {
-  await lesson.edit("['listen', 'answer']", "['listen']").run(`
-    await check(twoMessengers, { expect: { 'nobody attacks alone': 'violated', 'both can attack': 'violated' } })`)
-})
-
-test('the shares of 100 seeds follow the formulas, for fewer and more messengers and in longer runs', async () => {
-  for (const [each, k] of [
-    [lesson, 1],
-    [lesson, 3],
-    [lesson, 12],
-    [lesson.longer(), 6],
-  ] as const) {
-    const [answers, copies] = await each.run<SweepReport[]>(
-      `[await warsOf(generals(${k})), await warsOf(copies(${k}))]`,
-    )
-    for (const [{ points }, property, chanceOf] of [
-      [answers, 'both attack', (p: number) => 1 - (1 - p) ** k],
-      [answers, 'nobody attacks alone', (p: number) => p * (1 - p) ** (k - 1)],
-      [copies, 'nobody attacks alone', (p: number) => p ** k],
-    ] as const)
-      for (const { value, runs, violated } of points)
-        assertShare(violated[property] ?? 0, runs, chanceOf(Number(value)), `${property}, ${k} at ${value}`)
-  }
+test('both properties fail as often as all six copies are captured', async () => {
+  const { points } = await lesson.run<SweepReport>('sixCopies')
+  for (const { value, runs, violated } of points)
+    for (const property of ['nobody attacks alone', 'both attack'])
+      assertShare(violated[property] ?? 0, runs, Number(value) ** 6, `${property} at ${value}`)
 })
 
 test('the exercises reject wrong answers', async () => {
   await lesson.assertExercise(1, [[['number = 0', 'number = 2']]], [['const answer: number = 0', lesson.solution(1)]])
   await lesson.assertExercise(2, ['const enough = 3', 'const enough = 5'])
-  await lesson.assertExercise(3, ["fairness: { deliveries: 'weak', timers: 'strong' },"])
+  await lesson.assertExercise(3, ['mayCharge: () => false,', 'mayCharge: ({ context }) => context.charges <= 1,'])
 })

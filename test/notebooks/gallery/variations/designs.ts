@@ -223,7 +223,6 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     wrong('store(1, 1)', 'replica', 'like one entry'),
   ],
   raft: [
-    right('twoTerms', 'server', ['declared', 'limit', 'limit'], { states: 1000 }),
     wrong(
       "raft.with({ faults: { crash: { max: 1 } }, nodes: { server: { durable: ['term', 'log'] } } })",
       'server',
@@ -235,6 +234,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     right('fourTerms', 'server', ['declared', 'limit', 'limit'], { states: 1000 }),
     right("timed('Timed', 40)", 'server', ['holds', 'holds', 'limit'], { only: ['one server leads for ever'] }),
   ],
+  'raft-log': [right('twoTerms', 'server', ['declared', 'limit', 'limit'], { states: 1000 })],
   'raft-service': [right('tickets', 'client', ['declared', 'limit', 'limit'], { states: 1000 })],
   'remote-calls': [
     right('durable', 'client', ['declared', 'declared', 'limit']),
@@ -340,6 +340,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     wrong('scattered', 'reducer', 'every job is answered'),
   ],
   'two-generals': [wrong('generals(3)', { fixed: 'there are two generals' }, 'nobody attacks alone')],
+  'two-generals-advanced': [wrong('twoMessengers', { fixed: 'there are two generals' }, 'nobody attacks alone')],
   'version-conflicts': [
     right('cart', 'replica', [point('the last copy must arrive', ['the carts converge']), 'declared', 'limit']),
     wrong("shop('Last', lastWriteWins)", 'replica', 'no item is lost'),

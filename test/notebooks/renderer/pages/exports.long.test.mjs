@@ -18,7 +18,9 @@ describe('exported traces', () => {
   before(() => {
     installMermaid()
     fs.rmSync(folder, { recursive: true, force: true })
-    const notebooks = ['two-generals', 'leases-and-clocks'].map((name) => `notebooks/gallery/${name}.protocol.md`)
+    const notebooks = ['two-generals-advanced', 'leases-and-clocks'].map(
+      (name) => `notebooks/gallery/${name}.protocol.md`,
+    )
     const args = [
       'dist/cli.js',
       'run',

@@ -20,10 +20,10 @@ const small = [
   ['primary-backup', 'Reads from the backup', 'as one server', 'const followerReads ='],
 ]
 const large = [
-  ['two-generals', '6 messengers', 'nobody attacks alone', 'const all = [one, two]'],
+  ['two-generals-advanced', '6 messengers', 'nobody attacks alone', 'const all = [one, two]'],
   ['primary-backup', 'Synchronous replication', 'survives a crash', 'const synchronous ='],
   ['primary-backup', 'Retries without ids', 'as one server', 'const forgetful ='],
-  ['raft', 'Raft in two terms', 'an entry is committed', 'const right ='],
+  ['raft-log', 'Raft in two terms', 'an entry is committed', 'const right ='],
   ['raft-advanced', 'Raft that counts replicas of old entries', 'leader completeness', 'const overwritten ='],
   ['changing-members', 'The rule of 2014', 'leader completeness', 'const begun'],
 ]

@@ -18,9 +18,9 @@ const expression = `JSON.stringify([
   messages.length,
 ])`
 
-for (const name of ['leases-and-clocks', 'two-generals']) {
+for (const name of ['leases-and-clocks', 'two-generals-advanced']) {
   test(`expressions and properties see the states that the traces of ${name} tell of`, async (context) => {
-    const recording = new Recording(context)
+    const recording = new Recording(context, { folder: gallery })
     const cells = parseNotebook(readFileSync(`${gallery}/${name}.protocol.md`, 'utf8')).cells
     recording.edit(cells.flatMap((cell) => (cell.kind === 'code' ? [cell.text] : [])))
     await recording.run()

@@ -85,7 +85,7 @@ const planted: { readonly [code: string]: Plant } = {
     ['assign, createMachine,', 'assign, createMachine, sendTo,'],
     [withBanks, `entry: sendTo('bank1', { type: 'abort' }), ${withBanks}`],
   ],
-  PN136: ['two-generals', ['({ general: [, second] }) => !second', '({ general: [, , second] }) => !second']],
+  PN136: ['two-generals-advanced', ['({ general: [, second] }) => !second', '({ general: [, , second] }) => !second']],
   PN137: ['atomic-commit', ['input.nodes.bank,', 'input.nodes.banks,']],
   PN138: [
     'atomic-commit',
