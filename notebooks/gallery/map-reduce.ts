@@ -4,7 +4,17 @@
  * `map-reduce.protocol.md` tells the story of these machines, and `map-reduce-advanced.protocol.md` goes on with it.
  */
 
-import { invoke, type Message, measure, type NodeId, protocol, reply, respond, send } from 'protocol-notebook'
+import {
+  invoke,
+  type Message,
+  measure,
+  type NodeId,
+  protocol,
+  reply,
+  respond,
+  send,
+  synchronous,
+} from 'protocol-notebook'
 import { assign, enqueueActions, setup } from 'xstate'
 
 // TWO SMALL FUNCTIONS. Each word belongs to one part of the result, here by its first letter.
@@ -323,6 +333,17 @@ export const wordCount = protocol({
     }),
     Results: boxes(storage, ({ context }) => Object.keys(context.files), { text: (part) => `part ${part}` }),
   }),
+})
+
+export const plainMaster = master.provide({ guards: { makesBackups: () => false } })
+
+/** No backup tasks, no limit on retries, and messages that arrive within 10 ms. */
+export const timely = wordCount.with({
+  name: 'Word count',
+  timing: synchronous({ delta: 10 }),
+  nodes: {
+    master: { machine: plainMaster, input: (_id, _peers, nodes) => ({ texts, parts: 1, workers: nodes.worker }) },
+  },
 })
 
 function same(a: Counts, b: Counts) {

@@ -1,6 +1,17 @@
 /** The server and the client of the notebooks on primary-backup replication and on follower reads. */
 
-import { broadcast, invoke, type Message, type NodeId, type NodeInput, reply, respond, send } from 'protocol-notebook'
+import {
+  broadcast,
+  invoke,
+  type Message,
+  type NodeId,
+  type NodeInput,
+  protocol,
+  register,
+  reply,
+  respond,
+  send,
+} from 'protocol-notebook'
 import { assign, setup } from 'xstate'
 
 export type Operation = { readonly id: string; readonly write?: number }
@@ -160,4 +171,20 @@ export const client = setup({
     },
     content: {},
   },
+})
+
+export const quiet = server.provide(noHeartbeats)
+
+/** Two servers, either of which may crash, and two clients. */
+export const replicated = protocol({
+  name: 'Synchronous replication',
+  nodes: { server: { machine: quiet, count: 2 }, client: { machine: client, count: 2 } },
+  network: { unhandled: 'keep' },
+  faults: { crash: { max: 1, nodes: ['server'], restart: false } },
+  properties: ({ linearizable, reachable }) => ({
+    'as one server': linearizable(register(0)),
+    'survives a crash': reachable(
+      ({ server, client }) => !server[0].up && client.every((node) => node.matches('content')),
+    ),
+  }),
 })

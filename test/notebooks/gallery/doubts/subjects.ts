@@ -88,7 +88,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // the guards on `alive` and `where` go untested. A server's second request makes up for a missing first one, and
   // `note` overwrites the owner that `forget` clears.
   'lock-sessions': [['exact, orders', 'orders.with(exact)', 6000]],
-  // Only the shuffle tests fetching, the partitioning of words and a second reduce task. Neither subject needs
+  // Only the shuffle, below, tests fetching, the partitioning of words and a second reduce task. No subject needs
   // `isMine`, which drops a late answer for another part. No property limits retries, backup tasks or fetches, or reads
   // the gauge or a worker's cleanup. The next timeout makes up for a missing `noteFailed`, `released` or `handOut`.
   // A master that retries in vain has infinitely many states. In `oneWord`, counting a text again does no harm.
@@ -96,14 +96,16 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   'map-reduce': [
     ['oneWord', 'oneWord', 1000],
     ['timely', 'timely.with({ timing: kit.synchronous({ delta: 0 }) })', 5000],
+  ],
+  // A later `handOut` makes up for a missing one. Mutants that repeat work reach the limit on states.
+  'map-reduce-advanced': [
+    ['resumed', 'resumed', 6000],
     [
       'exchange, shuffle',
       "shuffle.with({ name: 'The shuffle', timing: kit.synchronous({ delta: 0 }), properties: () => ({ ...shuffle.properties, ...exchange.properties }) })",
       15_000,
     ],
   ],
-  // A later `handOut` makes up for a missing one. Mutants that repeat work reach the limit on states.
-  'map-reduce-advanced': [['resumed', 'resumed', 6000]],
   // The list and the keys are sent twice, and no message is lost here, so either time can be left out.
   partitioning: [['byRing, cluster, few', "cluster('Ring', byRing, 2, 3, few)"]],
   // Survivors: this bank uses only some branches of the centre. Centre 2 always asks, so it does not need the news that
@@ -136,6 +138,9 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
     ['lastSeat', 'lastSeat'],
     ['failover', 'failover'],
   ],
+  // On a calm day the backup never takes over and nobody retries. Its properties also hold if nothing is written,
+  // and none reads the client's answers: `failover` tests those.
+  'primary-backup-advanced': [['calm', 'calm.with({ nodes: { client: { count: 1 } } })']],
   // With two replicas a quorum is all of them, so neither the round numbers nor the wait for the write-back matter.
   // Without a duplicate, no answer is counted twice.
   // `writesBack` is always true, which makes `forget` redundant. With one write, equal stamps mean equal values.

@@ -101,3 +101,31 @@ test('the checks that run only on request hold', async () => {
   const proving = lesson.edit('prove = false', 'prove = true')
   await proving.runCell('if (prove)')
 })
+
+test('workers fetch from each other, and the shuffle also ends with backup tasks', () =>
+  lesson.run(`
+    await check(exchange)
+    await check(shuffle.with({ nodes: { master: { machine: master } } }))`))
+
+type Compared = { readonly simulated: number; readonly formula: number }
+
+/** The cells divide by their `days`, so a longer run is an edit of those. */
+const fleetVariations = (days: string, ...parameters: string[]): Lesson[] => [
+  ...lesson.seeds(),
+  lesson.edit(days, `${days} * 10`),
+  ...scalingsOf(lesson, ...parameters),
+]
+
+const otherRepairs = ['day / 2', 'day * 2'].map((time) => lesson.edit('repair: day', `repair: ${time}`))
+
+for (const each of [...fleetVariations('days: 365', 'computers: 1000', 'lifetimeDays: 365'), ...otherRepairs])
+  test(`failures per day follow the formula: ${each.title}`, async () => {
+    const { simulated, formula } = await each.run<Compared>('failuresPerDay')
+    assertBetween(simulated / formula, 0.8, 1.2)
+  })
+
+for (const each of fleetVariations('days: 10_000', 'lifetimeDays: 9', 'repairDays: 1'))
+  test(`replicas give as many nines as the formula says: ${each.title}`, async () => {
+    for (const { simulated, formula } of await each.run<Compared[]>('availability'))
+      assertBetween(Math.log10((1 - simulated) / (1 - formula)), -0.5, 0.5)
+  })

@@ -1,6 +1,6 @@
 import { test } from 'node:test'
-import { assertBetween, scalingsOf, sweepMeans } from './figures.js'
-import { type Lesson, lessonOf } from './lesson.js'
+import { assertBetween, sweepMeans } from './figures.js'
+import { lessonOf } from './lesson.js'
 
 const lesson = lessonOf('map-reduce')
 
@@ -11,29 +11,6 @@ for (const each of lesson.variations(...jobParameters, 'patience: seconds(60)', 
     const [one, two, many] = await sweepMeans(each.edit('[1, 2, 4, 8, 12, 24]', '[1, 2, 24]'), 'byWorkers')
     assertBetween(one / two, 1.9, 2.1)
     assertBetween(one / many, 4, 22)
-  })
-
-type Compared = { readonly simulated: number; readonly formula: number }
-
-/** The cells divide by their `days`, so a longer run is an edit of those. */
-const fleetVariations = (days: string, ...parameters: string[]): Lesson[] => [
-  ...lesson.seeds(),
-  lesson.edit(days, `${days} * 10`),
-  ...scalingsOf(lesson, ...parameters),
-]
-
-const otherRepairs = ['day / 2', 'day * 2'].map((time) => lesson.edit('repair: day', `repair: ${time}`))
-
-for (const each of [...fleetVariations('days: 365', 'computers: 1000', 'lifetimeDays: 365'), ...otherRepairs])
-  test(`failures per day follow the formula: ${each.title}`, async () => {
-    const { simulated, formula } = await each.run<Compared>('failuresPerDay')
-    assertBetween(simulated / formula, 0.8, 1.2)
-  })
-
-for (const each of fleetVariations('days: 10_000', 'lifetimeDays: 9', 'repairDays: 1'))
-  test(`replicas give as many nines as the formula says: ${each.title}`, async () => {
-    for (const { simulated, formula } of await each.run<Compared[]>('availability'))
-      assertBetween(Math.log10((1 - simulated) / (1 - formula)), -0.5, 0.5)
   })
 
 test('without a timeout for map tasks, the job does not end', () =>
@@ -49,13 +26,8 @@ test('a reduce task that starts too soon commits a total of 1', () =>
 test('on a calm day the job ends without a retry', () =>
   lesson.run(`await check(trying.with({ faults: { crash: { max: 0 } } }), { only: ['the job ends'] })`))
 
-test('workers fetch from each other, and the shuffle also ends with backup tasks', () =>
-  lesson.run(`
-    await check(exchange)
-    await check(shuffle.with({ nodes: { master: { machine: master } } }))`))
-
 test('words that name members of every object are counted, too', () =>
-  lesson.edit("['to be or', 'not to be']", "['constructor __proto__', 'constructor']").run(`
+  lesson.edit("['to be or', 'not to be']", "['constructor __proto__', 'constructor']", 'map-reduce.ts').run(`
     const isCounted = ({ storage: [{ context }] }) =>
       JSON.stringify(Object.entries(context.files[0] ?? {}).sort()) === '[["__proto__",1],["constructor",2]]'
     await check(timely.with({

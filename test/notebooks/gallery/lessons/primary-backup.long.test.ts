@@ -15,30 +15,6 @@ test('a backup that takes a retry for a new request leaves the seat empty', () =
     .edit('&& context.owner !== event.from', '')
     .run(`await check(lastSeat, { expect: { 'somebody gets the seat': 'violated' } })`))
 
-test('without a partition, only a slow message makes two primaries', () =>
-  lesson.run(`
-    const only = ['as one server']
-    await check(inTime, { only })
-    await check(splitBrain, { only, expect: { 'as one server': 'violated' } })`))
-
-test('a single server loses what it has confirmed', () =>
-  lesson.run(`await check(oneServer, { expect: { 'what is confirmed is there': 'violated' } })`))
-
-test('the backup stays a backup on a faster or slower calm day', async () => {
-  for (const each of lesson.halvedAndDoubled('delta: 100')) await each.run('await check(calm)')
-})
-
-test('a longer silence tolerates more lost messages', () =>
-  lesson.run(`
-    const losing = (max, silence, expected) =>
-      check(calm.with({ nodes: { client: { count: 1 } }, network: { loss: { max } }, delays: { silence } }), {
-        only: ['the backup stays a backup'],
-        expect: { 'the backup stays a backup': expected },
-      })
-    await losing(1, 1000, 'holds')
-    await losing(2, 1000, 'violated')
-    await losing(2, 1200, 'holds')`))
-
 test('two clients are answered after a crash of the primary, and one after a partition too', () =>
   lesson.run(`
     await check(failover.with({ nodes: { client: { count: 2 } } }))
@@ -81,19 +57,3 @@ test('the exercises reject wrong answers', async () => {
     ['done', 'next'].map((key) => `nodes: { server: { durable: ['${key}'] } },`),
   )
 })
-
-test('two backups stay backups, whether the primary is idle or always busy', () =>
-  lesson.run(`
-    import { synchronous } from 'protocol-notebook'
-    const asking = {
-      entry: send('server1', { type: 'request', id: 'a read' }),
-      on: { answer: { target: 'asking', reenter: true } },
-    }
-    for (const reader of [{ initial: 'asking', states: { asking } }, {}])
-      await check(protocol({
-        name: reader.states ? 'A busy primary' : 'An idle primary',
-        nodes: { server: { machine: server, count: 3 }, reader: { machine: createMachine(reader) } },
-        network: { unhandled: 'keep' },
-        timing: synchronous({ delta: 100 }),
-        properties: ({ always }) => ({ calm: always(({ server }) => !server.some((node) => node.matches('alone'))) }),
-      }))`))

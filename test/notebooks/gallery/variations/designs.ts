@@ -154,15 +154,15 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     right('timely.with({ faults: { crash: { max: 0 } } })', 'worker', ['holds', 'holds', 'holds'], {
       only: ['the count is right', 'committed once', 'done is committed', 'the job ends'],
     }),
-    wrong('trusting', 'worker', 'the job ends'),
     wrong('contented', 'worker', 'the job ends'),
-    wrong('appending', 'worker', 'the count is right', { needsHunt: true }),
   ],
   'map-reduce-advanced': [
     right('resumed', 'worker', ['limit', 'limit', 'limit'], {
       only: ['the count is right', 'committed once', 'done is committed', 'the job ends'],
     }),
     wrong('hasty', 'worker', 'the count is right'),
+    wrong('trusting', 'worker', 'the job ends'),
+    wrong('appending', 'worker', 'the count is right', { needsHunt: true }),
   ],
   partitioning: [
     right("cluster('Ring', byRing, 2, 3, few)", { larger: "cluster('Ring', byRing, 4, 5, few)" }, [
@@ -199,9 +199,11 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
   ],
   'primary-backup': [
     right('failover', 'client', [point('its frontier shows this', ['the client is answered']), 'holds', 'limit']),
-    right('calm', 'server', ['limit', 'limit', 'limit']),
     wrong('hasty', 'buyer', 'at most one ticket'),
     wrong('asynchronous', 'server', 'as one server'),
+  ],
+  'primary-backup-advanced': [
+    right('calm', 'server', ['limit', 'limit', 'limit']),
     wrong('followerReads', 'server', 'as one server'),
     wrong('splitBrain', 'client', 'as one server'),
     wrong('forgetful.with({ faults: { crash: { max: 0 } } })', 'client', 'as one server', { needsHunt: true }),

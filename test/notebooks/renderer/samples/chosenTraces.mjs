@@ -17,12 +17,12 @@ const small = [
     'await check(lease.with({ timing: synchronous({ delta: 10, drift: 0.25,',
   ],
   ['raft', 'Raft that forgets its vote', 'election safety', 'const forgetful ='],
-  ['primary-backup', 'Reads from the backup', 'as one server', 'const followerReads ='],
+  ['primary-backup-advanced', 'Reads from the backup', 'as one server', 'const followerReads ='],
 ]
 const large = [
   ['two-generals-advanced', '6 messengers', 'nobody attacks alone', 'const all = [one, two]'],
-  ['primary-backup', 'Synchronous replication', 'survives a crash', 'const synchronous ='],
-  ['primary-backup', 'Retries without ids', 'as one server', 'const forgetful ='],
+  ['primary-backup-advanced', 'Synchronous replication', 'survives a crash', 'await check(replicated)'],
+  ['primary-backup-advanced', 'Retries without ids', 'as one server', 'const forgetful ='],
   ['raft-log', 'Raft in two terms', 'an entry is committed', 'const right ='],
   ['raft-advanced', 'Raft that counts replicas of old entries', 'leader completeness', 'const overwritten ='],
   ['changing-members', 'The rule of 2014', 'leader completeness', 'const begun'],
