@@ -58,7 +58,7 @@ const planted: { readonly [code: string]: Plant } = {
   PN117: ['raft', ['server.some(({ context }) => context.commit > 0)', 'true']],
   PN118: ['raft', [inFollower, `entry: assign({ child: ({ spawn }) => spawn(createMachine({})) }), ${inFollower}`]],
   PN119: [
-    'raft',
+    'raft-log',
     [
       'await check(twoCommands, { reductions: { symmetry: true } })',
       "await check(raft, { reductions: { symmetry: ['server'] } })",
