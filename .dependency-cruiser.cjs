@@ -16,11 +16,12 @@ const layers = {
     'following',
     'checker',
   ],
-  tools: ['conformance', 'covering', 'tla', 'doubt', 'explorer', 'simulator', 'programs'],
+  tools: ['explorer', 'simulator'],
   runtime: ['language', 'execution'],
-  frontends: ['init', 'nodes', 'terminal', 'assistants', 'lsp'],
+  frontends: ['terminal', 'lsp'],
 }
 const ordered = Object.entries(layers).flatMap(([layer, names]) => names.map((name) => `server/${layer}/${name}`))
+const leaves = 'server/(features|strategies|audits)'
 const engines = folder('server/(engine|tools)')
 
 /** All of ours that these folders may import. */
@@ -28,12 +29,13 @@ const only = {
   'protocols/model': [],
   'protocols/library': ['protocols/model'],
   'protocols/drivers': ['protocols'],
-  'server/(common|engine|tools)': ['protocols/model'],
+  'server/common': ['protocols/model'],
+  'server/(engine|tools|strategies|audits)': ['protocols/model', 'server/common', leaves],
   'server/common/wire': [],
   'server/common/debugger': ['server/common/wire'],
   'server/runtime/language': ['server/common', 'protocols/model', 'notebooks/format'],
-  // Its types are those of its user; see server/runtime/execution/cluster/clusterPackage.ts.
-  'server/cluster': ['server/runtime/execution'],
+  // Its types are those of its user; see server/features/cluster/workers/clusterPackage.ts.
+  'server/cluster': ['server/features/cluster'],
   'notebooks/format': [],
   'notebooks/renderer': ['server/common/(wire|plots)'],
   extension: ['server/common/(wire|debugger)', 'notebooks/format'],
@@ -61,20 +63,20 @@ module.exports = {
       to: {},
     },
     ...ordered.map((from, at) =>
-      importsOnly('layer', from, [...ordered.slice(0, at), 'protocols', 'notebooks/format']),
+      importsOnly('layer', from, [...ordered.slice(0, at), leaves, 'protocols', 'notebooks/format']),
     ),
     ...Object.entries(only).map(([from, allowed]) => importsOnly('imports', from, allowed)),
     {
       name: 'engines-run-in-kernels',
       severity: 'error',
-      // The commands `node`, `cluster` and `tla` need no kernel.
-      from: { path: folder('server/frontends'), pathNot: '^server/frontends/(nodes/|terminal/tlaCommand)' },
+      from: { path: folder('server/frontends') },
       to: { path: engines },
     },
     {
       name: 'engines-by-their-index',
       severity: 'error',
-      from: { path: '^(server/\\w+(?:/\\w+/|[/.]))' },
+      // An index leads to the lists of the leaves, so a leaf that imported it would close a cycle.
+      from: { path: '^(server/\\w+(?:/\\w+/|[/.]))', pathNot: folder(leaves) },
       to: {
         path: engines,
         pathNot: ['^$1', '^server/\\w+/\\w+/index\\.ts$', folder('server/engine/(code|interning|confinement)')],
@@ -83,7 +85,7 @@ module.exports = {
     {
       name: 'only-semantics-looks-into-confinement',
       severity: 'error',
-      from: { pathNot: [folder('server/engine/(confinement|semantics)'), '^test/'] },
+      from: { pathNot: [folder('server/engine/(confinement|semantics)'), folder('server/features/handlers'), '^test/'] },
       to: { path: folder('server/engine/confinement'), pathNot: '/index\\.ts$' },
     },
     ...Object.entries({
@@ -126,9 +128,8 @@ module.exports = {
       name: 'engines-know-no-files',
       severity: 'error',
       from: {
-        path: engines,
+        path: folder('server/(engine|tools|strategies|audits)'),
         pathNot: [
-          folder('server/tools/programs'),
           '^server/engine/(confinement/effects/(worldGuard|yarnFiles).ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
           // It reads the author's code as it was loaded, and V8 forgets a script that has left no function behind.
           '^server/engine/code/browserTests.ts$',

@@ -2,7 +2,7 @@
 import './runtime/execution/nodeOnly.js'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { serveAssistants } from './frontends/assistants/mcpCommand.js'
+import { serveAssistants } from './features/assistants/mcpCommand.js'
 import { cacheFolder } from './frontends/terminal/cache/cacheFolder.js'
 import { commandLine } from './frontends/terminal/commandLine.js'
 import { runProcess } from './frontends/terminal/ending/processEnding.js'

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { S3mini } from 's3mini'
 
-/** @import { BucketOptions, Store } from '../runtime/execution/cluster/clusterPackage.js' */
+/** @import { BucketOptions, Store } from '../features/cluster/workers/clusterPackage.js' */
 
 const requestTimeoutMs = 120_000
 const retryDelaysMs = [100, 400, 1500]

@@ -6,7 +6,7 @@ import { ownQueue, sessionKey, sharedQueue } from './names.js'
 import { OpenTasks } from './openTasks.js'
 import { Signer } from './signer.js'
 
-/** @import { Coordinator, CoordinatorOptions, KnownWorker } from '../runtime/execution/cluster/clusterPackage.js' */
+/** @import { Coordinator, CoordinatorOptions, KnownWorker } from '../features/cluster/workers/clusterPackage.js' */
 /** @import { Client } from './connection.js' */
 
 const pollIntervalMs = 1000

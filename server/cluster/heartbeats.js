@@ -2,7 +2,7 @@
 import { heartbeatKey, workersKey } from './names.js'
 import { Signer } from './signer.js'
 
-/** @import { KnownWorker } from '../runtime/execution/cluster/clusterPackage.js' */
+/** @import { KnownWorker } from '../features/cluster/workers/clusterPackage.js' */
 /** @import { Client } from './connection.js' */
 
 export const heartbeatIntervalMs = 1000

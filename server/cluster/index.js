@@ -1,7 +1,7 @@
 /**
  * The queue between machines that share simulations and checks: BullMQ on Redis; and a store on an S3-compatible
  * server. This package knows nothing of protocols. Tasks, results and files are bytes;
- * `server/runtime/execution/cluster/clusterPackage.ts` has the types.
+ * `server/features/cluster/workers/clusterPackage.ts` has the types.
  */
 export { openBucket } from './bucket.js'
 export { coordinate } from './coordinator.js'

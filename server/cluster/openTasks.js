@@ -5,7 +5,7 @@ import { queueOptions } from './connection.js'
 import { progressLabel, resultKey, taskLabel } from './names.js'
 import { badSignature } from './signer.js'
 
-/** @import { Task } from '../runtime/execution/cluster/clusterPackage.js' */
+/** @import { Task } from '../features/cluster/workers/clusterPackage.js' */
 /** @import { Client } from './connection.js' */
 /** @import { Signer } from './signer.js' */
 

@@ -3,7 +3,7 @@ import { setMaxListeners } from 'node:events'
 import { sessionKey } from './names.js'
 import { badSignature } from './signer.js'
 
-/** @import { TaskHandler, WorkOptions } from '../runtime/execution/cluster/clusterPackage.js' */
+/** @import { TaskHandler, WorkOptions } from '../features/cluster/workers/clusterPackage.js' */
 /** @import { Client } from './connection.js' */
 /** @import { Signer } from './signer.js' */
 

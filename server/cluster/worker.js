@@ -11,7 +11,7 @@ import { Sessions } from './sessions.js'
 import { badSignature, Signer } from './signer.js'
 
 /** @import { Job } from 'bullmq' */
-/** @import { WorkOptions } from '../runtime/execution/cluster/clusterPackage.js' */
+/** @import { WorkOptions } from '../features/cluster/workers/clusterPackage.js' */
 /** @import { Client } from './connection.js' */
 
 /** After this time, other workers may take over the task of a killed worker. */

@@ -1,7 +1,7 @@
 /** The shortcuts of `doubt` change no outcome, and its mutants change no later check. */
 import assert from 'node:assert/strict'
-import { doubt } from '../../server/tools/doubt/index.js'
-import { Mutator } from '../../server/tools/doubt/mutants/mutator.js'
+import { doubt } from '../../server/features/doubt/index.js'
+import { Mutator } from '../../server/features/doubt/mutants/mutator.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { protocolOf } from './random/protocols.js'
 import { assertSameVerdicts, checked, type Law, limits, unlessRefused } from './support/law.js'

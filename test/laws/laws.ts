@@ -1,7 +1,7 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
 
 import fc from 'fast-check'
-import { mostTries } from '../../server/engine/search/relative/invariance.js'
+import { mostTries } from '../../server/strategies/rising/invariance.js'
 import { literal } from '../fuzz/source.js'
 import { Counts, type Minimums } from '../seeded.js'
 import { bounds } from './bounds.js'

@@ -6,7 +6,7 @@ import { compileFunction } from 'node:vm'
 import * as xstate from 'xstate'
 import { type Protocol, protocol, send } from '../../protocols/model/index.js'
 import { portableDigestOf } from '../../server/engine/code/digest.js'
-import { Mutator } from '../../server/tools/doubt/mutants/mutator.js'
+import { Mutator } from '../../server/features/doubt/mutants/mutator.js'
 
 /** The code is given as text, so that no compiler formats it. */
 const evaluate = (code: string) =>

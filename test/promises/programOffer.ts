@@ -1,6 +1,7 @@
 /** Lists what the command line and the extension offer, from their own tables: one thing in each line. */
 import fs from 'node:fs'
 import path from 'node:path'
+import { reporterNames } from '../../server/features/reporters/choices.js'
 import {
   type CommandName,
   commandNames,
@@ -10,7 +11,6 @@ import {
   typeErrors,
 } from '../../server/frontends/terminal/arguments/table.js'
 import { writtenFormats } from '../../server/frontends/terminal/arguments/values.js'
-import { reporterNames } from '../../server/frontends/terminal/reporters/choices.js'
 import { jsonFields } from './jsonFields.js'
 
 const repository = path.resolve(import.meta.dirname, '../../..')

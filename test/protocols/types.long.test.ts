@@ -10,7 +10,7 @@ const given = `
 import { assign, setup } from 'xstate'
 import { broadcast, type Message, type NodeInput, oneOf, partiallySynchronous, protocol, reply, send, sync, synchronous } from '../../protocols/model/index.js'
 import { check } from '../../server/engine/checker/check.js'
-import { frontier } from '../../server/engine/checker/frontier/frontier.js'
+import { frontier } from '../../server/features/frontier/frontier.js'
 import { explore } from '../../server/tools/explorer/explore.js'
 
 const machine = setup({

@@ -134,7 +134,7 @@ export interface Place {
 /** A primitive, the name of something that has been there from the start, or the number of a new object. */
 export type SavedPart = string | number | bigint | boolean | null | undefined | readonly [string | number]
 
-/** See server/engine/semantics/handlers/savedMemory.ts. */
+/** See server/features/handlers/replay/savedMemory.ts. */
 export interface SavedMemory {
   readonly cells: readonly (readonly SavedPart[])[]
   readonly objects: readonly (readonly SavedPart[])[]

@@ -1,6 +1,6 @@
 /**
  * For `asIfSerial`, handlers and services keep a record in their contexts, which nothing else reads. The engine finds
- * the serial outcomes: see server/engine/properties/serial.
+ * the serial outcomes: see server/features/handlers/serial.
  */
 import type { AnyStateMachine, EventObject } from 'xstate'
 import type { Role } from '../definition.js'

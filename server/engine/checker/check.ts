@@ -1,9 +1,15 @@
 import { type Machines, type Protocol, ProtocolError, type View } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import { withLimitAdvice } from '../../audits/advice/limitAdvice.js'
+import { withMissingInputs } from '../../audits/vacuity/missingInputs.js'
+import { Vacuity } from '../../audits/vacuity/vacuity.js'
+import { withUntested } from '../../audits/vacuity/withUntested.js'
 import { printable } from '../../common/text/index.js'
 import { withAssumptions } from '../../common/wire/assumptions.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
+import type { Cluster } from '../../features/cluster/checks/tasks.js'
+import { afterSerialOrders, withOwnSerialOrders } from '../../features/handlers/serial/report.js'
 import { holdingPatches, inTask, watchLateEvents, watchMachines } from '../confinement/index.js'
 import { fromFields, startingFrom } from '../following/index.js'
 import {
@@ -15,20 +21,14 @@ import {
   unprepared,
 } from '../search/index.js'
 import { placed, refuseUnknownOrder } from '../semantics/index.js'
-import { withLimitAdvice } from './advice/limitAdvice.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
 import { AttemptLoop, type Helpers } from './attempts/loop.js'
 import { type Thresholds, thresholds } from './attempts/scheduler/thresholds.js'
 import { withBoundTexts } from './bounds.js'
-import type { Cluster } from './cluster/tasks.js'
 import { withWarnings } from './report.js'
-import { afterSerialOrders, withOwnSerialOrders } from './serialOrders.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
 import { withEstablishedTexts } from './stalls.js'
-import { withMissingInputs } from './untested/missingInputs.js'
-import { Vacuity } from './untested/vacuity.js'
-import { withUntested } from './untested/withUntested.js'
 
 export type { CheckOptions }
 

@@ -1,3 +1,9 @@
+import { withNextSteps } from '../../audits/advice/nextSteps.js'
+import { orderWarnings } from '../../audits/advice/orderWarnings.js'
+import { assumptionsOf, searchAssumptions, timerAssumptions } from '../../audits/assumptions/assumptions.js'
+import { impossibleFaults } from '../../audits/assumptions/faults/declared.js'
+import { reasonsFrom } from '../../audits/assumptions/faults/searched.js'
+import { untestedIn } from '../../audits/vacuity/searched.js'
 import { assuming, assumptionText } from '../../common/wire/assumptions.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import { coveredText } from '../../common/wire/hunt.js'
@@ -41,12 +47,7 @@ import {
 import { columnFaults, columnUsesOf, judgeReach, prefixOf, reachOf } from '../semantics/index.js'
 import { isMinimal, machinesOf, placeIn, traceOf } from '../traces/index.js'
 import { actorWarnings, timerWarnings } from './actors/warnings.js'
-import { withNextSteps } from './advice/nextSteps.js'
-import { orderWarnings } from './advice/orderWarnings.js'
-import { assumptionsOf, searchAssumptions, timerAssumptions } from './assumptions.js'
 import { exercisedBy, gapsOf } from './exercised.js'
-import { impossibleFaults } from './faults/declared.js'
-import { reasonsFrom } from './faults/searched.js'
 import { pathVerdict } from './pathVerdict.js'
 import {
   allVisited,
@@ -59,7 +60,6 @@ import {
   stoppedAt,
 } from './sentences.js'
 import { deadEndVerdict, unreachableVerdict } from './stateVerdicts.js'
-import { untestedIn } from './untested/searched.js'
 
 /**
  * @param runs runs by property, shown in place of the runs that the search found

@@ -1,5 +1,14 @@
 /** Judges states, steps and histories by the properties of a protocol. */
 
+export { heldKeysOf } from '../../features/handlers/serial/outcome.js'
+export { maxSerialStates, searchSerially } from '../../features/handlers/serial/search.js'
+export {
+  apartFromExpiries,
+  excusesIn,
+  expiryText,
+  learnSerialOrders,
+  whyNotSerial,
+} from '../../features/handlers/serial/serial.js'
 export {
   awaitedNames,
   declaredNames,
@@ -27,7 +36,4 @@ export { isOwedAtStart, prefixRunsByEnd } from './prefixRuns.js'
 export { raisedBy, sentBy } from './raised.js'
 export { RefinementJudge } from './refinements.js'
 export { awaitsOnlyExpiries, hasOnlyExpiries, hasSetExpiry } from './runEnds.js'
-export { heldKeysOf } from './serial/outcome.js'
-export { maxSerialStates, searchSerially } from './serial/search.js'
-export { apartFromExpiries, excusesIn, expiryText, learnSerialOrders, whyNotSerial } from './serial/serial.js'
 export { StateSpace } from './stateSpace.js'

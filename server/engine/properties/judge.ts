@@ -6,6 +6,7 @@
 import type { Action, ProtocolError } from '../../../protocols/model/index.js'
 import { propertyError } from '../../../protocols/model/refusal.js'
 import { truthOf } from '../../../protocols/model/results.js'
+import { ensureSerialOrders } from '../../features/handlers/serial/serial.js'
 import { evaluate } from '../confinement/index.js'
 import { grown, mixPair } from '../interning/index.js'
 import {
@@ -27,7 +28,6 @@ import { propertiesOf } from './known.js'
 import { hasWrongValues } from './livingKeys.js'
 import { Known, StatePredicate, StateValue } from './predicates.js'
 import { RefinementJudge } from './refinements.js'
-import { ensureSerialOrders } from './serial/serial.js'
 
 /** Properties, by what decides them. */
 interface Properties {

@@ -1,5 +1,30 @@
 /** Searches of a protocol's state space. */
 
+export { Dictionary, OtherDerivations, type SharedAction } from '../../features/cluster/search/dictionary.js'
+export { ShardReader } from '../../features/cluster/search/outbox.js'
+export { Partition } from '../../features/cluster/search/partition.js'
+export { nodeWithDeadLetters } from '../../strategies/macroSteps/deadLetters.js'
+export {
+  dropsOnlyDeadLetters,
+  fitsMacroSteps,
+  mayIgnoreDeadLetters,
+  obstacleToMacroSteps,
+  obstacleToPaths,
+} from '../../strategies/macroSteps/scope.js'
+export { MacroStepsRefused, MacroTask } from '../../strategies/macroSteps/task.js'
+export { workOf } from '../../strategies/messageSets/passes.js'
+export { networkGrows, networksPerConfiguration } from '../../strategies/messageSets/signs.js'
+export { CopiesMatter, SetTask } from '../../strategies/messageSets/task.js'
+export { refusePartialOrder } from '../../strategies/partialOrder/persistentSets.js'
+export { BoundFailure } from '../../strategies/proofs/replay.js'
+export { obstacleToProofs } from '../../strategies/proofs/scope.js'
+export { ProofTask } from '../../strategies/proofs/task.js'
+export { Climb, hasCounters, type RisingCounters } from '../../strategies/rising/climb.js'
+export { Grain, readsOnTicksOnly } from '../../strategies/rising/grain.js'
+export { DatesMatter, GrowingRefused } from '../../strategies/rising/invariance.js'
+export type { ShortHorizon } from '../../strategies/rising/shortHorizon.js'
+export { untakenBranchIn } from '../../strategies/rising/untakenBranch.js'
+export { factorial, severalOf } from '../../strategies/symmetry/symmetricNodes.js'
 export type { Finding } from '../properties/index.js'
 export { type DirectSearch, directSearch } from './assemble.js'
 export { auditSearch } from './audit.js'
@@ -9,9 +34,6 @@ export { childBound } from './bounds/cuts.js'
 export { MessageBound, withoutCount } from './bounds/messageBound.js'
 export { alwaysCutting } from './bounds/survey.js'
 export { decidingParts } from './checkpoint/checkpoint.js'
-export { Dictionary, OtherDerivations, type SharedAction } from './cluster/dictionary.js'
-export { ShardReader } from './cluster/outbox.js'
-export { Partition } from './cluster/partition.js'
 export { type Choice, Least } from './contentRuns/choice.js'
 export { FailureSearch, type FoundFailure } from './contentRuns/failureSearch.js'
 export { PropertyTest } from './contentRuns/propertyTest.js'
@@ -49,9 +71,6 @@ export { type Forbidden, forbiddenBy, isOneValue } from './liveness/forbidden.js
 export { type FairViolation, Liveness } from './liveness/liveness.js'
 export { Obligations } from './liveness/obligations.js'
 export { drawsDelays } from './liveness/stateDraws.js'
-export { workOf } from './messageSets/passes.js'
-export { networkGrows, networksPerConfiguration } from './messageSets/signs.js'
-export { CopiesMatter, SetTask } from './messageSets/task.js'
 export {
   type CheckOptions,
   type ClusterOptions,
@@ -70,27 +89,8 @@ export { type Heir, isUnlimited, optionNamesFor, optionsFor } from './optionTabl
 export type { Counts, RecordedEdges, ShownRun } from './parts.js'
 export { isOfPathsIn, mayPend, planOf, type SearchOptions } from './plan.js'
 export { type Advisor, establishedByDraws, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'
-export { BoundFailure } from './proofs/replay.js'
-export { obstacleToProofs } from './proofs/scope.js'
-export { ProofTask } from './proofs/task.js'
 export { Random } from './random.js'
-export { nodeWithDeadLetters } from './reductions/macroSteps/deadLetters.js'
-export {
-  dropsOnlyDeadLetters,
-  fitsMacroSteps,
-  mayIgnoreDeadLetters,
-  obstacleToMacroSteps,
-  obstacleToPaths,
-} from './reductions/macroSteps/scope.js'
-export { MacroStepsRefused, MacroTask } from './reductions/macroSteps/task.js'
-export { refusePartialOrder } from './reductions/partialOrder/persistentSets.js'
 export { mayReorderSends, ReductionRefused, SavesTooLittle, SendOrderMatters } from './reductions/refusal.js'
-export { factorial, severalOf } from './reductions/symmetry/symmetricNodes.js'
-export { Climb, hasCounters, type RisingCounters } from './relative/climb.js'
-export { Grain, readsOnTicksOnly } from './relative/grain.js'
-export { DatesMatter, GrowingRefused } from './relative/invariance.js'
-export type { ShortHorizon } from './relative/shortHorizon.js'
-export { untakenBranchIn } from './relative/untakenBranch.js'
 export { SearchRunner } from './runner.js'
 export type { Search, SearchResult } from './search.js'
 export { shorterLists } from './shorterLists.js'

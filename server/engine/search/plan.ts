@@ -2,16 +2,16 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
+import type { MacroTask } from '../../strategies/macroSteps/task.js'
+import type { SetTask } from '../../strategies/messageSets/task.js'
+import type { ProofTask } from '../../strategies/proofs/task.js'
+import { SymmetricNodes } from '../../strategies/symmetry/symmetricNodes.js'
 import { propertiesOf, propertyOf, seesLivingKeys } from '../properties/index.js'
 import { type Model, mayJump, prefixOf } from '../semantics/index.js'
 import { incidentsOf } from './incidents.js'
 import type { SearchOrder } from './limits.js'
-import type { SetTask } from './messageSets/task.js'
 import type { CheckOptions, Reductions } from './options.js'
-import type { ProofTask } from './proofs/task.js'
-import type { MacroTask } from './reductions/macroSteps/task.js'
 import { ReductionRefused } from './reductions/refusal.js'
-import { SymmetricNodes } from './reductions/symmetry/symmetricNodes.js'
 
 export interface Plan {
   /** The store and the expander: those of the WebAssembly core, or those in TypeScript. */

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckProgress } from '../../common/wire/report.js'
+import { NextRound } from '../../strategies/macroSteps/task.js'
 import {
   type ForgottenOrders,
   inTask,
@@ -29,7 +30,6 @@ import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, worth
 import { isUnlimited } from './optionTable.js'
 import { type Plan, planOf, type SearchOptions } from './plan.js'
 import { type Advisor, Progress } from './progress.js'
-import { NextRound } from './reductions/macroSteps/task.js'
 import { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
 import type { Search } from './search.js'
 import { collectGarbage } from './storage/tableStore.js'

@@ -1,8 +1,18 @@
 /** Meaning of protocols: which steps are possible, and where they lead. Checks, simulations, walks and logs use it. */
 
 // It installs the runtime of `fromAsync` and `service`.
-import './handlers/runtime.js'
+import '../../features/handlers/replay/runtime.js'
 
+export {
+  type ColumnFault,
+  columnFaults,
+  columnUsesOf,
+  keyOfUse,
+  type PlacedUse,
+} from '../../features/handlers/replay/columns.js'
+export { shownMemoryOf, stacksOf } from '../../features/handlers/replay/inspection.js'
+export { functionsReachedBy, membersReadBy } from '../../features/handlers/replay/memberReads.js'
+export { furthest, judgeReach, type Reach, reachOf } from '../../features/handlers/replay/reach.js'
 export { visitReached, withCodeOf } from '../code/graph/graph.js'
 export { entriesIn, itemsIn } from '../code/items.js'
 export {
@@ -95,16 +105,6 @@ export {
   type Successor,
   stepsFrom,
 } from './follow.js'
-export {
-  type ColumnFault,
-  columnFaults,
-  columnUsesOf,
-  keyOfUse,
-  type PlacedUse,
-} from './handlers/columns.js'
-export { shownMemoryOf, stacksOf } from './handlers/inspection.js'
-export { functionsReachedBy, membersReadBy } from './handlers/memberReads.js'
-export { furthest, judgeReach, type Reach, reachOf } from './handlers/reach.js'
 export { distinctRandom, generateId } from './ids/formats.js'
 export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './ids/modes.js'
 export { Linearizations, unexplained } from './linearizability/linearizations.js'

@@ -6,9 +6,9 @@ import {
   trialProgress,
 } from '../../common/wire/editor/firstNotebook.js'
 import { importersOfFile } from '../../common/wire/editor/importedFiles.js'
+import { proposeNotebook } from '../../features/init/firstNotebook.js'
+import { machinesInText } from '../../features/init/reading/fileMachines.js'
 import { importersOf } from '../../runtime/language/importers.js'
-import { proposeNotebook } from '../init/firstNotebook.js'
-import { machinesInText } from '../init/reading/fileMachines.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
 

@@ -1,7 +1,7 @@
 /** *Check This Function*: finds the functions of a file that use PostgreSQL or Redis, and proposes a notebook for one. */
 import { handlerNotebook, handlersInFile } from '../../common/wire/editor/handlerNotebook.js'
-import { proposeFunctionNotebook } from '../init/functions/functionNotebook.js'
-import { handlersInText } from '../init/functions/reading/fileHandlers.js'
+import { proposeFunctionNotebook } from '../../features/init/functions/functionNotebook.js'
+import { handlersInText } from '../../features/init/functions/reading/fileHandlers.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
 

@@ -1,7 +1,7 @@
 /** What the features of the language server share. Each takes the parts that it needs. */
 import type { ClientCapabilities, Connection } from 'vscode-languageserver/node'
+import type { KernelOptions } from '../../features/init/cellRunner.js'
 import type { TypeService } from '../../runtime/language/types/typeServiceThread.js'
-import type { KernelOptions } from '../init/cellRunner.js'
 import type { Asker } from './ask.js'
 import type { WorkspaceEdits } from './edits.js'
 import type { FileTexts } from './fileTexts.js'

@@ -13,7 +13,7 @@ export async function commandLine(options: CommandLineOptions): Promise<ExitCode
   const { args, version, out, errors, signal } = options
   const command = parseCommandLine(args)
   const fail = async (error: unknown): Promise<ExitCode> => {
-    const { fault } = await import('../nodes/commandEnd.js')
+    const { fault } = await import('../../features/programs/nodes/commandEnd.js')
     errors.write(`protocol-notebook: ${printableLines(fault(error))}\n`)
     return 2
   }
@@ -43,20 +43,20 @@ export async function commandLine(options: CommandLineOptions): Promise<ExitCode
     case 'types':
       return (await import('./problemsCommand.js')).findProblems(command, options)
     case 'node':
-      return (await import('../nodes/nodeCommand.js')).runNode(command, { signal })
+      return (await import('../../features/programs/nodes/nodeCommand.js')).runNode(command, { signal })
     case 'cluster':
-      return (await import('../nodes/clusterCommand.js')).runCluster(command, { signal })
+      return (await import('../../features/programs/nodes/clusterCommand.js')).runCluster(command, { signal })
     case 'worker':
-      return (await import('../../runtime/execution/cluster/workerCommand.js')).runWorker(command, options)
+      return (await import('../../features/cluster/workers/workerCommand.js')).runWorker(command, options)
     case 'history':
-      return (await import('./historyCommand.js')).history(command, options).catch(fail)
+      return (await import('../../features/logs/command.js')).history(command, options).catch(fail)
     case 'grade':
-      return (await import('./grading/gradeCommand.js')).grade(command, options).catch(fail)
+      return (await import('../../features/grading/gradeCommand.js')).grade(command, options).catch(fail)
     case 'handout':
-      return (await import('./grading/handoutCommand.js')).handOut(command, options).catch(fail)
+      return (await import('../../features/grading/handoutCommand.js')).handOut(command, options).catch(fail)
     case 'init':
-      return (await import('./initCommand.js')).init(command, options)
+      return (await import('../../features/init/command.js')).init(command, options)
     case 'tla':
-      return (await import('./tlaCommand.js')).writeTla(command, options).catch(fail)
+      return (await import('../../features/tla/command.js')).writeTla(command, options).catch(fail)
   }
 }

@@ -1,13 +1,13 @@
-import type { WorkerCommand } from '../../runtime/execution/cluster/workerCommand.js'
-import type { HistoryOptions } from '../../runtime/execution/logs/judgeHistory.js'
+import type { WorkerCommand } from '../../features/cluster/workers/workerCommand.js'
+import type { HistoryOptions } from '../../features/logs/files/judgeHistory.js'
+import type { ClusterCommand } from '../../features/programs/nodes/clusterCommand.js'
+import type { NodeCommand } from '../../features/programs/nodes/nodeCommand.js'
+import type { ReporterChoice } from '../../features/reporters/choices.js'
 import type { TraceFileOptions } from '../../runtime/execution/traceFiles.js'
 import type { TypeServiceOptions } from '../../runtime/language/types/typeServiceThread.js'
-import type { ClusterCommand } from '../nodes/clusterCommand.js'
-import type { NodeCommand } from '../nodes/nodeCommand.js'
 import type { CommandName, Values } from './arguments/table.js'
 import type { NotebookChoice } from './chosenNotebooks.js'
 import type { Ending } from './ending/ending.js'
-import type { ReporterChoice } from './reporters/choices.js'
 import type { Output } from './terminal.js'
 
 /** Options of a command, with the types and meanings that the table of commands gives them. */

@@ -1,10 +1,10 @@
 /** Runs the lint on the cells of a notebook file, and on the user's files that they import. */
 import ts from 'typescript'
+import type { Finding, Severity } from '../../features/reporters/finding.js'
 import { isIgnored, problemsIn, type Severities, severitiesFrom } from '../../runtime/language/lint/lint.js'
 import type { Severity as RuleSeverity } from '../../runtime/language/lint/rule.js'
 import { fileRangeOf, machineIndexOf } from './machineIndexOf.js'
 import type { FileCell } from './notebookFile.js'
-import type { Finding, Severity } from './reporters/finding.js'
 
 /**
  * Problems that the editor shows, in the order of the lines: those of the cells, then those of each file.

@@ -1,6 +1,7 @@
 /** Indexes the machines and protocols of a notebook from its file. */
 import ts from 'typescript'
 import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
+import type { FileRange } from '../../features/reporters/finding.js'
 import { parseCell, tooDeep } from '../../runtime/language/cells.js'
 import { libraryFiles } from '../../runtime/language/machines/libraryFiles.js'
 import { indexMachines, type MachineIndex } from '../../runtime/language/machines/machineIndex.js'
@@ -10,7 +11,6 @@ import { codeOf, isNotebook } from '../../runtime/language/notebookFile.js'
 import { findImport } from '../../runtime/language/project/findImport.js'
 import { isCode } from '../../runtime/language/project/importGraph.js'
 import { type FileCell, placeOf } from './notebookFile.js'
-import type { FileRange } from './reporters/finding.js'
 import type { ErrorResult } from './result.js'
 
 /** @param parts folder with the sources of the library's machines */

@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs'
 import { readText } from '../../../notebooks/format/index.js'
 import type { ReportOutput } from '../../common/wire/output.js'
+import { resultsOf } from '../../features/reporters/reportRun.js'
 import type { CommandLineOptions, MergeCommand } from './commands.js'
 import { Failure } from './ending/ending.js'
 import { Reporting } from './ending/reporting.js'
 import { readNotebook } from './notebookFile.js'
-import { resultsOf } from './reporters/reportRun.js'
 import {
   type ExitCode,
   type NotebookResult,

@@ -1,5 +1,15 @@
 /** Finds problems in notebooks without running them, for the commands `lint` and `types`. */
 import { plural } from '../../common/wire/text/amounts.js'
+import { findingOfError } from '../../features/reporters/claims.js'
+import { cutLines } from '../../features/reporters/closing.js'
+import {
+  type ExaminedNotebook,
+  type Finding,
+  findingsOf,
+  type Severity,
+  severities,
+} from '../../features/reporters/finding.js'
+import { nothingDrawn } from '../../features/reporters/html.js'
 import { TypeService } from '../../runtime/language/types/typeServiceThread.js'
 import { chosenNotebooks } from './chosenNotebooks.js'
 import type { CommandLineOptions, ProblemsCommand } from './commands.js'
@@ -8,10 +18,6 @@ import { Reporting } from './ending/reporting.js'
 import { lintCells, lintSettings } from './lintCells.js'
 import { isTooDeep, tooDeepIn } from './machineIndexOf.js'
 import { type FileCell, readNotebook } from './notebookFile.js'
-import { findingOfError } from './reporters/claims.js'
-import { cutLines } from './reporters/closing.js'
-import { type ExaminedNotebook, type Finding, findingsOf, type Severity, severities } from './reporters/finding.js'
-import { nothingDrawn } from './reporters/html.js'
 import type { ErrorResult, ExitCode, ProblemsDocument } from './result.js'
 import { typeErrors } from './run/typeErrors.js'
 

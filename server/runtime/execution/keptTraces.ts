@@ -16,7 +16,7 @@ import { fromJson } from '../../common/wire/text/json.js'
 import { stepText } from '../../common/wire/text/steps.js'
 import { eventText } from '../../common/wire/text/values.js'
 import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
-import { conforms, UntranslatedEntry } from '../../tools/conformance/index.js'
+import { conforms, UntranslatedEntry } from '../../features/logs/conformance/index.js'
 import { makeFolder, writeNew } from './files.js'
 
 const ending = '.jsonl'

@@ -1,6 +1,6 @@
 /** Faults in the search of runs with few mishaps, and in the hunt for stuck systems. */
 
-const folder = 'server/engine/search/weather'
+const folder = 'server/strategies/hunts/mishaps'
 const trap = 'test/server/engine/search/weather/stuck.slow.test.ts'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
@@ -48,7 +48,7 @@ export const weather = {
     test: 'a calm does not overlook a goal that reads the pile',
   },
   stormHasNoCalm: {
-    file: 'server/engine/search/schedules/hunt/storms.ts',
+    file: 'server/strategies/hunts/hunt/storms.ts',
     replace: 'yield* stuck.seekAfter(before, luck)',
     by: '',
     trap,

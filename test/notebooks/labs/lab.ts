@@ -9,7 +9,7 @@ import { textOfReport } from '../../../server/common/text/index.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { warningsOf } from '../../../server/common/wire/text/smallPrint.js'
-import { readAssignment } from '../../../server/frontends/terminal/grading/assignment.js'
+import { readAssignment } from '../../../server/features/grading/assignment.js'
 import { compiled } from '../../compiled.js'
 import { labs } from './names.js'
 

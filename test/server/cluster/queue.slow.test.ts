@@ -7,7 +7,7 @@ import {
   clusterPackage,
   type Task,
   type WorkOptions,
-} from '../../../server/runtime/execution/cluster/clusterPackage.js'
+} from '../../../server/features/cluster/workers/clusterPackage.js'
 import { longTest, test } from '../../effort.js'
 import { RedisServer, redisCluster, until } from './redis.js'
 

@@ -1,4 +1,7 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
+
+import { shortHorizonText, withHorizonAdvice } from '../../../audits/advice/shortHorizon.js'
+import type { SizeAdvisor } from '../../../audits/advice/sizeAdvisor.js'
 import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
@@ -12,8 +15,6 @@ import {
 } from '../../search/index.js'
 import { type Counters, clockOf, isLoosened } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
-import { shortHorizonText, withHorizonAdvice } from '../advice/shortHorizon.js'
-import type { SizeAdvisor } from '../advice/sizeAdvisor.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'

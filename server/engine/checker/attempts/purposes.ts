@@ -3,6 +3,7 @@
  * result in the order of these lists, and each may propose more attempts, which have their own purposes.
  */
 
+import { heedRefusal, repeatInOneThread } from '../../../strategies/macroSteps/contender.js'
 import type { Heir } from '../../search/index.js'
 import type { Purpose, Rule, StrategyName } from './attempt.js'
 import { lookBeyondBound } from './rules/beyondBound.js'
@@ -29,7 +30,6 @@ import { measureSymmetry } from './rules/symmetryGain.js'
 import { tryAdvice } from './rules/tryAdvice.js'
 import { verifyReductions } from './rules/verifyReductions.js'
 import { liftBound } from './rules/withoutBound.js'
-import { heedRefusal, repeatInOneThread } from './strategies/macroSteps.js'
 
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */
 const beside =

@@ -1,9 +1,9 @@
 /** Takes long walks as a probe. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
+import { LongWalks } from '../../../audits/advice/growth/longWalks.js'
 import { pure } from '../../confinement/index.js'
 import { NewIncident } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
-import { LongWalks } from '../advice/growth/longWalks.js'
 import type { Attempt, Proposals } from './attempt.js'
 
 /** The walks have a model of their own, because the numbers in that of the search depend on its threads. */

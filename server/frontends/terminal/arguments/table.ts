@@ -3,8 +3,8 @@
  * docs/command-line.md with it.
  */
 import { historyModels, isolationLevels } from '../../../common/wire/historyModels.js'
-import { ednOption } from '../../../runtime/execution/logs/ednOption.js'
-import { reporterNames } from '../reporters/choices.js'
+import { ednOption } from '../../../features/logs/files/ednOption.js'
+import { reporterNames } from '../../../features/reporters/choices.js'
 import {
   atLeast,
   bytesOf,

@@ -1,6 +1,6 @@
 /** Finds the cells that `--grep 'Stage 2'` asks for. */
 import { unlessThrown } from '../../../common/wire/errors.js'
-import { cellsOfTask, readAssignment } from '../grading/assignment.js'
+import { cellsOfTask, readAssignment } from '../../../features/grading/assignment.js'
 import type { FileCell } from '../notebookFile.js'
 
 /**

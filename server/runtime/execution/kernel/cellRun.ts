@@ -25,10 +25,13 @@ import {
   type HunterPool,
 } from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
-import { conforms, type GrowingLog, replay } from '../../../tools/conformance/index.js'
-import { type DoubtOptions, doubtWith, type ExaminerPool } from '../../../tools/doubt/index.js'
+import { type CoverOptions, cover } from '../../../features/cover/coverToFiles.js'
+import { type DoubtOptions, doubtWith, type ExaminerPool } from '../../../features/doubt/index.js'
+import { conforms, type GrowingLog, replay } from '../../../features/logs/conformance/index.js'
+import { type HistoryOptions, type HistoryVerdict, judgeHistory } from '../../../features/logs/files/judgeHistory.js'
+import { type OpenOptions, openLog } from '../../../features/logs/files/openLog.js'
+import { type DriveOptions, drive } from '../../../features/programs/index.js'
 import { type ExploreOptions, type Walk, walkOf } from '../../../tools/explorer/index.js'
-import { type DriveOptions, drive } from '../../../tools/programs/index.js'
 import {
   type EmbeddingOptions,
   identityOf,
@@ -41,9 +44,6 @@ import {
   threadPoolOf,
 } from '../../../tools/simulator/index.js'
 import type { CellFunctions } from '../cellFunctions.js'
-import { type CoverOptions, cover } from '../cover.js'
-import { type HistoryOptions, type HistoryVerdict, judgeHistory } from '../logs/judgeHistory.js'
-import { type OpenOptions, openLog } from '../logs/openLog.js'
 import type { Exports } from '../modules/packages.js'
 import { isReport, outputOf, type Report } from './display.js'
 import type { Outcome, Trial } from './kernelMessages.js'

@@ -14,7 +14,7 @@ import {
 import type { ValueOutput } from '../../../common/wire/value/display.js'
 import { protocolCard } from '../../../engine/checker/index.js'
 import { runTo } from '../../../engine/traces/index.js'
-import { isLog } from '../logs/openLog.js'
+import { isLog } from '../../../features/logs/files/openLog.js'
 import { fieldOf, typeOf } from '../values/summary.js'
 import { type Variables, valueOutputOf } from '../values/valueOutput.js'
 import { cellErrorOf } from './stacks.js'

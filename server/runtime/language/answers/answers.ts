@@ -26,7 +26,7 @@ const inCell =
   }
 
 /** @throws ts.OperationCanceledException from `diagnostics` if the program's cancellation token is cancelled */
-export const answers: Answers = {
+export const answers: Omit<Answers, 'firstNotebook' | 'handlerNotebook'> = {
   diagnostics: (program, cell) => problemsOf(program, cell),
   typeErrors: typeErrorsOf,
   completion: inCell(completionsAt),

@@ -19,7 +19,7 @@ import {
   simulate,
   synchronous,
 } from '../../../../server/api.js'
-import { runOf } from '../../../../server/tools/doubt/examiner.js'
+import { runOf } from '../../../../server/features/doubt/examiner.js'
 import { longTest, test } from '../../../effort.js'
 import { counting, type Db, db, increment, incrementLocked, sleep } from './models.js'
 

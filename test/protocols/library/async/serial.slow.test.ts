@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { AnyStateMachine } from 'xstate'
 import { keyValueStore, messageQueue, rowStore } from '../../../../protocols/library/index.js'
 import { check, choose, explore, fromAsync, protocol, replay, service, simulate } from '../../../../server/api.js'
-import { runOf } from '../../../../server/tools/doubt/examiner.js'
+import { runOf } from '../../../../server/features/doubt/examiner.js'
 import { longTest, test } from '../../../effort.js'
 import { serialVerdictsOf, twice } from './serialModels.js'
 

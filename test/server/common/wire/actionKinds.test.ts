@@ -14,7 +14,7 @@ import { type ActionName, actionKinds, actionNames, actionTraits } from '../../.
 import { actionName, messagesOf, writtenStep } from '../../../../server/common/wire/trace/actions.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { replay } from '../../../../server/tools/conformance/index.js'
+import { replay } from '../../../../server/features/logs/conformance/index.js'
 
 const machine: AnyStateMachine = createMachine({
   entry: broadcast({ type: 'ping' }, { to: 'peer' }),
@@ -63,7 +63,7 @@ for (const name of actionNames) {
     if (!actionTraits(name).budget) return
     const { assumptions } = await check(forbidding(name, {}))
     const added = report.assumptions.filter((each) => !assumptions.includes(each))
-    assert.match(added.join(), /at most/, 'server/engine/checker/assumptions.ts must state the budget')
+    assert.match(added.join(), /at most/, 'server/audits/assumptions/assumptions.ts must state the budget')
   })
 }
 

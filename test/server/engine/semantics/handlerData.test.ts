@@ -1,6 +1,6 @@
 /** Ordinary arrays and objects are copied and compared directly, with the same results as all other values. */
 import assert from 'node:assert/strict'
-import { copy, copyEqualsStored, equalsStored } from '../../../../server/engine/semantics/handlers/data.js'
+import { copy, copyEqualsStored, equalsStored } from '../../../../server/features/handlers/replay/data.js'
 import { test } from '../../../effort.js'
 
 const leaves = () => [

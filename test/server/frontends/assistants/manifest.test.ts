@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { tools } from '../../../../server/frontends/assistants/tools.js'
+import { tools } from '../../../../server/features/assistants/tools.js'
 import { english, manifest } from '../../../extension/localisation/manifest.js'
 import { languageModelTools } from './toolManifest.js'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { maxAnswerCharacters, Pages } from '../../../../server/frontends/assistants/pages.js'
+import { maxAnswerCharacters, Pages } from '../../../../server/features/assistants/pages.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 
 interface Answer {

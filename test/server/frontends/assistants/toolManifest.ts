@@ -1,6 +1,6 @@
 /** What the manifest of the extension says about the tools for assistants. */
 import { z } from 'zod'
-import { type Tool, tools } from '../../../../server/frontends/assistants/tools.js'
+import { type Tool, tools } from '../../../../server/features/assistants/tools.js'
 
 /** The `languageModelTools` of package.json. */
 export const languageModelTools = Object.entries<Tool>(tools).map(([name, { description, input, runsCode }]) => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { mayHaveMachines } from '../../../../server/common/wire/editor/firstNotebook.js'
-import { machinesInText } from '../../../../server/frontends/init/reading/fileMachines.js'
+import { machinesInText } from '../../../../server/features/init/reading/fileMachines.js'
 
 const imports = "import { createMachine, createMachine as make, setup } from 'xstate'\n"
 

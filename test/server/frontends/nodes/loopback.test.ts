@@ -4,8 +4,8 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { LoopbackServer, Peer } from '../../../../server/frontends/nodes/loopback.js'
-import type { WireMessage } from '../../../../server/frontends/nodes/messages.js'
+import { LoopbackServer, Peer } from '../../../../server/features/programs/nodes/loopback.js'
+import type { WireMessage } from '../../../../server/features/programs/nodes/messages.js'
 import { freePort } from './ports.js'
 
 const message = (number: number): WireMessage => ({ src: 'a1', dest: 'b1', body: { type: 'count', number } })

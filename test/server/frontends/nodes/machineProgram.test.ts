@@ -18,9 +18,9 @@ import {
   send,
   sync,
 } from '../../../../protocols/model/index.js'
-import { MachineProgram } from '../../../../server/frontends/nodes/machineProgram.js'
-import type { WireMessage } from '../../../../server/frontends/nodes/messages.js'
-import type { Body } from '../../../../server/tools/programs/index.js'
+import type { Body } from '../../../../server/features/programs/index.js'
+import { MachineProgram } from '../../../../server/features/programs/nodes/machineProgram.js'
+import type { WireMessage } from '../../../../server/features/programs/nodes/messages.js'
 import { store } from '../../tools/programs/programs.js'
 
 /** A machine that has got its `init`, with everything that it has sent since. */

@@ -1,7 +1,7 @@
 /** What a person may type to a cluster. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseShellCommand } from '../../../../server/frontends/nodes/networkShell.js'
+import { parseShellCommand } from '../../../../server/features/programs/nodes/networkShell.js'
 
 const parse = (line: string) => parseShellCommand(line, ['server1', 'client1'])
 

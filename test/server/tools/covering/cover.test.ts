@@ -8,7 +8,7 @@ import { and, assign, setup } from 'xstate'
 import { type Message, protocol, reply, send, toss } from '../../../../protocols/model/index.js'
 import { neverTaken } from '../../../../server/common/wire/text/transitions.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { cover } from '../../../../server/runtime/execution/cover.js'
+import { cover } from '../../../../server/features/cover/coverToFiles.js'
 import { longTest, test } from '../../../effort.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-test-'))

@@ -8,9 +8,9 @@ import { textOfReport } from '../../../../server/common/text/index.js'
 import type { DoubtReport } from '../../../../server/common/wire/doubt.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { mayReach } from '../../../../server/engine/code/graph/graph.js'
-import { Examiner } from '../../../../server/tools/doubt/examiner.js'
-import { doubt } from '../../../../server/tools/doubt/index.js'
-import { withOnlyFault } from '../../../../server/tools/doubt/variations.js'
+import { Examiner } from '../../../../server/features/doubt/examiner.js'
+import { doubt } from '../../../../server/features/doubt/index.js'
+import { withOnlyFault } from '../../../../server/features/doubt/variations.js'
 import { longTest, test } from '../../../effort.js'
 
 type Args = { context: { n: number } }

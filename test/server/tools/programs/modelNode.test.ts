@@ -5,7 +5,7 @@ import { assign, type EventObject, setup } from 'xstate'
 import { choose, type Message, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { compared, type NodeEvent } from '../../../../server/tools/programs/modelNode.js'
+import { compared, type NodeEvent } from '../../../../server/features/programs/modelNode.js'
 
 /** Adds up what it gets. Its timer reports the sum to the second client. */
 const adder = setup({

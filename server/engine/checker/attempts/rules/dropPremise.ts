@@ -1,6 +1,6 @@
+import { forgottenOf, ordersOf } from '../../../../features/cluster/checks/checkpoint.js'
 import { OrderMatters } from '../../../confinement/index.js'
 import { CopiesMatter, DatesMatter } from '../../../search/index.js'
-import { forgottenOf, ordersOf } from '../../cluster/checkpoint.js'
 import type { Rule } from '../attempt.js'
 
 /** A search ignores the date, and the order of Sets, Maps and keys. It begins again when one of them turns out to matter. */

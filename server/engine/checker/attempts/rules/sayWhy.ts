@@ -1,12 +1,12 @@
 /** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
 
 import { ProtocolError } from '../../../../../protocols/model/index.js'
+import { isLimitOfSize } from '../../../../audits/advice/nextSteps.js'
 import { type StrongerSearch, searchNames } from '../../../../common/wire/obstacles.js'
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { TimedOut } from '../../../confinement/index.js'
 import { declaredNames } from '../../../properties/index.js'
 import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../../../search/index.js'
-import { isLimitOfSize } from '../../advice/nextSteps.js'
 import type { Attempt, Rule } from '../attempt.js'
 import { whyNeeded } from '../variants.js'
 

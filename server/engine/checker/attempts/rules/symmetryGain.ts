@@ -1,8 +1,9 @@
 /** Tries a symmetry reduction for a short time, to say what it would save. */
+
+import { minSecondsForTrial } from '../../../../audits/advice/nextSteps.js'
 import type { LargePart } from '../../../../common/wire/largeParts.js'
 import { now } from '../../../confinement/index.js'
 import { ReductionRefused, severalOf } from '../../../search/index.js'
-import { minSecondsForTrial } from '../../advice/nextSteps.js'
 import { type Attempt, type Proposals, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 

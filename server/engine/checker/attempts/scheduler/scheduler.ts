@@ -2,6 +2,8 @@
  * Owns the open properties of an attempt, and shares out the work among its search and the strategies. Work is counted
  * and not timed, so the speed of the machine decides no verdict, unless `seconds` ends a turn.
  */
+
+import { recordsOfSearch } from '../../../../audits/advice/growth/growth.js'
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
 import type { Established } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
@@ -9,7 +11,6 @@ import type { CheckReport, PropertyReport } from '../../../../common/wire/report
 import { now } from '../../../confinement/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { isUnlimited, type Search, type SearchOptions } from '../../../search/index.js'
-import { recordsOfSearch } from '../../advice/growth/growth.js'
 import { searchedSteps } from '../../sentences.js'
 import { withNotes, withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling, StrategyName } from '../attempt.js'

@@ -7,7 +7,7 @@ import { test } from 'node:test'
 import { checkBytes, checkEntries } from '../../../../../server/common/exchange/logs/limits.js'
 import { latest } from '../../../../../server/common/exchange/logs/order.js'
 import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
-import { openLog } from '../../../../../server/runtime/execution/logs/openLog.js'
+import { openLog } from '../../../../../server/features/logs/files/openLog.js'
 
 test('a file that no text can hold is not even read', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'log-'))

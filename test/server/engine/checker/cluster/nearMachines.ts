@@ -14,7 +14,7 @@ import {
   type Task,
 } from '../../../../../server/engine/checker/index.js'
 import { Random } from '../../../../../server/engine/search/index.js'
-import { openStore } from '../../../../../server/runtime/execution/cluster/store.js'
+import { openStore } from '../../../../../server/features/cluster/workers/store.js'
 
 interface Conduct {
   /** Seed by which tasks go to any of two workers, are done twice, or by nobody. Default: none of that happens. */

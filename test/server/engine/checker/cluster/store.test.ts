@@ -4,7 +4,7 @@ import { closeSync, mkdirSync, openSync, rmSync, utimesSync, writeFileSync } fro
 import { join, relative } from 'node:path'
 import type { TestContext } from 'node:test'
 import { type CheckOptions, check, type Store } from '../../../../../server/engine/checker/index.js'
-import { openStore } from '../../../../../server/runtime/execution/cluster/store.js'
+import { openStore } from '../../../../../server/features/cluster/workers/store.js'
 import { longTest, test } from '../../../../effort.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
 import { assertSame, NearMachines } from './nearMachines.js'

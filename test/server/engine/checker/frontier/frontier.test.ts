@@ -12,7 +12,7 @@ import {
 } from '../../../../../protocols/model/index.js'
 import { frontierText } from '../../../../../server/common/text/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { frontier } from '../../../../../server/engine/checker/frontier/frontier.js'
+import { frontier } from '../../../../../server/features/frontier/frontier.js'
 import { effort, longTest, scaledTest, test } from '../../../../effort.js'
 import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
 import { replay } from '../../../../reference/replay.js'

@@ -5,7 +5,6 @@ import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { Channel, serve } from '../../../../../server/common/threads/channel.js'
 import type { CheckReport } from '../../../../../server/common/wire/report.js'
-import type { HuntTask } from '../../../../../server/engine/checker/hunting/together.js'
 import {
   type CheckOptions,
   check,
@@ -13,6 +12,7 @@ import {
   type HunterPool,
   serveHunter,
 } from '../../../../../server/engine/checker/index.js'
+import type { HuntTask } from '../../../../../server/strategies/hunts/threads/together.js'
 import { longTest, test } from '../../../../effort.js'
 import { plantedMistakes } from '../../../../models/planted/planted.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'

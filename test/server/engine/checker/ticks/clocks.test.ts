@@ -4,8 +4,8 @@ import { assign, createMachine, emit } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../../protocols/model/index.js'
 import { gatherEvidence, noEvidence } from '../../../../../server/engine/checker/attempts/evidence.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { mostTries } from '../../../../../server/engine/search/relative/invariance.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
+import { mostTries } from '../../../../../server/strategies/rising/invariance.js'
 import { longTest, test } from '../../../../effort.js'
 
 const usualTries = { ...mostTries }

@@ -12,7 +12,7 @@ import { unknownSummaries } from '../../../../../server/common/wire/text/unknown
 import { check } from '../../../../../server/engine/checker/check.js'
 import { ForgottenOrders, now } from '../../../../../server/engine/confinement/index.js'
 import { SearchRunner } from '../../../../../server/engine/search/index.js'
-import { conforms } from '../../../../../server/tools/conformance/replayRun.js'
+import { conforms } from '../../../../../server/features/logs/conformance/replayRun.js'
 import { walkOf } from '../../../../../server/tools/explorer/explore.js'
 import { longTest, test } from '../../../../effort.js'
 import { replay } from '../../../../reference/replay.js'

@@ -13,10 +13,10 @@ import {
 import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
 import { jsonlOf } from '../../../../../server/common/exchange/recorded.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { frontier } from '../../../../../server/engine/checker/frontier/frontier.js'
-import { conforms, replay } from '../../../../../server/tools/conformance/index.js'
+import { frontier } from '../../../../../server/features/frontier/frontier.js'
+import { conforms, replay } from '../../../../../server/features/logs/conformance/index.js'
+import { tlaOf } from '../../../../../server/features/tla/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
-import { tlaOf } from '../../../../../server/tools/tla/index.js'
 import { agree } from '../../../../reference/agreement.js'
 
 const network = { order: 'fifo', connections: { breaks: { max: 1 } } } as const

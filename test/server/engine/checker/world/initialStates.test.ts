@@ -10,7 +10,7 @@ import {
   protocol,
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { conforms, replay as replayRun } from '../../../../../server/tools/conformance/index.js'
+import { conforms, replay as replayRun } from '../../../../../server/features/logs/conformance/index.js'
 import { Walk } from '../../../../../server/tools/explorer/walk.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../../effort.js'

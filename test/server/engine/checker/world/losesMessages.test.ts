@@ -4,10 +4,10 @@ import { test } from 'node:test'
 import { assign, createMachine, setup } from 'xstate'
 import { type Message, protocol, type RunStep, reply, send, synchronous } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { frontier } from '../../../../../server/engine/checker/frontier/frontier.js'
-import { conforms, replay } from '../../../../../server/tools/conformance/index.js'
+import { frontier } from '../../../../../server/features/frontier/frontier.js'
+import { conforms, replay } from '../../../../../server/features/logs/conformance/index.js'
+import { tlaOf } from '../../../../../server/features/tla/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
-import { tlaOf } from '../../../../../server/tools/tla/index.js'
 
 /** Refutes an accusation with a new incarnation, and counts from 1 again after a restart. */
 const member = setup({

@@ -13,8 +13,8 @@ import {
   type Timing,
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { frontier } from '../../../../../server/engine/checker/frontier/frontier.js'
-import { replay } from '../../../../../server/tools/conformance/replayRun.js'
+import { frontier } from '../../../../../server/features/frontier/frontier.js'
+import { replay } from '../../../../../server/features/logs/conformance/replayRun.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../../effort.js'
 

@@ -14,7 +14,7 @@ import {
   patchProcess,
   pure,
 } from '../../../../../server/engine/confinement/index.js'
-import { copy, equalsStored } from '../../../../../server/engine/semantics/handlers/data.js'
+import { copy, equalsStored } from '../../../../../server/features/handlers/replay/data.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 

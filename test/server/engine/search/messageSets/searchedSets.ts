@@ -9,9 +9,9 @@ import {
   type Search,
   SetTask,
 } from '../../../../../server/engine/search/index.js'
-import type { SetExpander } from '../../../../../server/engine/search/messageSets/setExpander.js'
-import type { SetStore } from '../../../../../server/engine/search/messageSets/setStore.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
+import type { SetExpander } from '../../../../../server/strategies/messageSets/setExpander.js'
+import type { SetStore } from '../../../../../server/strategies/messageSets/setStore.js'
 
 /** Searches the message sets of a protocol to the end, without a check around it. */
 export function searchedSets(

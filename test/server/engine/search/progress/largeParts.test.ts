@@ -4,8 +4,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, send } from '../../../../../protocols/model/index.js'
+import { largePartsOf } from '../../../../../server/audits/advice/parts/largeParts.js'
 import type { LargeParts } from '../../../../../server/common/wire/largeParts.js'
-import { largePartsOf } from '../../../../../server/engine/checker/advice/parts/largeParts.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 
 /** Counters that go round, each in a role of its own. */

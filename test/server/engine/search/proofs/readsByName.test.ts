@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { readsOnlyByName } from '../../../../../server/engine/search/proofs/goals/readsByName.js'
+import { readsOnlyByName } from '../../../../../server/strategies/proofs/goals/readsByName.js'
 import { test } from '../../../../effort.js'
 
 type Node = { context: { n: number } }

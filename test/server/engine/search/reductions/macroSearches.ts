@@ -11,11 +11,11 @@ import {
   ReductionRefused,
   type Search,
 } from '../../../../../server/engine/search/index.js'
-import { laziness } from '../../../../../server/engine/search/reductions/macroSteps/lazySteps.js'
-import { scouting } from '../../../../../server/engine/search/reductions/macroSteps/scout.js'
-import { NextRound } from '../../../../../server/engine/search/reductions/macroSteps/task.js'
 import { pairOf, type StateTest } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model, Views } from '../../../../../server/engine/semantics/index.js'
+import { laziness } from '../../../../../server/strategies/macroSteps/lazySteps.js'
+import { scouting } from '../../../../../server/strategies/macroSteps/scout.js'
+import { NextRound } from '../../../../../server/strategies/macroSteps/task.js'
 
 export interface Comparison {
   readonly protocol: Protocol

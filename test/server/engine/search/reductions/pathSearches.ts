@@ -17,8 +17,8 @@ import {
   type Search,
 } from '../../../../../server/engine/search/index.js'
 import { livenessIn } from '../../../../../server/engine/search/plan.js'
-import type { SingleSteps } from '../../../../../server/engine/search/reductions/macroSteps/singleSteps.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
+import type { SingleSteps } from '../../../../../server/strategies/macroSteps/singleSteps.js'
 import { withoutDeadLetters } from '../../../../reference/deadLetters.js'
 import { replay } from '../../../../reference/replay.js'
 import { search as searchInReference } from '../../../../reference/search.js'

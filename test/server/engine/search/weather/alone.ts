@@ -1,12 +1,12 @@
 /** Runs a search for bugs as a check does, but alone, and without swallowing its errors. */
 import type { Protocol } from '../../../../../protocols/model/index.js'
+import { Vacuity } from '../../../../../server/audits/vacuity/vacuity.js'
 import { heedingInvariants } from '../../../../../server/common/wire/invariant.js'
 import type { CheckReport } from '../../../../../server/common/wire/report.js'
 import type { Allowance } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../../../../server/engine/checker/attempts/evidence.js'
 import { AttemptLoop } from '../../../../../server/engine/checker/attempts/loop.js'
 import { thresholds } from '../../../../../server/engine/checker/attempts/scheduler/thresholds.js'
-import { Vacuity } from '../../../../../server/engine/checker/untested/vacuity.js'
 import { holdingPatches } from '../../../../../server/engine/confinement/index.js'
 import { type Incident, NewIncident, prepared, type SearchOptions } from '../../../../../server/engine/search/index.js'
 

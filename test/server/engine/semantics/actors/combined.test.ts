@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { assign, fromCallback, spawnChild } from 'xstate'
 import { reply, send, synchronous } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { tlaOf } from '../../../../../server/tools/tla/module.js'
+import { tlaOf } from '../../../../../server/features/tla/module.js'
 import { bank, declared, machine, noting, seen, shop, verdicts, work } from './machines.js'
 
 const socket = fromCallback(() => {})

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { after } from 'node:test'
-import { handlersInText } from '../../../../../server/frontends/init/functions/reading/fileHandlers.js'
+import { handlersInText } from '../../../../../server/features/init/functions/reading/fileHandlers.js'
 import { test } from '../../../../effort.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))

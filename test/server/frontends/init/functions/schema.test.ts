@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
-import { schemasFor } from '../../../../../server/frontends/init/functions/reading/schema.js'
+import { schemasFor } from '../../../../../server/features/init/functions/reading/schema.js'
 import { test } from '../../../../effort.js'
 
 /** The likeliest schema for a function that names `orders`. */

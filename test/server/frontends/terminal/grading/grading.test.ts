@@ -1,10 +1,10 @@
 /** How `grade` takes answers, and writes its table. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { enterResults, withAnswer } from '../../../../../server/features/grading/answers.js'
+import type { Student } from '../../../../../server/features/grading/students.js'
+import { csvOf, gradedOf } from '../../../../../server/features/grading/tables.js'
 import { parseCommandLine } from '../../../../../server/frontends/terminal/arguments/parse.js'
-import { enterResults, withAnswer } from '../../../../../server/frontends/terminal/grading/answers.js'
-import type { Student } from '../../../../../server/frontends/terminal/grading/students.js'
-import { csvOf, gradedOf } from '../../../../../server/frontends/terminal/grading/tables.js'
 
 const given = `const limits = {
   low: 1, // ←

@@ -7,12 +7,12 @@ import { after, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import JSZip from 'jszip'
 import { packTar } from 'modern-tar'
-import { studentLimits, unpack } from '../../../../../server/frontends/terminal/grading/archives.js'
-import { readAssignment } from '../../../../../server/frontends/terminal/grading/assignment.js'
-import { Wanted } from '../../../../../server/frontends/terminal/grading/candidates.js'
-import { studentsIn } from '../../../../../server/frontends/terminal/grading/students.js'
-import { submissionOf } from '../../../../../server/frontends/terminal/grading/submissions.js'
-import { labelOf } from '../../../../../server/frontends/terminal/grading/tables.js'
+import { studentLimits, unpack } from '../../../../../server/features/grading/archives.js'
+import { readAssignment } from '../../../../../server/features/grading/assignment.js'
+import { Wanted } from '../../../../../server/features/grading/candidates.js'
+import { studentsIn } from '../../../../../server/features/grading/students.js'
+import { submissionOf } from '../../../../../server/features/grading/submissions.js'
+import { labelOf } from '../../../../../server/features/grading/tables.js'
 
 const top = mkdtempSync(join(tmpdir(), 'submissions-'))
 after(() => rmSync(top, { recursive: true }))

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { Keeper } from '../../../../../server/tools/programs/processes/keeper.js'
+import { Keeper } from '../../../../../server/features/programs/processes/keeper.js'
 
 test('a folder that cannot be removed costs a warning', async (context) => {
   // Windows removes no folder in which a process works.

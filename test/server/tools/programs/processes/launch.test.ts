@@ -2,7 +2,12 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
-import { killTree, launch, spawnArguments, treeKiller } from '../../../../../server/tools/programs/processes/launch.js'
+import {
+  killTree,
+  launch,
+  spawnArguments,
+  treeKiller,
+} from '../../../../../server/features/programs/processes/launch.js'
 
 test('arguments arrive as they are', async () => {
   const args = ['two words', '"quoted"', 'a&b|c', '%PATH%', '$HOME', 'end\\', '']

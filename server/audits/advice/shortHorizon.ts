@@ -1,0 +1,50 @@
+/** What to change if code depends on the age of a time beyond the `horizon`. */
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { Growing } from '../../common/wire/estimate.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { capital, number } from '../../common/wire/text/amounts.js'
+import { coarseClocksText } from '../../engine/checker/sentences.js'
+import type { ShortHorizon } from '../../engine/search/index.js'
+import { clockOf } from '../../engine/semantics/index.js'
+import { placeOf } from '../../engine/traces/index.js'
+
+const mostPlaces = 3
+/** A search with half the tick has ten to a hundred times as many states. From this size on, it seldom ends. */
+const manyStates = 100_000
+
+/** Says why the horizon is too short, as a clause. */
+export function shortHorizonText(protocol: Protocol, { subject, age, isCompared, stacks }: ShortHorizon): string {
+  const places = [...new Set(stacks.flatMap((stack) => placeOf(stack)?.text ?? []))].slice(0, mostPlaces)
+  const use = isCompared ? `compares an age of ${number(age)} ms` : `computes with a time that is ${number(age)} ms old`
+  const horizon = clockOf(protocol)!.timing.horizon!
+  return `the horizon of ${number(horizon)} ms is too short: ${subject} ${use}${places.length > 0 ? ` (${places.join(', ')})` : ''}`
+}
+
+/** Says so while the search runs, because it cannot end unless `within` bounds the time. */
+export function growthOfTime(protocol: Protocol, short: ShortHorizon): Growing | undefined {
+  if (protocol.within) return undefined
+  const reason = shortHorizonText(protocol, short)
+  return { of: 'time', site: { role: '', path: '' }, unit: 'age', largest: short.age, reason }
+}
+
+/** Replaces the advice for the limits of a search that had to tell all times apart. */
+export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short: ShortHorizon): CheckReport {
+  const { tick, timing } = clockOf(protocol)!
+  const age = Math.max(short.age, timing.horizon!)
+  // No run has shown how old a time gets while the code still computes with it.
+  const horizon = tick * (Math.floor((short.isCompared ? age : 2 * age - 1) / tick) + 1)
+  const advice = [
+    `${capital(shortHorizonText(protocol, short))}.`,
+    `So every moment is a state of its own. Set \`horizon: ${horizon}\` in the timing.`,
+    ...(short.states >= manyStates && tick > 1
+      ? ['A `holds` then needs searches with finer ticks, which may be too large.', coarseClocksText(tick)]
+      : []),
+  ].join(' ')
+  const hints = [{ kind: 'horizon', horizon }] as const
+  const limits = report.limits.map((limit) =>
+    ['states', 'seconds', 'memory', 'cancelled'].includes(limit.limit) ? { ...limit, advice, hints } : limit,
+  )
+  // The advice says better why time grows.
+  const { growing, ...rest } = report
+  return { ...(growing?.unit === 'age' ? rest : report), limits }
+}

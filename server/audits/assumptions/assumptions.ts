@@ -1,0 +1,295 @@
+/** Collects the assumptions of a verdict: those of the declared model, and those that a search adds. */
+
+import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { asyncTraitsOf, maxFailuresOf, mayCommunicate } from '../../../protocols/model/roles/asyncRoles.js'
+import type {
+  ActorBehaviour,
+  ActorOutcome,
+  Assumption,
+  AssumptionOf,
+  ImpossibleFault,
+} from '../../common/wire/assumptions.js'
+import { clockStart } from '../../common/wire/text/times.js'
+import { eventText } from '../../common/wire/text/values.js'
+import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { fairnessAssumptions } from '../../engine/checker/fairnessText.js'
+import { pure, substitutionsOf } from '../../engine/confinement/index.js'
+import { propertiesOf } from '../../engine/properties/index.js'
+import type { Search } from '../../engine/search/index.js'
+import {
+  budgetedTimers,
+  canOverlap,
+  clockOf,
+  connectedPairs,
+  connectedPeers,
+  type Logic,
+  type Model,
+  mayHit,
+  prefixOf,
+  undeclaredDelays,
+} from '../../engine/semantics/index.js'
+import { impossibleFaults } from './faults/declared.js'
+
+/** Can a fault happen? True unless it is known to be impossible. */
+type Can = (fault: ImpossibleFault['fault']) => boolean
+
+/**
+ * @param several has a node that may crash sent several messages in one step?
+ * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
+ * @param started nodes that have taken steps, and so know their actors
+ */
+export function assumptionsOf(
+  protocol: Protocol,
+  several = false,
+  impossible: readonly ImpossibleFault[] = impossibleFaults(protocol),
+  started?: Model['nodes'],
+): Assumption[] {
+  const { network, within } = protocol
+  const can: Can = (fault) => !impossible.some((each) => each.fault === fault)
+  function* all(): Iterable<Assumption> {
+    yield* ofNodes(protocol)
+    yield { kind: 'order', fifo: network.order === 'fifo' }
+    if (network.links) yield { kind: 'links', links: network.links.map(({ from, to, both }) => ({ from, to, both })) }
+    yield ofMessageFault('loss', can('loss') ? network.loss : undefined)
+    yield ofMessageFault('duplicate', can('duplication') ? network.duplication : undefined)
+    if (network.duplication === 'unbounded' && network.order !== 'fifo' && can('duplication'))
+      yield { kind: 'messagesStay' }
+    yield* ofConnections(protocol, can)
+    yield* ofFailedCalls(protocol)
+    yield ofTiming(protocol, can)
+    yield* ofCrashes(protocol, can, several && !isAllConnected(protocol))
+    yield ofPartitions(protocol, impossible)
+    yield* ofHeldMessages(protocol, impossible)
+    yield* ofMembership(protocol, can)
+    yield* ofOtherFaults(protocol, can)
+    for (const fault of impossible) yield { kind: 'impossibleFault', ...fault }
+    yield* ofInputs(protocol)
+    yield* timerAssumptions(protocol)
+    if (network.unhandled === 'keep') yield { kind: 'unhandledKept' }
+    yield* actorAssumptions(protocol, started)
+    if (within) yield { kind: 'within' }
+    for (const { role, name } of undeclaredDelays(protocol)) yield { kind: 'undeclaredDelay', role, name }
+    yield* fairnessAssumptions(protocol)
+  }
+  return [...all()]
+}
+
+/** What a search has replaced, skipped or sampled. Its traces must have been made, because their steps count. */
+export function* searchAssumptions(search: Search): Iterable<Assumption> {
+  const { model, result, stepFacts, isRelative } = search
+  // Leave out an unfinished level: which of its steps were computed depends on threads and workers.
+  const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
+  const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
+  yield* substitutionsOf(model, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
+  if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
+  if (sendsBeforeCrashes(search)) yield { kind: 'certainStart' }
+  const { twice } = model.localStates.runs
+  if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
+  if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
+  if (model.clock && propertiesOf(model.protocol).some(([, { demand }]) => demand === 'possible'))
+    yield { kind: 'wholeTicks' }
+  if (model.values.forgotten?.trust?.isAssumed) yield { kind: 'pureCallbacks' }
+  if (model.callNumbers) yield { kind: 'reusedCalls' }
+  if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
+}
+
+/** Could a crash that comes earlier than the messages of a start make a difference? It breaks a connection, too. */
+function sendsBeforeCrashes({ model: { protocol, nodes }, successors }: Search): boolean {
+  const { faults, membership, network } = protocol
+  const mayVanish = (node: Model['nodes'][number]) =>
+    (node.mayCrash && !faults.crash?.midStep) ||
+    (faults.crash?.max && network.connections) ||
+    (membership?.leave?.max && mayHit(membership.leave.nodes, node))
+  if (!nodes.some(mayVanish) || network.loss === 'unbounded') return false
+  return pure(() => successors.initialise()).some(({ sent }, node) => sent.length > 0 && mayVanish(nodes[node]))
+}
+
+/** Budgets of timers. In a timed model a budget also hides all that other timers would do later. */
+export function timerAssumptions(protocol: Protocol): Assumption[] {
+  const stopsTime = protocol.timing.kind !== 'asynchronous'
+  return budgetedTimers(protocol).map(({ name, max }) => ({ kind: 'timerBudget', name, max, stopsTime }))
+}
+
+function* ofNodes(protocol: Protocol): Iterable<Assumption> {
+  const roles = Object.entries(protocol.nodes)
+  yield { kind: 'nodes', counts: Object.fromEntries(roles.map(([role, { count = 1 }]) => [role, count])) }
+  const byRole = idsByRole(protocol)
+  for (const [role, { input }] of roles) {
+    const [id, ...peers] = byRole[role]
+    const count = choicesOf(input?.(id, peers, byRole)).length
+    if (count > 1) yield { kind: 'initialInputs', role, count }
+  }
+  if (protocol.initially) yield { kind: 'initially' }
+  const prefix = prefixOf(protocol)
+  if (prefix) yield { kind: 'from', steps: prefix.steps }
+}
+
+function ofMessageFault(fault: 'loss' | 'duplicate', budget: Budget | undefined): Assumption {
+  const max = budget === 'unbounded' ? budget : budget?.max
+  return max ? { kind: 'messageFault', fault, max } : { kind: 'noFault', fault }
+}
+
+function* ofFailedCalls({ nodes, timing }: Protocol): Iterable<Assumption> {
+  for (const [role, declared] of Object.entries(nodes)) {
+    const max = maxFailuresOf(declared)
+    if (max) yield { kind: 'failedCalls', role, max, ...(timing.kind !== 'asynchronous' && { isSlow: true }) }
+  }
+}
+
+function* ofConnections(protocol: Protocol, can: Can): Iterable<Assumption> {
+  const { connections } = protocol.network
+  if (!connections) return
+  const { between, breaks } = connections
+  const max = breaks === 'unbounded' ? breaks : breaks?.max
+  const overlap = overlapOf(protocol, Boolean(max || protocol.faults.crash?.max))
+  const acceptors = typeof connections.overlap === 'object' && connections.overlap
+  yield { kind: 'connections', between, ...(overlap && { overlap }), ...(acceptors && { acceptors }) }
+  if (max && can('breaks')) yield { kind: 'breaks', max }
+}
+
+function overlapOf(protocol: Protocol, mayBreak: boolean): AssumptionOf<'connections'>['overlap'] {
+  const overlaps = canOverlap(protocol)
+  const possible = connectedPairs(protocol).map(([a, b]) => overlaps(a, b))
+  if (protocol.network.connections?.overlap) return possible.includes(false) ? 'not of services' : 'all'
+  return mayBreak && possible.includes(true) ? 'none' : undefined
+}
+
+/** Does every message travel on a connection? Then a crash holds none back, and may lose the last ones of a step. */
+function isAllConnected(protocol: Protocol): boolean {
+  const nodes = nodesOf(protocol)
+  const peers = connectedPeers(protocol)
+  const isCovered = (a: number, b: number) =>
+    a === b || peers[a].has(b) || !mayCommunicate(protocol.nodes, nodes[a], nodes[b])
+  return peers.some(({ size }) => size > 0) && nodes.every((_, a) => nodes.every((_, b) => isCovered(a, b)))
+}
+
+function ofTiming(protocol: Protocol, can: Can): Assumption {
+  const { timing, faults } = protocol
+  const clock = clockOf(protocol)
+  if (timing.kind === 'asynchronous' || !clock) return { kind: 'asynchronous' }
+  const { delta, drift = 0, skew, horizon } = timing
+  const fault = can('clockSkew') ? faults.clockSkew : undefined
+  const worst = Math.max(drift, fault?.drift ?? 0)
+  // Without `nodes`, the fault hits all clocks.
+  const clocks = fault?.nodes ? { drift, faultyClocks: { nodes: fault.nodes, drift: worst } } : { drift: worst }
+  return { kind: 'timing', partial: timing.kind !== 'synchronous', delta, tick: clock.tick, ...clocks, skew, horizon }
+}
+
+function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: boolean): Iterable<Assumption> {
+  if (!crash?.max || !can('crash')) {
+    yield { kind: 'noFault', fault: 'crash' }
+    return
+  }
+  const scope = { nodes: crash.nodes, restart: crash.restart !== false }
+  yield crash.max === Number.POSITIVE_INFINITY
+    ? { kind: 'unboundedCrashes', ...scope }
+    : { kind: 'crash', max: crash.max, ...scope }
+  if (crash.maxDown) yield { kind: 'maxDown', max: crash.maxDown }
+  if (crash.midStep && can('midStep')) yield { kind: 'midStep' }
+  if (crash.losesMessages && can('losesMessages')) yield { kind: 'losesMessages' }
+  if (several) yield { kind: 'wholeSteps' }
+  for (const [role, { durable, machine }] of Object.entries(nodes)) {
+    const mayCrash = nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node))
+    if (!durable?.length || !mayCrash) continue
+    yield asyncTraitsOf(machine)?.store ? { kind: 'durableStore', role } : { kind: 'durable', role, keys: durable }
+  }
+}
+
+function ofPartitions({ faults: { partition } }: Protocol, impossible: readonly ImpossibleFault[]): Assumption {
+  const shapes = [partition?.shape ?? 'halves'].flat().filter((one) => !impossible.some(({ shape }) => shape === one))
+  return partition?.max && shapes.length > 0
+    ? { kind: 'partition', max: partition.max, nodes: partition.nodes, shapes }
+    : { kind: 'noFault', fault: 'partition' }
+}
+
+/** By default, neither a crash nor a partition loses a message, although both may in a real network. */
+function* ofHeldMessages(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
+  if (nodesOf(protocol).length < 2) return
+  const { crash } = protocol.faults
+  const mayBeLost = protocol.network.loss === 'unbounded'
+  const waitsForRestart = crash?.max && crash.restart !== false && !crash.losesMessages && !isAllConnected(protocol)
+  if (waitsForRestart && !impossible.some(({ fault }) => fault === 'crash')) {
+    yield { kind: 'heldMessages', until: 'restart', mayBeLost }
+  }
+  if (ofPartitions(protocol, impossible).kind === 'partition') yield { kind: 'heldMessages', until: 'heal', mayBeLost }
+}
+
+function* ofMembership({ membership }: Protocol, can: Can): Iterable<Assumption> {
+  if (!membership) return
+  if (membership.absent?.length) yield { kind: 'absent', nodes: membership.absent }
+  for (const change of ['join', 'leave'] as const) {
+    const allowed = can(change) ? membership[change] : undefined
+    yield { kind: 'membership', change, max: allowed?.max ?? 0, nodes: allowed?.nodes }
+  }
+  if (membership.storage === 'new') yield { kind: 'newStorage' }
+}
+
+function* ofOtherFaults({ faults: { storage, byzantine } }: Protocol, can: Can): Iterable<Assumption> {
+  if (storage?.sync === 'explicit' && can('storage')) {
+    yield { kind: 'explicitSync', nodes: storage.nodes, torn: storage.torn === true && can('torn') }
+  }
+  if (byzantine && can('byzantine')) {
+    const types = [...new Set(byzantine.messages.map(({ type }) => type))]
+    yield { kind: 'byzantine', nodes: byzantine.nodes, types, max: byzantine.max }
+  }
+}
+
+/** One record for the inputs of a role that differ only in their payloads. */
+function* ofInputs({ inputs }: Protocol): Iterable<Assumption> {
+  for (const [role, entries] of Object.entries(inputs)) {
+    const alike = new Map<string, AssumptionOf<'inputs'>>()
+    for (const { event, max, when } of entries) {
+      const { type } = event
+      const key = `${max} ${type} ${when}`
+      if (!alike.has(key)) alike.set(key, { kind: 'inputs', role, type, events: [], max, conditional: Boolean(when) })
+      alike.get(key)!.events.push(eventText(event))
+    }
+    yield* alike.values()
+  }
+}
+
+// What a verdict assumes of the actors whose bodies never run.
+
+/** One record per group of a role's actors that behave alike. @param nodes see {@link knownActors} */
+export function actorAssumptions(protocol: Protocol, nodes?: Model['nodes']): Assumption[] {
+  const isTimed = protocol.timing.kind !== 'asynchronous'
+  return knownActors(protocol, nodes).flatMap(({ role, logics }): Assumption[] => {
+    const groups = new Map<string, AssumptionOf<'actorBodies'>>()
+    for (const logic of logics.filter(({ runs }) => !runs)) {
+      const behaviour = behaviourOf(logic, isTimed)
+      const key = JSON.stringify(behaviour)
+      const names = new Set(groups.get(key)?.names).add(logic.name)
+      groups.set(key, { kind: 'actorBodies', role, names: [...names], behaviour })
+    }
+    const bodies: Assumption[] = [...groups.values()]
+    const names = Object.keys(protocol.nodes[role].system ?? {})
+    if (names.length > 0) bodies.push({ kind: 'outsideActors', role, names })
+    return protocol.nodes[role].parent === 'outside' ? [...bodies, { kind: 'outsideParent', role }] : bodies
+  })
+}
+
+function behaviourOf({ kind, options = {} }: Logic, isTimed: boolean): ActorBehaviour {
+  const { resolves, rejects, hangs, calls, listens, max, takes } = options
+  const sends = outcomeOf(options.sends) === 'declared'
+  // In a timed model a due event must come; in an untimed one it need not.
+  const timed = isTimed && takes !== undefined && (kind === 'promise' || sends)
+  if (calls !== undefined) return { as: 'call', timed, callee: typeof calls === 'string' ? calls : undefined }
+  if (kind === 'promise') {
+    return { as: 'promise', timed, resolves: outcomeOf(resolves), rejects: outcomeOf(rejects), hangs: Boolean(hangs) }
+  }
+  const mayEnd = (given: unknown) => (given ? outcomeOf(given) === 'declared' : kind !== 'callback')
+  return {
+    as: 'source',
+    timed,
+    sends,
+    max: sends ? max : undefined,
+    listens: Boolean(listens),
+    completes: mayEnd(resolves),
+    fails: mayEnd(rejects),
+  }
+}
+
+function outcomeOf(given: unknown): ActorOutcome {
+  if (!given) return 'default'
+  return Array.isArray(given) && given.length === 0 ? 'never' : 'declared'
+}

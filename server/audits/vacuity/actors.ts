@@ -1,0 +1,82 @@
+/** What the model of a node's actors leaves untested. */
+import type { AnyStateMachine } from 'xstate'
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import type { Assumption } from '../../common/wire/assumptions.js'
+import type { Untested } from '../../common/wire/untested.js'
+import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { silenceIn, undeclaredTwins, unusedEntries } from '../../engine/checker/actors/warnings.js'
+import { gapsOf } from '../../engine/checker/exercised.js'
+import { mayContain } from '../../engine/code/functions.js'
+import { type AnyNode, assignedBy, memberOf, nameOf } from '../../engine/code/syntax.js'
+import { decidersOf, readBy, stateNodes } from '../../engine/confinement/index.js'
+import type { KnownProperty } from '../../engine/properties/index.js'
+import type { Logic, Model } from '../../engine/semantics/index.js'
+
+export const untestedActors = (model: Model): Untested[] =>
+  knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {
+    const { machine, actors = {} } = model.protocol.nodes[role]
+    const unknown = unusedEntries(actors, logics).map((name): Untested => ({ kind: 'unknownActor', name }))
+    if (logics.length === 0) return unknown
+    const { silent } = silenceIn(machine, logics, gapsOf(model).unsentMessages)
+    const { stepper } = model.nodes.find((node) => node.role === role)!
+    const named = <Kind>(kind: Kind, some: readonly Logic[]) => some.map(({ name }) => ({ kind, name }))
+    return [
+      ...unknown,
+      ...named('silentActor' as const, [...silent, ...undeclaredTwins(logics), ...logics.filter(hasSendingWrapper)]),
+      ...named('oneError' as const, withUntakenErrors(model, stepper.machine, logics)),
+      ...named('freshContext' as const, stepper.inPlace?.isOn ? logics.filter(changesSharedContext) : []),
+    ]
+  })
+
+const isSend = (node: AnyNode): boolean => node.type === 'CallExpression' && memberOf(node.callee) === 'send'
+
+/** As in `{ ...fromPromise(body), transition }`. The wrapper is not run, like the body. */
+const hasSendingWrapper = ({ runs, options, source: { transition } }: Logic): boolean =>
+  !runs && !options?.sends && typeof transition === 'function' && mayContain(transition, isSend)
+
+/** The promises that only have a made-up error, which some guard of their `onError` never accepts. */
+function withUntakenErrors({ coverage }: Model, own: AnyStateMachine, logics: readonly Logic[]): Logic[] {
+  return logics.filter(({ name, kind, options }) => {
+    if (kind !== 'promise' || options?.rejects || options?.calls) return false
+    const dot = name.lastIndexOf('.')
+    const parent = dot < 0 ? own : logics.find((each) => each.name === name.slice(0, dot))?.runs
+    return (parent ? stateNodes((parent as AnyStateMachine).root) : []).some(({ key, invoke, transitions }) =>
+      invoke.some(({ src, id }) => {
+        if (![src, id, key].includes(name.slice(dot + 1))) return false
+        const onError = transitions.get(`xstate.error.actor.${id}`) ?? []
+        return onError.some((each) => each.guard && !coverage.hasTaken(each))
+      }),
+    )
+  })
+}
+
+/** A compiler may number the name. */
+const assignsContext = (node: AnyNode): boolean =>
+  assignedBy(node).some((target) => target.type === 'MemberExpression' && /^context\d*$/.test(nameOf(target.object)))
+
+/** In XState, all actors of a machine start with the very object that is its `context`. */
+const changesSharedContext = ({ runs, kind, source }: Logic): boolean =>
+  runs !== undefined && kind === 'machine' && changesFirstContext(source as AnyStateMachine)
+
+const changesFirstContext = (machine: AnyStateMachine): boolean =>
+  typeof machine.config.context === 'object' &&
+  [...decidersOf(machine, () => true)].some((code) => mayContain(code, assignsContext))
+
+/** With `context: initial`, XState's `context.n++` changes `initial`, which a step may read to reset the context. */
+export const unchangedFirstContexts = ({ nodes, protocol }: Model): Untested[] =>
+  Object.entries(protocol.nodes).flatMap(([role, { machine }]) => {
+    const isInPlace = nodes.some((node) => node.role === role && node.stepper.inPlace?.isOn)
+    if (!isInPlace || !changesFirstContext(machine)) return []
+    const name = readBy(decidersOf(machine, () => true)).state.get(machine.config.context)
+    return name === undefined ? [] : { kind: 'unchangedKey', name }
+  })
+
+/** A child's skipped action has a path, so a monitor that waits for the bare name does not get it. */
+export function unseenEffects(property: KnownProperty, assumed: readonly Assumption[]): Untested[] {
+  const awaited: readonly string[] =
+    (property.kind === 'monitor' && eventsOf(property.machine as AnyStateMachine)) || []
+  return assumed
+    .flatMap((each) => (each.kind === 'skippedActions' ? each.names : []))
+    .filter((name) => awaited.includes(`effect.${name.split('.').at(-1)}`) && !awaited.includes(`effect.${name}`))
+    .map((name) => ({ kind: 'unseenObservation', name: `effect.${name}` }))
+}

@@ -1,0 +1,101 @@
+/** What one property asks for, and never meets in a search. */
+import type { AnyStateMachine } from 'xstate'
+import { otherNames } from '../../../protocols/model/fairness.js'
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import { nearest } from '../../../protocols/model/validation/nearest.js'
+import type { Untested } from '../../common/wire/untested.js'
+import { sourceOf } from '../../engine/code/functions.js'
+import { pure } from '../../engine/confinement/index.js'
+import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../engine/properties/index.js'
+import type { Search } from '../../engine/search/index.js'
+import { type Model, membersReadBy } from '../../engine/semantics/index.js'
+
+export function untestedOf(name: string, property: KnownProperty, search: Search): Untested[] {
+  const { model } = search
+  return [
+    ...(property.ofOperations ? ofHistory(model) : []),
+    ...(property.kind === 'monitor' ? ofMonitor(property.machine, search) : []),
+    ...(property.demand ? idleFairness(property, model) : []),
+    ...(asksForDuplicates(property, model) ? [{ kind: 'noDuplicateStep' } as const] : []),
+    ...(property.kind === 'noDeadlock' ? restlessTimers(model) : []),
+    ...byzantineRoles(property, model),
+    ...loneRoles(property, model),
+    ...(property.kind === 'eventually' ? trueAtStart(name, property, search) : []),
+  ]
+}
+
+function ofHistory({ coverage: { operations, hasRepeatedOperation }, protocol }: Model): Untested[] {
+  const names = [...operations.keys()].filter((name) => !operations.get(name)).sort()
+  if (names.length === operations.size) return [{ kind: 'noOperation' }]
+  const found = names.map((name): Untested => ({ kind: 'unansweredOperation', name }))
+  // After a crash, it is a new operation.
+  if (hasRepeatedOperation && !protocol.faults.crash?.max) found.push({ kind: 'repeatedOperation' })
+  return found
+}
+
+function restlessTimers({ localStates, timerBudgets }: Model): Untested[] {
+  const names = new Set<string>()
+  for (const { local, timer, step } of localStates.firings())
+    if (step.next === local && !timerBudgets.slots.has(timerBudgets.keyOf(timer.name))) names.add(timer.name)
+  return [...names].sort().map((name) => ({ kind: 'restlessTimer', name }))
+}
+
+function trueAtStart(name: string, property: KnownProperty & { kind: 'eventually' }, search: Search): Untested[] {
+  const { states, successors, judge, model } = search
+  if (!pure(() => isOwedAtStart(model, name))) return [{ kind: 'trueInPrefix' }]
+  const test = judge.predicate(name, property.predicate)
+  for (let state = 0; state < states.size && search.isInitial(state); state++) {
+    search.load(state)
+    if (!pure(() => test.at(states.configuration(state), successors.configuration, successors.network))) return []
+  }
+  return [{ kind: 'trueAtStart' }]
+}
+
+/** A Byzantine node stays in its initial state. */
+function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Untested[] {
+  const roles = Object.keys(protocol.nodes).filter((role) =>
+    nodes.every((node) => node.role !== role || node.byzantine),
+  )
+  const members = roles.length > 0 ? membersReadBy([property]) : undefined
+  return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
+}
+
+/** A role that takes no part matters if the property reads it and it never moves, or if `with` has misspelt its name. */
+function loneRoles(property: KnownProperty, { nodes, envelopes, localStates, protocol }: Model): Untested[] {
+  const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
+  const moves = (role: string) =>
+    localStates.all.filter(({ node, up }) => up && nodes[node].role === role).length > (protocol.nodes[role].count ?? 1)
+  return Object.keys(protocol.nodes)
+    .filter((role) => talking.size > 0 && !talking.has(role))
+    .filter((role) => nearest(role, [...talking], 1) || (!moves(role) && membersReadBy([property]).has(role)))
+    .map((role) => ({ kind: 'loneRole', role }))
+}
+
+function ofMonitor(monitor: AnyStateMachine, { model, successors }: Search): Untested[] {
+  const awaited = eventsOf(monitor)
+  const starting = pure(() => successors.initialise()).filter(({ observed }) =>
+    observed.some(({ type }) => awaited?.includes(type) ?? true),
+  )
+  const found: Untested[] = starting.length > 1 ? [{ kind: 'orderedStarts' }] : []
+  if (model.protocol.faults.crash?.max && awaited?.some((type) => type.startsWith('effect.')))
+    found.push({ kind: 'atomicEffects' })
+  return found
+}
+
+/** A timer with an `id` has that name, and the timer of a child has the child's name in front. */
+function idleFairness(property: KnownProperty, { protocol, localStates, envelopes }: Model): Untested[] {
+  const { timers, deliveries } = fairnessFor(protocol, property)
+  const namesIn = (levels: unknown) =>
+    (typeof levels === 'object' ? Object.keys(levels!) : []).filter((name) => name !== otherNames)
+  const isSet = (name: string) => localStates.all.some((local) => local.timers.some((timer) => timer.name === name))
+  const isSent = (name: string) => envelopes.all.some(({ event }) => event.type === name)
+  return [
+    ...namesIn(timers).flatMap((name): Untested[] => (isSet(name) ? [] : [{ kind: 'unknownTimer', name }])),
+    ...namesIn(deliveries).flatMap((name): Untested[] => (isSent(name) ? [] : [{ kind: 'lostMessage', name }])),
+  ]
+}
+
+function asksForDuplicates(property: KnownProperty, { protocol: { network } }: Model): boolean {
+  const isSet = network.duplication === 'unbounded' && network.order === 'unordered'
+  return isSet && property.kind === 'step' && /['"]duplicate['"]/.test(sourceOf(property.predicate))
+}

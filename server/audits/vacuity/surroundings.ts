@@ -1,0 +1,137 @@
+/** Faults, inputs and messages that had no effect in a search, whatever property is judged. */
+import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
+import type { ImpossibleFault } from '../../common/wire/assumptions.js'
+import { groupBy } from '../../common/wire/collections.js'
+import type { Untested } from '../../common/wire/untested.js'
+import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { stateNodes } from '../../engine/confinement/index.js'
+import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import type { CheckOptions, Search } from '../../engine/search/index.js'
+import { firstRange, type Model, mayHit } from '../../engine/semantics/index.js'
+import { unchangedFirstContexts, untestedActors } from './actors.js'
+
+export function untestedAround(
+  search: Search,
+  options: CheckOptions,
+  impossible: readonly ImpossibleFault[],
+): Untested[] {
+  const { model } = search
+  // One shape of partition may be impossible beside others.
+  const never = impossible.filter(({ fault }) => fault !== 'partition' || model.partitions.length === 0)
+  const faults = [...new Set(never.map(({ fault }) => fault))]
+  const found = [
+    ...idleInputs(search),
+    ...(options.only ? hiddenErrors(search) : []),
+    ...lostMessages(model),
+    ...idleMembership(model),
+    ...partialIsolation(model),
+    ...untestedActors(model),
+    ...unchangedFirstContexts(model),
+    ...overlongDelays(model),
+  ]
+  for (const fault of faults) found.push({ kind: 'impossibleFault', fault })
+  if (!faults.includes('partition') && stopsNoMessage(model)) found.push({ kind: 'idlePartition' })
+  if (!faults.includes('breaks') && breaksNoMessage(model)) found.push({ kind: 'idleConnections' })
+  return found
+}
+
+const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean =>
+  partitions.length > 0 &&
+  !connections &&
+  !partitions.some((partition) => envelopes.all.some(({ from, to }) => partition.blocks(from, to)))
+
+const breaksNoMessage = ({ connections, envelopes, protocol }: Model): boolean =>
+  Boolean(protocol.network.connections?.breaks) &&
+  !envelopes.all.some(({ isNotice }, envelope) => !isNotice && connections?.carries(envelope))
+
+/** A single target is cut off from all nodes, but several targets only from each other. */
+function partialIsolation({ protocol, nodes, partitions }: Model): Untested[] {
+  const { shape, nodes: names } = protocol.faults.partition ?? {}
+  const targets = nodes.filter((node) => mayHit(names, node))
+  if (partitions.length === 0 || ![shape].flat().includes('isolate') || targets.length < 2) return []
+  const spared = nodes.find((node) => !targets.includes(node) && targets.some(({ role }) => role === node.role))
+  return spared ? [{ kind: 'partialIsolation', name: spared.id }] : []
+}
+
+/** The inputs that no transition ever takes. One payload that passes, at one node, is enough. */
+function idleInputs({ model: { inputs, nodes, coverage }, reductions }: Search): Untested[] {
+  return [...groupBy([...inputs.entries()], ([, { role, event }]) => `${role} ${event.type}`).values()].flatMap(
+    (same) => {
+      const [[, { role, event }]] = same
+      const { machine } = nodes.find((node) => node.role === role)!.stepper
+      // A proof ignores conditions.
+      const isAllowed = same.some(
+        ([input, { when }]) => !when || reductions?.proofs || coverage.allowedInputs.has(input),
+      )
+      if (!isAllowed || eventsOf(machine)?.includes(event.type) === false)
+        return { kind: 'idleInput', name: event.type }
+      const unentered = coverage.unentered(machine)
+      const asked = stateNodes(machine.root).flatMap(({ path, transitions }) =>
+        unentered.includes(path.join('.')) ? [] : (transitions.get(event.type) ?? []),
+      )
+      const isRefused = asked.length > 0 && asked.every((each) => each.guard && !coverage.hasTaken(each))
+      return isRefused && eventsOf(machine) && !reductions?.partialOrder
+        ? { kind: 'refusedInput', name: event.type }
+        : []
+    },
+  )
+}
+
+/** The tables also have steps that no run takes, so only a stored state shows that a node fails. */
+function hiddenErrors(search: Search): Untested[] {
+  const { model, states, findings } = search
+  const isJudged = ([name, property]: readonly [string, KnownProperty]) =>
+    property.kind === 'noUnhandledError' && (!isImplied(property) || findings.some((each) => each.property === name))
+  if (!model.coverage.hasErrors || !search.store.isIndexed || propertiesOf(model.protocol).some(isJudged)) return []
+  const roles = new Set<string>()
+  const locals = new Int32Array(model.width)
+  for (let state = 0; state < states.size; state++) {
+    search.configurations.read(states.configuration(state), locals)
+    for (const [node, { role }] of model.nodes.entries())
+      if (model.localStates.all[locals[node]].chart?.status === 'error') roles.add(role)
+  }
+  return [...roles].sort().map((role) => ({ kind: 'hiddenError', role }))
+}
+
+function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
+  // An actor may listen to the messages of its node, or wait for one as the answer to a call.
+  const known = new Map(
+    knownActors(protocol, nodes).map(({ role, logics }) => [
+      role,
+      logics.length > 0 ? undefined : eventsOf(protocol.nodes[role].machine),
+    ]),
+  )
+  const isTaken = new Map<string, boolean>()
+  for (const { from, to, event, order, isNotice } of envelopes.all) {
+    const { type } = event
+    if (order || isNotice || isTaken.get(type)) continue
+    const isAnswer = '$answers' in event && nodes[to].stepper.logics?.mayCall(nodes[from].id)
+    isTaken.set(
+      type,
+      nodes[to].byzantine ||
+        (envelopes.arrives(from, to) && (isAnswer || (known.get(nodes[to].role)?.includes(type) ?? true))),
+    )
+  }
+  return [...isTaken.keys()].sort().flatMap((name) => (isTaken.get(name) ? [] : { kind: 'lostMessage', name }))
+}
+
+function idleMembership({ protocol: { membership }, nodes, localStates, envelopes }: Model): Untested[] {
+  if (!membership) return []
+  const present = new Set(localStates.all.flatMap(({ node, isAbsent }) => (isAbsent ? [] : node)))
+  const mayLeave = membership.leave?.max || envelopes.all.some(({ order }) => order === 'retire')
+  return [
+    ...nodes.flatMap(({ id }, node) => (present.has(node) ? [] : ({ kind: 'idleNode', name: id } as const))),
+    ...(membership.storage === 'new' && !mayLeave ? [{ kind: 'noNewStorage' } as const] : []),
+  ]
+}
+
+/** XState's clock uses `setTimeout`, which fires at once if a delay is longer. */
+const maxTimeoutMs = 2 ** 31 - 1
+
+function overlongDelays({ clock, localStates }: Model): Untested[] {
+  const names = new Set<string>()
+  for (const { timers } of clock ? localStates.all : [])
+    for (const { name, delay, outcome } of timers)
+      if (!outcome && delay > maxTimeoutMs && delay < firstRange) names.add(name)
+  return [...names].sort().map((name) => ({ kind: 'overlongDelay', name }))
+}

@@ -1,0 +1,81 @@
+/** The last word on what the verdicts of a check have not tested, once all its searches are merged. */
+import type { Protocol } from '../../../protocols/model/index.js'
+import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
+import { untestedFields, warningOf } from '../../common/wire/caveats.js'
+import { distinctBy } from '../../common/wire/collections.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import type { Untested } from '../../common/wire/untested.js'
+import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import { unseenEffects } from './actors.js'
+import { listsAsInputs, slipsIn } from './declared.js'
+import { unorderedNodesIn, untestedByAssumptions } from './standIns.js'
+
+/** Its warnings come last, because others may name their cause. */
+export function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
+  const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
+  const shared = sharedVariables.map((name): Untested => ({ kind: 'sharedVariable', name }))
+  const ofAll = [...shared, ...listsAsInputs(protocol)]
+  const properties = { ...report.properties }
+  const warnings: string[] = []
+  for (const [name, property] of propertiesOf(protocol)) {
+    const known = properties[name]
+    if (known?.verdict !== 'holds') continue
+    const own = withoutConsequences([
+      ...(known.untested ?? []),
+      ...(known.without?.includes('from') ? [] : prefixIn(report)),
+      ...acceptedBy(property),
+      ...unorderedNodesIn(protocol, property),
+      ...slipsIn(property),
+      ...unseenEffects(property, report.assumed ?? []),
+      ...replacedSenders(name, report),
+    ])
+    warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
+    // `asIfSerial` refuses running clocks, so its reader could do nothing about a fixed time.
+    const standIns = ofStandIns.filter(({ kind }) => kind !== 'fixedDate' || !serialOf(property))
+    // A witness shows what it has tested.
+    const untested = known.trace ? (known.untested ?? []) : distinctBy([...own, ...ofAll, ...standIns])
+    if (untested.length > 0) properties[name] = { ...known, ...untestedFields(untested) }
+  }
+  warnings.push(...[...ofAll, ...ofStandIns].flatMap((each) => warningOf(each, '') ?? []))
+  const all = [...new Set([...(report.warnings ?? []), ...warnings])]
+  return { ...report, properties, ...(all.length > 0 && { warnings: all }) }
+}
+
+/** A line names the cause, and not what follows from it: without any result, there is no stale one either. */
+const causes: Partial<Record<Untested['kind'], readonly Untested['kind'][]>> = {
+  noStaleRead: ['noOperation'],
+  unchangedKey: ['unknownKey', 'condition'],
+  restless: ['noQuiescence'],
+  unenteredState: ['condition'],
+  loneRole: ['noStaleRead', 'unchangedKey'],
+}
+
+const withoutConsequences = (all: readonly Untested[]): readonly Untested[] =>
+  all.filter((each) => !all.some((other) => other !== each && isCause(other, each)))
+
+/** Any other slip says better why a property cannot fail. */
+const isCause = (cause: Untested, { kind }: Untested): boolean | undefined =>
+  kind === 'cannotFail'
+    ? cause.kind !== kind && untestedFields([cause]).mayBeVacuous
+    : causes[kind]?.includes(cause.kind)
+
+const prefixIn = ({ assumed = [] }: CheckReport): Untested[] =>
+  assumed.flatMap((each) => (each.kind === 'from' ? { kind: 'prefix', steps: each.steps } : []))
+
+const replacedSenders = (property: string, { assumed = [] }: CheckReport): Untested[] =>
+  assumed.flatMap((each) =>
+    each.kind === 'replacedSender' && each.role === `monitor "${property}"`
+      ? each.names.map((name) => ({ kind: each.kind, name }))
+      : [],
+  )
+
+function acceptedBy(property: KnownProperty): Untested[] {
+  if (property.kind === 'noUnhandledError') {
+    const messages = property.errors?.except
+    return typeof messages === 'object' && messages.length > 0 ? [{ kind: 'acceptedErrors', messages }] : []
+  }
+  const states = 'states' in property ? property.states.except : undefined
+  return states?.length
+    ? [{ kind: property.kind === 'noDeadEnd' ? 'acceptedEnds' : 'acceptedUnreachable', states }]
+    : []
+}

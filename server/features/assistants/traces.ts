@@ -1,0 +1,110 @@
+/** Stores the traces that answers refer to, and formats their steps concisely. */
+import { shortText } from '../../common/text/laneTexts.js'
+import { plural } from '../../common/wire/text/amounts.js'
+import { nodeChangesTexts } from '../../common/wire/text/values.js'
+import { reasonedText } from '../../common/wire/trace/explanation.js'
+import { causeLines } from '../../common/wire/trace/mishaps.js'
+import { verdictText } from '../../common/wire/trace/reason.js'
+import { isShown } from '../../common/wire/trace/shownSteps.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import { loopTexts } from '../../common/wire/trace/traceTexts.js'
+import { type ReportedProperty, ReportPlaces } from '../reporters/reportPlaces.js'
+import { type Notebook, placeText, Refusal } from './notebooks.js'
+
+/** A trace that an answer refers to, with the source location of each step. */
+export interface KnownTrace {
+  readonly trace: Trace
+  readonly places: readonly string[]
+}
+
+/** A property that is false, as answers show it. */
+export interface Violation {
+  readonly property: string
+  /** Place of the property. */
+  readonly at: string
+  readonly why: string
+  /** Steps that matter, each with its place. */
+  readonly steps?: readonly string[]
+  /** Name of the trace, for explain_protocol_trace. */
+  readonly trace?: string
+}
+
+/** Maximum number of steps shown for a violation. `explain_protocol_trace` pages through the whole trace. */
+const maxSteps = 15
+
+/** Number of traces kept from earlier answers. The traces of the latest answer are always kept. */
+const maxTraces = 100
+
+export class Traces {
+  readonly #known = new Map<string, KnownTrace>()
+  #count = 0
+
+  /** @throws Refusal if there is no trace of that name */
+  get(name: string): KnownTrace {
+    const known = this.#known.get(name)
+    if (known) return known
+    const latest = [...this.#known.keys()].slice(-5).join(', ')
+    throw new Refusal(
+      latest
+        ? `There is no trace "${name}"; the latest are ${latest}.`
+        : 'There is no trace yet: check_protocol or simulate_protocol finds them.',
+    )
+  }
+
+  /**
+   * Describes violated properties of a notebook, and remembers their traces.
+   * @param parts folder with the sources of the library's machines
+   */
+  describing(notebook: Notebook, parts: string): (violated: Violated) => Violation {
+    for (const oldest of this.#known.keys()) if (this.#known.size > maxTraces) this.#known.delete(oldest)
+    const reportPlaces = new ReportPlaces(notebook.path, notebook.cells, parts)
+    return ({ text, ...reported }) => {
+      const { property, trace } = reported
+      const { property: place, steps } = reportPlaces.of(reported)
+      const described = {
+        property,
+        at: placeText(notebook, place),
+        why: trace?.reason === undefined ? reasonedText({ ...trace, text }) : verdictText({ text, trace }),
+      }
+      if (!trace) return described
+      const known = { trace, places: steps.map((step) => placeText(notebook, step.place)) }
+      return { ...described, steps: shownSteps(known), trace: this.#remember(known) }
+    }
+  }
+
+  #remember(known: KnownTrace): string {
+    const name = `t${++this.#count}`
+    this.#known.set(name, known)
+    return name
+  }
+}
+
+interface Violated extends ReportedProperty {
+  readonly property: string
+  /** The verdict in words. */
+  readonly text: string
+}
+
+/** The last relevant steps of a trace, one string per step. */
+function shownSteps(known: KnownTrace): string[] {
+  const { trace } = known
+  const { steps, loop } = trace
+  const repeats = loopTexts(trace)
+  const texts = steps.flatMap((_, index) => {
+    const begins = repeats && index === loop ? [`(${repeats.begins})`] : []
+    return isShown(trace, index + 1) ? [...begins, stepLine(known, index)] : begins
+  })
+  const left = texts.length - maxSteps
+  return [
+    ...(left > 0 ? [`(${plural(left, 'earlier step is', 'earlier steps are')} in explain_protocol_trace)`] : []),
+    ...texts.slice(-maxSteps),
+    ...(repeats ? [`(${repeats.ends})`] : []),
+    ...causeLines(trace).map((line) => `(${line})`),
+  ]
+}
+
+/** One step as a line: `4. queue1 receives take from worker1 (line 27); queue1: waiting: 1 taken out`. */
+function stepLine({ trace: { steps }, places }: KnownTrace, index: number): string {
+  const { text, changes } = steps[index]
+  return [`${index + 1}. ${text} (${places[index]})`, ...nodeChangesTexts(changes, shortText)].join('; ')
+}

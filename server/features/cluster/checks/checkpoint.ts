@@ -1,0 +1,72 @@
+/** The checkpoint of a check on many machines: the results that it has accepted. */
+
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { digestOf, portableDigestOf } from '../../../engine/code/digest.js'
+import { ForgottenOrders, OrderMatters } from '../../../engine/confinement/index.js'
+import {
+  type CheckOptions,
+  type ClusterOptions,
+  decidingParts,
+  type Incident,
+  optionsFor,
+} from '../../../engine/search/index.js'
+import type { LevelResult, Orders } from './tasks.js'
+
+/** Raise it when checkpoints, shards or pages change their form, or when states move to other partitions. */
+export const storeVersion = 1
+
+export interface Checkpoint {
+  readonly identity: string
+  readonly version: number
+  readonly partitions: number
+  readonly orders: Orders
+  readonly incidents: readonly Incident[]
+  /** Hash of the initial states and of the properties that they decide; `undefined` before the first level. */
+  readonly start?: string
+  /** Wall time of the search so far. */
+  readonly seconds: number
+  readonly results: readonly (readonly LevelResult[])[]
+}
+
+/** Thrown when a checkpoint's digest matches, but the machines or predicates contradict its saved results. */
+export class StaleCheckpoint extends Error {}
+
+/** Reason why a check cannot go on from a checkpoint; `undefined` if it can. */
+export function difference(saved: Checkpoint, identity: string, wanted: ClusterOptions): string | undefined {
+  if (saved.version !== storeVersion) return 'was made by another version of this program'
+  if (saved.identity !== identity) return 'is of another protocol, or of a check with other limits'
+  if (saved.partitions !== (wanted.partitions ?? saved.partitions)) return 'has another number of partitions'
+  return undefined
+}
+
+/** Applies what a checkpoint records about the order of Sets, Maps and keys to this check. */
+export function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
+  if (!forgotten) return
+  if (!orders) throw new OrderMatters()
+  if (orders.collections) forgotten.learn('collections')
+  forgotten.learn(orders.keys)
+}
+
+// What must be the same on all machines of a check, and in a check that goes on from its checkpoint.
+
+const partsOf = (protocol: Protocol, { complete = false, ...options }: CheckOptions): unknown[] => [
+  ...decidingParts(protocol),
+  ...Object.values(optionsFor('cluster', { ...options, complete })),
+]
+
+/** Tells the attempts of a check apart. The declared protocols were compared when the worker loaded the cells. */
+export const identityOf = (protocol: Protocol, options: CheckOptions): string => digestOf(partsOf(protocol, options))
+
+/** Digest by which any build finds the checkpoint of a check in the store. */
+export const storedIdentityOf = (protocol: Protocol, options: CheckOptions): string =>
+  portableDigestOf(partsOf(protocol, options))
+
+export const ordersOf = (forgotten: ForgottenOrders | undefined): Orders =>
+  forgotten && { collections: forgotten.areCollectionsMoving, keys: [...forgotten.moving].sort() }
+
+export function forgottenOf(protocol: Protocol, orders: Orders): ForgottenOrders | undefined {
+  if (!orders) return undefined
+  const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
+  adopt(orders, forgotten)
+  return forgotten
+}

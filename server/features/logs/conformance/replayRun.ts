@@ -1,0 +1,258 @@
+/**
+ * `replay` and `conforms`: is a written run, or the log of a system, a run of the protocol?
+ * If not, where does it differ?
+ */
+
+import {
+  type Machines,
+  type Protocol,
+  ProtocolError,
+  type RunStep,
+  type RunStepKind,
+} from '../../../../protocols/model/index.js'
+import { printable } from '../../../common/text/index.js'
+import type { SystemLog } from '../../../common/wire/log.js'
+import type { CheckReport, PropertyReport, Verdict } from '../../../common/wire/report.js'
+import { holdingPatches, inTask, now, pure } from '../../../engine/confinement/index.js'
+import { Followed, type Following, hiddenStepsOf, refuseFaults, unnoticed } from '../../../engine/following/index.js'
+import { withImpliedProperty } from '../../../engine/properties/index.js'
+import {
+  callCarriersOf,
+  type Fitted,
+  idModeOf,
+  isNameOfHeld,
+  Model,
+  otherNumberings,
+  placed,
+  refuseConnections,
+  refuseUnknownOrder,
+  TickTooLong,
+  withCallCarriers,
+  withIds,
+  withTick,
+} from '../../../engine/semantics/index.js'
+import { explains, taken, type Written } from './claims.js'
+import { consistencyVerdicts } from './consistency.js'
+import { followLog, type GrowingLog } from './growing/followLog.js'
+import { furthestOf } from './log/furthest.js'
+import {
+  contentOfList,
+  contentOfLog,
+  type LogContent,
+  type LoggedFact,
+  type LoggedStep,
+  type LogReading,
+} from './log/logSteps.js'
+import { Precedence } from './log/precedence.js'
+import { SomeOrder } from './log/someOrder.js'
+import { operationsOfLog } from './loggedOperations.js'
+import { type LogOptions, type ReplayOptions, validateReading, validateReplay } from './options.js'
+import { otherViolationsOf, reportOf, violationsOf } from './report.js'
+import { verdictOf } from './runVerdict.js'
+import { inSlices } from './slices.js'
+
+/**
+ * Takes the steps of a run, one after the other. Use it as a regression test for a corrected counterexample, or to show
+ * a scenario. If a step cannot be taken, the report names the step and what could have happened in its place.
+ * If the steps fit several runs, for example from different initial states, all of them are judged.
+ *
+ * @throws ProtocolError when a step makes no sense, or a machine or a property is at fault
+ * @example await replay(raft, [{ timer: 'electionTimeout', at: 'server1' }, { crash: 'server1' }])
+ */
+export async function replay<R extends Machines, P extends string>(
+  protocol: Protocol<R, P>,
+  steps: readonly RunStep[],
+  options: ReplayOptions<NoInfer<P>> = {},
+): Promise<CheckReport> {
+  validateReplay(steps, options as ReplayOptions)
+  // An unordered network with unbounded duplication keeps a copy at every delivery, which traces call `duplicate`.
+  const ignoresCopies = protocol.network.order !== 'fifo' && protocol.network.duplication === 'unbounded'
+  const how = { hidden: [], ignoresCopies, states: defaultStates, reorders: false }
+  const task = { protocol: withTick(protocol as unknown as Protocol, options.tick), how, expect: options.expect ?? {} }
+  const whole: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }
+  return placing(task.protocol, new Error().stack ?? '', () => judged(whole)).then(printable)
+}
+
+/**
+ * Checks whether the log of a real system is a behaviour of the protocol. If it is not, the report names the first
+ * entry that the protocol does not allow, and what the protocol could have done there. Operations that the log records
+ * are judged by the protocol's consistency models, such as `linearizable`.
+ *
+ * A log that grows is followed until it shows something wrong, or until the signal ends the reading.
+ *
+ * @param log result of `openLog`, or entries in the order in which they happened; an entry may leave out what the log
+ *   does not say
+ * @throws ProtocolError when an entry makes no sense, or a machine or a property is at fault
+ * @example await conforms(raft, await openLog('run.jsonl'), { names: { nodes: { 'db-0': 'server1' } } })
+ * @example await conforms(raft, [{ at: 'server1', state: 'candidate', context: { term: 1 } }])
+ */
+export async function conforms<R extends Machines, P extends string>(
+  protocol: Protocol<R, P>,
+  log: readonly LoggedFact[] | SystemLog | GrowingLog,
+  options: LogOptions<NoInfer<P>, NoInfer<R>> = {},
+): Promise<CheckReport> {
+  validateReading(options as LogOptions)
+  const { hidden = unnoticed, expect = {}, signal, order = 'hosts' } = options
+  const callers = new Error().stack ?? ''
+  const given = protocol as unknown as Protocol
+  if ('type' in log && log.type === 'growingLog') {
+    const how = { hidden, ignoresCopies: true, states: options.states ?? defaultStates, reorders: order === 'hosts' }
+    const { progress = () => {}, signal = new AbortController().signal } = options
+    const reading = options as LogReading
+    const growing = { protocol: given, log, reading, how, expect, signal, progress }
+    return placing(given, callers, () => followLog(growing)).then(printable)
+  }
+  const reorders = 'type' in log && log.format !== 'itf' && order === 'hosts'
+  const count = 'type' in log ? log.entries.length : log.length
+  const states = options.states ?? Math.max(defaultStates, 20 * count)
+  const task: Task = {
+    // Hidden steps may make ids in a loop.
+    protocol: withIds('type' in log ? withTick(given, tickIn(log)) : given, hidden.length > 0 ? 'reused' : 'fresh'),
+    how: { hidden, ignoresCopies: true, states, reorders },
+    expect,
+    written: count,
+    contentOf: (model: Model) => ('type' in log ? contentOfLog(log, model, options as LogReading) : contentOfList(log)),
+    ...('type' in log ? { name: explains, file: log.file } : { name: taken }),
+    ...(signal && { signal }),
+  }
+  const report = await placing(task.protocol, callers, () => judged(task))
+  return printable(
+    'type' in log && log.warnings ? { ...report, warnings: [...log.warnings, ...(report.warnings ?? [])] } : report,
+  )
+}
+
+const defaultStates = 200_000
+
+/** Length of the ticks in an exported trace. A check may have found it with a finer tick than that of the protocol. */
+function tickIn({ entries }: SystemLog): number | undefined {
+  const milliseconds = entries.find(({ step }) => step?.tick === true)?.fields.milliseconds
+  return Number.isInteger(milliseconds) ? (milliseconds as number) : undefined
+}
+
+/** A run or log to follow, with its options. */
+interface Task extends Written {
+  readonly protocol: Fitted
+  /** Is this a second try, with another mode of ids? */
+  readonly hasOtherIds?: boolean
+  readonly contentOf: (model: Model) => LogContent
+  /** Total number of entries, including those that are irrelevant to the protocol. */
+  readonly written: number
+  readonly how: Omit<Following, 'hidden'> & { readonly hidden: readonly RunStepKind[]; readonly reorders: boolean }
+  readonly expect: { readonly [name: string]: Verdict | undefined }
+}
+
+/**
+ * Judges a run. Errors are reported at their place in the source.
+ * @param callers stack of the call of `replay` or `conforms`
+ */
+async function placing(protocol: Protocol, callers: string, judge: () => Promise<CheckReport>): Promise<CheckReport> {
+  try {
+    return await holdingPatches(judge)
+  } catch (error) {
+    throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
+  }
+}
+
+/**
+ * The model against which the run is matched. With mid-step crashes, a step sends its messages one by one. A run that
+ * mentions none of those sends describes whole steps, so it gets a model that sends them all at once. The exception is
+ * a complete run that matches without them: a counterexample may crash a node before its first send.
+ */
+async function modelFor(task: Task): Promise<Model> {
+  refuseUnknownOrder(task.protocol)
+  const model = new Model(withImpliedProperty(task.protocol))
+  if (!task.protocol.faults.crash?.midStep) return model
+  const { steps } = task.contentOf(model)
+  if (steps.some(({ step }) => 'timer' in step && isNameOfHeld(step.timer))) return model
+  if (task.how.hidden.length === 0 && steps.some(({ step }) => 'crash' in step)) {
+    const runs = await inTask(() =>
+      pure(() => new Followed(model, steps, { ...task.how, hidden: hiddenStepsOf(model, [], steps) })),
+    )
+    await inSlices(runs.follow(steps.length), task.signal)
+    if (runs.count === steps.length) return model
+  }
+  const { fittedTick } = task.protocol
+  const whole: Fitted = { ...task.protocol.with({ faults: { crash: { midStep: false } } }), fittedTick }
+  return new Model(
+    withImpliedProperty(withIds(withCallCarriers(whole, callCarriersOf(task.protocol)), idModeOf(task.protocol))),
+  )
+}
+
+/** Like a check, begins again with a finer tick if a delay needs one. */
+async function judged(task: Task): Promise<CheckReport> {
+  try {
+    return await judgedWithTick(task)
+  } catch (error) {
+    if (!(error instanceof TickTooLong)) throw error
+    return judged({ ...task, protocol: { ...task.protocol, fittedTick: error.tick } })
+  }
+}
+
+async function judgedWithTick(task: Task): Promise<CheckReport> {
+  const { protocol, expect, name, file, signal } = task
+  const started = now()
+  const model = await modelFor(task)
+  const { steps: entries, events } = task.contentOf(model)
+  refuseFaults(entries, model, file)
+  const how = { ...task.how, hidden: hiddenStepsOf(model, task.how.hidden, entries) }
+  const runs = await inTask(() => pure(() => new Followed(model, entries, how)))
+  await inSlices(runs.follow(entries.length), signal)
+  const other = runs.count < entries.length ? await otherOrder(task, runs, entries, how) : undefined
+  if (runs.count < entries.length && other?.outcome !== 'found' && !task.hasOtherIds) {
+    const written = entries.map(({ step }) => step)
+    for (const variant of otherNumberings(protocol, model, written)) {
+      const mode = idModeOf(variant)
+      const report = await judged({ ...task, protocol: variant, hasOtherIds: true })
+      if (report.properties[name].verdict !== 'holds') continue
+      const warning =
+        mode === 'numbered' ? numberedIdsWarning : 'The run fits only if ids that were dropped come again.'
+      return mode === 'fresh' || mode === idModeOf(protocol)
+        ? report
+        : { ...report, warnings: [warning, ...(report.warnings ?? [])] }
+    }
+    const mayFitOtherwise = task.how.reorders || task.how.hidden.some((kind) => !unnoticed.includes(kind))
+    if (mayFitOtherwise) refuseConnections(protocol, 'conforms')
+  }
+  const furthest = await furthestOf(runs, entries, other, signal)
+  const reported = other?.outcome === 'found' ? other : furthest.runs
+  const { states } = reported
+  const { start, steps, ends } = reported.run()
+  await inTask(() => pure(() => states.judgeRun(start, steps, ends)))
+  const saysNothing = entries.length === 0 && task.written > 0
+  const verdict = saysNothing ? silentVerdict(file ?? 'the run') : await verdictOf(task, furthest, steps, other)
+  const isOnlyOperations = saysNothing && events.length > 0 && !(name in expect)
+  const properties: Record<string, PropertyReport> = {
+    ...(!isOnlyOperations && { [name]: { kind: 'run', ...verdict, asExpected: verdict.verdict === 'holds' } }),
+    ...(!saysNothing && (await violationsOf(task, states, furthest.entries, steps))),
+    ...(!saysNothing && reported === furthest.runs && (await otherViolationsOf(task, furthest.runs, furthest.entries))),
+    ...(events.length > 0 && consistencyVerdicts(protocol, operationsOfLog(events, task.how.reorders, file), file)),
+  }
+  return reportOf({ protocol, expect, name, properties, states, depth: steps.length + 1, started })
+}
+
+const numberedIdsWarning =
+  'The run is possible only with the ids of release 0.2.0 (id1, n2id1), so it was taken with those. Record it again to use realistic ids.'
+
+/** The verdict on a log without any protocol step: `unknown`, because it proves nothing. */
+const silentVerdict = (file: string): Pick<PropertyReport, 'verdict' | 'text'> => ({
+  verdict: 'unknown',
+  text: `No entry of ${file} is a step of the protocol. Does \`entry\` return undefined for all of them?`,
+})
+
+/**
+ * Searches for another order of a log that cannot have happened in the written one; `undefined`
+ * if no other order is possible.
+ */
+async function otherOrder(
+  { how: { reorders }, signal }: Task,
+  { model, full }: Followed,
+  entries: readonly LoggedStep[],
+  how: Following,
+): Promise<SomeOrder | undefined> {
+  const precedence = new Precedence(model, entries, reorders && !model.connections)
+  // If tracking all runs hit the state limit, a depth-first search for one run may succeed even without reordering.
+  if (!full && !precedence.leavesOpen) return undefined
+  const order = await inTask(() => pure(() => new SomeOrder(model, entries, precedence, how)))
+  await inSlices(order.search(), signal)
+  return order
+}

@@ -1,0 +1,28 @@
+/** Gives the reporters the results of notebooks that have run. */
+import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
+import type { Results } from '../../frontends/terminal/ending/reporting.js'
+import type { ExitCode, FinishedNotebook, RunDocument, Shards } from '../../frontends/terminal/result.js'
+import { examined } from './claims.js'
+import { closingLines } from './closing.js'
+import { drawnReports } from './html.js'
+
+/** For `advice`, see {@link closingLines}. */
+export function resultsOf(
+  notebooks: readonly FinishedNotebook[],
+  code: ExitCode,
+  options: CommandLineOptions,
+  { advice, shards }: { readonly advice?: string | undefined; readonly shards?: Shards | undefined } = {},
+): Results {
+  const results = notebooks.map(({ result }) => result)
+  const document: Omit<RunDocument, 'errors' | 'exitCode'> = {
+    version: 1,
+    notebooks: results,
+    ...(shards && { shards }),
+  }
+  return {
+    ...{ document, code },
+    examined: () => notebooks.map((each) => examined(each, options.parts)),
+    drawn: () => drawnReports(notebooks, options),
+    lastLines: (run) => (results.length < 2 && run.exitCode === 0 ? [] : closingLines(run.report, advice)),
+  }
+}

@@ -1,0 +1,35 @@
+/** `protocol-notebook tla FILE`: writes a protocol as a TLA+ module, for a second opinion by TLC. */
+import { join } from 'node:path'
+import { number } from '../../common/wire/text/amounts.js'
+import { printable } from '../../common/wire/text/printable.js'
+import type { CommandLineOptions, TlaCommand } from '../../frontends/terminal/commands.js'
+import { pollSignals } from '../../frontends/terminal/ending/ending.js'
+import { killable } from '../../frontends/terminal/ending/processEnding.js'
+import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
+import { loadProtocol } from '../programs/nodes/loadedProtocol.js'
+import { tlaOf } from './index.js'
+
+/** @returns the exit code */
+export async function writeTla(
+  { file, protocol: wanted, folder }: TlaCommand,
+  { out, signal }: Pick<CommandLineOptions, 'out' | 'signal'>,
+): Promise<0 | 130> {
+  await pollSignals(signal)
+  if (signal.aborted) return 130
+  const { protocol, name, text, config, states, leftOut, properties } = await killable(async () => {
+    const { protocol } = await loadProtocol(file, wanted)
+    return { protocol, ...tlaOf(protocol) }
+  })
+  makeFolder(folder)
+  writeWhole(join(folder, `${name}.tla`), text)
+  writeWhole(join(folder, `${name}.cfg`), config)
+  const goals = properties.filter(({ isGoal }) => isGoal).map(({ name }) => `“${name}”`)
+  const lines = [
+    `"${protocol.name}" is in ${join(folder, `${name}.tla`)}, and what TLC has to check in ${name}.cfg.`,
+    `TLC should find ${number(states)} distinct states: java -cp tla2tools.jar tlc2.TLC ${name}`,
+    ...leftOut.map(({ name, reason }) => `Without “${name}”, because ${reason}.`),
+    ...(goals.length > 0 ? [`${name}.cfg says how to let TLC reach ${goals.join(', ')}.`] : []),
+  ]
+  out.write(`${lines.map(printable).join('\n')}\n`)
+  return 0
+}

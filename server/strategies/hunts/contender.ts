@@ -1,0 +1,166 @@
+/** Hunts beside the search of all states. They only add runs: no `holds` rests on them. */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { Growth, recordsOfRun } from '../../audits/advice/growth/growth.js'
+import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { Established } from '../../common/wire/established.js'
+import type { Growing } from '../../common/wire/estimate.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
+import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
+import { establishedBy } from '../../engine/checker/stalls.js'
+import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import {
+  defaultMemory,
+  type Incident,
+  incidentsOf,
+  NewIncident,
+  pairOf,
+  pathTo,
+  prepared,
+  type Search,
+  unprepared,
+} from '../../engine/search/index.js'
+
+/** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
+const mostMemory = 2 ** 27
+
+export function isHuntRuledOut({ options, turns }: Attempt): boolean {
+  const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
+  const wantsAllStates =
+    reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
+  return order !== 'breadth-first' || Boolean(wantsAllStates || turns)
+}
+
+export class Hunts implements Contender {
+  growing: Growing | undefined
+  /** A hunt ends at its first violation. Then the next one looks for the other properties. */
+  readonly turns: Turns[] = []
+  /** The last state of the run in which values were last measured. */
+  #examined: number | undefined
+  /** The attempt's protocol, if it had to be prepared for more incidents. */
+  #protocol: Protocol | undefined
+  #hasFailed = false
+
+  /** @param countsMishaps does it search all runs with few mishaps, in place of random ones? */
+  constructor(
+    readonly attempt: Attempt,
+    readonly countsMishaps = false,
+  ) {}
+
+  get valuesRise(): boolean {
+    return this.growing?.unit === 'value' || this.growing?.unit === 'entries'
+  }
+
+  get established(): Established[] {
+    return this.turns.flatMap(({ search, report }) => (search ? establishedBy(search) : (report?.established ?? [])))
+  }
+
+  get suspicions(): NonNullable<CheckReport['suspicions']> {
+    return this.turns.flatMap(({ report }) => report?.suspicions ?? [])
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+  }
+
+  scopeIn(): readonly string[] {
+    const isFull = ({ report, work }: Turns) =>
+      !this.countsMishaps && work > 0 && report?.limits.some(({ limit }) => limit === 'memory')
+    const isOver = this.turns.some((hunt) => hunt.report && hunt.report.verdict !== 'violated' && !isFull(hunt))
+    return isOver || this.#hasFailed ? [] : huntableIn(this.attempt.protocol)
+  }
+
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    const hunt = waitingIn(this.turns, () => this.#begin(this.scopeIn().filter(isOpen)))
+    yield* hunt.give()
+    if (hunt.search && !this.valuesRise) this.#lookForGrowth(hunt.search)
+  }
+
+  outgrows(steps: number): boolean {
+    const search = this.turns.at(-1)?.search
+    if (!this.valuesRise || search?.schedule.endOfLongRun === undefined) return false
+    return growthAlong(search, search.schedule.endOfLongRun, steps + 1) !== undefined
+  }
+
+  /** A search that has met its limit on states or memory leaves an `unknown`, which needs a scope. */
+  lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
+    const { options, thresholds } = this.attempt
+    const isCut = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
+    if (!this.countsMishaps || !isCut || options.untilViolation || statistics.distinct < thresholds.few)
+      return undefined
+    const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
+    const isWanted = () =>
+      this.scopeIn().some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
+    return { share: 5 * thresholds.portion, isOpen, hasRun: () => false, isWanted }
+  }
+
+  merge(report: CheckReport): CheckReport {
+    this.attempt.evidence.isRounded ||= this.turns.some(({ proposal }) => proposal.evidence!.isRounded)
+    // A loop with counters rests on probes, and a complete search does not.
+    const isRefuted = (name: string) =>
+      this.verdicts[name].trace!.raised && report.properties[name]?.verdict === 'holds'
+    const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace && !isRefuted(name))
+    if (runs.length === 0) return report
+    const assumed = this.turns.flatMap((hunt) => (hunt.report ? foundAssumptions(hunt.report) : []))
+    const covered = this.turns.flatMap((hunt) => hunt.report ?? []).reduce(withCoverageOf, report)
+    const merged = mergeVerdicts(withAssumptions(covered, assumed), Object.fromEntries(runs))
+    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
+    // The advice about the limits of a search is of no use once its properties are decided.
+    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const protocol = only(this.#protocol ?? this.attempt.protocol, names)
+    const memory = Math.min(
+      this.countsMishaps ? mostMemory * 4 : mostMemory,
+      (this.attempt.options.memory ?? defaultMemory) / 4,
+    )
+    const seed = (this.attempt.options.seed ?? 1) + this.turns.length
+    // Its turns limit it. The default limit of a hunt would also count the time in which it waits.
+    const options = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
+    const proposal: Proposal = {
+      purpose: 'sharedHunt',
+      protocol,
+      options: this.countsMishaps ? { ...options, countsMishaps: true } : options,
+      evidence: noEvidence(protocol),
+    }
+    return new Turns(this.attempt, proposal, (error) => this.#goOnAfter(error))
+  }
+
+  /** A long run meets incidents that the search of all states never gets to. @returns `false` if the check has to act */
+  #goOnAfter(error: unknown): boolean {
+    const { protocol, declared } = this.attempt
+    if (!(error instanceof NewIncident)) {
+      this.#hasFailed = true
+      return error instanceof ProtocolError
+    }
+    const isNew = (incident: Incident) =>
+      error.incidents.includes(incident) && !incidentsOf(protocol).includes(incident)
+    // A hunt need not be finite.
+    const incidents: readonly Incident[] = isNew('manyIds') ? [...error.incidents, 'freshIds'] : error.incidents
+    this.#protocol = prepared(unprepared(protocol), declared, incidents)
+    return !isNew('error')
+  }
+
+  #lookForGrowth(search: Search): void {
+    const { model, schedule } = search
+    const end = schedule.endOfLongRun
+    // With `growing`, a search may end although numbers rise.
+    if (end === undefined || end === this.#examined || model.protocol.growing) return
+    this.#examined = end
+    this.growing = growthAlong(search, end, recordsOfRun(model)) ?? this.growing
+  }
+}
+
+function growthAlong(search: Search, end: number, records: number): Growing | undefined {
+  const growth = new Growth(search.model, records)
+  growth.measureAlong(pathTo(search.states, end).map((state) => pairOf(search, state).configuration))
+  return growth.found
+}
+
+/** The properties that a single run can violate. A witness is read as an example, so it is left to shorter runs. */
+const huntableIn = (protocol: Protocol): string[] =>
+  propertiesOf(protocol).flatMap(([name, { demand, isGoal }]) => (demand === 'possible' || isGoal ? [] : name))

@@ -1,0 +1,367 @@
+import { sumOf } from '../../../common/wire/collections.js'
+import type { HuntMilestone, HuntReport } from '../../../common/wire/hunt.js'
+import { grown } from '../../../engine/interning/index.js'
+import { propertiesOf, propertyOf, type StatePredicate } from '../../../engine/properties/index.js'
+import type { DirectExpander } from '../../../engine/search/directExpander.js'
+import type { CheckOptions } from '../../../engine/search/options.js'
+import type { Schedule } from '../../../engine/search/parts.js'
+import { Random } from '../../../engine/search/random.js'
+import { doubleRunSteps, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
+import { mostStepsWithoutNew, walkLength } from '../../../engine/search/schedules/walks.js'
+import type { Search } from '../../../engine/search/search.js'
+import { actorOf, copyOf, type Step, type VectorPair } from '../../../engine/semantics/index.js'
+import { Moments } from '../mishaps/moments.js'
+import { StuckRuns } from '../mishaps/stuckRuns.js'
+import { Discoveries } from './discoveries.js'
+import type { HuntContext, Member, Next } from './member.js'
+import { Novelty } from './novelty.js'
+import { PartialRounds } from './partialRounds.js'
+import { Persuasion } from './persuasion.js'
+import { Rounds } from './rounds.js'
+import { stormsOf } from './storms.js'
+import { swarmOf } from './swarm/swarm.js'
+
+/** Length of one member's turn, in units of {@link Hunt.#work}. */
+const turn = 10_000
+/** Cost of a successor that is neither stored nor judged, in units of {@link Hunt.#work}. */
+const look = 0.25
+
+/** Number of steps after which most bounded values have stopped rising. */
+const longRun = 250
+
+/** Member with its current run. */
+interface Hunter {
+  readonly member: Member
+  /** State that the member expands next; -1 between two runs. */
+  state: number
+  runs: number
+  steps: number
+  /** Number of situations and step effects that this member was the first to meet; see {@link Discoveries}. */
+  found: number
+}
+
+/**
+ * A portfolio of searches that take turns. They share the known states, so what one of them has found helps the others.
+ */
+export class Hunt implements Schedule {
+  readonly kind = 'sample'
+  readonly queue = 0
+  endOfLongRun: number | undefined
+  /** `undefined` with a reduction, because good weather needs the states as they are. */
+  readonly stuck: StuckRuns | undefined
+  readonly #discoveries: Discoveries
+  readonly #hunters: readonly Hunter[]
+  readonly #milestones: Milestones
+  readonly #shares: Shares
+  #next: Next[] = []
+  /** Depth at which each state was first found, in steps. */
+  #depths: Int32Array<ArrayBuffer>
+  #deepest = 0
+  #hunter: Hunter
+  /** Value of {@link #work} at which the current member's turn ends. The first lasts for one long walk. */
+  #turnEnd = 4 * turn
+  /** Number of situations and step effects known before the current turn; see {@link Discoveries}. */
+  #known = 0
+  /** Number of steps that machines have taken before the current turn. */
+  #computed = 0
+  readonly #news = new News()
+  /** Name of the member that found the first violation. */
+  #foundBy: string | undefined
+  /** State that is expanded. */
+  #from = 0
+  /** Limit on the number of steps to a state. */
+  readonly #mostSteps: number
+  #steps = 0
+  #looks = 0
+  #stepsWithoutNew = 0
+
+  /** @param seed the same seed gives the same hunt */
+  constructor(
+    readonly search: Search,
+    readonly expander: DirectExpander,
+    readonly seed: number,
+    milestones: CheckOptions['milestones'],
+    readonly takesTurns = false,
+  ) {
+    const { model, limits } = search
+    model.localStates.runs.twice = doubleRunSteps
+    this.#discoveries = new Discoveries(model)
+    this.#milestones = new Milestones(search, milestones)
+    this.#depths = new Int32Array(search.states.size + 1024)
+    const random = new Random(seed)
+    const hunt: HuntContext = {
+      model,
+      random,
+      expander,
+      start: () => this.#milestones.start(random, this.#depths),
+      load: (state) => {
+        this.#from = state
+        expander.load(state)
+      },
+      depthOf: (state) => this.#depths[state],
+      admit: (kind, a, b, step) => this.#admit(kind, a, b, step),
+      charge: (looks = 1) => {
+        this.#looks += looks
+      },
+      length: walkLength(limits),
+      seeksDeadlocks: propertiesOf(model.protocol).some(([, { decidedBy }]) => decidedBy === 'deadlock'),
+    }
+    this.#mostSteps = (limits.depth ?? Number.POSITIVE_INFINITY) - 1
+    for (let state = 0; state < search.states.size; state++) {
+      this.search.load(state)
+      this.#discoveries.meet(this.search.successors.configuration, undefined)
+    }
+    const stuck = search.reducers.length === 0 ? new StuckRuns(new Moments(hunt)) : undefined
+    const storms = stuck && (stuck.hasGoals || takesTurns) ? stormsOf(hunt, stuck) : []
+    const needsOnlyStorms =
+      takesTurns && storms.length > 0 && propertiesOf(model.protocol).every(([, { decidedBy }]) => decidedBy === 'path')
+    // A reduction would rename or shift the states between the steps of a plan.
+    const liars = model.lies.length > 0 && search.reducers.length === 0 ? [new Persuasion(hunt)] : []
+    const others = needsOnlyStorms
+      ? []
+      : [...swarmOf(hunt), new Rounds(hunt), new PartialRounds(hunt), new Novelty(hunt), ...liars]
+    const members = [...others, ...storms]
+    this.stuck = stuck
+    this.#hunters = members.map((member) => ({ member, state: -1, runs: 0, steps: 0, found: 0 }))
+    this.#shares = new Shares(this.#hunters.map(({ member }) => member.weight))
+    this.#hunter = this.#hunters[0]
+  }
+
+  get depth(): number {
+    return this.#deepest + 1
+  }
+
+  /** A hunt that the author has asked for does not pause for other searches. */
+  get work(): number | undefined {
+    return this.takesTurns ? this.#work : undefined
+  }
+
+  /** Work done so far. One unit is about the time that it takes to compute one successor. */
+  get #work(): number {
+    return (
+      this.search.generated + this.#steps + look * this.#looks + newStepWork * this.search.model.localStates.computed
+    )
+  }
+
+  /** What the hunt has covered. */
+  get hunt(): HuntReport {
+    const members = this.#hunters.map(({ member: { name }, runs, steps, found }) => ({ name, runs, steps, found }))
+    const milestones = this.#milestones.report
+    return {
+      seed: this.seed,
+      threads: 1,
+      runs: sumOf(members, ({ runs }) => runs),
+      steps: sumOf(members, ({ steps }) => steps),
+      members,
+      ...(milestones.length > 0 && { milestones }),
+      news: this.#news.tenths(this.#discoveries.size),
+      ...(this.#foundBy && { foundBy: { member: this.#foundBy, seed: this.seed } }),
+    }
+  }
+
+  advance(): void {
+    const { search } = this
+    const end = this.#work + workPerSlice(search)
+    do this.#step()
+    while (this.#work < end && !search.stopped && !search.isPaused)
+  }
+
+  #step(): void {
+    if (this.#work >= this.#turnEnd && !this.stuck?.isShrinking) this.#changeTurns()
+    const hunter = this.#hunter
+    if (hunter.state < 0) {
+      hunter.state = hunter.member.begin()
+      hunter.runs++
+    }
+    hunter.steps++
+    this.#steps++
+    const { size } = this.search.states
+    const { passed } = this.#milestones
+    this.#from = hunter.state
+    this.#next = []
+    hunter.member.expand(hunter.state)
+    this.#lookAtFindings()
+    hunter.state = hunter.member.next(this.#next)
+    if (hunter.state < 0 && this.#depths[this.#from] >= longRun) this.endOfLongRun = this.#from
+    // Long runs would be slow to make use of a new milestone.
+    if (this.#milestones.passed > passed) for (const each of this.#hunters) each.state = -1
+    this.#stepsWithoutNew = this.search.states.size > size ? 0 : this.#stepsWithoutNew + 1
+    if (this.#stepsWithoutNew >= mostStepsWithoutNew(this.search.states.size)) this.search.stopped = true
+  }
+
+  #admit(kind: number, a: number, b: number, step: Step | undefined): boolean {
+    // A state at the limit on depth is judged, but its successors are not visited.
+    if (this.#depths[this.#from] >= this.#mostSteps || this.search.stopped) return false
+    this.search.generated++
+    const { store } = this.expander
+    const { size } = store
+    if (!this.expander.admit(kind, a, b)) return false
+    const isNew = store.size > size
+    const state = isNew ? this.#enter(size) : store.selectedNumber
+    if (isNew) this.#discoveries.meet(this.search.successors.configuration, step)
+    this.#next.push({ kind, a, b, step, state, isNew, node: actorOf(this.search.model, kind, a) })
+    this.#milestones.noteStep(this.#from, state)
+    return true
+  }
+
+  /** Takes note of the depth of a new state. */
+  #enter(state: number): number {
+    if (state === this.#depths.length) this.#depths = grown(this.#depths, state)
+    const depth = this.#depths[this.#from] + 1
+    this.#depths[state] = depth
+    if (depth > this.#deepest) this.#deepest = depth
+    return state
+  }
+
+  #changeTurns(): void {
+    const known = this.#discoveries.size
+    const { computed } = this.search.model.localStates
+    this.#hunter.found += known - this.#known
+    this.#shares.learn(
+      this.#hunters.indexOf(this.#hunter),
+      Math.min(1, (newStepWork * (computed - this.#computed)) / turn),
+    )
+    this.#computed = computed
+    this.#news.note(known)
+    this.#known = known
+    this.#hunter = this.#hunters[this.#shares.next()]
+    this.#turnEnd = this.#work + turn
+  }
+
+  /** Ends the hunt at the first violation, if there is one. */
+  #lookAtFindings(): void {
+    const { findings, violatedOnPaths, model } = this.search
+    if (this.#foundBy !== undefined) return
+    if (violatedOnPaths.size === 0 && findings.every(({ property }) => propertyOf(model.protocol, property)!.isGoal))
+      return
+    this.#foundBy = this.#hunter.member.name
+    if (!this.search.complete) this.search.stopped = true
+  }
+}
+
+/** Largest number of samples. If there are more, every other one is dropped. */
+const mostSamples = 400
+
+/** Records how many new situations and step effects a hunt finds over time; see `Discoveries`. */
+class News {
+  /** Running total of discoveries, sampled every `#every` turns. */
+  #sums: number[] = []
+  #every = 1
+  #calls = 0
+
+  /** Called after each turn. @param sum number of situations and step effects known so far */
+  note(sum: number): void {
+    if (++this.#calls % this.#every !== 0) return
+    this.#sums.push(sum)
+    if (this.#sums.length < mostSamples) return
+    this.#sums = this.#sums.filter((_, index) => index % 2 === 1)
+    this.#every *= 2
+  }
+
+  /** Number of discoveries in each tenth of the hunt. @param last their total at the end */
+  tenths(last: number): number[] {
+    const sums = [...this.#sums, last]
+    const at = (tenth: number) => (tenth === 0 ? 0 : sums[Math.ceil((tenth * sums.length) / 10) - 1])
+    return Array.from({ length: 10 }, (_, tenth) => at(tenth + 1) - at(tenth))
+  }
+}
+
+/** Share of a hunt's turns that is split among its members by weight alone. The rest goes to those that take new steps. */
+const evenly = 0.3
+/** Weight of the latest turn in the moving average of a member's rate. */
+const latest = 0.3
+
+/** Shares out the steps of a hunt among its members. Only counts decide, and no clock, so that a seed gives one result. */
+class Shares {
+  /** For each member, the moving average of the part of a turn that went into new steps of machines. */
+  readonly #rates: number[]
+  /** Turns that each member is owed. */
+  readonly #owed: number[]
+
+  constructor(readonly weights: readonly number[]) {
+    this.#rates = new Array<number>(weights.length).fill(1)
+    this.#owed = new Array<number>(weights.length).fill(0)
+  }
+
+  /** Member that has the next turn. */
+  next(): number {
+    const { weights } = this
+    const total = weights.reduce((all, weight) => all + weight, 0)
+    const sum = this.#rates.reduce((all, rate, member) => all + rate * weights[member], 0)
+    let chosen = 0
+    for (const [member, rate] of this.#rates.entries()) {
+      this.#owed[member] += weights[member] * (evenly / total + (1 - evenly) * (sum > 0 ? rate / sum : 1 / total))
+      if (this.#owed[member] > this.#owed[chosen]) chosen = member
+    }
+    this.#owed[chosen]--
+    return chosen
+  }
+
+  learn(member: number, rate: number): void {
+    this.#rates[member] = (1 - latest) * this.#rates[member] + latest * rate
+  }
+}
+
+/** Tracks how many of the author's milestones the runs of a hunt have passed in turn, and lets runs begin there. */
+class Milestones {
+  readonly #predicates: readonly StatePredicate[]
+  /** The initial states; then, for each milestone that was passed, the states in which a run has passed it. */
+  readonly #stages: number[][] = [[]]
+  /** By state: 1 + the most milestones that a known run to it has passed; 0 if the state is new. */
+  #marks = new Int32Array(1024)
+  readonly #vectors: VectorPair
+
+  /** @param search a search at its initial states */
+  constructor(
+    readonly search: Search,
+    milestones: CheckOptions['milestones'] = {},
+  ) {
+    this.#predicates = Object.entries(milestones).map(([name, predicate]) => search.judge.predicate(name, predicate))
+    this.#vectors = copyOf(search.successors)
+    for (let state = 0; state < search.states.size; state++) {
+      this.#stages[0].push(state)
+      this.#arrive(state, 0)
+    }
+  }
+
+  /** Number of milestones that the furthest run has passed. */
+  get passed(): number {
+    return this.#stages.length - 1
+  }
+
+  get report(): HuntMilestone[] {
+    return this.#predicates.map(({ name }, index) => ({ name, states: this.#stages[index + 1]?.length ?? 0 }))
+  }
+
+  noteStep(from: number, to: number): void {
+    if (this.#predicates.length > 0) this.#arrive(to, this.#marks[from] - 1)
+  }
+
+  /**
+   * Draws the first state of a run. The furthest milestone gets most runs, but never all, because it may be a dead end.
+   * Of a few states there, the nearest one wins, since it has spent least of the budgets.
+   *
+   * @param depths by state: the number of steps to it
+   */
+  start(random: Random, depths: Int32Array): number {
+    const stage = this.passed > 0 && random.below(2) === 0 ? random.below(this.passed + 1) : this.passed
+    const states = this.#stages[stage]
+    if (states.length === 1) return states[0]
+    const drawn = Array.from({ length: 1 << random.below(6) }, () => states[random.below(states.length)])
+    return drawn.reduce((best, each) => (depths[each] < depths[best] ? each : best))
+  }
+
+  /** @param before number of milestones that the run has passed before the state */
+  #arrive(state: number, before: number): void {
+    if (state >= this.#marks.length) this.#marks = grown(this.#marks, this.#marks.length, state + 1)
+    if (this.#marks[state] > before) return
+    const { configuration, network } = this.#vectors
+    this.search.readState(state, configuration, network)
+    let passed = before
+    while (this.#predicates[passed]?.at(this.search.states.configuration(state), configuration, network)) {
+      this.#stages[++passed] ??= []
+      this.#stages[passed].push(state)
+    }
+    this.#marks[state] = passed + 1
+  }
+}

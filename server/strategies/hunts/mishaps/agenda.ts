@@ -1,0 +1,146 @@
+/** What the scheduler of good weather knows beside a state: the order of the messages, and when each timer is due. */
+import { SequenceTable } from '../../../engine/interning/index.js'
+import { envelopesIn } from '../../../engine/search/vectorPairs.js'
+import {
+  anyTime,
+  changeTimers,
+  computedRange,
+  firstRange,
+  isDownForGood,
+  type Model,
+  noChange,
+  nowhere,
+  type Step,
+  type VectorPair,
+} from '../../../engine/semantics/index.js'
+
+/** The messages in flight, the oldest first. An entry is twice the id of its content, plus 1 if it is held back. */
+export type Queue = readonly number[]
+
+export const contentOf = (entry: number): number => entry >> 1
+export const isHeld = (entry: number): boolean => (entry & 1) === 1
+export const held = (entry: number): number => entry | 1
+export const released = (entry: number): number => entry & ~1
+
+/** For each node, the id of a list with the milliseconds that each of its timers has left. */
+export type Dues = readonly number[]
+
+/** Time left of a timer that is never due by itself. */
+export const never = 2 ** 31 - 1
+
+/** Gives equal lists of integers one id. The empty list has 0. */
+export class Lists {
+  readonly #table = new SequenceTable()
+  #buffer = new Int32Array(64)
+
+  get bytes(): number {
+    return this.#table.bytes
+  }
+
+  idOf(...parts: readonly ArrayLike<number>[]): number {
+    let length = 0
+    for (const part of parts) length += part.length
+    if (length > this.#buffer.length) this.#buffer = new Int32Array(2 * length)
+    let at = 0
+    for (const part of parts) for (let index = 0; index < part.length; index++) this.#buffer[at++] = part[index]
+    return this.#table.intern(this.#buffer, length)
+  }
+
+  listOf(id: number): number[] {
+    const list: number[] = []
+    for (let at = 0, end = this.#table.length(id); at < end; at++) list.push(this.#table.at(id, at))
+    return list
+  }
+}
+
+export class Agenda {
+  readonly #lists = new Lists()
+  readonly #timesLeft: (readonly number[])[] = []
+  /** Does a set forget which of its messages have arrived? Then only the queue knows that. */
+  readonly #keepsArrived: boolean
+
+  /** @param spread where in its range a node's next random delay lies, from 0 to 1 */
+  constructor(
+    readonly model: Model,
+    readonly spread: (node: number) => number,
+  ) {
+    this.#keepsArrived = model.mailboxes.discipline === 'set' && !model.mailboxes.marksArrivals
+  }
+
+  timesLeft(dues: Dues, node: number): readonly number[] {
+    return (this.#timesLeft[dues[node]] ??= this.#lists.listOf(dues[node]))
+  }
+
+  /** The timers of a state as if they had all just been set. */
+  duesIn({ configuration }: VectorPair): Dues {
+    const { nodes, localStates } = this.model
+    const timersOf = (node: number) => localStates.all[configuration[node]].timers
+    return nodes.map((_, node) =>
+      this.#lists.idOf(timersOf(node).map(({ delay }) => (delay === anyTime ? 1 : this.#lasts(delay, node)))),
+    )
+  }
+
+  duesAfter(dues: Dues, node: number, { timers }: Step): Dues {
+    if (timers === noChange) return dues
+    const left = [...this.timesLeft(dues, node)]
+    changeTimers(left, timers, (delay) => this.#lasts(delay, node))
+    return dues.with(node, this.#lists.idOf(left))
+  }
+
+  /** Milliseconds until the next timer becomes due; {@link never} if none does. */
+  soonest(dues: Dues): number {
+    let soonest = never
+    for (const node of dues.keys())
+      for (const left of this.timesLeft(dues, node)) if (left > 0 && left < soonest) soonest = left
+    return soonest
+  }
+
+  later(dues: Dues, milliseconds: number): Dues {
+    const less = (left: number) => (left === never ? left : Math.max(0, left - milliseconds))
+    return dues.map((id, node) => id && this.#lists.idOf(this.timesLeft(dues, node).map(less)))
+  }
+
+  /** @param state the one after the step */
+  queueAfter(queue: Queue, { sent }: Step, state: VectorPair): Queue {
+    if (sent.length === 0) return queue
+    const longer = [...queue]
+    for (const content of sent) {
+      const isMerged = this.#keepsArrived && longer.some((entry) => contentOf(entry) === content)
+      const vanishes = this.model.envelopes.entering(content) === nowhere
+      if (!isMerged && !vanishes && !this.#isDeadLetter(content, state)) longer.push(2 * content)
+    }
+    return longer
+  }
+
+  /**
+   * The queue after a change of the network other than by sending, such as a broken connection.
+   *
+   * @param isStart are all messages new?
+   */
+  reconciled(queue: Queue, state: VectorPair, isStart = false): Queue {
+    const { all } = this.model.envelopes
+    const missing = [...state.network]
+      .flatMap((mailbox) => envelopesIn(this.model, mailbox))
+      .flatMap((each) => (all[each].arrived || this.#isDeadLetter(each, state) ? [] : all[each].content))
+    const kept = queue.filter((entry) => {
+      const at = missing.indexOf(contentOf(entry))
+      return at >= 0 && missing.splice(at, 1)
+    })
+    return this.#keepsArrived && !isStart ? kept : [...kept, ...missing.map((content) => 2 * content)]
+  }
+
+  #isDeadLetter(envelope: number, { configuration }: VectorPair): boolean {
+    const { to, order } = this.model.envelopes.all[envelope]
+    return !order && isDownForGood(this.model, configuration[to])
+  }
+
+  #lasts(delay: number, node: number): number {
+    if (delay === anyTime) return never
+    const { protocol, clock } = this.model
+    const range =
+      delay < firstRange ? delay : (computedRange(delay) ?? Object.values(protocol.delays)[delay - firstRange])
+    const lasts = typeof range === 'number' ? range : range.min + (range.max - range.min) * this.spread(node)
+    const unit = clock?.tick ?? 1
+    return Math.min(never - 1, Math.max(0, unit * Math.round(lasts / unit)))
+  }
+}

@@ -1,0 +1,150 @@
+/** A **calm** is good weather without a disturbance, other than those that fairness demands. */
+import { chainTo, getOrMake } from '../../../common/wire/collections.js'
+import { mishapHorizon } from '../../../common/wire/established.js'
+import type { Recurrence } from '../../../engine/search/parts.js'
+import { pairOf } from '../../../engine/search/vectorPairs.js'
+import { ActionKind } from '../../../engine/semantics/index.js'
+import { Lists } from './agenda.js'
+import { type Goal, mustLast } from './goals.js'
+import { goodStep, wait } from './goodWeather.js'
+import { Loops } from './loops.js'
+import { type Luck, type Moment, type Moments, type Trail, type Wanted, withoutDelays } from './moments.js'
+
+/** A run that misses a goal for ever. The steps after `stem` repeat; without any, the run has come to rest. */
+export interface StuckRun {
+  readonly stem: Trail
+  readonly end: Trail
+  readonly recurrence: Recurrence
+}
+
+/** `stalled`: the goal is still pending at the limit, but no loop was proved. */
+type Outcome = StuckRun | 'stalled' | 'harmless'
+
+interface Limits {
+  readonly waits: number
+  /** Of the whole run, in steps. */
+  readonly length?: number
+  /** The quiet moments that earlier calms with this goal and this luck have passed. This one adds its own. */
+  readonly known?: Set<number>
+}
+
+/** A loop may pass this many quiet moments that are equal but for numbers, as with a rotating leader. */
+const maxPeriod = 7
+
+export class Calms {
+  readonly loops: Loops
+  readonly #keys = new Lists()
+  readonly #owed = new Map<object, readonly Wanted[]>()
+
+  constructor(readonly moments: Moments) {
+    this.loops = new Loops(moments)
+  }
+
+  get bytes(): number {
+    return 2 * this.#keys.bytes
+  }
+
+  /** Goes on until a goal is met. Yields often. @param index of the goal */
+  *run(index: number, from: Moment, luck: Luck, { waits, length, known }: Limits): Generator<void, Outcome> {
+    const { moments, loops } = this
+    const goal = moments.goals.all[index]
+    const [passed, alike] = [new Set<number>(), new Map<number, Trail[]>()]
+    let moment = this.#settle(withoutDelays(from), luck)
+    let [rightWaits, failedProofs, nextProof] = [0, 0, 0]
+    try {
+      for (let count = 0; count < waits; count++) {
+        if (!moment || moment.trail.length >= (length ?? Number.POSITIVE_INFINITY)) return 'harmless'
+        const { trail, dues, pending } = moment
+        rightWaits = pending.includes(index) ? 0 : rightWaits + 1
+        if (rightWaits > (mustLast(goal) ? mishapHorizon.waits : 0)) return 'harmless'
+        if (rightWaits === 0) {
+          const live = loops.withoutStranded(pairOf(moments.search, trail.state))
+          const key = this.#keys.idOf(live.configuration, live.network, dues)
+          if (known?.has(key)) return 'harmless'
+          passed.add(key)
+          const { configuration, network } = loops.withoutNumbers(live)
+          const earlier = getOrMake(alike, this.#keys.idOf(configuration, network, dues), (): Trail[] => [])
+          if (earlier.length > 0 && count >= nextProof) {
+            for (const stem of earlier.slice(-maxPeriod).reverse()) {
+              const stuck = yield* this.#prove(goal, stem, trail)
+              if (stuck) return stuck
+            }
+            if (++failedProofs > maxPeriod) nextProof = 2 * count
+          }
+          earlier.push(trail)
+        }
+        const next = this.#nextQuiet(goal, moment, luck)
+        if (next === moment) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
+        if (next && !mustLast(goal) && !moments.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
+          return 'harmless'
+        moment = next
+        yield
+      }
+      return 'stalled'
+    } finally {
+      for (const key of passed) known?.add(key)
+    }
+  }
+
+  *#prove(goal: Goal, stem: Trail, end: Trail): Generator<void, StuckRun | undefined> {
+    const steps = chainTo(end).slice(stem.length)
+    const run = steps.map(({ state, kind, a, b, step }) => ({
+      ...pairOf(this.moments.search, state),
+      kind,
+      a,
+      b,
+      step,
+    }))
+    const recurrence = yield* this.loops.prove(goal, run)
+    return recurrence && { stem, end, recurrence }
+  }
+
+  #statesOf(after: Trail, end: Trail) {
+    const states = []
+    for (let trail = end; trail !== after; trail = trail.before!) states.push(pairOf(this.moments.search, trail.state))
+    return states
+  }
+
+  /** @returns the moment itself if nothing has to happen; `undefined` if the run leaves the bound */
+  #nextQuiet(goal: Goal, quiet: Moment, luck: Luck): Moment | undefined {
+    const { moments } = this
+    const waited = wait(moments, quiet)
+    const pending = moments.goals.afterWaiting(quiet.pending, pairOf(moments.search, quiet.trail.state))
+    let moment = waited ? this.#settle(waited, luck) : { ...quiet, pending }
+    for (const wanted of getOrMake(this.#owed, goal.labels, () => this.#owedTo(goal))) {
+      if (!moment) return undefined
+      moments.load(moment)
+      const from: Moment = { ...moment, burst: 0 }
+      const next: Moment[] | undefined = moments.withLuck(luck, () => moments.take(from, wanted))
+      if (next) moment = next[0] && this.#settle(next[luck.pick(next.length)], luck)
+    }
+    return !waited && moment?.trail === quiet.trail ? quiet : moment
+  }
+
+  /** Takes the steps of good weather up to the next quiet moment. */
+  #settle(from: Moment, luck: Luck): Moment | undefined {
+    return this.moments.withLuck(luck, () => {
+      for (let moment = from; ; ) {
+        const next = goodStep(this.moments, moment)?.next
+        if (!next || next.length === 0) return next ? undefined : moment
+        moment = next[luck.pick(next.length)]
+      }
+    })
+  }
+
+  /** The actions beside deliveries and timers that are fair. */
+  #owedTo({ labels }: Goal): Wanted[] {
+    const { nodes, inputs, protocol, partitions } = this.moments.model
+    const { stabilise, heal, restart, join, input } = ActionKind
+    const all: Wanted[] = [
+      ...(protocol.timing.kind === 'partially synchronous' ? [{ kind: stabilise }] : []),
+      ...(partitions.length > 0 ? [{ kind: heal }] : []),
+      ...nodes.flatMap(({ role }, a) => [
+        { kind: restart, a },
+        { kind: join, a },
+        ...inputs.flatMap((each, b) => (each.role === role ? { kind: input, a, b } : [])),
+      ]),
+    ]
+    return all.filter(({ kind, a = 0, b = 0 }) => labels.ofOther(kind, a, b).length > 0)
+  }
+}

@@ -1,0 +1,218 @@
+/**
+ * Decides whether some steps can repeat for ever, fairly, while a goal stays pending. Their last state may differ from
+ * their first in two ways: messages that are never delivered may pile up, and counters may rise.
+ */
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
+import { Level } from '../../../engine/search/liveness/fairGraph.js'
+import { Obligations } from '../../../engine/search/liveness/obligations.js'
+import type { Recurrence } from '../../../engine/search/parts.js'
+import {
+  actorOf,
+  anyTime,
+  type CodedAction,
+  copyInto,
+  copyOf,
+  isSameAction,
+  isSameState,
+  type Model,
+  MovableNumbers,
+  MovedParts,
+  nowhere,
+  type Step,
+  Successors,
+  slot,
+  type VectorPair,
+  Views,
+} from '../../../engine/semantics/index.js'
+import type { Goal } from './goals.js'
+import { isStranded } from './goodWeather.js'
+import type { Moments } from './moments.js'
+import { type Constants, Rise } from './rise.js'
+
+/** A state, and the step that has led to it. */
+interface Arrival extends VectorPair, CodedAction {
+  readonly step: Step | undefined
+}
+
+/** The state before a loop's first step, and the one after each step. */
+type Round = readonly Arrival[]
+
+/** A loop with counters is really taken this many more times, and is then probed so many rounds ahead. */
+const rounds = { taken: 8, ahead: [0, 1000, 1_000_001] }
+
+export class Loops {
+  /** Number of the states that it has expanded. */
+  work = 0
+  readonly #model: Model
+  readonly #parts: MovedParts
+  /** Only the conditions of inputs read these. */
+  readonly #views: Views
+  readonly #successors: Successors
+  #constants: Constants | undefined
+  #boundReadsMessages = false
+
+  constructor(readonly moments: Moments) {
+    const { model } = moments
+    this.#model = model
+    this.#parts = new MovedParts(model, new MovableNumbers(Number.isFinite, 0), model.times !== undefined)
+    this.#views = new Views(model)
+    this.#successors = new Successors(model, this.#views)
+  }
+
+  withoutStranded(state: VectorPair): VectorPair {
+    const model = this.#model
+    const kept = (envelope: number) => (isStranded(model, envelope, state) ? nowhere : envelope)
+    return { configuration: state.configuration, network: state.network.map((each) => model.mailboxes.map(each, kept)) }
+  }
+
+  withoutNumbers(state: VectorPair): VectorPair {
+    return this.#parts.state(state, (number) => -number)
+  }
+
+  /** Yields often. @returns `undefined` unless the steps are a counterexample */
+  *prove(goal: Goal, round: Round): Generator<void, Recurrence | undefined> {
+    if (!this.#violates(goal, round)) return undefined
+    const [first, last] = [round[0], round.at(-1)!]
+    const recurs = isSameState(this.withoutStranded(first), this.withoutStranded(last))
+    const rising = recurs ? undefined : yield* this.#probe(goal, round)
+    if (!(recurs || rising) || !(yield* this.#isFair(goal, round, rising?.second ?? []))) return undefined
+    const strandsMessages = (node: number) => this.withoutStranded(last).network[node] !== last.network[node]
+    const piles = [...last.network.keys()].filter(strandsMessages)
+    if (!piles.every((node) => this.#staysOrGrows(node, first, last))) return undefined
+    if (!isSameState(first, last) && !this.#mayIgnoreStranded(round)) return undefined
+    return { piles, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
+  }
+
+  /** A pile may also change once in another way, as when a set has a message sent again. Then a later round closes. */
+  #staysOrGrows(node: number, first: VectorPair, last: VectorPair): boolean {
+    const { mailboxes } = this.#model
+    const growth = mailboxes.count(last.network[node]) - mailboxes.count(first.network[node])
+    return (
+      growth > 0 ||
+      (growth === 0 && this.withoutNumbers(first).network[node] === this.withoutNumbers(last).network[node])
+    )
+  }
+
+  #violates(goal: Goal, round: Round): boolean {
+    const { search, goals } = this.moments
+    const isInside = ({ configuration, network }: Arrival) => {
+      const id = search.configurations.intern(configuration)
+      this.#boundReadsMessages ||= search.judge.insideWith(id, configuration, network) === undefined
+      return search.judge.inside(id, configuration, network)
+    }
+    const needsLuck = goal.fairness.chance === 'fair' && round.slice(1).some((each) => this.#draws(each))
+    return !needsLuck && round.every(isInside) && goals.isMissedIn(goal, round)
+  }
+
+  /** Has chance decided the step, or does it decide whether a timer fires next? */
+  #draws({ step, configuration }: Arrival): boolean {
+    const { nodes, localStates } = this.#model
+    const timers = nodes.flatMap((_, node) => localStates.all[configuration[node]].timers)
+    const isOpen = timers.some(({ left }) => left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
+    return isOpen || (step?.choices?.some(({ isChance }) => isChance) ?? false)
+  }
+
+  /** Stranded messages must stay so, and nothing may read them. */
+  #mayIgnoreStranded(round: Round): boolean {
+    const { nodes, localStates, surroundings } = this.#model
+    if (round.every((each) => isSameState(each, this.withoutStranded(each)))) return true
+    const outageIn = ({ configuration }: Arrival) =>
+      nodes.map((_, node) => localStates.all[configuration[node]].isReachable).join() +
+      surroundings.at(configuration[nodes.length], slot.partition)
+    const areRead = this.moments.goals.readsMessages || this.#boundReadsMessages || this.#views.networkRead
+    return !areRead && new Set(round.map(outageIn)).size === 1
+  }
+
+  /** @param second the next round, which may settle what is owed to a message with a counter */
+  *#isFair({ labels }: Goal, round: Round, second: Round): Generator<void, boolean> {
+    const obligations = new Obligations(this.#successors, labels)
+    const run = [...round, ...second.slice(1)]
+    const settled = new Set<number>()
+    const owed: (readonly number[])[] = []
+    for (const [at, state] of run.entries()) {
+      copyInto(this.#successors, state)
+      obligations.expand((kind, a, b, own) => {
+        if (run[at + 1] && isSameAction(run[at + 1], { kind, a, b })) for (const label of own) settled.add(label)
+      })
+      if (at < round.length) owed.push(obligations.owed)
+      this.work++
+      yield
+    }
+    const lapses = (label: number) => labels.levelOf(label) === Level.weak && owed.some((all) => !all.includes(label))
+    return owed.flat().every((label) => settled.has(label) || lapses(label))
+  }
+
+  /** Do the same steps go on with larger counters, also where one of them meets a number of the code or the state? */
+  *#probe(goal: Goal, first: Round): Generator<void, { second: Round; keys: string[] } | undefined> {
+    const shapes = first.map((state) => this.#shapeOf(state))
+    const repeat = (from: VectorPair) =>
+      unlessThrown(() => {
+        const round = this.#again(first, shapes, from)
+        return round && this.#violates(goal, round) ? round : undefined
+      }, ProtocolError)
+    const taken = [first]
+    while (taken.length <= rounds.taken) {
+      const next = repeat(taken.at(-1)!.at(-1)!)
+      if (!next) return undefined
+      taken.push(next)
+      yield
+    }
+    const last = taken.at(-1)!
+    const rise = Rise.between(
+      this.#model,
+      this.#parts,
+      this.withoutStranded(last[0]),
+      this.withoutStranded(last.at(-1)!),
+    )
+    if (!rise) return undefined
+    this.#constants ??= constantsOf(this.#model)
+    let farthest = 0
+    for (const ahead of new Set([...rounds.ahead, ...rise.roundsToMeet(this.#constants)])) {
+      farthest = Math.max(farthest, ahead)
+      const end = repeat(rise.after(ahead))?.at(-1)
+      if (!end || !isSameState(this.withoutStranded(end), rise.after(ahead + 1))) return undefined
+      yield
+    }
+    // Large counters may allow an input or a delivery that fairness then demands.
+    const late = repeat(rise.after(farthest))!
+    if (!(yield* this.#isFair(goal, late, repeat(late.at(-1)!) ?? []))) return undefined
+    return { second: taken[1], keys: rise.keys }
+  }
+
+  #shapeOf(state: VectorPair): VectorPair {
+    return this.withoutNumbers(this.withoutStranded(state))
+  }
+
+  /** Takes the steps of a round from another state. Each must lead to the same state but for numbers. */
+  #again(round: Round, shapes: readonly VectorPair[], from: VectorPair): Round | undefined {
+    const successors = this.#successors
+    const again: Arrival[] = [{ ...round[0], ...copyOf(from) }]
+    for (let at = 1; at < round.length; at++) {
+      const { kind, a } = round[at]
+      const node = actorOf(this.#model, kind, a)
+      const wants = (other: number, first: number) => other === kind && actorOf(this.#model, other, first) === node
+      copyInto(successors, again[at - 1])
+      successors.expand({
+        wants,
+        successor: (kind, a, b, step) => {
+          if (wants(kind, a) && isSameState(this.#shapeOf(successors), shapes[at]))
+            again.push({ ...copyOf(successors), kind, a, b, step })
+          return again.length === at
+        },
+      })
+      this.work++
+      if (again.length === at) return undefined
+    }
+    return again
+  }
+}
+
+function constantsOf({ protocol: { nodes, properties, within, inputs } }: Model): Constants {
+  const code = [nodes, properties, within, inputs]
+  const dividing = objectsIn(code).filter(
+    (each) => typeof each === 'function' && Function.prototype.toString.call(each).includes('%'),
+  )
+  return { all: numbersIn(code), ofRemainders: dividing.length > 0 ? [0, ...numbersIn(dividing)] : [] }
+}

@@ -1,0 +1,122 @@
+/** Extrapolates the counters of a loop. Each node, mailbox and observer has its own rates, because counters drift apart. */
+
+import { envelopesIn } from '../../../engine/search/vectorPairs.js'
+import {
+  beyondContext,
+  copyOf,
+  type Displacement,
+  isSameState,
+  type Model,
+  type MovedParts,
+  type VectorPair,
+} from '../../../engine/semantics/index.js'
+import { visitNumbers } from '../../rising/numbersByKey.js'
+
+/** A component of a state that may hold numbers. */
+interface Component {
+  readonly vector: keyof VectorPair
+  readonly index: number
+  numbersOf(id: number): readonly number[]
+  moved(id: number, by: Displacement): number
+  /** The user's values in it. */
+  valuesOf(id: number): unknown[]
+}
+
+/** The numbers in the user's code. */
+export interface Constants {
+  readonly all: readonly number[]
+  /** Those of the functions that use `%`, with 0. Empty if there is no such function. */
+  readonly ofRemainders: readonly number[]
+}
+
+/** A counter that rises by more than 1 may step over a remainder. It gets at most this many periods to hit it. */
+const maxPeriods = 8
+
+export class Rise {
+  /** @param rates for each component: by how much each of its numbers rises in a round */
+  private constructor(
+    readonly model: Model,
+    readonly state: VectorPair,
+    readonly rates: ReadonlyMap<Component, ReadonlyMap<number, number>>,
+  ) {}
+
+  /** @returns `undefined` if the numbers of the two states cannot be paired, or if one has fallen */
+  static between(model: Model, parts: MovedParts, before: VectorPair, after: VectorPair): Rise | undefined {
+    const rates = new Map<Component, Map<number, number>>()
+    for (const component of componentsOf(model, parts)) {
+      const { vector, index, numbersOf } = component
+      const [was, is] = [before, after].map((state) => numbersOf(state[vector][index]).toSorted((a, b) => a - b))
+      if (was.length !== is.length || is.some((number, at) => number < was[at])) return undefined
+      rates.set(component, new Map(is.map((number, at) => [number, number - was[at]])))
+    }
+    return isSameState(before, after) ? undefined : new Rise(model, after, rates)
+  }
+
+  /** The keys that hold the rising numbers. */
+  get keys(): string[] {
+    const keys = new Set<string>()
+    for (const [{ vector, index, valuesOf }, rates] of this.rates)
+      visitNumbers(this.model, valuesOf(this.state[vector][index]), (key, number) => rates.get(number) && keys.add(key))
+    return [...keys].sort()
+  }
+
+  after(rounds: number): VectorPair {
+    const later = copyOf(this.state)
+    for (const [{ vector, index, moved }, rates] of this.rates)
+      later[vector][index] = moved(later[vector][index], (number) => rounds * (rates.get(number) ?? 0))
+    return later
+  }
+
+  /**
+   * The rounds around those in which a counter gets to a constant, to a slower number, that far ahead of one, or to a
+   * remainder that the code may test.
+   */
+  roundsToMeet({ all, ofRemainders }: Constants): number[] {
+    const numbers = [...this.rates.values()].flatMap((rates) => [...rates])
+    const fixed = numbers.flatMap(([number, rate]) => (rate === 0 ? number : []))
+    const moduli = new Set([...ofRemainders, ...fixed])
+    const rounds = new Set<number>()
+    for (const [number, rate] of numbers) {
+      for (const [other, otherRate] of [[0, 0], ...numbers])
+        for (const lead of rate > otherRate ? [0, ...all] : [])
+          if (other + lead < 2 ** 50) rounds.add(Math.floor((other + lead - number) / (rate - otherRate)))
+      for (const modulus of moduli)
+        for (const remainder of ofRemainders.filter((each) => each >= 0 && each < modulus && modulus < 2 ** 32)) {
+          const distance = (modulus + remainder - (number % modulus)) % modulus
+          for (let period = 0; period < Math.min(rate, maxPeriods); period++)
+            rounds.add(Math.floor((distance + period * modulus) / rate))
+        }
+    }
+    return [...rounds].flatMap((round) => (round < 0 ? [] : [Math.max(0, round - 1), round, round + 1]))
+  }
+}
+
+function componentsOf(model: Model, parts: MovedParts): Component[] {
+  const { nodes, observers, localStates, envelopes } = model
+  const ofNodes = nodes.flatMap((_, index): Component[] => [
+    {
+      vector: 'configuration',
+      index,
+      numbersOf: (id) => parts.ofLocal(id),
+      moved: (id, by) => parts.local(id, by),
+      valuesOf: (id) => [localStates.all[id].context, beyondContext(localStates.all[id].chart)],
+    },
+    {
+      vector: 'network',
+      index,
+      numbersOf: (id) => parts.ofMailbox(id),
+      moved: (id, by) => parts.mailbox(id, by),
+      valuesOf: (id) => envelopesIn(model, id).map((envelope) => envelopes.all[envelope].sent),
+    },
+  ])
+  const ofObservers = observers.all.map(
+    (observer, at): Component => ({
+      vector: 'configuration',
+      index: observers.first + at,
+      numbersOf: (id) => parts.ofObserver(at, id),
+      moved: (id, by) => parts.observer(at, id, by),
+      valuesOf: (id) => [observer.content(id).data],
+    }),
+  )
+  return [...ofNodes, ...ofObservers]
+}

@@ -1,0 +1,144 @@
+/** Looks for a system that is stuck: one that good weather does not bring to its goal any more. */
+import { chainTo, getOrMake } from '../../../common/wire/collections.js'
+import { mishapHorizon } from '../../../common/wire/established.js'
+import type { Stalls, StuckPath } from '../../../engine/search/parts.js'
+import { Random } from '../../../engine/search/random.js'
+import { shorterLists } from '../../../engine/search/shorterLists.js'
+import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
+import { ActionKind, type CodedAction, indexIn, isAboutMessage, isLike } from '../../../engine/semantics/index.js'
+import { Counterparts } from '../hunt/counterparts.js'
+import { never } from './agenda.js'
+import { Calms, type StuckRun } from './calm.js'
+import type { Goal } from './goals.js'
+import type { Luck, Moment, Moments, Trail } from './moments.js'
+
+/** A stall is suspicious only if so many calms with other draws stall, too. */
+const otherCalms = 6
+/** Once a property is under suspicion, its calms are this much shorter. */
+const suspectedShare = 1 / 5
+/** Shrinking ends after so many new steps of machines, or so many steps in all. */
+const shrinkingSteps = { new: 10_000, all: 300_000 }
+
+export const randomLuck = (random: Random): Luck => ({
+  spread: () => random.unit(),
+  pick: (outcomes) => random.below(outcomes),
+})
+
+export class StuckRuns implements Stalls {
+  readonly violations = new Map<string, StuckPath>()
+  readonly suspicions = new Map<string, readonly number[]>()
+  readonly #calms: Calms
+  readonly #known = new Map<Luck, Set<number>[]>()
+  readonly #otherLuck = randomLuck(new Random(1, 'calms'))
+
+  constructor(readonly moments: Moments) {
+    this.#calms = new Calms(moments)
+  }
+
+  get hasGoals(): boolean {
+    return this.moments.goals.all.length > 0
+  }
+
+  get isShrinking(): boolean {
+    return this.violations.size > this.moments.search.violatedOnPaths.size
+  }
+
+  get work(): number {
+    return this.#calms.loops.work
+  }
+
+  get bytes(): number {
+    return this.#calms.bytes
+  }
+
+  /** @param quiet a moment that is loaded */
+  judgeDeadlock(quiet: Moment): void {
+    const { search } = this.moments
+    if (search.judge.judgesStuck && search.successors.isStuck()) search.judgeStuck(quiet.trail.state)
+  }
+
+  /** Lets a calm follow for each goal that is pending. Yields often. */
+  *seekAfter(moment: Moment, luck = this.moments.luck): Generator<void, void> {
+    const { goals, search } = this.moments
+    for (const index of moment.pending) {
+      const { property } = goals.all[index]
+      if (this.violations.has(property)) continue
+      const isSuspected = this.suspicions.has(property)
+      const waits = mishapHorizon.calmWaits * (isSuspected ? suspectedShare : 1)
+      const known = (getOrMake(this.#known, luck, (): Set<number>[] => [])[index] ??= new Set())
+      let outcome = yield* this.#calms.run(index, moment, luck, { waits, known })
+      for (let count = 0; outcome === 'stalled' && !isSuspected && count < otherCalms; count++)
+        outcome = yield* this.#calms.run(index, moment, this.#otherLuck, { waits })
+      if (outcome === 'stalled' && !isSuspected) this.suspicions.set(property, statesOf(moment.trail))
+      if (typeof outcome === 'string') continue
+      yield* this.#shrink(index, outcome, luck)
+      search.decideOnPaths(property)
+      search.stopped ||= !search.complete
+    }
+  }
+
+  /** Takes an action that another scheduler has chosen. @returns `undefined` if it is not possible */
+  follow(from: Moment, action: CodedAction): Moment | undefined {
+    const { moments } = this
+    const { model, agenda, search } = moments
+    const { kind, a } = action
+    moments.load(from)
+    let b = indexIn(action.b)
+    if (isAboutMessage(kind)) {
+      const { to } = model.envelopes.all[a]
+      const position = envelopesIn(model, search.successors.network[to]).indexOf(a)
+      if (position < 0 || (action.b < 0 && !search.successors.rejectable(to).includes(position))) return undefined
+      b = action.b < 0 ? -1 - position : position
+    }
+    const left = kind === ActionKind.timer && !model.clock ? agenda.timesLeft(from.dues, a)[b] : 0
+    const dues = left > 0 && left < never ? agenda.later(from.dues, left) : from.dues
+    const isStart = kind === ActionKind.restart || kind === ActionKind.join
+    const taken = moments.take({ ...from, dues, burst: 0 }, isStart ? { kind, a } : { kind, a, b })
+    return taken?.find(({ trail }) => isLike(trail, action))
+  }
+
+  /** Leaves out steps, as long as a calm after the others is stuck sooner. */
+  *#shrink(index: number, found: StuckRun, luck: Luck): Generator<void, void> {
+    const { goals, search, model } = this.moments
+    const goal = goals.all[index]
+    const [computed, generated] = [model.localStates.computed, search.generated]
+    let best = found
+    let [first, ...steps] = chainTo(best.stem)
+    this.violations.set(goal.property, violationOf(goal, best))
+    for (const rest of shorterLists(() => steps, 'thorough')) {
+      if (model.localStates.computed > computed + shrinkingSteps.new) return
+      if (search.generated > generated + shrinkingSteps.all) return
+      const end = this.moments.withLuck(luck, () => this.#replay(first, rest))
+      const outcome = yield* this.#calms.run(index, end, luck, {
+        waits: mishapHorizon.calmWaits,
+        length: best.end.length,
+      })
+      yield
+      if (typeof outcome === 'string') continue
+      best = outcome
+      steps = chainTo(best.stem).slice(1)
+      this.violations.set(goal.property, violationOf(goal, best))
+    }
+  }
+
+  /** Skips the steps that are not possible. */
+  #replay(first: Trail, steps: readonly Trail[]): Moment {
+    const { search, model } = this.moments
+    const counterparts = new Counterparts(model)
+    return steps.reduce((moment, step) => {
+      const [then, now] = [step.before!, moment.trail].map(({ state }) => pairOf(search, state))
+      const next = this.follow(moment, counterparts.of(step, then, now))
+      if (next) counterparts.pair(step.step?.sent, next.trail.step?.sent)
+      return next ?? moment
+    }, this.moments.first(first.a)!)
+  }
+}
+
+const statesOf = (trail: Trail): number[] => chainTo(trail).map(({ state }) => state)
+
+function violationOf({ property, instance }: Goal, { stem, end, recurrence }: StuckRun): StuckPath {
+  const loop = chainTo(end)
+    .slice(stem.length + 1)
+    .map(({ before, kind, a, b, state }) => ({ from: before!.state, action: { kind, a, b }, to: state }))
+  return { property, instance, stem: statesOf(stem), loop, recurrence }
+}

@@ -1,0 +1,199 @@
+/** A search in macro steps, beside a search of all states that is large. */
+import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import {
+  type Attempt,
+  only,
+  type Proposal,
+  type Proposals,
+  propose,
+  type Rule,
+} from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { unfinished } from '../../engine/checker/attempts/obstacles.js'
+import { renamingsOf, symmetryCandidates } from '../../engine/checker/attempts/rules/chooseReductions.js'
+import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
+import type { Contender, Known } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { isOwnFailure, Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
+import { optionForAllStates } from '../../engine/checker/attempts/setScope.js'
+import { withVerdictsOf } from '../../engine/checker/attempts/variantVerdicts.js'
+import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import {
+  defaultMemory,
+  fitsMacroSteps,
+  isOfPathsIn,
+  MacroStepsRefused,
+  MacroTask,
+  obstacleToPaths,
+  ReductionRefused,
+  type SearchOptions,
+  severalOf,
+} from '../../engine/search/index.js'
+import { inputsOf, type Model } from '../../engine/semantics/index.js'
+
+export function obstacleInOptions(options: SearchOptions): string | undefined {
+  const { order = 'breadth-first', complete, depth } = options
+  const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
+  if (option) return `\`${option}\` asks for all states`
+  if (depth !== undefined || options.inFlight !== undefined)
+    return 'a limit on the depth or on messages asks about single steps'
+  return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
+}
+
+/** The sets of roles whose nodes may be interchangeable, the best first. The last is empty. */
+function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt): (readonly string[])[] {
+  const asked = typeof reductions === 'object' ? reductions.symmetry : undefined
+  // Only the direct expander compares conditions under renamings.
+  if (inputsOf(protocol).some(({ when }) => when)) return [[]]
+  if (asked !== undefined) return [...(asked ? [asked === true ? severalOf(protocol) : asked] : []), []]
+  // Macro steps are slower anyway, so fewer renamings pay.
+  const pays = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
+  return [...symmetryCandidates(protocol).filter(pays), []]
+}
+
+/** Only a complete search knows that a declared fault never happens. */
+function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed = [] }: CheckReport): CheckReport {
+  if (!impossibleFaults || report.statistics.complete) return report
+  const named = assumed.filter(({ kind }) => kind === 'impossibleFault')
+  return withAssumptions({ ...report, impossibleFaults }, named)
+}
+
+/** Which run a search in macro steps finds depends on its threads. So it is repeated in one, as far as its last finding. */
+export const repeatInOneThread: Rule = ({ protocol, options: { threads, memory, reductions } }, secondsLeft) => ({
+  *onReport(report) {
+    const sought = Object.keys(shownByRun(report))
+    if (sought.length === 0 || threads === 1 || secondsLeft() === 0) return report
+    const options = { macroSteps: new MacroTask(false, sought), threads: 1, memory, reductions }
+    const again = yield* propose({ purpose: 'macroSteps', options, evidence: noEvidence(protocol), turns: undefined })
+    return mergeVerdicts(report, shownByRun(again))
+  },
+})
+
+/** A function may read the messages at any time, also while paths are judged or the report is written. */
+export const heedRefusal: Rule = ({ options: { macroSteps } }) => ({
+  onError(error) {
+    throw macroSteps!.refusal ?? error
+  },
+  amend(report) {
+    if (macroSteps!.refusal) throw macroSteps!.refusal
+    return report
+  },
+})
+
+export class MacroSteps implements Contender {
+  readonly #symmetries: (readonly string[])[]
+  /** One for each symmetry and scope that has been tried. */
+  readonly turns: Turns[] = []
+  /** The properties that macro steps may still decide; `undefined` before the search has paused. */
+  #scope: readonly string[] | undefined
+  /** Is the search of all states known to have no end? Then any saving pays. */
+  #isOnlyHope = false
+
+  /** @param concern liveness has a search of its own, because it allows only one of the three reductions */
+  constructor(
+    readonly attempt: Attempt,
+    readonly concern: 'safety' | 'liveness',
+  ) {
+    this.#symmetries = concern === 'safety' ? symmetriesOf(attempt) : [[]]
+  }
+
+  /** A complete search has also decided that a goal is out of reach within the bound. */
+  get verdicts(): CheckReport['properties'] {
+    if (!this.#report) return {}
+    const { statistics, limits, properties } = this.#report
+    return statistics.complete && limits.length === 0 ? properties : shownByRun(this.#report)
+  }
+
+  scopeIn(standing: Standing): readonly string[] {
+    const { model } = standing.search
+    this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
+      this.#admits(model, name, property) ? name : [],
+    )
+    const scope = this.#report ? [] : this.#scope
+    this.#isOnlyHope ||=
+      this.concern === 'liveness' && scope.some((name) => isOfPathsIn(model, name)) && standing.hasDeadLetters
+    return scope
+  }
+
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    yield* waitingIn(this.turns, () => this.#begin(this.#scope!.filter(isOpen))).give()
+  }
+
+  merge(full: CheckReport, isReplaced: boolean): CheckReport {
+    if (this.#report?.limits.length) this.#note(unfinished, this.#scope)
+    const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
+    const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
+    const { evidence } = this.attempt
+    evidence.decidedByMacroSteps = [...(evidence.decidedByMacroSteps ?? []), ...Object.keys(found)]
+    if (Object.keys(found).length === 0) return full
+    const reduced = this.#report!
+    // Only this search has seen whether its verdicts need finer ticks.
+    const own = this.turns.at(-1)!.proposal.evidence!
+    evidence.hasTies ||= own.hasTies
+    evidence.isRounded ||= own.isRounded
+    const merged = mergeVerdicts(
+      withVerdictsOf(full, [{ without: [], names: Object.keys(found), report: reduced }], isOpen),
+      found,
+    )
+    if (!isReplaced) return withImpossibleFaults(merged, reduced)
+    const { properties, warnings, beyondBound } = merged
+    const replaced = { ...reduced, limits: [], properties, warnings, beyondBound }
+    const fullAbove = full.statistics.distinct
+    return noteReductions(mergeVerdicts(withAssumptions(replaced, foundAssumptions(full)), {}), { fullAbove })
+  }
+
+  get #report(): CheckReport | undefined {
+    return this.turns.at(-1)?.report
+  }
+
+  #admits(model: Model, name: string, property: KnownProperty): boolean {
+    // Whichever search decides the declared properties has to say whether a node may fail.
+    if (isImplied(property)) return true
+    const isLiveness = isOfPathsIn(model, name)
+    if (isLiveness !== (this.concern === 'liveness')) return false
+    const obstacle = isLiveness
+      ? obstacleToPaths(model.protocol, property)
+      : fitsMacroSteps(property)
+        ? undefined
+        : 'they judge no deadlocks, refinements or pairs of observations'
+    if (obstacle) this.#note(obstacle, [name])
+    return !obstacle
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const [symmetry] = this.#symmetries
+    const options = {
+      macroSteps: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
+      memory: (this.attempt.options.memory ?? defaultMemory) / 2,
+      ...(symmetry.length > 0 && { reductions: { symmetry } }),
+      ...(this.concern === 'liveness' && { threads: 1 }),
+    }
+    const protocol = only(this.attempt.protocol, names)
+    const proposal: Proposal = { purpose: 'macroSteps', protocol, options, evidence: noEvidence(protocol) }
+    return new Turns(this.attempt, proposal, (error) => this.#goOnAfter(error))
+  }
+
+  /** Tries again without the symmetry or the property at fault. @returns `false` if the error ends the check */
+  #goOnAfter(error: unknown): boolean {
+    if (!(error instanceof MacroStepsRefused || isOwnFailure(error))) return false
+    if (error instanceof ReductionRefused && this.#symmetries.length > 1) {
+      this.attempt.evidence.obstacles.note('symmetry', error.why)
+      this.#symmetries.shift()
+      return true
+    }
+    const property = error instanceof MacroStepsRefused ? error.property : undefined
+    // Reports omit an implied property that is unknown, so without it a `holds` would hide that a node may fail.
+    const isAlone = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
+    this.#note(
+      error instanceof MacroStepsRefused ? error.why : (error as Error).message,
+      isAlone ? [property] : this.#scope,
+    )
+    this.#scope = isAlone ? this.#scope!.filter((name) => name !== property) : []
+    return true
+  }
+
+  #note(reason: string, names?: readonly string[]): void {
+    this.attempt.evidence.obstacles.note('macroSteps', reason, names)
+  }
+}

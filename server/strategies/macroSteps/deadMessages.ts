@@ -1,0 +1,99 @@
+/**
+ * A message is dead if its receiver ignores it in every local state that it can still reach. A round takes the steps that
+ * were known before it for all that there are, and verifies that later.
+ */
+import { getOrMake } from '../../common/wire/collections.js'
+import { PairMemo } from '../../engine/interning/index.js'
+import { everything } from './localGraph.js'
+import type { LocalConfig, LocalMoves } from './localMoves.js'
+import { type hasEffect, isHandled } from './trials.js'
+
+/** A message, and whether its receiver may still crash, as one number. */
+export const questionOf = (envelope: number, { mayCrash }: Pick<LocalConfig, 'mayCrash'>): number =>
+  2 * envelope + Number(mayCrash)
+
+export class DeadMessages {
+  /** Number of pairs of a local state and a question that are taken for dead. */
+  size = 0
+  readonly #answers = new PairMemo()
+  /** By local state: the questions that are taken for dead. */
+  readonly #assumed = new Map<number, number[]>()
+  readonly #successors = new Map<number, readonly number[]>()
+  /** A message that waits at the head of its channel keeps all later ones out. */
+  readonly #mayBlock: boolean
+  /**
+   * What keeps a message alive. Under fifo it waits behind others, so it seldom meets the local states that it would
+   * change, and the steps that are known mislead. An enabled transition is the safer sign. The test at the end of a
+   * round needs no such caution.
+   */
+  readonly #counts: typeof hasEffect
+
+  constructor(
+    readonly moves: LocalMoves,
+    readonly round: number,
+  ) {
+    const { order, unhandled } = moves.model.protocol.network
+    this.#mayBlock = order === 'fifo' && unhandled === 'keep'
+    this.#counts = order === 'fifo' && round !== everything ? isHandled : moves.matters
+  }
+
+  /** Nothing is dead in a local state that is new in this round. */
+  isDead(local: number, question: number): boolean {
+    const known = this.#answers.get(local, question)
+    if (known >= 0) return known === 1
+    if (this.#mayBlock || !this.moves.graph.isExpanded(local, this.round)) return false
+    const predecessors = new Map([[local, -1]])
+    for (const reached of predecessors.keys()) {
+      const answer = this.#answers.get(reached, question)
+      if (answer === 1) continue
+      const isInFlight = reached === local && this.round !== everything
+      if (answer === 0 || this.moves.heeds(reached, question >> 1, isInFlight, this.#counts)) {
+        for (let at = reached; at >= 0; at = predecessors.get(at)!) this.#note(at, question, false)
+        return false
+      }
+      for (const next of this.#successorsOf(reached, question & 1))
+        if (!predecessors.has(next)) predecessors.set(next, reached)
+    }
+    for (const reached of predecessors.keys()) this.#note(reached, question, true)
+    return true
+  }
+
+  /** The mailbox of a node without its dead messages. */
+  cleaned(config: LocalConfig, mailbox: number): number {
+    const { mailboxes } = this.moves.model
+    let rest = mailbox
+    for (let position = mailboxes.count(mailbox) - 1; position >= 0; position--) {
+      if (this.isDead(config.local, questionOf(mailboxes.at(mailbox, position), config)))
+        rest = mailboxes.without(rest, position)
+    }
+    return rest
+  }
+
+  /** Does a step of this round lead from a local state in which a message was dropped to one that heeds it? */
+  isRefuted(): boolean {
+    const now = new DeadMessages(this.moves, everything)
+    for (const [local, questions] of this.#assumed) {
+      for (const mayCrash of [0, 1]) {
+        const known = new Set(this.#successorsOf(local, mayCrash))
+        for (const next of now.#successorsOf(local, mayCrash)) {
+          if (known.has(next)) continue
+          if (questions.some((question) => (question & 1) === mayCrash && !now.isDead(next, question))) return true
+        }
+      }
+    }
+    return false
+  }
+
+  #successorsOf(local: number, mayCrash: number): readonly number[] {
+    const find = () => this.moves.graph.successorsOf(local, mayCrash === 1, this.round)
+    return getOrMake(this.#successors, 2 * local + mayCrash, find)
+  }
+
+  #note(local: number, question: number, isDead: boolean): void {
+    if (this.#answers.get(local, question) >= 0) return
+    this.#answers.add(local, question, Number(isDead))
+    if (!isDead) return
+    this.size++
+    getOrMake(this.#assumed, local, () => []).push(question)
+  }
+}

@@ -1,0 +1,62 @@
+import type { ShownRun } from '../../engine/search/parts.js'
+import type { Model } from '../../engine/semantics/index.js'
+import type { Symmetry } from '../symmetry/symmetry.js'
+import { DeadMessages } from './deadMessages.js'
+import { EagerSteps } from './eagerSteps.js'
+import { LazySteps } from './lazySteps.js'
+import { LocalGraph } from './localGraph.js'
+import { LocalMoves } from './localMoves.js'
+import { PredicateReads } from './predicateReads.js'
+import { Projections } from './projections.js'
+import { hasEffect } from './trials.js'
+
+/** What one round takes for granted. */
+export interface Assumed {
+  readonly dead: DeadMessages
+  readonly lazy: LazySteps
+  readonly eager: EagerSteps
+}
+
+/** What the rounds of a search in macro steps have learnt about a model. */
+export class Knowledge {
+  readonly graph: LocalGraph
+  readonly moves: LocalMoves
+  readonly projections: Projections
+  readonly reads: PredicateReads
+  /** The real runs that decide properties. */
+  readonly runs = new Map<string, ShownRun>()
+
+  /** @param matters see {@link LocalMoves} */
+  constructor(
+    readonly model: Model,
+    readonly symmetry: Symmetry | undefined,
+    matters = hasEffect,
+  ) {
+    this.graph = new LocalGraph(model, symmetry)
+    this.moves = new LocalMoves(model, this.graph, symmetry, matters)
+    this.projections = new Projections(model)
+    this.reads = new PredicateReads(this.projections, symmetry, (property) => this.runs.has(property))
+  }
+
+  /** Estimated cost of learning it, in successors. */
+  get work(): number {
+    return 100 * this.moves.size + 100 * this.graph.size + 30 * this.reads.evaluations
+  }
+
+  /** An estimate for JavaScript objects. */
+  get bytes(): number {
+    return 250 * this.moves.size + 50 * this.graph.size
+  }
+
+  /** Takes what was known before a round for all that there is. */
+  assume(round = this.graph.round): Assumed {
+    const dead = new DeadMessages(this.moves, round)
+    const lazy = new LazySteps(dead, this.projections)
+    return { dead, lazy, eager: new EagerSteps(lazy) }
+  }
+
+  endRound(): void {
+    this.graph.round++
+    this.reads.renew()
+  }
+}

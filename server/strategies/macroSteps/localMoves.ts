@@ -1,0 +1,175 @@
+/** Asks the semantics what one node can do, whatever the others are doing. All answers go into the {@link LocalGraph}. */
+import { PairMemo } from '../../engine/interning/index.js'
+import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
+import { NumberedTexts } from '../../engine/search/reductions/numbered.js'
+import {
+  ActionKind,
+  type CodedAction,
+  emptyMailbox,
+  type Model,
+  nowhere,
+  outcomesOf,
+  type Step,
+  Successors,
+  slot,
+} from '../../engine/semantics/index.js'
+import type { Symmetry } from '../symmetry/symmetry.js'
+import type { LocalGraph } from './localGraph.js'
+import { MacroStepsRefused } from './task.js'
+import { hasEffect, Trials } from './trials.js'
+
+/** What a configuration holds for one node: its local state, and the surroundings. */
+export interface LocalConfig {
+  readonly id: number
+  readonly node: number
+  readonly local: number
+  readonly surroundings: number
+  /** Is a crash left in the budget? */
+  readonly mayCrash: boolean
+  own: readonly LocalMove[] | undefined
+}
+
+export interface LocalMove extends CodedAction {
+  readonly after: LocalConfig
+  readonly sent: readonly number[]
+  readonly observations: number
+  /** The input whose condition has to be true, plus 1; 0 if there is none. */
+  readonly gate: number
+  /** Equal for moves with the same `sent`, `observations` and `gate`. */
+  readonly effects: number
+}
+
+/** Leaves the other nodes and the observers as they are. */
+class OneNode extends Successors {
+  override effects(): void {}
+}
+
+export class LocalMoves {
+  /** Number of lists of moves. */
+  size = 0
+  readonly #semantics: OneNode
+  readonly #configs: LocalConfig[] = []
+  readonly #configIds = new PairMemo()
+  readonly #ofMessages: (readonly LocalMove[])[] = []
+  readonly #messageIds = new PairMemo()
+  readonly #effects = new NumberedTexts()
+  readonly #isFifo: boolean
+  readonly #trials: Trials
+
+  /** @param matters tells a delivery that has an effect from one that ignores its message */
+  constructor(
+    readonly model: Model,
+    readonly graph: LocalGraph,
+    readonly symmetry: Symmetry | undefined,
+    readonly matters: typeof hasEffect,
+  ) {
+    this.#semantics = new OneNode(model)
+    this.#trials = new Trials(model)
+    this.#isFifo = model.mailboxes.discipline === 'fifo'
+  }
+
+  configOf(local: number, surroundings: number): LocalConfig {
+    const known = this.#configIds.get(local, surroundings)
+    if (known >= 0) return this.#configs[known]
+    const id = this.#configs.length
+    const { node } = this.model.localStates.all[local]
+    const mayCrash = this.model.surroundings.at(surroundings, slot.crash) !== 0
+    this.#configIds.add(local, surroundings, id)
+    this.#configs.push({ id, node, local, surroundings, mayCrash, own: undefined })
+    return this.#configs[id]
+  }
+
+  /** The moves that need no message. */
+  own(config: LocalConfig): readonly LocalMove[] {
+    if (config.own) return config.own
+    const { node, local } = config
+    const moves: LocalMove[] = []
+    const gated: number[] = []
+    this.graph.addExpanded(local)
+    this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyOwn(local))
+    this.#load(config, emptyMailbox)
+    this.#semantics.expandOwn(node, { ...this.#into(moves, config), conditional: (input) => gated.push(input) })
+    for (const input of gated) this.#semantics.expandInput(node, input, this.#into(moves, config, undefined, input + 1))
+    config.own = moves
+    return moves
+  }
+
+  /** The delivery, duplication and loss of a message that is `losable`. */
+  ofMessage(config: LocalConfig, mailbox: number, position: number): readonly LocalMove[] {
+    const { mailboxes } = this.model
+    const envelope = mailboxes.at(mailbox, position)
+    const isFirst = mailboxes.deliverable(mailbox, position)
+    const known = this.#messageIds.get(config.id, 2 * envelope + Number(isFirst))
+    if (known >= 0) return this.#ofMessages[known]
+    this.refuseOrder(envelope)
+    const moves: LocalMove[] = []
+    if (isFirst) this.#verifyDelivery(config.local, envelope)
+    this.#load(config, mailbox)
+    this.#semantics.expandMessage(config.node, position, this.#into(moves, config, envelope))
+    this.#messageIds.add(config.id, 2 * envelope + Number(isFirst), this.#ofMessages.push(moves) - 1)
+    return moves
+  }
+
+  /** Called for each message in flight. A node that is down takes only orders. */
+  refuseOrder(envelope: number): void {
+    if (this.#isFifo && this.model.envelopes.all[envelope].order)
+      throw new MacroStepsRefused('in a `fifo` network, an ignored message may hold up a `boot` or a `retire`')
+  }
+
+  /**
+   * Would a message have an effect in a local state? The two may never meet, so a failure only counts as an effect.
+   *
+   * @param isInFlight is the message on its way while the node is in this local state?
+   * @param counts what counts as an effect; at least what {@link matters}
+   */
+  heeds(local: number, message: number, isInFlight = false, counts = this.matters): boolean {
+    const { localStates, envelopes } = this.model
+    const { order, content: envelope } = envelopes.all[message]
+    if (order) return true
+    const { isReachable, isSending } = localStates.all[local]
+    if (!isReachable || isSending) return false
+    const doMeet = (isInFlight && !this.#isFifo) || localStates.hasMet(local, envelope)
+    if (!doMeet && this.#trials.passes(local, envelope, counts)) return true
+    const steps = unlessFailing(() => outcomesOf(localStates.onMessage(local, envelope)))
+    if (!steps || steps.some((step) => counts(step, local))) return true
+    this.#verifyDelivery(local, envelope)
+    return false
+  }
+
+  #verifyDelivery(local: number, envelope: number): void {
+    if (this.model.localStates.all[local].isSending) return
+    this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyDelivery(local, envelope))
+  }
+
+  #load({ node, local, surroundings }: LocalConfig, mailbox: number): void {
+    const { configuration, network } = this.#semantics
+    this.size++
+    configuration[node] = local
+    configuration[network.length] = surroundings
+    network[node] = mailbox
+  }
+
+  #into(moves: LocalMove[], { node, local }: LocalConfig, cause?: number, gate = 0) {
+    const { configuration, network } = this.#semantics
+    const successor = (kind: number, a: number, b: number, step: Step | undefined): boolean => {
+      const sent = step?.sent.filter((envelope) => this.model.envelopes.entering(envelope) !== nowhere) ?? []
+      const observations = step?.observations ?? 0
+      const after = this.configOf(configuration[node], configuration[network.length])
+      this.graph.addStep(local, after.local, kind === ActionKind.crash)
+      if (step) this.graph.addSent(sent, cause)
+      if (this.#isNeeded(kind, step, local)) {
+        const effects = this.#effects.of(`${gate} ${observations} ${sent}`)
+        moves.push({ kind, a, b, after, sent, observations, gate, effects })
+      }
+      return true
+    }
+    return { successor }
+  }
+
+  /** A message that is lost or ignored may as well stay in flight, unless it holds up others. */
+  #isNeeded(kind: number, step: Step | undefined, local: number): boolean {
+    if (kind === ActionKind.lose) return this.#isFifo
+    if (kind === ActionKind.deliver && this.#isFifo) return true
+    return !step || hasEffect(step, local)
+  }
+}

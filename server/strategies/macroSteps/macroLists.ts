@@ -1,0 +1,166 @@
+/** Records macro steps in the core's memory. core/assembly/macroSteps.ts has the layout. */
+
+import type { MacroAnswers } from '../../engine/search/core/coreJudging.js'
+import { field } from '../../engine/search/core/coreMemory.js'
+import type { CoreStore } from '../../engine/search/core/coreStore.js'
+import {
+  ActionKind,
+  type CodedAction,
+  copyOf,
+  type StateVectors,
+  type VectorPair,
+} from '../../engine/semantics/index.js'
+import { questionOf } from './deadMessages.js'
+import type { Assumed, Knowledge } from './knowledge.js'
+import type { SmallStep } from './lazySteps.js'
+import { macroStepsIn } from './reducedSteps.js'
+
+/** Requests of the core. */
+const asked = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3, mayBeEager: 4 } as const
+const answer = { no: 1, yes: 2 } as const
+/** Bit of a forced move that only drops dead messages. */
+const isCleaning = 0x200
+const nodesOfKey = 512
+
+export class MacroLists implements MacroAnswers {
+  /** Number of lists and forced moves. */
+  size = 0
+  /** One for each request, in their order. */
+  readonly #memos: readonly number[]
+  readonly #projections: number
+  /** By node: the core's number of each projection. */
+  readonly #projectionNumbers: readonly Map<number, number>[]
+  readonly #shown: VectorPair
+  #hasHarmless = false
+
+  constructor(
+    readonly knowledge: Knowledge,
+    readonly assumed: Assumed,
+    readonly store: CoreStore,
+  ) {
+    const { memory, moves } = store
+    this.#memos = Object.values(asked).map(() => memory.memo())
+    this.#projections = memory.memo()
+    this.#projectionNumbers = knowledge.model.nodes.map(() => new Map())
+    this.#shown = copyOf(moves.successors)
+    const block = memory.allocateWords(this.#memos.length)
+    memory.write(block, this.#memos)
+    memory.set(field.macroSteps, block)
+    memory.set(field.projections, this.#projections)
+  }
+
+  fill(what: number, node: number, operand: number): number {
+    const { configuration, network } = this.#shown
+    const { components } = this.store
+    components.shown(configuration, network)
+    const local = components.number(node, configuration[node])
+    const mailboxOf = (owner: number) => components.number(components.width + owner, network[owner])
+    const surroundings = components.number(network.length, configuration[network.length])
+    const slice = [local, mailboxOf(node), surroundings * nodesOfKey + node] as const
+    const yesIf = (isTrue: boolean) => (isTrue ? answer.yes : answer.no)
+    const { lazy, dead, eager } = this.assumed
+    if (what === asked.macroSteps) this.#recordList(node, slice)
+    else if (what === asked.forcedMove) this.#remember(what, slice, this.#forcedMove(node))
+    else if (what === asked.mayBeEager)
+      this.#remember(what, [local, 0, slice[2]], yesIf(eager.isPossibleIn(lazy.sliceIn(this.#shown, node).config)))
+    else if (what === asked.isDead)
+      this.#remember(what, [local, operand, 0], yesIf(dead.isDead(configuration[node], operand)))
+    else {
+      const key = [local, mailboxOf(operand), operand * nodesOfKey + node] as const
+      this.#remember(what, key, yesIf(eager.mayBeAnswered(configuration[node], network[operand])))
+    }
+    return 1
+  }
+
+  vectorsAfter(state: number, { a: node, b: local }: CodedAction): StateVectors {
+    const { configuration: locals, network } = copyOf(this.#shown)
+    this.store.read(state, locals, network)
+    locals[node] = this.store.components.meaning(node, local)
+    return { configuration: this.store.configurations.intern(locals), locals, network }
+  }
+
+  addHarmless(configuration: number, locals: Int32Array): void {
+    const { memory, components } = this.store
+    const { projections, reads } = this.knowledge
+    if (!reads.noteState(locals)) return
+    if (!this.#hasHarmless) {
+      const nodes = memory.allocateWords(components.nodes)
+      memory.write(nodes, [...this.#projectionNumbers.keys()])
+      memory.core.beginHarmless(nodes, components.nodes)
+      this.#hasHarmless = true
+    }
+    for (const [node, numbers] of this.#projectionNumbers.entries()) {
+      const projection = projections.of(locals[node])
+      const local = components.number(node, locals[node])
+      if (!numbers.has(projection)) numbers.set(projection, numbers.size + 1)
+      if (memory.core.remembered(this.#projections, node, local, 0) === 0)
+        memory.remember(this.#projections, node, local, 0, numbers.get(projection)!)
+    }
+    memory.core.markHarmless(configuration)
+  }
+
+  /** Adds the list for the shown state to the tree of its slice. */
+  #recordList(node: number, slice: readonly [number, number, number]): void {
+    const { memory, moves } = this.store
+    const answers = new Map<number, boolean>()
+    const steps = macroStepsIn(this.assumed, this.#shown, node, (question, isDead) => answers.set(question, isDead))
+    const words = [0, 0]
+    for (const { last } of steps) this.#addMove(words, last)
+    words[1] = 4 * words.length
+    moves.addReceivers()
+    if (!moves.hasRoom) return
+    const questions = [...answers]
+    let link = 0
+    let known = 0
+    for (let at = memory.core.remembered(this.#memos[asked.macroSteps], ...slice); at !== 0; at = memory.at(link))
+      link = at + (questions[known++][1] ? 8 : 4)
+    const tree = questions
+      .slice(known)
+      .reduceRight(
+        (below, [question, isDead]) => this.#written([question + 1, isDead ? 0 : below, isDead ? below : 0]),
+        this.#written(words),
+      )
+    if (link === 0) this.#remember(asked.macroSteps, slice, tree)
+    else {
+      memory.publish(link, tree)
+      this.size++
+    }
+  }
+
+  #forcedMove(node: number): number {
+    const { lazy, dead, eager } = this.assumed
+    const slice = lazy.sliceIn(this.#shown, node)
+    const mailbox = dead.cleaned(slice.config, slice.mailbox)
+    const words: number[] = []
+    if (mailbox !== slice.mailbox)
+      words.push(isCleaning, this.store.moves.numberOf(this.store.components.width + node, mailbox))
+    else {
+      const step = eager.stepFrom(slice)
+      if (!step) return answer.no
+      this.#addMove(words, step)
+      this.store.moves.addReceivers()
+    }
+    return this.#written(words)
+  }
+
+  #addMove(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
+    const { moves, components } = this.store
+    const { node, local, surroundings } = config
+    // Step properties may not read the action, so any kind will do whose second operand has no meaning.
+    words.push(ActionKind.restart | (sent.length << 16), moves.numberOf(components.width + node, mailbox), gate)
+    words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, surroundings), observations)
+    for (const envelope of sent) words.push(questionOf(envelope, config))
+  }
+
+  #written(words: readonly number[]): number {
+    const address = this.store.memory.allocateWords(words.length)
+    this.store.memory.write(address, words)
+    return address
+  }
+
+  #remember(what: number, key: readonly [number, number, number], value: number): void {
+    const { memory, moves } = this.store
+    if (moves.hasRoom) memory.remember(this.#memos[what], ...key, value)
+    if (moves.hasRoom) this.size++
+  }
+}

@@ -1,0 +1,252 @@
+/**
+ * An abstract state is the projections of all nodes. A predicate that reads nothing else in one of its states has the
+ * same value in all of them. This runs each predicate once for each abstract state, to see what it reads.
+ */
+import { getOrMake } from '../../common/wire/collections.js'
+import { runOnProxies } from '../../engine/confinement/index.js'
+import { propertiesOf } from '../../engine/properties/index.js'
+import { NumberedPairs } from '../../engine/search/reductions/numbered.js'
+import {
+  contextIdentity,
+  type InnerNodeView,
+  type Model,
+  routeNode,
+  watchMessages,
+  watchObject,
+  wholeContext,
+  wholeNode,
+  withNodes,
+} from '../../engine/semantics/index.js'
+import { readsOnlyByName } from '../proofs/goals/readsByName.js'
+import { truthOf } from '../symmetry/symmetricPredicate.js'
+import type { Symmetry } from '../symmetry/symmetry.js'
+import type { Key, Projections } from './projections.js'
+import { MacroStepsRefused } from './task.js'
+
+interface Predicate {
+  /** What a message calls it. */
+  readonly subject: string
+  /** `undefined` for `within` and `when`, which concern all properties. */
+  readonly property?: string
+  readonly run: (...args: never[]) => unknown
+  mayCompareContexts?: boolean
+}
+
+/** The local states of all nodes. For a step, those of the `mover` after it follow; -1 is a step of no node. */
+interface Scene {
+  readonly locals: readonly number[]
+  readonly mover?: number
+}
+
+/** Largest number of ways in which the contexts of one abstract state may be one object or several. */
+const maxSharings = 1000
+
+export class PredicateReads {
+  /** Number of calls of predicates. */
+  evaluations = 0
+  readonly #refusals = new Map<string, MacroStepsRefused>()
+  readonly #bounds: Predicate[] = []
+  readonly #ofStates: Predicate[] = []
+  readonly #ofSteps: Predicate[] = []
+  #numbers = new NumberedPairs()
+  /** The abstract states in which the projections cover all reads, also after any renaming. */
+  #settled = new Set<number>()
+  readonly model: Model
+
+  /** @param isDecided is a property of no more interest? */
+  constructor(
+    readonly projections: Projections,
+    readonly symmetry: Symmetry | undefined,
+    readonly isDecided: (property: string) => boolean,
+  ) {
+    this.model = projections.model
+    const { protocol, inputs } = this.model
+    if (protocol.within) this.#bounds.push({ subject: '`within`', run: protocol.within })
+    for (const { event, when } of inputs)
+      if (when) this.#ofStates.push({ subject: `the condition of input ${event.type}`, run: when })
+    for (const [name, property] of propertiesOf(protocol)) {
+      const list = property.judges === 'steps' ? this.#ofSteps : this.#ofStates
+      if ('predicate' in property) list.push({ subject: 'the property', property: name, run: property.predicate })
+    }
+  }
+
+  /** Which one is met first depends on threads, so this is the least. */
+  get refusal(): MacroStepsRefused | undefined {
+    return this.#refusals.get([...this.#refusals.keys()].sort()[0])
+  }
+
+  /** Makes the projections cover all that was read. */
+  renew(): void {
+    if (!this.projections.isOutdated) return
+    this.projections.renew()
+    this.#numbers = new NumberedPairs()
+    this.#settled = new Set()
+  }
+
+  noteBound(configuration: Int32Array): void {
+    if (this.#bounds.length > 0) this.#note(0, configuration, (scene) => this.#runAll(this.#bounds, scene))
+  }
+
+  /** For a state inside the bound. @returns `true` if the projections cover all that is read in it */
+  noteState(configuration: Int32Array): boolean {
+    return this.#note(1, configuration, ({ locals }) => {
+      this.#runAll(this.#ofStates, { locals })
+      // The search does not judge invisible steps, so each node must be free to take one.
+      for (let mover = -1; mover < locals.length && this.#ofSteps.length > 0; mover++)
+        this.#runAll(this.#ofSteps, { locals: mover < 0 ? locals : [...locals, locals[mover]], mover }, true)
+    })
+  }
+
+  noteStep(before: Int32Array, after: Int32Array): void {
+    const mover = this.model.nodes.findIndex((_, node) => before[node] !== after[node])
+    if (mover < 0) return
+    const scene = { locals: [...before.subarray(0, this.model.nodes.length), after[mover]], mover }
+    this.#noteOrbit(2, scene, (each) => this.#runAll(this.#ofSteps, each))
+  }
+
+  /** @param kind tells the callers apart */
+  #note(kind: number, configuration: Int32Array, run: (scene: Scene) => void): boolean {
+    const { length } = this.model.nodes
+    if (this.#settled.has(this.#numberOf(kind, configuration, length))) return true
+    return this.#noteOrbit(kind, { locals: [...configuration.subarray(0, length)] }, run)
+  }
+
+  #noteOrbit(kind: number, first: Scene, run: (scene: Scene) => void): boolean {
+    const { uncovered } = this.projections
+    const seen = new Set<number>()
+    const scenes = [first]
+    for (const scene of scenes) {
+      const abstractState = this.#numberOf(kind + (scene.mover ?? 0), scene.locals, scene.locals.length)
+      if (seen.has(abstractState) || this.#settled.has(abstractState)) continue
+      seen.add(abstractState)
+      run(scene)
+      for (const to of this.symmetry?.nodes.fewest ?? []) {
+        const locals = scene.locals.slice()
+        for (const [at, local] of scene.locals.entries())
+          locals[to[at] ?? at] = this.symmetry!.renaming.local(local, to)
+        scenes.push({ locals, ...(scene.mover !== undefined && { mover: to[scene.mover] }) })
+      }
+    }
+    if (this.projections.uncovered > uncovered) return false
+    for (const abstractState of seen) this.#settled.add(abstractState)
+    return true
+  }
+
+  #numberOf(kind: number, locals: ArrayLike<number>, length: number): number {
+    let number = -1 - kind
+    for (let at = 0; at < length; at++) number = this.#numbers.of(number, this.projections.of(locals[at]))
+    return number
+  }
+
+  #runAll(predicates: readonly Predicate[], scene: Scene, mustHold = false): void {
+    for (const predicate of predicates) {
+      if (predicate.property !== undefined && this.isDecided(predicate.property)) continue
+      const { uncovered } = this.projections
+      const { value, taken } = this.#run(predicate, scene, new Map())
+      if (mustHold && value !== true) this.#refuse(predicate, 'is false for a step that changes nothing that it reads')
+      else if (taken.length > 1 && this.#comparesContexts(predicate, scene, value, taken))
+        if (this.projections.uncovered === uncovered) this.#refuse(predicate, 'may compare whole contexts by identity')
+    }
+  }
+
+  /** No proxy sees `===`. So contexts with equal projections are tried as one object and as several, in every way. */
+  #comparesContexts(predicate: Predicate, scene: Scene, value: unknown, taken: readonly number[]): boolean {
+    const projections = taken.map((at) => this.projections.ofContext(scene.locals[at]))
+    if (new Set(projections).size === projections.length) return false
+    predicate.mayCompareContexts ??= !readsOnlyByName(predicate.run)
+    if (!predicate.mayCompareContexts) return false
+    let count = 0
+    for (const firsts of sharingsOf(projections)) {
+      if (++count === 1) continue
+      const other = this.#run(predicate, scene, new Map(firsts.map((first, at) => [taken[at], taken[first]])))
+      if (count > maxSharings || other.value !== value || `${other.taken}` !== `${taken}`) return true
+    }
+    return false
+  }
+
+  /**
+   * @param owners by index in the scene: the node whose context object another one shares
+   * @returns the value, and the indices whose contexts were taken
+   */
+  #run(predicate: Predicate, { locals, mover }: Scene, owners: ReadonlyMap<number, number>) {
+    const { nodes, envelopes } = this.model
+    const taken = new Set<number>()
+    const watched = new Map<number, InnerNodeView>()
+    const contexts = new Map<number, object>()
+    const contextAt = (at: number) => {
+      const owner = owners.get(at) ?? at
+      taken.add(at)
+      return getOrMake(contexts, owner, () => this.#watchContext(locals[owner]))
+    }
+    const stateWith = (moved: number | undefined) => {
+      const configuration = Int32Array.from([...locals.slice(0, nodes.length), this.model.surroundings.initial])
+      const state = withNodes(this.projections.views.of(configuration, new Int32Array(nodes.length)), ({ id }) => {
+        const node = envelopes.ids.indexOf(id)
+        const at = node === moved ? nodes.length : node
+        return getOrMake(watched, at, () => this.#watchNode(locals[at], () => contextAt(at)))
+      })
+      return watchMessages(state, () => this.#refuse(predicate, 'reads `messages`'))
+    }
+    const action = () => watchObject({ type: 'heal' }, () => this.#refuse(predicate, 'reads the action of a step'))
+    const args = mover === undefined ? [stateWith(undefined)] : [stateWith(undefined), stateWith(mover), action()]
+    this.evaluations++
+    return { value: outcomeOf(() => predicate.run(...(args as never[]))), taken: [...taken] }
+  }
+
+  #watchNode(local: number, takeContext: () => object): InnerNodeView {
+    const { projections } = this
+    const node = projections.views.node(local)
+    const role = this.#roleOf(local)
+    const noteAll = () => {
+      projections.noteFact(role, wholeNode)
+      projections.noteAllKeys(node.context)
+    }
+    return routeNode(
+      node,
+      (fact) => {
+        if (fact.kind === 'can') noteAll()
+        else if (fact.argument !== 'id' || fact.kind !== 'field') projections.noteFact(role, fact)
+        return fact === contextIdentity ? takeContext() : fact.valueIn(node)
+      },
+      noteAll,
+    )
+  }
+
+  #watchContext(local: number): object {
+    const { projections } = this
+    const { context } = projections.views.node(local)
+    return watchObject(context, (key: Key | undefined) => {
+      if (key !== undefined) return projections.noteKey(context, key)
+      projections.noteFact(this.#roleOf(local), wholeContext)
+      projections.noteAllKeys(context)
+    })
+  }
+
+  #roleOf(local: number): string {
+    return this.model.nodes[this.model.localStates.all[local].node].role
+  }
+
+  #refuse({ subject, property }: Predicate, why: string): void {
+    const refusal = new MacroStepsRefused(`${subject} ${why}`, property)
+    this.#refusals.set(refusal.message, refusal)
+  }
+}
+
+/** An error counts as a value. If the search judges the state, it reports the error. */
+const outcomeOf = (run: () => unknown): boolean | 'throws' => truthOf(() => runOnProxies(() => Boolean(run())))
+
+/**
+ * All ways to divide items into groups of equal projections, beginning with that which leaves each alone.
+ *
+ * @yields for each item, the first item of its group
+ */
+function* sharingsOf(
+  projections: readonly number[],
+  firsts: readonly number[] = [],
+): Generator<readonly number[], void> {
+  const at = firsts.length
+  if (at === projections.length) return yield firsts
+  for (let first = at; first >= 0; first--)
+    if (first === at || (firsts[first] === first && projections[first] === projections[at]))
+      yield* sharingsOf(projections, [...firsts, first])
+}

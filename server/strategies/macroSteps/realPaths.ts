@@ -1,0 +1,128 @@
+/**
+ * Turns a path through states without dead messages into a real one. That takes the same actions, and between them
+ * delivers each dropped message as soon as it can. So it owes nothing for these, and is fair if the stored path is.
+ */
+import { areEqual } from '../../engine/interning/index.js'
+import { emptyRun } from '../../engine/search/contentRuns/runs.js'
+import type { RealPath, StoredPath } from '../../engine/search/parts.js'
+import type { Search } from '../../engine/search/search.js'
+import { envelopesIn, pairOf } from '../../engine/search/vectorPairs.js'
+import {
+  ActionKind,
+  anyStep,
+  type CodedAction,
+  copyOf,
+  isDownForGood,
+  isLike,
+  isSameState,
+  type Successor,
+  Successors,
+  type VectorPair,
+} from '../../engine/semantics/index.js'
+
+/** Dropped messages that cannot be delivered may pile up with each lap. Unless they are dead letters, no loop closes. */
+const maxLaps = 16
+
+/** A real run. Only its first state has no action. */
+type Run = (VectorPair & Partial<Successor>)[]
+
+export class RealPaths {
+  readonly #successors: Successors
+
+  /** @param heeds would a dropped message have an effect in a local state? */
+  constructor(
+    readonly search: Search,
+    readonly heeds: (local: number, envelope: number) => boolean,
+  ) {
+    this.#successors = new Successors(search.model)
+  }
+
+  /** @returns `undefined` if no real run follows the stored states */
+  statesAlong(stem: readonly number[]): Run | undefined {
+    const successors = this.#successors
+    const states = stem.map((state) => pairOf(this.search, state))
+    const isLoaded = (state: VectorPair) => isSameState(this.search.representative(successors), state)
+    successors.initialiseAt(() => isLoaded(states[0]))
+    const run: Run = [copyOf(successors)]
+    for (const [at, next] of states.slice(1).entries()) {
+      const { action } = anyStep(successors, states[at], () => isLoaded(next))!
+      if (!this.#deliverDropped(run, states[at]) || !this.#take(run, action, next)) return undefined
+    }
+    return run
+  }
+
+  /** @returns `undefined` if no real path follows the stored one */
+  along({ stem, loop }: StoredPath): RealPath | undefined {
+    const run = this.statesAlong(stem)
+    if (!run || !loop) return run && this.#stored(run, run.length - 1)
+    if (!this.#deliverDropped(run, pairOf(this.search, stem.at(-1)!))) return undefined
+    const lapStarts: number[] = []
+    while (lapStarts.push(run.length - 1) <= maxLaps) {
+      for (const { action, to } of loop) {
+        const next = pairOf(this.search, to)
+        if (!this.#take(run, action, next) || !this.#deliverDropped(run, next)) return undefined
+      }
+      const start = lapStarts.find((at) => isSameState(run[at], run.at(-1)!))
+      if (start !== undefined) return this.#stored(run, start)
+    }
+    const lap = lapStarts.findIndex((at, lap) => lap < maxLaps && this.#closes(run.slice(at, lapStarts[lap + 1] + 1)))
+    return lap < 0 ? undefined : this.#stored(run.slice(0, lapStarts[lap + 1] + 1), lapStarts[lap])
+  }
+
+  /** Is the last state like the first, apart from the messages to a node that is down for good all the while? */
+  #closes(states: Run): boolean {
+    const [first, last] = [states[0], states.at(-1)!]
+    const staysDown = (node: number) =>
+      states.every(({ configuration }) => isDownForGood(this.search.model, configuration[node]))
+    return (
+      areEqual(first.configuration, last.configuration) &&
+      first.network.every((mailbox, node) => mailbox === last.network[node] || staysDown(node))
+    )
+  }
+
+  /** Extends a run by an action of the stored path. @returns `false` if that does not lead to the `next` state of it */
+  #take(run: Run, wanted: CodedAction, next: VectorPair): boolean {
+    const successors = this.#successors
+    const isNext = () => areEqual(successors.configuration, next.configuration) && this.#hasMessagesOf(next)
+    const step = anyStep(successors, run.at(-1)!, (action) => isLike(action, wanted) && isNext())
+    if (step) run.push(step)
+    return step !== undefined
+  }
+
+  /** Extends a run until no message can be delivered that a stored state lacks. @returns `false` if one has an effect */
+  #deliverDropped(run: Run, stored: VectorPair): boolean {
+    const successors = this.#successors
+    const { envelopes } = this.search.model
+    const isDropped = ({ kind, a }: CodedAction) =>
+      kind === ActionKind.deliver &&
+      !envelopes.all[a].arrived &&
+      !isSameState(successors, run.at(-1)!) &&
+      this.#hasMessagesOf(stored)
+    for (;;) {
+      const step = anyStep(successors, run.at(-1)!, isDropped)
+      if (!step) return true
+      const envelope = step.action.a
+      if (this.heeds(stored.configuration[envelopes.all[envelope].to], envelope)) return false
+      run.push(step)
+    }
+  }
+
+  /** Does the loaded state have all messages of a stored one, in their order? */
+  #hasMessagesOf(stored: VectorPair): boolean {
+    const { model } = this.search
+    return stored.network.every((mailbox, node) => {
+      const missing = envelopesIn(model, mailbox)
+      for (const envelope of envelopesIn(model, this.#successors.network[node]))
+        if (envelope === missing[0]) missing.shift()
+      return missing.length === 0
+    })
+  }
+
+  /** @param loopStart index of the state in which the stem ends */
+  #stored(states: Run, loopStart: number): RealPath {
+    const { run, store } = emptyRun(this.search)
+    const numbers = states.map((state) => store.addPath([state]))
+    const stepTo = (at: number) => ({ from: numbers[at - 1], action: states[at].action!, to: numbers[at] })
+    return { run, stem: numbers.slice(0, loopStart + 1), loop: [...states.keys()].slice(loopStart + 1).map(stepTo) }
+  }
+}

@@ -1,0 +1,95 @@
+/** The successors of a state in macro steps, as the core computes them; see core/assembly/macroSteps.ts. */
+import { copyInto, copyOf, Successors, type VectorPair } from '../../engine/semantics/index.js'
+import { questionOf } from './deadMessages.js'
+import type { Assumed } from './knowledge.js'
+import type { MacroStep, SmallStep } from './lazySteps.js'
+
+/** A node may take eager steps for ever, so only this many follow a macro step; as in the core. */
+const maxForcedMoves = 32
+
+export interface ReducedSuccessor extends VectorPair {
+  readonly steps: readonly SmallStep[]
+}
+
+export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedSuccessor[] {
+  const { model } = assumed.lazy.moves
+  const conditions = new Successors(model)
+  copyInto(conditions, state)
+  return model.nodes
+    .flatMap((_, node) => macroStepsIn(assumed, state, node))
+    .filter(({ last: { move } }) => move.gate === 0 || conditions.isInputAllowed(move.gate - 1))
+    .map((macro) => {
+      const next = { ...copyOf(state), steps: [] as SmallStep[] }
+      for (let at: MacroStep | undefined = macro; at; at = at.before) next.steps.unshift(at.last)
+      applyStep(assumed, next, macro.last)
+      const { observations } = macro.last.move
+      if (observations !== 0) model.observers.move(next.configuration, observations)
+      for (let moves = 0; moves < maxForcedMoves && applyForcedMove(assumed, state, next); moves++);
+      return next
+    })
+}
+
+/** @param onAnswer gets each question on which the result depends */
+export function macroStepsIn(
+  { lazy, dead }: Assumed,
+  state: VectorPair,
+  node: number,
+  onAnswer?: (question: number, isDead: boolean) => void,
+): MacroStep[] {
+  const { envelopes } = lazy.moves.model
+  return lazy.macroStepsFrom(lazy.sliceIn(state, node), (question) => {
+    const isDead = dead.isDead(state.configuration[envelopes.all[question >> 1].to], question)
+    onAnswer?.(question, isDead)
+    return isDead
+  })
+}
+
+/** Changes a state by a step, apart from its observers. */
+export function applyStep({ dead }: Assumed, { configuration, network }: VectorPair, { move, to }: SmallStep): void {
+  const { envelopes, mailboxes } = dead.moves.model
+  const { config, mailbox } = to
+  configuration[config.node] = config.local
+  configuration[network.length] = config.surroundings
+  network[config.node] = mailbox
+  for (const envelope of move.sent) {
+    const receiver = envelopes.all[envelope].to
+    if (!dead.isDead(configuration[receiver], questionOf(envelope, config)))
+      network[receiver] = mailboxes.with(network[receiver], envelope)
+  }
+}
+
+/** Drops the dead messages of the first node whose slice has changed, or takes its eager step. @returns `false` if none */
+function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair & { steps: SmallStep[] }): boolean {
+  const { lazy, dead, eager } = assumed
+  const { configuration, network } = state
+  const isSame = (at: number) => configuration[at] === before.configuration[at]
+  for (let node = 0; node < network.length; node++) {
+    if (isSame(network.length) && isSame(node) && network[node] === before.network[node]) continue
+    const slice = lazy.sliceIn(state, node)
+    if (isSame(network.length) && !eager.isPossibleIn(slice.config)) continue
+    network[node] = dead.cleaned(slice.config, slice.mailbox)
+    if (network[node] !== slice.mailbox) return true
+    const step = eagerStepIn(assumed, state, node)
+    if (!step) continue
+    state.steps.push(step)
+    applyStep(assumed, state, step)
+    return true
+  }
+  return false
+}
+
+function eagerStepIn({ lazy, eager }: Assumed, state: VectorPair, node: number): SmallStep | undefined {
+  const step = eager.stepFrom(lazy.sliceIn(state, node))
+  const mayAnswer = (mailbox: number, other: number) =>
+    other !== node && eager.mayBeAnswered(state.configuration[node], mailbox)
+  return step && !state.network.some(mayAnswer) ? step : undefined
+}
+
+export function hasDeadMessage({ lazy, dead }: Assumed, state: VectorPair, node: number): boolean {
+  const { config, mailbox } = lazy.sliceIn(state, node)
+  return dead.cleaned(config, mailbox) !== mailbox
+}
+
+/** Has a node a dead message or an eager step? */
+export const hasForcedMove = (assumed: Assumed, state: VectorPair, node: number): boolean =>
+  hasDeadMessage(assumed, state, node) || eagerStepIn(assumed, state, node) !== undefined

@@ -1,0 +1,157 @@
+/**
+ * One round of a search in macro steps. It assumes that the earlier rounds have shown all steps of single nodes. If that
+ * turns out to be wrong where it mattered, the next round begins.
+ */
+import type { ReductionReport } from '../../common/wire/report.js'
+import type { Finding } from '../../engine/properties/index.js'
+import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
+import type { Reduction, ShownRun } from '../../engine/search/parts.js'
+import type { Search } from '../../engine/search/search.js'
+import type { VectorPair } from '../../engine/semantics/index.js'
+import type { Assumed, Knowledge } from './knowledge.js'
+import { Scout } from './scout.js'
+import { Staleness } from './staleness.js'
+import { MacroStepsRefused, type MacroTask, NextRound } from './task.js'
+
+/** A round that has to be repeated goes on to `factor` times its states, and at least to `min`, to learn more. */
+const learning = { min: 20_000, factor: 3 }
+/** The assumptions are verified whenever the states have grown by this factor. */
+const verifiedAfter = 1.25
+/** A round that has added this share to the graph is tested for {@link Staleness}. */
+const staleAbove = 0.25
+/** If fewer states have anything to reduce, the search of all states is faster, and another round does not pay. */
+const minReducedShare = 0.25
+
+export const noRealRun = (property: string) =>
+  new MacroStepsRefused('a run that they found cannot be repeated', property)
+
+export abstract class Round implements Reduction {
+  readonly finishesLevels = true
+  /** Round 0 only walks. */
+  readonly #scout: Scout | undefined
+  readonly #graphBefore: number
+  readonly #staleness: Staleness
+  /** The work of the task, apart from that of this round and of the knowledge. */
+  readonly #workBefore: number
+  #verifiedAt = 0
+  /** Number of states when it turned out that the round should be repeated. */
+  #invalidatedAt: number | undefined
+
+  constructor(
+    readonly search: Search,
+    readonly knowledge: Knowledge,
+    readonly assumed: Assumed,
+    readonly task: MacroTask,
+  ) {
+    this.#scout = knowledge.graph.round === 0 ? new Scout(knowledge) : undefined
+    this.#graphBefore = knowledge.graph.size
+    this.#staleness = new Staleness(search, knowledge, assumed, (...args) => this.isSkipped(...args))
+    this.#workBefore = task.work - knowledge.work
+  }
+
+  /** Number of answers that the round has worked out and remembers, besides those about dead messages. */
+  protected abstract readonly answers: number
+  /** Is an assumption wrong, by what is known now? */
+  protected abstract isRefuted(): boolean
+  /** Would a round with these assumptions skip a state because of a node? */
+  protected abstract isSkipped(assumed: Assumed, state: VectorPair, node: number): boolean
+  /** A cheaper guess for the states of the scout: would it save anything there? */
+  protected abstract saves(assumed: Assumed, state: VectorPair, node: number): boolean
+  /** @returns `undefined` if no real run follows the path to the finding */
+  protected abstract unfold(finding: Finding): ShownRun | undefined
+  /** Throws a refusal that could not be thrown where it arose. */
+  protected abstract throwRefusal(): void
+
+  get report(): ReductionReport {
+    return { macroSteps: { rounds: this.knowledge.graph.round } }
+  }
+
+  get bytes(): number {
+    return this.knowledge.bytes
+  }
+
+  get work(): number {
+    return this.task.work
+  }
+
+  get isVerified(): boolean {
+    return this.#verifiedAt === this.search.states.size
+  }
+
+  begin(): void {
+    const { search, knowledge } = this
+    const earlier = [...knowledge.runs.values()].map(({ finding }) => ({ ...finding, state: 0 }))
+    const isNew = ({ property }: Finding) => !knowledge.runs.has(property)
+    search.setFindings([...earlier, ...search.findings.filter(isNew)])
+    this.#unfoldFindings()
+  }
+
+  /** A limit may have ended the search within the level of a finding, before it was unfolded. */
+  runTo({ property }: Finding): ShownRun {
+    const lost = this.#unfoldFindings()
+    if (lost) throw noRealRun(lost)
+    return this.knowledge.runs.get(property)!
+  }
+
+  advance(): boolean {
+    const scout = this.#scout
+    if (!scout) return false
+    scout.walk()
+    this.throwRefusal()
+    this.task.work = this.#workBefore + scout.work
+    if (!scout.isDone) return true
+    this.knowledge.endRound()
+    if (!this.task.isForced && this.#shareSavedIn(scout) < minReducedShare)
+      throw new MacroStepsRefused('they would save few states')
+    throw new NextRound()
+  }
+
+  afterLevel(): void {
+    const { search, task, knowledge, assumed } = this
+    this.throwRefusal()
+    task.work = this.#workBefore + knowledge.work + search.generated + 30 * (this.answers + assumed.dead.size)
+    const lost = this.#unfoldFindings()
+    if (!lost && (search.stopped || task.sought?.every((name) => knowledge.runs.has(name)))) {
+      search.stopped = true
+      return
+    }
+    const { size } = search.states
+    const isLast = lost !== undefined || search.done
+    if (isLast || (this.#invalidatedAt === undefined && size >= verifiedAfter * this.#verifiedAt)) {
+      const isRefuted = this.isRefuted()
+      if (isRefuted && isLast) this.#repeat()
+      if (lost) throw noRealRun(lost)
+      if (!isRefuted) this.#verifiedAt = size
+      if (isRefuted || (!isLast && this.#isStale())) this.#invalidatedAt = size
+    }
+    if (!isLast && this.#invalidatedAt && size > Math.max(learning.min, learning.factor * this.#invalidatedAt))
+      this.#repeat()
+  }
+
+  #shareSavedIn({ samples }: Scout): number {
+    const assumed = this.knowledge.assume()
+    const saves = (state: VectorPair) => state.network.some((_, node) => this.saves(assumed, state, node))
+    return (unlessFailing(() => samples.filter(saves).length) ?? 0) / Math.max(1, samples.length)
+  }
+
+  #isStale(): boolean {
+    const hasGrown = this.knowledge.graph.size > (1 + staleAbove) * this.#graphBefore
+    return hasGrown && this.#staleness.measure() >= minReducedShare
+  }
+
+  /** @returns a property whose finding has no real run */
+  #unfoldFindings(): string | undefined {
+    const { runs } = this.knowledge
+    for (const finding of this.search.findings) {
+      const run = runs.get(finding.property) ?? unlessFailing(() => this.unfold(finding))
+      if (!run) return finding.property
+      runs.set(finding.property, run)
+    }
+    return undefined
+  }
+
+  #repeat(): never {
+    this.knowledge.endRound()
+    throw new NextRound()
+  }
+}

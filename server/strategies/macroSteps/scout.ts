@@ -1,0 +1,124 @@
+/** Random walks before the first round. They meet most steps of the nodes, deep ones too, and so save many rounds. */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { getOrMake } from '../../common/wire/collections.js'
+import { unlessThrown } from '../../common/wire/errors.js'
+import { TupleTree } from '../../engine/interning/index.js'
+import { Judge } from '../../engine/properties/index.js'
+import { Random } from '../../engine/search/random.js'
+import { copyOf, Successors, type VectorPair } from '../../engine/semantics/index.js'
+import type { Assumed, Knowledge } from './knowledge.js'
+import type { SmallStep } from './lazySteps.js'
+import { applyStep } from './reducedSteps.js'
+
+const maxSteps = 50
+/** The walks end when the last `patience` of them have learnt nothing, or after so much work. */
+export const scouting = { patience: 300, maxWork: 15_000_000 }
+/** Chances that a walk considers steps that spend a budget. With small ones, faults and inputs come late. */
+const hastes = [1, 0.3, 0.1, 0.03]
+const maxSamples = 200
+
+export class Scout {
+  /** Some states of the walks, with all their messages. */
+  readonly samples: VectorPair[] = []
+  #steps = 0
+  readonly #assumed: Assumed
+  readonly #successors: Successors
+  readonly #bound: Judge
+  readonly #configurations: TupleTree
+  readonly #random = new Random(1)
+  readonly #starts = new Map<number, VectorPair>()
+  readonly #fruitful: VectorPair[] = []
+  readonly #unexplored: { readonly state: VectorPair; readonly step: SmallStep }[] = []
+  #walks = 0
+  #idleWalks = 0
+
+  constructor(readonly knowledge: Knowledge) {
+    const { model } = knowledge
+    this.#assumed = knowledge.assume()
+    this.#successors = new Successors(model)
+    this.#bound = new Judge(model)
+    this.#configurations = new TupleTree(model.width)
+  }
+
+  /** See `workOf`. */
+  get work(): number {
+    return this.knowledge.work + 10 * this.#steps
+  }
+
+  get isDone(): boolean {
+    return this.#idleWalks >= scouting.patience || this.work > scouting.maxWork
+  }
+
+  walk(): void {
+    const { graph } = this.knowledge
+    const { size } = graph
+    // The search reports an error, if it gets there.
+    unlessThrown(() => this.#walk(hastes[this.#walks++ % hastes.length]), ProtocolError)
+    this.#idleWalks = graph.size > size ? 0 : this.#idleWalks + 1
+  }
+
+  /** A state with an unexpanded local configuration, or else one in which a walk has learnt something, or an initial one. */
+  #nextStart(): VectorPair {
+    const [successors, random] = [this.#successors, this.#random]
+    for (let next = this.#unexplored.pop(); next; next = this.#unexplored.pop()) {
+      if (!next.step.to.config.own) return this.#after(next.state, next.step)
+    }
+    if (this.#fruitful.length > 0 && random.below(4) > 0) return this.#fruitful[random.below(this.#fruitful.length)]
+    const start = successors.starts[random.below(successors.starts.length)]
+    return getOrMake(this.#starts, start, () => {
+      successors.initialise(start)
+      return copyOf(successors)
+    })
+  }
+
+  #walk(haste: number): void {
+    const { moves } = this.knowledge
+    let state = this.#nextStart()
+    if (!this.#admits(state)) return
+    for (let count = 0; count < maxSteps; count++) {
+      const { size } = moves
+      const steps = this.#stepsIn(state)
+      if (moves.size > size) {
+        this.#fruitful.push(state)
+        for (const step of steps) if (!step.to.config.own) this.#unexplored.push({ state, step })
+      }
+      const free = steps.filter(({ to }) => to.config.surroundings === state.configuration[state.network.length])
+      const options = free.length > 0 && this.#random.unit() >= haste ? free : steps
+      if (options.length === 0) return
+      const index = this.#random.below(++this.#steps)
+      if (this.samples.length < maxSamples) this.samples.push(state)
+      else if (index < maxSamples) this.samples[index] = state
+      const next = this.#after(state, options[this.#random.below(options.length)])
+      if (this.#admits(next)) state = next
+    }
+  }
+
+  #after(state: VectorPair, step: SmallStep): VectorPair {
+    const next = copyOf(state)
+    applyStep(this.#assumed, next, step)
+    return next
+  }
+
+  #stepsIn(state: VectorPair): SmallStep[] {
+    const { lazy } = this.#assumed
+    const successors = this.#successors
+    successors.configuration.set(state.configuration)
+    const steps: SmallStep[] = []
+    for (let node = 0; node < state.network.length; node++) {
+      for (const step of lazy.stepsFrom(lazy.sliceIn(state, node)))
+        if (step.move.gate === 0 || successors.isInputAllowed(step.move.gate - 1)) steps.push(step)
+    }
+    return steps
+  }
+
+  /** Notes what the predicates read in a state. @returns `false` if it is outside the bound */
+  #admits({ configuration, network }: VectorPair): boolean {
+    const { reads, model } = this.knowledge
+    reads.noteBound(configuration)
+    const isInside =
+      !model.protocol.within || this.#bound.inside(this.#configurations.intern(configuration), configuration, network)
+    if (isInside) reads.noteState(configuration)
+    reads.renew()
+    return isInside
+  }
+}

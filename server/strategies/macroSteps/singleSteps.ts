@@ -1,0 +1,139 @@
+/**
+ * A round for liveness. It only drops dead messages, so each edge is one real action, and owes and settles what that
+ * action does. It works with the direct expander.
+ */
+import type { EnvelopeView } from '../../../protocols/model/index.js'
+import { running } from '../../engine/confinement/index.js'
+import { PairMemo } from '../../engine/interning/index.js'
+import type { Finding } from '../../engine/properties/index.js'
+import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
+import { runOf } from '../../engine/search/contentRuns/runs.js'
+import type { RealPath, ShownRun, StoredPath } from '../../engine/search/parts.js'
+import { envelopesIn, pathTo } from '../../engine/search/vectorPairs.js'
+import {
+  ActionKind,
+  copyInto,
+  copyOf,
+  emptyMailbox,
+  type Model,
+  type SuccessorSink,
+  slot,
+  type VectorPair,
+  Views,
+} from '../../engine/semantics/index.js'
+import { RealPaths } from './realPaths.js'
+import { hasDeadMessage } from './reducedSteps.js'
+import { noRealRun, Round } from './round.js'
+import { MacroStepsRefused, type MacroTask } from './task.js'
+
+/** The states lack some messages, so a function that reads them gets the search refused. */
+export class WatchedViews extends Views {
+  constructor(
+    model: Model,
+    readonly task: MacroTask,
+  ) {
+    super(model)
+  }
+
+  override messages(network: Int32Array): EnvelopeView[] {
+    this.#refuse()
+    return super.messages(network)
+  }
+
+  override messagesWithHeld(network: Int32Array, sending: readonly number[]): EnvelopeView[] {
+    this.#refuse()
+    return super.messagesWithHeld(network, sending)
+  }
+
+  #refuse(): void {
+    const name = running.property ?? ''
+    this.task.refusal ??= Object.hasOwn(this.model.protocol.properties, name)
+      ? new MacroStepsRefused('the property reads `messages`', name)
+      : new MacroStepsRefused(`${name === 'within' ? '`within`' : 'a condition'} reads \`messages\``)
+  }
+}
+
+export class SingleSteps extends Round {
+  protected answers = 0
+  protected readonly isSkipped = hasDeadMessage
+  protected readonly saves = hasDeadMessage
+  /** By a local state with the bit of `questionOf`, and a mailbox: the mailbox without its dead messages. */
+  readonly #cleaned = new PairMemo()
+  readonly #represented = copyOf(this.search.successors)
+  readonly #expanded = copyOf(this.search.successors)
+  readonly #paths = new RealPaths(this.search, (local, envelope) => this.knowledge.moves.heeds(local, envelope))
+
+  override get bytes(): number {
+    return super.bytes + this.#cleaned.bytes
+  }
+
+  represent(state: VectorPair): VectorPair {
+    const { configuration, network } = state
+    const mayCrash = this.search.model.surroundings.at(configuration[network.length], slot.crash) !== 0
+    let result = state
+    for (let node = 0; node < network.length; node++) {
+      if (network[node] === emptyMailbox) continue
+      const key = 2 * configuration[node] + Number(mayCrash)
+      let mailbox = this.#cleaned.get(key, network[node])
+      if (mailbox < 0) {
+        mailbox = this.#clean(state, node)
+        this.#cleaned.add(key, network[node], mailbox)
+      }
+      if (mailbox === network[node]) continue
+      if (result === state) {
+        result = this.#represented
+        copyInto(result, state)
+      }
+      result.network[node] = mailbox
+    }
+    return result
+  }
+
+  /** Passes on all successors, and learns the steps of the nodes from them. */
+  expand(_: number, sink: SuccessorSink): boolean {
+    const { successors } = this.search
+    const { graph } = this.knowledge
+    const nodes = successors.network.length
+    const [before, after] = [this.#expanded.configuration, successors.configuration]
+    before.set(after)
+    for (let node = 0; node < nodes; node++) graph.addExpanded(before[node])
+    successors.expand({
+      successor(kind, a, b, step) {
+        for (let node = 0; node < nodes; node++)
+          if (after[node] !== before[node]) graph.addStep(before[node], after[node], kind === ActionKind.crash)
+        return sink.successor(kind, a, b, step)
+      },
+    })
+    return true
+  }
+
+  /** Until the round is verified, a path may only exist because a message was wrongly dropped. */
+  realPathOf(property: string, path: StoredPath): RealPath | undefined {
+    const real = unlessFailing(() => this.#paths.along(path))
+    if (!real && this.search.done) throw noRealRun(property)
+    return real
+  }
+
+  protected isRefuted(): boolean {
+    return this.assumed.dead.isRefuted()
+  }
+
+  protected unfold(finding: Finding): ShownRun | undefined {
+    const states = this.#paths.statesAlong(pathTo(this.search.states, finding.state))
+    return states && runOf(this.search, states, finding)
+  }
+
+  /** The scout tells early what would otherwise show only when paths are judged. */
+  protected throwRefusal(): void {
+    const refusal = this.task.refusal ?? this.knowledge.reads.refusal
+    if (refusal) throw refusal
+  }
+
+  #clean(state: VectorPair, node: number): number {
+    const { lazy, dead } = this.assumed
+    const { config, mailbox } = lazy.sliceIn(state, node)
+    for (const envelope of envelopesIn(this.search.model, mailbox)) dead.moves.refuseOrder(envelope)
+    this.answers++
+    return dead.cleaned(config, mailbox)
+  }
+}

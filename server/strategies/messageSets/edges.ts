@@ -1,0 +1,169 @@
+import { PairMemo } from '../../engine/interning/index.js'
+import type { Vectors } from '../../engine/semantics/index.js'
+import { active, type MessageBits } from './messageBits.js'
+import { has, include, lowest, Rows } from './rows.js'
+import type { SetSymmetry } from './setSymmetry.js'
+
+/** A step from one configuration to another. */
+interface Edge {
+  readonly target: number
+  /** Bit of the message that is delivered; -1 if there is none. */
+  readonly cause: number
+  /** Is a copy of that message used up? */
+  readonly consumes: boolean
+  readonly node: number
+  /** Local states of the node, with the names that nodes have in the source. */
+  readonly before: number
+  readonly after: number
+  /** List of the messages that are sent, with the names that nodes have in the target. */
+  readonly sent: number
+  /** See {@link SetSymmetry}. */
+  readonly renaming: number
+}
+
+/** The steps between configurations that the search has met, and what they do to a set of messages. Edges count from 1. */
+export class Edges {
+  size = 0
+  /** Number of sets that {@link apply} has computed. */
+  applied = 0
+  /** Vector of the target, after {@link apply}. */
+  readonly locals: Int32Array
+  readonly #edges = new Rows(6)
+  /** Numbers each change from one local state to another. `#before` has the first of the two. */
+  readonly #changes = new PairMemo()
+  readonly #before: number[] = []
+  /** By change: the messages that are known to get no new replies after it. */
+  readonly #settled = new Rows()
+  /** By configuration: its latest edge, and see {@link repeated}. */
+  readonly #sources = new Rows(2)
+  /** Messages whose replies are not in the set yet. */
+  readonly #open: number[] = []
+
+  constructor(
+    readonly configurations: Vectors,
+    readonly bits: MessageBits,
+    readonly symmetry: SetSymmetry | undefined,
+  ) {
+    this.locals = new Int32Array(bits.model.width)
+  }
+
+  get bytes(): number {
+    return this.#edges.bytes + this.#sources.bytes + this.#changes.bytes + this.#settled.bytes
+  }
+
+  add(source: number, { target, cause, consumes, node, before, after, sent, renaming }: Edge): void {
+    if (this.#changes.get(before, after) < 0) this.#changes.add(before, after, this.#before.push(before) - 1)
+    const at = this.#edges.at(++this.size)
+    const { words } = this.#edges
+    words[at] = this.first(source)
+    words[at + 1] = target
+    words[at + 2] = (cause << 16) | (node << 1) | Number(consumes)
+    words[at + 3] = sent
+    words[at + 4] = renaming
+    words[at + 5] = this.#changes.get(before, after)
+    this.#sources.set(source, 0, this.size)
+  }
+
+  first(configuration: number): number {
+    return this.#sources.get(configuration)
+  }
+
+  /** The next edge of the same source; 0 after the last one. */
+  next(edge: number): number {
+    return this.#edges.words[6 * edge]
+  }
+
+  target(edge: number): number {
+    return this.#edges.words[6 * edge + 1]
+  }
+
+  cause(edge: number): number {
+    return this.#edges.words[6 * edge + 2] >> 16
+  }
+
+  /** One word of the set of messages that may get other replies after a step than before it. */
+  unsettled(edge: number, index: number): number {
+    const { words } = this.#edges
+    const at = this.#settled.at(words[6 * edge + 5], this.bits.width)
+    return this.bits.addressedTo[(words[6 * edge + 2] & 0xffff) >> 1][index] & ~this.#settled.words[at + index]
+  }
+
+  sent(edge: number): number {
+    return this.#edges.words[6 * edge + 3]
+  }
+
+  renaming(edge: number): number {
+    return this.#edges.words[6 * edge + 4]
+  }
+
+  /** List of the messages that nodes can send again and again without changing a configuration, such as heartbeats. */
+  repeated(configuration: number): number {
+    return this.#sources.get(configuration, 1)
+  }
+
+  setRepeated(configuration: number, list: number): void {
+    this.#sources.set(configuration, 1, list)
+  }
+
+  /** Computes the set after a step, and after all steps that then only send. @param set has all its replies */
+  apply(edge: number, set: Int32Array, into: Int32Array): void {
+    const { bits, symmetry } = this
+    const renaming = this.renaming(edge)
+    let cause = this.cause(edge)
+    this.applied++
+    for (let i = 0; i < bits.width; i++) into[i] = renaming ? 0 : set[i]
+    if (renaming) {
+      for (let i = 0; i < bits.width; i++)
+        for (let word = set[i]; word; word &= word - 1) include(into, symmetry!.bit(lowest(word, i), renaming))
+      if (cause >= 0) cause = symmetry!.bit(cause, renaming)
+    }
+    if (this.#edges.words[6 * edge + 2] & 1 && !has(into, cause + 1)) into[cause >> 5] &= ~(1 << cause)
+    this.configurations.read(this.target(edge), this.locals)
+    this.#send(this.sent(edge), into, false)
+    for (let i = 0; i < bits.width; i++)
+      for (let word = set[i] && set[i] & this.unsettled(edge, i); word; word &= word - 1)
+        this.#answer(edge, lowest(word, i), into)
+    this.#saturate(this.target(edge), into)
+  }
+
+  /** Computes the set of an initial state. @param sent list of its messages */
+  start(configuration: number, sent: number, into: Int32Array): void {
+    this.configurations.read(configuration, this.locals)
+    this.#send(sent, into.fill(0), false)
+    this.#saturate(configuration, into)
+  }
+
+  /** Adds the replies that an earlier message gets after a step, unless they are those that it got before. */
+  #answer(edge: number, bit: number, set: Int32Array): void {
+    const { bits, symmetry } = this
+    const renaming = this.renaming(edge)
+    const change = this.#edges.words[6 * edge + 5]
+    const after = bits.reaction(this.locals, renaming ? symmetry!.bit(bit, renaming) : bit)
+    const before = bits.knownReaction(this.#before[change], bit)
+    if (after > active && after !== (renaming ? symmetry!.list(before, renaming) : before)) this.#send(after, set, true)
+    else include(this.#settled.words, bit, change * this.#settled.width)
+  }
+
+  /** Adds all messages that can be sent without leaving a configuration. */
+  #saturate(configuration: number, set: Int32Array): void {
+    const { bits, locals } = this
+    this.#send(this.repeated(configuration), set, true)
+    while (this.#open.length > 0) {
+      const reaction = bits.reaction(locals, this.#open.pop()!)
+      if (reaction > active) this.#send(reaction, set, true)
+    }
+  }
+
+  #send(list: number, set: Int32Array, isRepeated: boolean): void {
+    const { lists, isCounted } = this.bits
+    const sent = lists[list]
+    for (let i = 0; i < sent.length; i++) {
+      const bit = sent[i]
+      const isThere = has(set, bit)
+      if (isCounted[bit] && (isThere || isRepeated)) include(set, bit + 1)
+      if (isThere) continue
+      include(set, bit)
+      this.#open.push(bit)
+    }
+  }
+}

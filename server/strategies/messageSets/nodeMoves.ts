@@ -1,0 +1,67 @@
+import {
+  ActionKind,
+  type CodedAction,
+  emptyMailbox,
+  type Model,
+  type Step,
+  Successors,
+  slot,
+} from '../../engine/semantics/index.js'
+
+/** An action of a node, and the configuration after it. */
+export interface NodeMove extends CodedAction {
+  readonly node: number
+  readonly step: Step | undefined
+  readonly after: Int32Array
+}
+
+/** The steps of `from` may end in a partition. It only prevents steps, so the sets begin after its heal. */
+export function healed({ nodes, surroundings }: Model, configuration: Int32Array): Int32Array {
+  const now = configuration[nodes.length]
+  const isParted = surroundings.at(now, slot.partition) !== 0
+  return isParted ? configuration.with(nodes.length, surroundings.part(now, 0)) : configuration
+}
+
+/** Asks the semantics what nodes can do in a configuration. Losses and partitions only prevent steps, so they are left out. */
+export class NodeMoves extends Successors {
+  /** Has the condition of an input read the messages in flight? */
+  get hasReadMessages(): boolean {
+    return this.views.networkRead
+  }
+
+  /** The actions that need no message. */
+  own(configuration: Int32Array): NodeMove[] {
+    const moves = this.#load(configuration)
+    for (let node = 0; node < this.nodeCount; node++) {
+      const sink = this.#into(moves, node)
+      this.expandOwn(node, sink)
+      if (this.model.lies.length > 0) this.expandLies(node, sink)
+    }
+    return moves
+  }
+
+  /** @param withDuplicates `true` to include the deliveries that spend the budget of duplicates */
+  deliveries(configuration: Int32Array, envelope: number, withDuplicates = false): NodeMove[] {
+    const moves = this.#load(configuration)
+    const { to } = this.model.envelopes.all[envelope]
+    this.network[to] = this.model.mailboxes.with(emptyMailbox, envelope)
+    this.expandMessage(to, 0, this.#into(moves, to, withDuplicates))
+    return moves
+  }
+
+  #load(configuration: Int32Array): NodeMove[] {
+    for (let i = 0; i < configuration.length; i++) this.configuration[i] = configuration[i]
+    for (let node = 0; node < this.nodeCount; node++) this.network[node] = emptyMailbox
+    return []
+  }
+
+  #into(moves: NodeMove[], node: number, withDuplicates = false) {
+    return {
+      successor: (kind: number, a: number, b: number, step: Step | undefined) => {
+        if (kind !== ActionKind.lose && (withDuplicates || kind !== ActionKind.duplicate))
+          moves.push({ kind, a, b, node, step, after: this.configuration.slice() })
+        return true
+      },
+    }
+  }
+}

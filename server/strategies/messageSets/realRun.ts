@@ -1,0 +1,196 @@
+/** Turns a path through message sets into a run of the declared network, where each delivery needs a copy of its own. */
+import { areEqual, TupleTree } from '../../engine/interning/index.js'
+import { codeOf, Judge } from '../../engine/properties/index.js'
+import { Endings } from '../../engine/search/contentRuns/endings.js'
+import { runOf } from '../../engine/search/contentRuns/runs.js'
+import type { ShownRun } from '../../engine/search/parts.js'
+import type { Search } from '../../engine/search/search.js'
+import { envelopesIn, pathTo } from '../../engine/search/vectorPairs.js'
+import { ActionKind, anyStep, type CodedAction, type Successor, type VectorPair } from '../../engine/semantics/index.js'
+import type { Edges } from './edges.js'
+import { emptySet } from './messageBits.js'
+import { healed, type NodeMove, type NodeMoves } from './nodeMoves.js'
+import type { SetStore } from './setStore.js'
+
+interface Copy {
+  readonly envelope: number
+  /** First stage in which it is in flight. */
+  readonly since: number
+  deliveries: number
+}
+
+interface Planned {
+  readonly move: CodedAction
+  readonly delivered: Copy | undefined
+}
+
+/** @returns the run, if it decides the property, and the types of the messages that the path needs duplicates of */
+export function realRun(
+  search: Search,
+  moves: NodeMoves,
+  property: string,
+  path: StagedPath,
+): { run?: ShownRun; overused: string[] } {
+  const { model, limits } = search
+  const { steps, copies } = new Supply(moves, path)
+  const isSet = model.mailboxes.discipline === 'set'
+  const overused = copies.flatMap(({ envelope, deliveries }) =>
+    deliveries > 1 && !isSet ? model.envelopes.all[envelope].event.type : [],
+  )
+  const endings = new Endings(model, limits, property)
+  const states = follow(search, path.start, steps, (before, next) =>
+    endings.judge(endings.numbered(before), next.action, next),
+  )
+  const last = endings.from(states.at(-1)!)?.last
+  if (!last) return { overused }
+  const isOfStep = endings.test.property.decidedBy === 'step'
+  const run = isOfStep
+    ? runOf(search, states, { property, last: last.action })
+    : runOf(search, [...states, last], { property })
+  return { run, overused }
+}
+
+/**
+ * Takes as much of a path as is possible in the declared model.
+ * @throws ProtocolError if `within` fails on the way
+ */
+export function statesAlong(search: Search, moves: NodeMoves, path: StagedPath): VectorPair[] {
+  const bound = new Judge(search.model)
+  const configurations = new TupleTree(search.model.width)
+  return follow(search, path.start, new Supply(moves, path).steps, (_, { configuration, network }) =>
+    bound.inside(configurations.intern(configuration), configuration, network) ? 'harmless' : undefined,
+  )
+}
+
+/** @returns the states before the first step that decides */
+function follow(
+  { model, successors }: Search,
+  start: VectorPair,
+  steps: readonly Planned[][],
+  judge: (before: VectorPair, next: Successor) => ReturnType<Endings['judge']>,
+): VectorPair[] {
+  const isSet = model.mailboxes.discipline === 'set'
+  const states = [start]
+  const isParted = !areEqual(healed(model, start.configuration), start.configuration)
+  const heal: Planned = { move: { kind: ActionKind.heal, a: 0, b: 0 }, delivered: undefined }
+  for (const { move, delivered } of [...(isParted ? [heal] : []), ...steps.flat()]) {
+    const mustStay = delivered && --delivered.deliveries > 0 && !isSet
+    const kinds = delivered ? [...(mustStay ? [ActionKind.duplicate] : []), ActionKind.deliver] : [move.kind]
+    const before = states.at(-1)!
+    const [next] = kinds.flatMap(
+      (kind) => anyStep(successors, before, (each) => codeOf(model, each) === codeOf(model, { ...move, kind })) ?? [],
+    )
+    const judged = next && judge(before, next)
+    if (judged === 'decides') break
+    // A step that is not possible is skipped, because the finding may not depend on it.
+    if (judged) states.push(next)
+  }
+  return states
+}
+
+/** Plans the steps of a path, with those that only send where a later delivery needs their messages. */
+class Supply {
+  /** By stage. */
+  readonly steps: Planned[][] = []
+  readonly copies: Copy[] = []
+  /** By stage: the moves that leave its configuration as it is. */
+  readonly #senders: NodeMove[][] = []
+
+  constructor(
+    readonly moves: NodeMoves,
+    { start, stages }: StagedPath,
+  ) {
+    for (const mailbox of start.network) this.#send(envelopesIn(moves.model, mailbox), 0)
+    const main = stages.map((stage, at) => this.#plan(stage, at))
+    for (const [at, planned] of main.entries()) this.steps[at].push(planned)
+  }
+
+  #plan({ configuration, messages, cause, sent, after }: Stage, at: number): Planned {
+    const own = this.moves.own(configuration)
+    const all = [...own, ...messages.flatMap((envelope) => this.moves.deliveries(configuration, envelope))]
+    this.#senders.push(all.filter((move) => areEqual(move.after, configuration)))
+    this.steps.push([])
+    const move = (cause === undefined ? own : this.moves.deliveries(configuration, cause, true)).find(
+      (each) => areEqual(each.after, after) && sent.every((envelope) => each.step?.sent.includes(envelope)),
+    )!
+    const delivered =
+      cause === undefined
+        ? undefined
+        : (this.#take(cause, at, false, new Map()) ?? this.#take(cause, at, true, new Map()))
+    this.#send(sent, at + 1)
+    return { move, delivered }
+  }
+
+  /**
+   * Finds or makes a copy of a message for a delivery in a stage.
+   *
+   * @param mayReuse may a copy be delivered again, if there is no other way?
+   * @param sought the latest stage for which each message was sought, so that replies do not go in circles
+   */
+  #take(envelope: number, stage: number, mayReuse: boolean, sought: Map<number, number>): Copy | undefined {
+    if ((sought.get(envelope) ?? -1) >= stage) return undefined
+    sought.set(envelope, stage)
+    const find = () =>
+      this.copies.find((each) => each.envelope === envelope && each.since <= stage && (mayReuse || !each.deliveries))
+    for (let at = stage; at >= 0 && !find(); at--) {
+      for (const move of this.#senders[at]) {
+        if (!move.step?.sent.includes(envelope)) continue
+        const isReply = move.kind === ActionKind.deliver
+        const delivered = isReply ? this.#take(move.a, at, mayReuse, sought) : undefined
+        if (isReply && !delivered) continue
+        this.steps[at].push({ move, delivered })
+        this.#send(move.step.sent, at)
+        break
+      }
+    }
+    const copy = find()
+    if (copy) copy.deliveries++
+    return copy
+  }
+
+  #send(sent: readonly number[], since: number): void {
+    for (const envelope of sent) this.copies.push({ envelope, since, deliveries: 0 })
+  }
+}
+
+/** A state on a path through message sets, and the step out of it. Messages are envelopes. */
+export interface Stage {
+  readonly configuration: Int32Array
+  readonly messages: readonly number[]
+  readonly cause: number | undefined
+  readonly sent: readonly number[]
+  readonly after: Int32Array
+}
+
+export interface StagedPath {
+  readonly start: VectorPair
+  readonly stages: readonly Stage[]
+}
+
+/** The path to a state and along one more edge, unless that is 0. Nodes keep the names that they have at the start. */
+export function stagesTo(store: SetStore, edges: Edges, state: number, last: number): StagedPath {
+  const { bits, symmetry } = edges
+  const path = pathTo(store, state)
+  const start = store.starts[path[0]]
+  const taken = [...path.slice(1).map((each) => store.edge(each)), ...(last ? [last] : [])]
+  const set = emptySet()
+  let names = bits.model.nodes.map((_, node) => node)
+  const envelopeOf = (bit: number) =>
+    symmetry?.proofs.renaming.envelope(bits.envelopes[bit], names) ?? bits.envelopes[bit]
+  const stages: Stage[] = []
+  for (const [at, edge] of taken.entries()) {
+    const configuration = stages.at(-1)?.after ?? healed(bits.model, start.configuration)
+    store.sets.read(path[at], set, bits.width)
+    const messages = bits.in(set).map(envelopeOf)
+    const cause = edges.cause(edge) < 0 ? undefined : envelopeOf(edges.cause(edge))
+    const after = configuration.slice()
+    store.configurations.read(edges.target(edge), after)
+    if (symmetry) {
+      const to = symmetry.permutations[edges.renaming(edge)]
+      names = names.map((_, node, before) => before[to.indexOf(node)])
+      symmetry.proofs.canonical.imageOfConfiguration(after.slice(), names, { ...start, configuration: after })
+    }
+    stages.push({ configuration, messages, cause, sent: bits.lists[edges.sent(edge)].map(envelopeOf), after })
+  }
+  return { start, stages }
+}

@@ -1,0 +1,116 @@
+import type { EnvelopeView } from '../../../protocols/model/index.js'
+import { truthOf } from '../../../protocols/model/results.js'
+import { evaluate } from '../../engine/confinement/index.js'
+import { type KnownProperty, propertiesOf, RefinementJudge } from '../../engine/properties/index.js'
+import { excludesWithAnyMessages } from '../../engine/search/bounds/upperBound.js'
+import { unprepared } from '../../engine/search/incidents.js'
+import type { Search } from '../../engine/search/search.js'
+import { type Model, StateFunction, type StateVectors, Views, watchObject } from '../../engine/semantics/index.js'
+import type { SetTask } from './task.js'
+
+interface Test {
+  readonly name: string
+  readonly isOfSteps: boolean
+  decides(before: StateVectors, after: StateVectors): boolean
+}
+
+/** Hides the messages that a node holds back in the middle of a step, so that `within` cannot bound their number. */
+class WithoutHeld extends Views {
+  override messagesWithHeld(network: Int32Array): EnvelopeView[] {
+    return this.messages(network)
+  }
+}
+
+/**
+ * Judges configurations, and steps between them. It abandons a property that reads the messages in flight or the action
+ * of a step, because the search knows neither the real network nor all actions.
+ */
+export class SetJudge {
+  #tests: readonly Test[]
+  readonly #views: Views
+  readonly #within: StateFunction<boolean> | undefined
+  readonly #isCertainCut: ((state: object) => boolean) | undefined
+
+  constructor(
+    readonly search: Search,
+    readonly task: SetTask,
+  ) {
+    const { model } = search
+    this.#views = new WithoutHeld(model)
+    this.#within = task.within && new StateFunction(this.#views, task.within, truthOf)
+    const declared = unprepared(model.protocol).within
+    this.#isCertainCut = declared && excludesWithAnyMessages(declared)
+    this.#tests = propertiesOf(model.protocol).map(([name, property]) => ({
+      name,
+      isOfSteps: property.decidedBy === 'step',
+      decides: testOf(model, this.#views, name, property),
+    }))
+  }
+
+  /** Does `within` admit a configuration while no message is in flight? Then the sets admit it with any messages. */
+  isInside(locals: Int32Array, empty: Int32Array): boolean {
+    const within = this.#within
+    this.#views.forget()
+    if (!within || evaluate('within', () => within.at(locals, empty))) return true
+    if (this.#views.networkRead && !this.#isCertainCut?.(this.#views.of(locals, empty)))
+      this.task.hasDoubtfulCuts = true
+    return false
+  }
+
+  /** Names of the open properties that a step decides, or else the state after it. */
+  decided(ofSteps: boolean, before: StateVectors, after: StateVectors): string[] {
+    const found: string[] = []
+    for (const { name, isOfSteps, decides } of this.#tests) {
+      if (isOfSteps !== ofSteps) continue
+      this.#views.forget()
+      const isDecided = decides(before, after)
+      if (this.#views.networkRead) this.abandon(name)
+      else if (isDecided) found.push(name)
+    }
+    return found
+  }
+
+  abandon(name: string): void {
+    this.task.abandoned.add(name)
+    this.decide(name)
+  }
+
+  decide(name: string): void {
+    this.skip(name)
+    this.search.judge.decide([name])
+    this.search.stopIfDecided()
+  }
+
+  skip(name: string): void {
+    this.#tests = this.#tests.filter((test) => test.name !== name)
+  }
+}
+
+function testOf(model: Model, views: Views, name: string, property: KnownProperty): Test['decides'] {
+  if (property.decidedBy === 'state') {
+    const predicate = new StateFunction(views, property.predicate, truthOf)
+    return (_, { locals, network }) => evaluate(name, () => predicate.at(locals, network)) === property.decisive
+  }
+  if (property.decidedBy !== 'step') {
+    const observer = model.observers.all.findIndex((each) => each.property === name)
+    return (_, { locals }) => model.observers.violated(observer, locals)
+  }
+  if (!property.judges) {
+    const refinement = new RefinementJudge(name, property, model, views)
+    return (before, after) => !refinement.allows(before, after)
+  }
+  const action = watchObject({ type: 'heal' }, () => {
+    views.networkRead ||= allows.isRunning
+  })
+  const allows = new StateFunction(views, property.predicate, truthOf)
+  return (before, after) =>
+    !evaluate(name, () =>
+      allows.over(
+        [
+          [before.locals, before.network],
+          [after.locals, after.network],
+        ],
+        action,
+      ),
+    )
+}

@@ -1,0 +1,116 @@
+import { TupleTree } from '../../engine/interning/index.js'
+import type { StateStore } from '../../engine/search/parts.js'
+import { RecordFiles } from '../../engine/search/storage/recordFiles.js'
+import { copyOf, emptyMailbox, type Model, type VectorPair } from '../../engine/semantics/index.js'
+import { healed } from './nodeMoves.js'
+import { Rows } from './rows.js'
+
+/** `next`: the next kept state of the same configuration plus 1, or {@link covered}. */
+const column = { configuration: 0, predecessor: 1, edge: 2, next: 3 } as const
+const covered = -1
+
+/**
+ * Stores states as a configuration and a set of messages. Each configuration has a list of sets, of which none covers
+ * another. The sets are no real networks, so to other parts all networks look empty, and no state can be looked up.
+ */
+export class SetStore implements StateStore {
+  readonly files = new RecordFiles()
+  readonly isFull = false
+  readonly isIndexed = false
+  readonly mayMiss = false
+  readonly fingerprintBytes = 0
+  readonly configurations: TupleTree
+  /** The real initial states, which have the first numbers. */
+  readonly starts: VectorPair[] = []
+  readonly sets = new Rows()
+  size = 0
+  /** Number of comparisons of two sets. */
+  compared = 0
+  readonly #states = new Rows(4)
+  /** By configuration: the first state of its list, plus 1. */
+  readonly #heads = new Rows()
+
+  constructor(readonly model: Model) {
+    this.configurations = new TupleTree(model.width)
+  }
+
+  get bytes(): number {
+    return this.configurations.bytes + this.sets.bytes + this.#states.bytes + this.#heads.bytes
+  }
+
+  configuration(state: number): number {
+    return this.#states.get(state, column.configuration)
+  }
+
+  predecessor(state: number): number {
+    return this.#states.get(state, column.predecessor)
+  }
+
+  /** The edge by which a state was reached. */
+  edge(state: number): number {
+    return this.#states.get(state, column.edge)
+  }
+
+  isKept(state: number): boolean {
+    return this.#states.get(state, column.next) !== covered
+  }
+
+  numberOf(): number {
+    return -1
+  }
+
+  read(state: number, locals: Int32Array, network: Int32Array): void {
+    this.configurations.read(this.configuration(state), locals)
+    network.fill(emptyMailbox)
+  }
+
+  add(state: VectorPair): void {
+    this.starts.push(copyOf(state))
+    this.append(this.configurations.intern(healed(this.model, state.configuration)), -1, 0)
+  }
+
+  /** Adds a state, whose set the caller writes. @returns its number */
+  append(configuration: number, predecessor: number, edge: number): number {
+    const state = this.size++
+    this.#states.set(state, column.configuration, configuration)
+    this.#states.set(state, column.predecessor, predecessor)
+    this.#states.set(state, column.edge, edge)
+    this.#states.set(state, column.next, this.#heads.get(configuration))
+    this.#heads.set(configuration, 0, state + 1)
+    return state
+  }
+
+  /** Does a kept state have all live messages of a set? Drops the states that have only some of them, and no others. */
+  covers(configuration: number, set: Int32Array, live: Rows, width: number): boolean {
+    const mask = live.at(configuration, width)
+    let previous = -1
+    for (let state = this.#heads.get(configuration) - 1; state >= 0; ) {
+      const at = this.sets.at(state, width)
+      const { words } = this.sets
+      let lacked = 0
+      let extra = 0
+      for (let i = 0; i < width && !(lacked && extra); i++) {
+        const different = (set[i] ^ words[at + i]) & live.words[mask + i]
+        lacked |= different & set[i]
+        extra |= different & ~set[i]
+      }
+      this.compared++
+      if (!lacked) return true
+      const next = this.#states.get(state, column.next)
+      // An initial state stays, because no step would bring it back if one of its messages turns out to be live.
+      if (extra || state < this.starts.length) previous = state
+      else {
+        this.#states.set(state, column.next, covered)
+        if (previous < 0) this.#heads.set(configuration, 0, next)
+        else this.#states.set(previous, column.next, next)
+      }
+      state = next - 1
+    }
+    return false
+  }
+
+  /** Sets are compared bit by bit, so they stay in memory. */
+  *compact(): Generator<number, void> {}
+
+  spill(): void {}
+}

@@ -1,0 +1,86 @@
+/** Signs in a search of all states that message sets would do better. */
+import { countIn, sumOf } from '../../common/wire/collections.js'
+import { areEqual, mix } from '../../engine/interning/index.js'
+import type { Search } from '../../engine/search/search.js'
+import { envelopesIn, pairOf } from '../../engine/search/vectorPairs.js'
+import type { Model, VectorPair } from '../../engine/semantics/index.js'
+
+/** Number of late states whose past is examined, and the number of steps of that past. */
+const examined = { states: 100, steps: 12 }
+/** Number of states in the sample of {@link networksPerConfiguration}. */
+const sampled = 5000
+/** Up to this number of states, it is cheap to visit every state of a network that is a set. */
+const fewStates = 100_000
+
+/**
+ * Do some steps lead back to their configuration with more messages in flight? Then they can be repeated for ever
+ * (Karp, Miller 1969). A network that is a set cannot grow for ever; there the sign is a timer that only sends.
+ * A retry adds nothing to a set, so it counts only in a search that is large and need not visit all states.
+ */
+export function networkGrows(search: Search, wantsAllStates = false): boolean {
+  const { model, states } = search
+  const countsRetries = model.mailboxes.discipline === 'set' && states.size > fewStates && !wantsAllStates
+  const mayPileUp = model.mailboxes.discipline !== 'set' && !model.clock
+  if (mayPileUp && states.size > fewStates && hasRareRetry(search)) return true
+  const count = Math.min(examined.states, states.size)
+  for (let i = 0; i < count; i++) {
+    let state = states.size - 1 - Math.floor((i * states.size) / count)
+    const later: VectorPair[] = []
+    for (; state >= 0 && later.length <= examined.steps; state = states.predecessor(state)) {
+      const before = pairOf(search, state)
+      if (later.some((after) => hasGrown(model, before, after))) return true
+      if (countsRetries && later.length > 0 && mayRetry(model, before)) return true
+      later.push(before)
+    }
+  }
+  return false
+}
+
+const mayRetry = ({ nodes, localStates }: Model, { configuration }: VectorPair): boolean =>
+  configuration
+    .subarray(0, nodes.length)
+    .some((local) => localStates.onTimers(local).some((step) => step?.next === local && step.sent.length > 0))
+
+/** With many nodes, few states have got as far as a heartbeat. A timer without a budget that only sends is such a loop. */
+function hasRareRetry(search: Search): boolean {
+  const { states, model } = search
+  const { nodes, localStates, timerBudgets } = model
+  const locals = new Set<number>()
+  for (let i = 0; i < sampled; i++) {
+    const expanded = states.predecessor(states.size - 1 - Math.floor((i * states.size) / sampled))
+    if (expanded < 0) continue
+    for (const local of pairOf(search, expanded).configuration.subarray(0, nodes.length)) locals.add(local)
+  }
+  const isFree = (local: number, timer: number) =>
+    timerBudgets.slotOf(localStates.all[local].timers[timer]) === undefined
+  return [...locals].some((local) =>
+    localStates
+      .onTimers(local)
+      .some((step, timer) => step?.next === local && step.sent.length > 0 && isFree(local, timer)),
+  )
+}
+
+function hasGrown(model: Model, before: VectorPair, after: VectorPair): boolean {
+  if (!areEqual(before.configuration, after.configuration)) return false
+  const [earlier, added] = [before, after].map(({ network }) =>
+    [...network].flatMap((each) => envelopesIn(model, each)),
+  )
+  for (const envelope of earlier) {
+    if (!added.includes(envelope)) return false
+    added.splice(added.indexOf(envelope), 1)
+  }
+  return added.some((envelope) => {
+    if (model.mailboxes.discipline !== 'set') return true
+    const local = before.configuration[model.envelopes.all[envelope].from]
+    return model.localStates.onTimers(local).some((step) => step?.next === local && step.sent.includes(envelope))
+  })
+}
+
+/** Estimates how many states share the configuration of a random state, from the collisions in a sample. */
+export function networksPerConfiguration(search: Search): number {
+  const { size } = search.states
+  const sample = new Set(Array.from({ length: sampled }, (_, i) => (mix(i) >>> 0) % size))
+  const seen = new Map<string, number>()
+  const pairs = sumOf(sample, (state) => countIn(seen, pairOf(search, state).configuration.join()) - 1)
+  return 1 + (2 * pairs * size) / sample.size ** 2
+}

@@ -1,0 +1,333 @@
+/**
+ * What ample sets assume of the states that are not visited yet: that predicates read no new facts there, and that no
+ * step uses a new link. An action that was invisible can become visible, and a message can come before one that seemed
+ * to be the first. Then the states that took such an ample set have to be expanded again.
+ */
+
+import { getOrMake, groupBy } from '../../common/wire/collections.js'
+import { runOnProxies } from '../../engine/confinement/index.js'
+import type { Finding } from '../../engine/properties/index.js'
+import { NumberedPairs } from '../../engine/search/reductions/numbered.js'
+import {
+  ActionKind,
+  type InnerNodeView,
+  type Model,
+  type NodeFact,
+  type Successors,
+  type VectorPair,
+  Views,
+  watchNode,
+} from '../../engine/semantics/index.js'
+import type { Symmetry } from '../symmetry/symmetry.js'
+import { type AmpleSet, AmpleSets, type Visibility } from './ampleSets.js'
+import type { LocalActions } from './localActions.js'
+import { type PersistentSet, PersistentSets, UsedLinks } from './persistentSets.js'
+import { type Change, type Named, PropertyReads } from './propertyReads.js'
+import type { NodeAction } from './reach.js'
+
+export class Assumptions {
+  readonly properties: PropertyReads
+  readonly bound: PropertyReads
+  readonly ampleSets: AmpleSets
+  readonly #links: UsedLinks | undefined
+  #hasBegun = false
+
+  /**
+   * @param successors holds the state in question
+   * @param symmetry if it is given, nothing is assumed, and there are no ample sets from links; see {@link
+   * SymmetricVisibility}
+   * @throws ReductionRefused if the reduction would not preserve a verdict
+   */
+  constructor(
+    successors: Successors,
+    readonly symmetry?: Symmetry,
+  ) {
+    const { model } = successors
+    const sets = new PersistentSets(model)
+    this.properties = PropertyReads.ofProperties(model)
+    this.bound = PropertyReads.ofBound(model)
+    this.#links = !symmetry && model.mailboxes.discipline === 'fifo' ? new UsedLinks(model) : undefined
+    const visibilityOf = (reads: PropertyReads) =>
+      symmetry
+        ? new SymmetricVisibility(reads.predicates, sets.actions, symmetry)
+        : new ReadVisibility(reads, sets.actions)
+    this.ampleSets = new AmpleSets(
+      model,
+      successors,
+      sets,
+      visibilityOf(this.properties),
+      visibilityOf(this.bound),
+      this.#links,
+    )
+  }
+
+  /** Records what predicates read in a state. @returns `true` if some of it is new */
+  note(reader: 'properties' | 'bound', { configuration, network }: VectorPair): boolean {
+    return !(this.symmetry && this.#hasBegun) && this[reader].note(configuration, network)
+  }
+
+  /** With symmetry, compares the steps in the region of a set with their renamings. @throws ReductionRefused */
+  verify({ actions, locals, steps }: PersistentSet): void {
+    const { symmetry } = this
+    symmetry?.verifying(() => {
+      for (const local of locals.flat()) symmetry.equivariance.verifyOwn(local)
+      const afterwards = actions.flatMap(({ node, action }) => locals[node].map((local) => ({ local, action })))
+      for (const { local, action } of [...steps, ...afterwards])
+        if (action.kind === ActionKind.deliver) symmetry.equivariance.verifyDelivery(local, action.of)
+    })
+  }
+
+  /** Applies the reads and links recorded since the last call. @returns `true` if there were any */
+  haveChanged(findings: readonly Finding[]): boolean {
+    this.#hasBegun = true
+    return [this.properties.hasGrown(findings), this.bound.hasGrown([]), this.#links?.hasGrown()].includes(true)
+  }
+
+  /** Is an ample set still sound? */
+  areTrueFor({ set, unseen, inside }: AmpleSet): boolean {
+    return (
+      (!set.isOfLinks || this.#links?.isSound(set) === true) &&
+      unseen.every((change) => this.properties.isBlindTo(change)) &&
+      inside.every((change) => this.bound.isBlindTo(change))
+    )
+  }
+}
+
+/** Answers if predicates can see an action: those of the properties, or the bound of the model. */
+class ReadVisibility implements Visibility {
+  readonly #possible: PossibleStates
+
+  constructor(
+    readonly reads: PropertyReads,
+    readonly actions: LocalActions,
+  ) {
+    this.#possible = new PossibleStates(reads.model, reads.predicates)
+  }
+
+  get any(): boolean {
+    return this.reads.any
+  }
+
+  unseen({ node, action }: NodeAction, locals: readonly (readonly number[])[]): readonly Change[] | undefined {
+    const pairs = locals[node].flatMap((before) =>
+      this.actions.after(before, action).map((after): [number, number] => [before, after]),
+    )
+    const { all } = this.actions.model.localStates
+    const messages =
+      action.kind === ActionKind.deliver ||
+      // Predicates also see the messages that wait to leave a node.
+      pairs.some((pair) => pair.some((local) => all[local].isSending)) ||
+      locals[node].some((local) => this.actions.outcomes(local, action).some(({ sent }) => sent.length > 0))
+    const onlyMessages = messages ? this.unseenLoss(node, locals) : []
+    if (!onlyMessages) return undefined
+    const moving = pairs.filter(([before, after]) => before !== after)
+    if (moving.length === 0 || this.#possible.areBlindTo({ node, pairs: moving }, locals)) return onlyMessages
+    const changes = moving.map(([before, after]) => ({ before, after, messages }))
+    return changes.every((change) => this.reads.isBlindTo(change)) ? changes : undefined
+  }
+
+  unseenLoss(node: number, locals: readonly (readonly number[])[]): readonly Change[] | undefined {
+    const [local] = locals[node]
+    const change = { before: local, after: local, messages: true }
+    return this.reads.isBlindTo(change) ? [change] : undefined
+  }
+}
+
+type Locals = PersistentSet['locals']
+
+/** Local states of one node before and after an action. */
+type Pair = readonly [before: number, after: number]
+
+/** Result for an invisible action: no changes have to be checked again later. */
+const none: readonly Change[] = []
+
+/** Largest number of renamings of a local state. Contexts with ids can have many. */
+const mostRenamed = 500
+
+/**
+ * Answers if predicates can see an action, whatever the names of the nodes are: now, after any other actions, and in
+ * all renamings of these states. So the answer is the same for all states of an orbit, also if a predicate names a
+ * node.
+ *
+ * With both reductions, a search takes an ample set in the representative of each orbit (Emerson, Jha, Peled,
+ * "Combining Partial Order and Symmetry Reductions", 1997). docs/internals/search.md shows why this needs all
+ * renamings.
+ */
+class SymmetricVisibility implements Visibility {
+  readonly #possible: PossibleStates
+  readonly #keys = new NumberedPairs()
+  /** Cached results of `PossibleStates.areBlindTo`, by an id of its arguments. */
+  readonly #answers = new Map<number, boolean>()
+  /** All renamings of each pair that was asked for, by its key; `undefined`: too many. */
+  readonly #renamings = new Map<number, readonly Pair[] | undefined>()
+
+  constructor(
+    readonly predicates: readonly Named[],
+    readonly actions: LocalActions,
+    readonly symmetry: Symmetry,
+  ) {
+    this.#possible = new PossibleStates(symmetry.model, predicates)
+  }
+
+  get any(): boolean {
+    return this.predicates.length > 0
+  }
+
+  unseen({ node, action }: NodeAction, locals: Locals): readonly Change[] | undefined {
+    const pairs = locals[node].flatMap((before) =>
+      this.actions.after(before, action).flatMap((after) => (after === before ? [] : [[before, after] as const])),
+    )
+    return this.#areBlindTo(pairs, locals) ? none : undefined
+  }
+
+  /** The messages in flight always count as changed, so a predicate that reads them sees every action. */
+  unseenLoss(_node: number, locals: Locals): readonly Change[] | undefined {
+    return this.#areBlindTo([], locals) ? none : undefined
+  }
+
+  #areBlindTo(pairs: readonly Pair[], locals: Locals): boolean {
+    const changes = this.#renamed(pairs)
+    const states = this.#renamed(locals.flat().map((local) => [local, local] as const))
+    if (!changes || !states) return false
+    const possible = states.map((all) => all.map(([local]) => local))
+    return changes.every((all, node) => (all.length === 0 && node > 0) || this.#isAnswered(node, all, possible))
+  }
+
+  #isAnswered(node: number, pairs: readonly Pair[], possible: Locals): boolean {
+    let key = this.#keys.of(node, 0)
+    for (const value of [...pairs.flat(), -1, ...possible.flat()]) key = this.#keys.of(-1 - key, value)
+    return getOrMake(this.#answers, key, () => this.#possible.areBlindTo({ node, pairs }, possible))
+  }
+
+  /** All renamings of some pairs, each once and in a fixed order, by their nodes. `undefined`: too many. */
+  #renamed(pairs: readonly Pair[]): Pair[][] | undefined {
+    const found = this.symmetry.model.nodes.map(() => new Map<number, Pair>())
+    for (const pair of pairs) {
+      const renamings = this.#renamingsOf(pair)
+      if (!renamings) return undefined
+      for (const each of renamings)
+        found[this.symmetry.model.localStates.all[each[0]].node].set(this.#keyOf(each), each)
+    }
+    return found.map((all) => [...all].sort(([a], [b]) => a - b).map(([, pair]) => pair))
+  }
+
+  #renamingsOf(first: Pair): readonly Pair[] | undefined {
+    const key = this.#keyOf(first)
+    if (this.#renamings.has(key)) return this.#renamings.get(key)
+    const found = new Map([[key, first]])
+    for (const [before, after] of found.values()) {
+      for (const to of this.symmetry.nodes.fewest) {
+        const pair = [this.symmetry.renaming.local(before, to), this.symmetry.renaming.local(after, to)] as const
+        found.set(this.#keyOf(pair), pair)
+      }
+      if (found.size > mostRenamed) break
+    }
+    const all = found.size > mostRenamed ? undefined : [...found.values()]
+    for (const each of all ? found.keys() : [key]) this.#renamings.set(each, all)
+    return all
+  }
+
+  #keyOf([before, after]: Pair): number {
+    return this.#keys.of(before, 1 + after)
+  }
+}
+
+// Finds out if a change of a node's local state can make a difference to a predicate, now or later. It evaluates the
+// predicate in all combinations of the local states that the nodes may have. Local states are only told apart if the
+// predicate reads a fact in which they differ, so a few evaluations stand for many combinations.
+
+/** Possible changes of a node's local state. */
+export interface LocalChange {
+  readonly node: number
+  readonly pairs: readonly (readonly [before: number, after: number])[]
+}
+
+/** Largest number of evaluations of one predicate for one change. Beyond it, the change counts as visible. */
+const maxRuns = 300
+
+class PossibleStates {
+  readonly #views: Views
+  /** Name of the value of each fact, by the fact's id and the number of the local state. */
+  readonly #values = new Map<string, (string | undefined)[]>()
+
+  constructor(
+    readonly model: Model,
+    readonly predicates: readonly Named[],
+  ) {
+    this.#views = new Views(model)
+  }
+
+  /**
+   * Does no predicate read a fact that the change concerns?
+   *
+   * @param locals local states that each node may have before the change
+   * @returns `false` also if this is unknown
+   */
+  areBlindTo(change: LocalChange, locals: readonly (readonly number[])[]): boolean {
+    const areKnown = locals.every(({ length }) => length > 0)
+    return this.predicates.every(({ predicate }) => areKnown && this.#isBlindTo(predicate, change, locals))
+  }
+
+  #isBlindTo(predicate: Named['predicate'], { node, pairs }: LocalChange, locals: readonly (readonly number[])[]) {
+    /** Backtracking stack: for each read that splits the possible local states, the chosen group and group count. */
+    const choices: { group: number; readonly groups: number }[] = []
+    for (let runs = 0; runs < maxRuns; runs++) {
+      const possible = locals.slice()
+      const facts: NodeFact[] = []
+      let depth = 0
+      const view = this.#view(possible, (at, fact) => {
+        if (at === node) facts.push(fact)
+        const groups = [...groupBy(possible[at], (local) => this.#valueOf(local, fact)).values()]
+        if (groups.length > 1) {
+          choices[depth] ??= { group: 0, groups: groups.length }
+          possible[at] = groups[choices[depth++].group]
+        }
+      })
+      let readsMessages = false
+      Object.defineProperty(view, 'messages', {
+        get: () => {
+          // The predicate may catch the error.
+          readsMessages = true
+          throw new Error('The messages in flight are not known.')
+        },
+      })
+      try {
+        runOnProxies(() => predicate(view))
+      } catch {
+        return false
+      }
+      if (readsMessages) return false
+      const isSeen = pairs.some(
+        ([before, after]) =>
+          possible[node].includes(before) &&
+          facts.some((fact) => this.#valueOf(before, fact) !== this.#valueOf(after, fact)),
+      )
+      if (isSeen) return false
+      while (choices.length > 0 && choices[choices.length - 1].group + 1 === choices[choices.length - 1].groups)
+        choices.pop()
+      if (choices.length === 0) return true
+      choices[choices.length - 1].group++
+    }
+    return false
+  }
+
+  #view(possible: readonly (readonly number[])[], report: (node: number, fact: NodeFact) => void): object {
+    const view: Record<string, unknown> = { stabilised: false }
+    this.model.nodes.forEach(({ role }, node) => {
+      const peers = (view[role] ??= []) as InnerNodeView[]
+      peers.push(
+        watchNode(
+          () => this.#views.node(possible[node][0]),
+          (fact) => report(node, fact.withoutGuards),
+        ),
+      )
+    })
+    return view
+  }
+
+  #valueOf(local: number, fact: NodeFact): string {
+    const values = getOrMake(this.#values, fact.id, () => [])
+    values[local] ??= this.model.values.of(fact.dataIn(this.#views.node(local))).name
+    return values[local]
+  }
+}

@@ -1,0 +1,176 @@
+/** Writes ample sets into the core's memory, and asks the core about states; see core/assembly/order. */
+
+import { ContentIndex, word } from '../../../engine/search/contentRuns/contentIndex.js'
+import { hashOf } from '../../../engine/search/contentRuns/valueHashes.js'
+import type { Orbits } from '../../../engine/search/core/coreJudging.js'
+import { field } from '../../../engine/search/core/coreMemory.js'
+import type { CoreStore } from '../../../engine/search/core/coreStore.js'
+import { Numbers } from '../../../engine/search/core/numbers.js'
+import { ActionKind, isAboutNode, type Model } from '../../../engine/semantics/index.js'
+import type { AmpleSet } from '../ampleSets.js'
+import type { Region } from '../reach.js'
+
+/** Offsets of the words of an ample set, in bytes, and values of its status; as in assembly/order/ampleSets.ts. */
+const ofAmpleSet = { number: 0, status: 4, size: 8, entries: 12, end: 16, region: 20, bytes: 24 } as const
+const status = { sound: 0, overturned: 1, withdrawn: 2 } as const
+const any = -1
+/** Factor of the envelope in the first word of a message; as in assembly/tables/moveLists.ts. */
+const envelopeFactor = 4
+
+/** An ample set that has been written into the core's memory. */
+export interface Listed {
+  readonly number: number
+  readonly ample: AmpleSet
+}
+
+interface Entry extends Listed {
+  ample: AmpleSet
+  readonly address: number
+  /** Id of the active partition and exhausted budgets for which the ample set is valid; see `ValueFacts.classOf`. */
+  readonly surroundings: number
+  /** First state that may have taken the ample set. */
+  readonly since: number
+  /** Address and size of the block with its entries and its region. */
+  block?: readonly [address: number, bytes: number]
+}
+
+export class Catalogue extends ContentIndex {
+  readonly #anchors: number
+  /** A bit for each state in which actions were postponed. */
+  readonly reduced: Numbers
+  readonly #entries: Entry[] = []
+  #overturned: Entry[] = []
+
+  constructor(model: Model, store: CoreStore, orbits?: Orbits) {
+    super(model, store, orbits)
+    const { memory } = store
+    this.#anchors = memory.memo()
+    this.reduced = new Numbers(memory, this.address + word.reduced)
+    memory.put(this.address + word.anchors, this.#anchors)
+    memory.set(field.postpones, 1)
+  }
+
+  get overturnedChecksum(): number {
+    return hashOf(this.#overturned.map(({ number }) => number))[0] | 0
+  }
+
+  /** Drops the ample sets of a restored memory, but keeps {@link reduced}. @param room its length and capacity */
+  restore(room: readonly number[]): void {
+    this.reduced.room = room
+    this.memory.core.forgetAll(this.#anchors)
+  }
+
+  /** @param end number after the last state of the level */
+  beginLevel(end: number): void {
+    this.memory.put(this.address + word.levelEnd, end)
+    this.reduced.set(end >>> 5, this.reduced.get(end >>> 5))
+    this.facts.update()
+  }
+
+  /**
+   * Adds an ample set.
+   *
+   * @param surroundings class of the surroundings
+   * @param since first state that may take it
+   */
+  add(ample: AmpleSet, surroundings: number, since: number): Listed {
+    const address = this.memory.allocateWords(ofAmpleSet.bytes / 4)
+    const entry = { number: this.#entries.length, ample, address, surroundings, since }
+    this.#entries.push(entry)
+    this.memory.write(address, [entry.number, status.sound, ample.set.actions.length])
+    this.#write(entry, ample, [])
+    return entry
+  }
+
+  /** Replaces an ample set by one that has the same actions and is valid in more states. */
+  widen({ number }: Listed, ample: AmpleSet): void {
+    const entry = this.#entries[number]
+    this.#write(entry, ample, entry.ample.set.locals[ample.set.actions[0].node])
+  }
+
+  isSound({ number }: Listed): boolean {
+    return this.memory.at(this.#entries[number].address + ofAmpleSet.status) === status.sound
+  }
+
+  /**
+   * Withdraws the ample sets that were overturned last time, and overturns others. While some are overturned, the core
+   * postpones no actions.
+   *
+   * @param isUnsound test of an ample set; `undefined` if all are sound
+   * @returns the first state that may have taken an overturned ample set; `undefined` if there is none
+   */
+  overturn(isUnsound: ((ample: AmpleSet) => boolean) | undefined): number | undefined {
+    const { memory } = this
+    for (const { address } of this.#overturned) memory.put(address + ofAmpleSet.status, status.withdrawn)
+    this.#overturned = isUnsound ? this.#entries.filter((entry) => this.isSound(entry) && isUnsound(entry.ample)) : []
+    for (const { address } of this.#overturned) memory.put(address + ofAmpleSet.status, status.overturned)
+    memory.set(field.postpones, Number(this.#overturned.length === 0))
+    return this.#overturned[0]?.since
+  }
+
+  /** Ample set that the core would take in a state. Pauses while keys have to be repacked. */
+  *ampleSetIn(state: number): Generator<void, AmpleSet | undefined> {
+    for (;;) {
+      try {
+        const number = this.memory.core.ampleSetIn(state)
+        if (number >= -1) return this.#entries[number]?.ample
+      } finally {
+        this.memory.set(field.mayWait, 0)
+      }
+      yield
+    }
+  }
+
+  /** @param anchored local states under which the ample set is listed already */
+  #write(entry: Entry, ample: AmpleSet, anchored: readonly number[]): void {
+    const { memory } = this
+    const { set } = ample
+    const entries = this.#entriesOf(ample)
+    const words = [...entries, ...(set.isOfLinks ? [] : slotsOf(set))]
+    if (entry.block) memory.core.free(...entry.block)
+    const address = memory.allocate(4 * words.length)
+    const end = address + 4 * entries.length
+    entry.block = [address, 4 * words.length]
+    entry.ample = { ...ample, set: { ...set, steps: [] } }
+    memory.write(address, words)
+    memory.write(entry.address + ofAmpleSet.entries, [address, end, set.isOfLinks ? 0 : end])
+    const [{ node, action }] = set.actions
+    const anchor = action.kind === ActionKind.deliver ? action.of * envelopeFactor : any
+    for (const local of set.locals[node]) if (!anchored.includes(local)) this.#list(entry, local, anchor)
+  }
+
+  #entriesOf({ set, leader }: AmpleSet): number[] {
+    return set.actions.flatMap(({ node, action }) => {
+      const { kind, of } = action
+      const leading = node !== leader?.node || action !== leader.action ? any : leader.isLoss ? ActionKind.lose : kind
+      if (kind !== ActionKind.timer) return [node, kind, isAboutNode(kind) ? any : of, any, leading]
+      return set.locals[node].flatMap((local) => {
+        const index = this.model.localStates.all[local].timers.findIndex(({ number }) => number === of)
+        return [node, kind, index, local, leading]
+      })
+    })
+  }
+
+  #list({ address, surroundings }: Entry, local: number, anchor: number): void {
+    const { memory } = this
+    let list = memory.core.remembered(this.#anchors, local, anchor, surroundings) >>> 0
+    if (list === 0) {
+      list = memory.allocateWords(1)
+      memory.remember(this.#anchors, local, anchor, surroundings, list)
+    }
+    memory.put(list, memory.store([memory.at(list), address]))
+  }
+}
+
+/** Words of a region: a hash table that is at most half full. */
+function slotsOf({ locals, messages }: Region): number[] {
+  const items = [...locals.flat().map((local) => 2 * local + 1), ...messages.flat().map((envelope) => 2 * envelope + 2)]
+  const mask = 2 ** Math.ceil(Math.log2(2 * items.length)) - 1
+  const slots = new Array<number>(mask + 1).fill(0)
+  for (const item of items) {
+    let slot = (Math.imul(item, 0x9e3779b1) >>> 12) & mask
+    while (slots[slot] !== 0) slot = (slot + 1) & mask
+    slots[slot] = item
+  }
+  return [mask, ...slots]
+}

@@ -1,0 +1,160 @@
+/**
+ * Finds ample sets before a level is expanded, in states in which the catalogue has none with a single action. It looks
+ * at all states of a small level. Of a large one it takes a sample, and larger ones as long as it finds enough ample
+ * sets. Samples are chosen and ordered by the contents of states, so the ample sets are the same for any number of
+ * threads.
+ */
+
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { unlessFailing } from '../../../engine/search/contentRuns/endings.js'
+import { hashOf } from '../../../engine/search/contentRuns/valueHashes.js'
+import { type Journal, OtherSteps } from '../../../engine/search/core/journal.js'
+import { NumberedPairs } from '../../../engine/search/reductions/numbered.js'
+import type { Search } from '../../../engine/search/search.js'
+import type { AmpleSet } from '../ampleSets.js'
+import type { Assumptions } from '../assumptions.js'
+import type { NodeAction } from '../reach.js'
+import type { Catalogue, Listed } from './catalogue.js'
+
+/**
+ * Sizes of samples. The first one of a level has `most` states, and half as many after each level without a new ample
+ * set, down to `least`. The next one is `growth` times as large, and is taken if one of `enough` states had a new ample
+ * set.
+ */
+const sample = { most: 1024, least: 64, growth: 4, enough: 256 }
+/** After an action has failed to start an ample set this often in a local state, it is tried ever less often. */
+const freeTries = 4
+/** In this many states per level that lack an ample set, all actions are tried: a miss in a narrow level is costly. */
+const thorough = 8
+/** Number of the latest ample sets with the same actions that a new one may join. */
+const mostJoined = 3
+/** Stands for the size of a state's ample set if it has none; larger than any real size. */
+const noAmpleSet = 2 ** 30
+
+export class LevelSampler {
+  sampleSize = sample.most
+  /** Number of states of the level in which a first ample set was looked for. */
+  #asked = 0
+  /** Number of sampled states with an ample set that does not come from `UsedLinks`. Each allows more effort. */
+  followed = 0
+  /** For each pair of a local state and an action, how often it has occurred since it last started an ample set. */
+  readonly #failures: number[] = []
+  readonly #pairs = new NumberedPairs()
+  /** The latest ample sets, the newest first, by their actions, their leader and their surroundings. */
+  readonly #alike = new Map<string, Listed[]>()
+  readonly #record: ReturnType<Journal['kind']>
+
+  constructor(
+    readonly search: Search,
+    readonly catalogue: Catalogue,
+    readonly assumptions: Assumptions,
+    readonly journal: Journal,
+  ) {
+    this.#record = journal.kind(([state, from, to, size, asked, followed, checksum]) => {
+      this.#asked = asked
+      if (checksumOf(this.#improve(state, from, to, size, followed)) !== checksum) throw new OtherSteps()
+    })
+  }
+
+  /** Samples the level from `from` to `to` (not included). Yields often. */
+  *of(from: number, to: number): Generator<void, void> {
+    let size = this.sampleSize
+    this.#asked = 0
+    this.sampleSize = Math.max(sample.least, size / 2)
+    for (let low = 0; low < 1; size *= sample.growth) {
+      const high = Math.min(1, size / (to - from))
+      const states = yield* this.catalogue.sample(from, to, low, high)
+      let found = 0
+      for (const state of states) {
+        if (yield* this.#improves(state, from, to)) found++
+        yield
+      }
+      if (found > 0) this.sampleSize = sample.most
+      if (found * sample.enough < states.length) return
+      low = high
+    }
+  }
+
+  /** Looks for a better ample set in a state of a level, and adds it to the catalogue. @returns `false` if there is none */
+  *#improves(state: number, from: number, to: number): Generator<void, boolean> {
+    try {
+      const known = yield* this.catalogue.ampleSetIn(state)
+      const [size, asked, followed] = [known?.set.actions.length ?? noAmpleSet, this.#asked, this.followed]
+      const better =
+        size > 1 ? this.journal.unrecorded(() => this.#improve(state, from, to, size, followed)) : undefined
+      if (size > 1 && this.journal.words) this.#record([state, from, to, size, asked, followed, checksumOf(better)])
+      const best = better ?? known
+      if (best && !best.set.isOfLinks) this.followed++
+      return better !== undefined
+    } catch (error) {
+      // The core meets the same fault when it takes the step, and the search reports it then.
+      if (error instanceof ProtocolError) return false
+      throw error
+    }
+  }
+
+  /** Adds an ample set with fewer than `size` actions, if the state has one. @returns it, with the region that it covers */
+  #improve(state: number, from: number, to: number, size: number, followed: number): AmpleSet | undefined {
+    return unlessFailing(() => {
+      const ample = this.#find(state, to, size, followed)
+      return ample && ample.set.actions.length < size ? this.#add(ample, from) : undefined
+    })
+  }
+
+  #find(state: number, levelEnd: number, size: number, followed: number): AmpleSet | undefined {
+    const { search } = this
+    const { ampleSets } = this.assumptions
+    search.load(state)
+    const possible = ampleSets.sets.possible(search.successors.configuration, search.successors.network)
+    if (possible.length < 2) return undefined
+    const isAhead = () => {
+      const successor = search.store.numberOf(search.representative())
+      return successor < 0 || successor >= levelEnd
+    }
+    const isThorough = size >= possible.length && this.#asked++ < thorough
+    const firsts = possible.filter((action) => this.#isDue(action) || isThorough)
+    return ampleSets.bestAround(firsts, possible, Math.min(size, possible.length), followed, isAhead)
+  }
+
+  /** Counts a failure of an action in advance. @returns `true` if the action is worth another try */
+  #isDue(action: NodeAction): boolean {
+    const key = this.#keyOf(action)
+    const failures = this.#failures[key] ?? 0
+    this.#failures[key] = failures + 1
+    // Exponential backoff: `freeTries` tries for each doubling of the number of failures.
+    return failures < freeTries || failures % 2 ** Math.floor(Math.log2(failures / freeTries)) === 0
+  }
+
+  #keyOf({ node, action }: NodeAction): number {
+    return this.#pairs.of(this.search.successors.configuration[node], action.number)
+  }
+
+  /** Adds an ample set of the loaded state, merging it with an earlier one if possible, so that few are needed. */
+  #add(ample: AmpleSet, since: number): AmpleSet {
+    const { catalogue, assumptions, search } = this
+    const { set } = ample
+    assumptions.verify(set)
+    const surroundings = catalogue.facts.classOf(search.successors.configuration[search.model.nodes.length])
+    if (set.isOfLinks) return catalogue.add(ample, surroundings, since).ample
+    this.#failures[this.#keyOf(set.actions[0])] = 0
+    const key = `${surroundings} ${actionsOf(ample)}`
+    const alike = (this.#alike.get(key) ?? []).filter((listed) => catalogue.isSound(listed))
+    for (const listed of alike) {
+      const joined = assumptions.ampleSets.joined(listed.ample, ample)
+      if (!joined) continue
+      assumptions.verify(joined.set)
+      catalogue.widen(listed, joined)
+      return joined
+    }
+    this.#alike.set(key, [catalogue.add(ample, surroundings, since), ...alike].slice(0, mostJoined))
+    return ample
+  }
+}
+
+const nameOf = ({ node, action }: NodeAction): string => `${node}:${action.number}`
+
+const actionsOf = ({ set, leader }: AmpleSet): string =>
+  [leader && nameOf(leader), leader?.isLoss, ...set.actions.map(nameOf)].join()
+
+const checksumOf = (ample: AmpleSet | undefined): number =>
+  ample ? hashOf([actionsOf(ample), ample.set.locals, ample.set.messages])[0] | 1 : 0

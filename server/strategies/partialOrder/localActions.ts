@@ -1,0 +1,189 @@
+/**
+ * Actions of single nodes, and the question if two actions of one node commute. Nothing is assumed of machines: both
+ * orders are compared step by step, with the steps that the search remembers anyway.
+ */
+import { PairMemo } from '../../engine/interning/index.js'
+import { ContentOrder } from '../../engine/search/leastPaths.js'
+import { NumberedPairs } from '../../engine/search/reductions/numbered.js'
+import {
+  ActionKind,
+  isFailure,
+  isProgress,
+  type Model,
+  nowhere,
+  outcomesOf,
+  type Step,
+  slot,
+} from '../../engine/semantics/index.js'
+
+/** Action of one node. It stays the same action while other actions change the node's local state. */
+export interface LocalAction {
+  readonly number: number
+  readonly kind: number
+  /** Number of the envelope, of the timer or of the input; 0 for crashes and restarts. */
+  readonly of: number
+}
+
+/** Thrown if a message starts or stops a node, an effect that {@link LocalActions} cannot describe. */
+class UnknownEffect extends Error {}
+
+export class LocalActions {
+  readonly #numbers = new NumberedPairs()
+  readonly #all: LocalAction[] = []
+  readonly #pairs = new NumberedPairs()
+  /** 1 if two actions commute in a local state, otherwise 0. By the local state and the number of the pair. */
+  readonly #commuting = new PairMemo()
+  /** Index of a timer's budget in the surroundings, by the number of the timer. */
+  readonly #timerSlots: (number | undefined)[] = []
+  readonly #keepsUnhandled: boolean
+  readonly #order: ContentOrder
+
+  constructor(readonly model: Model) {
+    this.#keepsUnhandled = model.protocol.network.unhandled === 'keep'
+    this.#order = new ContentOrder(model)
+  }
+
+  of(kind: number, of: number): LocalAction {
+    const number = this.#numbers.of(kind, of)
+    this.#all[number] ??= { number, kind, of }
+    return this.#all[number]
+  }
+
+  /** Step of a non-crash action in a local state, possibly with several outcomes; `undefined` if it is disabled. */
+  step(local: number, { kind, of }: LocalAction): Step | undefined {
+    const { localStates, envelopes } = this.model
+    const { up, isSending, timers } = localStates.all[local]
+    if (kind === ActionKind.restart) return up ? undefined : localStates.restart(local)
+    if (!up) return undefined
+    if (kind === ActionKind.timer) {
+      return localStates.onTimers(local)[timers.findIndex(({ number }) => number === of)]
+    }
+    if (kind === ActionKind.input) return localStates.onInputs(local).find(({ input }) => input === of)?.step
+    if (envelopes.all[of].order) throw new UnknownEffect()
+    if (isSending) return undefined
+    const step = localStates.onMessage(local, of)
+    return this.#keepsUnhandled && step.silent ? undefined : step
+  }
+
+  /** Local states to which an action may lead; none if it is impossible. */
+  after(local: number, action: LocalAction): readonly number[] {
+    const { localStates } = this.model
+    if (action.kind === ActionKind.crash) return localStates.all[local].up ? localStates.crashes(local) : []
+    return this.outcomes(local, action).map(({ next }) => next)
+  }
+
+  /** Steps of all outcomes of an action in a local state; none for a crash, or if the action is impossible. */
+  outcomes(local: number, action: LocalAction): readonly Step[] {
+    const step = action.kind === ActionKind.crash ? undefined : this.step(local, action)
+    return step ? outcomesOf(step) : []
+  }
+
+  /** Does the step of an action make choices in a local state? */
+  chooses(local: number, action: LocalAction): boolean {
+    return action.kind !== ActionKind.crash && this.step(local, action)?.outcomes !== undefined
+  }
+
+  /** Does the step of an action emit something that an observer gets? */
+  isObserved(local: number, action: LocalAction): boolean {
+    return this.outcomes(local, action).some(({ observations }) => observations !== 0)
+  }
+
+  /** Is the action an enabled timer that makes no progress, so that it does not prevent a deadlock? */
+  isIdle(local: number, action: LocalAction): boolean {
+    const step = action.kind === ActionKind.timer ? this.step(local, action) : undefined
+    if (!step) return false
+    const { timers } = this.model.localStates.all[local]
+    return !isProgress(step, local) || isFailure(timers.find(({ number }) => number === action.of))
+  }
+
+  /**
+   * Actions of a node that need no message.
+   *
+   * @param surroundings number of the surroundings, which hold the budgets
+   * @param mayCrash may the node crash if the budget allows it?
+   */
+  own(local: number, surroundings: number, mayCrash: boolean): LocalAction[] {
+    const { localStates, protocol, timerBudgets, surroundings: all } = this.model
+    const { up, timers } = localStates.all[local]
+    if (!up) return protocol.faults.crash?.restart === false ? [] : [this.of(ActionKind.restart, 0)]
+    const found: LocalAction[] = []
+    localStates.onTimers(local).forEach((step, index) => {
+      const timer = timers[index]
+      if (!step || timerBudgets.isSpent(timer, surroundings)) return
+      this.#timerSlots[timer.number] = timerBudgets.slotOf(timer)
+      found.push(this.of(ActionKind.timer, timer.number))
+    })
+    for (const { input } of localStates.onInputs(local)) {
+      if (all.at(surroundings, this.model.inputs[input].budget) !== 0) found.push(this.of(ActionKind.input, input))
+    }
+    if (mayCrash && all.at(surroundings, slot.crash) !== 0) found.push(this.of(ActionKind.crash, 0))
+    return found
+  }
+
+  /** Index in the surroundings of the bounded budget that an input or a timer from {@link own} spends, if any. */
+  budgetOf({ kind, of }: LocalAction): number | undefined {
+    if (kind === ActionKind.timer) return this.#timerSlots[of]
+    const { inputs } = this.model
+    return kind === ActionKind.input && inputs[of].declared.max !== 'unbounded' ? inputs[of].budget : undefined
+  }
+
+  /**
+   * Are both actions still possible after the other one, and do both orders lead to the same local state and send the
+   * same messages? Each action must also emit the same in both.
+   */
+  commute(local: number, a: LocalAction, b: LocalAction): boolean {
+    const pair = this.#pairs.of(a.number, b.number)
+    const known = this.#commuting.get(local, pair)
+    if (known >= 0) return known === 1
+    const result = this.#haveSameResult(local, a, b)
+    this.#commuting.add(local, pair, result ? 1 : 0)
+    return result
+  }
+
+  #haveSameResult(local: number, a: LocalAction, b: LocalAction): boolean {
+    // A crash loses what other actions have done.
+    if (a.kind === ActionKind.crash || b.kind === ActionKind.crash) return false
+    const first = this.step(local, a)
+    const other = this.step(local, b)
+    // Steps with choices are conservatively assumed not to commute.
+    if (first?.outcomes || other?.outcomes) return false
+    const second = first && this.step(first.next, b)
+    const last = other && this.step(other.next, a)
+    if (!second || !last || second.outcomes || last.outcomes || second.next !== last.next) return false
+    if (first.observations !== last.observations || other.observations !== second.observations) return false
+    return this.#areSame([...first.sent, ...second.sent], [...other.sent, ...last.sent])
+  }
+
+  /** Do two series of messages change the network in the same way? */
+  #areSame(some: number[], others: number[]): boolean {
+    if (some.length !== others.length) return false
+    const { mailboxes, envelopes } = this.model
+    const isFifo = mailboxes.discipline === 'fifo'
+    // In a fifo network, the order of the messages to one receiver matters. Sorting leaves equal ones in their order.
+    const order = isFifo
+      ? (a: number, b: number) => envelopes.all[a].to - envelopes.all[b].to
+      : (a: number, b: number) => a - b
+    some.sort(order)
+    others.sort(order)
+    return some.every((envelope, place) => envelope === others[place])
+  }
+
+  /** Does a sent message get into the network? */
+  arrives(envelope: number): boolean {
+    return this.model.envelopes.entering(envelope) !== nowhere
+  }
+
+  /**
+   * Messages in a mailbox, in an order that does not depend on their numbers, and so not on threads.
+   *
+   * @param areHeads `true`: only those that are delivered first. In a fifo network, this is the first one of each sender.
+   */
+  messages(mailbox: number, areHeads = false): number[] {
+    const { mailboxes } = this.model
+    const found: number[] = []
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      if (!areHeads || mailboxes.deliverable(mailbox, position)) found.push(mailboxes.at(mailbox, position))
+    }
+    return mailboxes.discipline === 'fifo' ? found : found.sort((a, b) => this.#order.compareEnvelopes(a, b))
+  }
+}

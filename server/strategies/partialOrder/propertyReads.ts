@@ -1,0 +1,245 @@
+import { unlessThrown } from '../../common/wire/errors.js'
+import { runOnProxies } from '../../engine/confinement/index.js'
+import { type Finding, propertiesOf } from '../../engine/properties/index.js'
+import { NumberedPairs, NumberedTexts } from '../../engine/search/reductions/numbered.js'
+import { ReductionRefused } from '../../engine/search/reductions/refusal.js'
+import {
+  contextIdentity,
+  type InnerNodeView,
+  type Model,
+  type NodeFact,
+  routeNode,
+  Views,
+  watchMessages,
+  watchNode,
+  wholeContext,
+  withNodes,
+} from '../../engine/semantics/index.js'
+
+export interface Named {
+  readonly name: string
+  readonly predicate: (state: object) => unknown
+}
+
+/** Change by an action: the local state of its node before and after it, and whether the messages in flight change. */
+export interface Change {
+  readonly before: number
+  readonly after: number
+  readonly messages: boolean
+}
+
+/** Reads of one predicate that are recorded, but take effect only at the next call of `hasGrown`. */
+interface NewReads {
+  /** By the role and the id of the fact. */
+  readonly ofNodes: Map<string, { readonly role: string; readonly fact: NodeFact }>
+  ofMessages: boolean
+}
+
+/** Size in bytes at which the cache of evaluated combinations of local states is cleared. */
+const maxBytes = 1 << 24
+/** Number of evaluations that are probed for comparisons of whole contexts, after each new read. */
+const maxProbes = 1000
+
+export class PropertyReads {
+  readonly #views: Views
+  /** Recorded reads of each role, by their ids. */
+  readonly #reads = new Map<string, Map<string, NodeFact>>()
+  /** Has a predicate read the messages in flight? */
+  #sawMessages = false
+  /** Predicates whose reads are still recorded. */
+  readonly #newReads: Map<Named, NewReads>
+  /** Signature of each local state: an id for the values that the predicates read in it. */
+  #signatures: (number | undefined)[] = []
+  readonly #texts = new NumberedTexts()
+  /** Numbers of the combinations of signatures, and those in which the predicates read nothing new and no messages. */
+  #combinations = new NumberedPairs()
+  readonly #settled = new Set<number>()
+  /** Has the current evaluation read nothing new and no messages, so that it can go into `#settled`? */
+  #isSettled = false
+  #isNew = false
+  #probes = 0
+
+  private constructor(
+    readonly model: Model,
+    readonly predicates: readonly Named[],
+  ) {
+    this.#views = new Views(model)
+    for (const { role } of model.nodes) this.#reads.set(role, new Map())
+    this.#newReads = new Map(predicates.map((each) => [each, { ofNodes: new Map(), ofMessages: false }]))
+  }
+
+  /** Reads of the properties. @throws ReductionRefused if the reduction does not preserve the verdict of a property */
+  static ofProperties(model: Model): PropertyReads {
+    const predicates = propertiesOf(model.protocol).flatMap(([name, property]): Named[] => {
+      switch (property.decidedBy) {
+        case 'state':
+          return [{ name, predicate: property.predicate as Named['predicate'] }]
+        case 'deadlock':
+          return []
+        case 'observations':
+          // Ample sets keep the order of observations. But `causally` also observes every message.
+          return property.judges === 'pairs' ? refuse(name, 'follows every message, so no step is invisible to it') : []
+        default:
+          return refuse(name, 'is about single steps, and in another order the steps are different')
+      }
+    })
+    return new PropertyReads(model, predicates)
+  }
+
+  /** Tracks what the protocol's `within` predicate reads. */
+  static ofBound(model: Model): PropertyReads {
+    const { within } = model.protocol
+    return new PropertyReads(model, within ? [{ name: 'within', predicate: within as Named['predicate'] }] : [])
+  }
+
+  /**
+   * Is there a predicate to evaluate? Properties about deadlocks have none, because they only concern states without
+   * successors.
+   */
+  get any(): boolean {
+    return this.predicates.length > 0
+  }
+
+  /**
+   * Makes the reads since the last call count. Until then they change no answer, so the order of states does not matter.
+   *
+   * @param findings findings of the search. A property that is decided needs no further reads.
+   * @returns `true` if there is a new one
+   */
+  hasGrown(findings: readonly Finding[]): boolean {
+    let grew = false
+    for (const [named, { ofNodes, ofMessages }] of this.#newReads) {
+      if (findings.some(({ property }) => property === named.name)) this.#newReads.delete(named)
+      else {
+        grew ||= ofNodes.size > 0 || (ofMessages && !this.#sawMessages)
+        this.#sawMessages ||= ofMessages
+        for (const { role, fact } of ofNodes.values()) this.#reads.get(role)?.set(fact.id, fact)
+        ofNodes.clear()
+      }
+    }
+    if (grew) {
+      this.#signatures = []
+      this.#probes = 0
+      this.#forgetCombinations()
+    }
+    return grew
+  }
+
+  /** Evaluates the predicates in a state and records their reads. @returns `true` if one of them is new */
+  note(configuration: Int32Array, network: Int32Array): boolean {
+    if (this.#newReads.size === 0) return false
+    const combination = this.#combinationOf(configuration)
+    if (this.#settled.has(combination)) return false
+    this.#isNew = false
+    this.#isSettled = true
+    const isProbed = this.#probes++ < maxProbes
+    for (const [{ name, predicate }, reads] of this.#newReads) {
+      const view = this.#views.of(configuration, network)
+      if (isProbed && comparesContexts(predicate, view)) {
+        throw new ReductionRefused(
+          'partialOrder',
+          `"${name}" compares whole contexts by identity, which hides what it reads. Compare their fields.`,
+        )
+      }
+      // The search judges the same state, and reports any error.
+      unlessThrown(() => runOnProxies(() => predicate(this.#watch(view, reads))))
+    }
+    if (this.#isSettled) this.#settled.add(combination)
+    return this.#isNew
+  }
+
+  #combinationOf(configuration: Int32Array): number {
+    if (this.#combinations.bytes > maxBytes) this.#forgetCombinations()
+    let number = -1
+    for (let node = 0; node < this.model.nodes.length; node++) {
+      number = this.#combinations.of(number + 1, this.#signatureOf(configuration[node]))
+    }
+    return number
+  }
+
+  #forgetCombinations(): void {
+    this.#combinations = new NumberedPairs()
+    this.#settled.clear()
+  }
+
+  /** Is the change invisible to all predicates? */
+  isBlindTo({ before, after, messages }: Change): boolean {
+    if (messages && this.#sawMessages) return false
+    return before === after || this.#signatureOf(before) === this.#signatureOf(after)
+  }
+
+  #signatureOf(local: number): number {
+    this.#signatures[local] ??= this.#texts.of(this.#makeSignature(local))
+    return this.#signatures[local]
+  }
+
+  #makeSignature(local: number): string {
+    const view = this.#views.node(local)
+    const { role } = this.model.nodes[this.model.localStates.all[local].node]
+    return [...this.#reads.get(role)!.values()].map((fact) => this.model.values.of(fact.dataIn(view)).name).join()
+  }
+
+  #watch(view: object, reads: NewReads): object {
+    const watched = (node: InnerNodeView, role: string) =>
+      watchNode(
+        () => node,
+        ({ withoutGuards: fact }) => {
+          if (this.#reads.get(role)?.has(fact.id) !== false) return
+          this.#isSettled = false
+          this.#isNew ||= !reads.ofNodes.has(`${role} ${fact.id}`)
+          reads.ofNodes.set(`${role} ${fact.id}`, { role, fact })
+        },
+      )
+    return watchMessages(withNodes(view, watched), () => {
+      // The predicate may read something else if the same nodes have other messages.
+      this.#isSettled = false
+      this.#isNew ||= !reads.ofMessages
+      reads.ofMessages = true
+    })
+  }
+}
+
+/**
+ * Equal contexts are one object, so `===` on two contexts reads all of both. No view can record that. But a context that
+ * a predicate takes and never looks into can only have been compared. It was, if the predicate's reads or its result
+ * change when all such contexts are the same object.
+ */
+function comparesContexts(predicate: Named['predicate'], state: object): boolean {
+  const { reads, unread } = probe(predicate, state, new Set())
+  return unread.size > 1 && probe(predicate, state, unread).reads !== reads
+}
+
+/** @param merged ids of the nodes that get one empty context */
+function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet<string>) {
+  const empty = {}
+  const taken = new Set<string>()
+  const read = new Set<string>()
+  let reads = ''
+  const watch = (node: InnerNodeView) => {
+    const report = (fact: NodeFact) => {
+      reads += `${node.id} ${fact.id},`
+      if (fact.kind === 'key' || fact === wholeContext) read.add(node.id)
+    }
+    const watched = watchNode(() => node, report)
+    return routeNode(node, (fact) => {
+      if (fact !== contextIdentity) return fact.valueIn(watched)
+      report(fact)
+      taken.add(node.id)
+      return merged.has(node.id) ? empty : watched.context
+    })
+  }
+  try {
+    const result = Boolean(runOnProxies(() => predicate(withNodes(state, watch))))
+    reads += result
+  } catch {
+    // The search judges the same state, and reports the error.
+  }
+  return { reads, unread: new Set([...taken].filter((id) => !read.has(id))) }
+}
+
+function refuse(name: string, reason: string): never {
+  throw new ReductionRefused(
+    'partialOrder',
+    `"${name}" ${reason}. Check it separately without this reduction, with \`only\`.`,
+  )
+}

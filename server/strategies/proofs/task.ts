@@ -1,0 +1,17 @@
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { Proof } from './proof.js'
+import { Meter, type NoProof } from './work.js'
+
+/** What a check and its search for proofs tell each other. It outlives a restart of the search. */
+export class ProofTask {
+  readonly meter = new Meter()
+  /** The checked proofs, by property. */
+  readonly proofs = new Map<string, Proof>()
+  /** Why a property was left to the other searches. */
+  readonly left = new Map<string, NoProof>()
+  /** Properties for which another search has a run, or which it has given up. */
+  skipped: ReadonlySet<string> = new Set()
+
+  /** @param within the declared bound */
+  constructor(readonly within: Protocol['within']) {}
+}

@@ -1,0 +1,252 @@
+/**
+ * Checks with `growing`, beside a search that rising counters keep from an end. A bound on them decides safety, but
+ * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
+ */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { unfinished } from '../../engine/checker/attempts/obstacles.js'
+import { isFound, type Standing } from '../../engine/checker/attempts/scheduler/standing.js'
+import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
+import { optionForAllStates } from '../../engine/checker/attempts/setScope.js'
+import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../../engine/checker/attempts/variantVerdicts.js'
+import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
+import { pure } from '../../engine/confinement/index.js'
+import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import {
+  Climb,
+  defaultMemory,
+  GrowingRefused,
+  hasCounters,
+  incidentsOf,
+  isOfPathsIn,
+  NewIncident,
+  nodeWithDeadLetters,
+  pairOf,
+  prepared,
+  type Search,
+  unprepared,
+  workOf,
+} from '../../engine/search/index.js'
+import { type Counters, Model } from '../../engine/semantics/index.js'
+import { Guesses } from './guesses.js'
+
+/** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */
+const farApart = 8
+
+export function isRisingRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
+  const { order = 'breadth-first', complete, depth, inFlight } = options
+  const isLimited = depth !== undefined || inFlight !== undefined
+  const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete
+  if (turns || isLimited || wantsThisSearch || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
+  const readsClocks = 'skew' in protocol.timing && protocol.timing.skew !== undefined
+  if (readsClocks) evidence.obstacles.note('growing', 'machines read clocks')
+  return readsClocks
+}
+
+export class Rising implements Contender {
+  readonly turns: Turns[] = []
+  #climb: Climb | undefined
+  #guesses: Guesses | undefined
+  /** The work of climbs that have ended. */
+  #climbed = 0
+  #hasEnded = false
+  /** Has the search shown a sign of rising counters? */
+  #hasSign = false
+  /** Does it search without the declared `within`, which has cut a complete search? */
+  #isBeyondBound = false
+  /** Properties that depend on the size of the counters. */
+  readonly #refused = new Set<string>()
+  readonly #checked: Checked[] = []
+
+  constructor(readonly attempt: Attempt) {}
+
+  get valuesRise(): boolean {
+    return this.#checked.length > 0 || (this.#guesses !== undefined && !this.#hasEnded)
+  }
+
+  get scouting(): Scouting {
+    const progress =
+      this.#guesses || this.attempt.protocol.growing ? Number.POSITIVE_INFINITY : (this.#climb?.rises ?? 0)
+    return { work: this.#climbed + (this.#climb?.work ?? 0), progress }
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.#checked.map(({ report }) => report.properties))
+  }
+
+  scopeIn({ search }: Standing): readonly string[] {
+    const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
+    const names = this.#scope
+    if (!names.some(awaitsPaths)) return []
+    this.#hasSign ||= search.store.isIndexed && pure(() => hasSign(search))
+    return this.#hasSign ? names : []
+  }
+
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    const { growing } = this.attempt.protocol
+    if (growing) this.#guesses ??= new Guesses(this.attempt.protocol, { keys: growing.keys, hasZero: false })
+    if (!this.#guesses) return yield* this.#climbOn()
+    const turns = waitingIn(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
+    yield* turns.give()
+    if (!turns.report) return
+    this.#take(turns)
+    const mayWiden = turns.report.statistics.complete && countersOf(turns).gaps!.hasCut
+    this.#hasEnded = !(mayWiden && this.#guesses.widen())
+  }
+
+  lastTurns(report: CheckReport): LastTurns | undefined {
+    const { evidence, thresholds, protocol, options } = this.attempt
+    const { model } = evidence.borders
+    const { statistics, limits, bounds = [] } = report
+    const isOpen = (name: string) => isUnknownIn(report, name) && !this.verdicts[name]
+    const isWanted = () => this.#scope.some((name) => isOpen(name) && isOfPathsIn(model!, name))
+    if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
+    if (statistics.complete) {
+      const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)
+      // Without `within`, no violation can be shown.
+      const mayLeave = this.turns.length === 0 && !protocol.growing && !options.untilViolation
+      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#leaveBound()
+      else if (!isCutBy('apart')) return undefined
+    } else if (!this.#hasSign) return undefined
+    const share = this.scouting.work + 25 * thresholds.portion + 2 * workOf(statistics)
+    const isGettingOn = () => this.#guesses !== undefined || this.#hasProspect()
+    return { share, isOpen, hasRun: () => false, isWanted: () => isWanted() && isGettingOn() }
+  }
+
+  merge(report: CheckReport): CheckReport {
+    const last = this.turns.at(-1)
+    // A search that was stopped may have found runs.
+    if (last?.isStopped && last.report) this.#take(last)
+    if (last) this.attempt.evidence.obstacles.note('growing', unfinished)
+    const isUnknown = (name: string) => isUnknownIn(report, name)
+    if (this.#isBeyondBound) return withVerdictsBeyondBound(report, this.#checked, isUnknown)
+    const merged = withVerdictsOf(report, this.#checked, isUnknown)
+    const isDecided = !awaitedNames(this.attempt.protocol).some((name) => isUnknownIn(merged, name))
+    return merged !== report && isDecided ? inPlaceOfSearch(merged, this.#checked) : merged
+  }
+
+  get #scope(): string[] {
+    return this.#hasEnded ? [] : awaitedNames(this.attempt.protocol).filter((name) => !this.#refused.has(name))
+  }
+
+  /** After the search, a climb goes on only as long as each rise has taken little work. */
+  #hasProspect(): boolean {
+    return !this.#climb || this.#climb.work < 2 * this.#climb.rises * this.attempt.thresholds.portion
+  }
+
+  #leaveBound(): void {
+    this.#climbed = this.scouting.work
+    this.#climb = undefined
+    this.#hasEnded = false
+    this.#isBeyondBound = true
+  }
+
+  #protocolFor(names: readonly string[]): Protocol {
+    const protocol = only(unprepared(this.attempt.protocol), names)
+    return this.#isBeyondBound ? { ...protocol, within: undefined } : protocol
+  }
+
+  *#climbOn(): Proposals<void> {
+    const { protocol, declared, thresholds } = this.attempt
+    const walked = prepared(this.#protocolFor([]), declared, incidentsOf(protocol))
+    try {
+      const climb = (this.#climb ??= pure(() => new Climb(new Model(walked))))
+      yield { probe: { bytes: 0, isSpeculative: true, run: () => climb.run(thresholds.portion) } }
+      if (climb.found) this.#guesses = new Guesses(protocol, climb.found)
+    } catch (error) {
+      // The walks may get further than the check needs to.
+      if (!(error instanceof ProtocolError || error instanceof NewIncident)) throw error
+      this.#hasEnded = true
+    }
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const { attempt } = this
+    const protocol = prepared({ ...this.#protocolFor(names), growing: this.#guesses!.next() }, attempt.declared, [])
+    const { signal, memory = defaultMemory } = attempt.options
+    const options = { signal, memory: memory / 2, storage: 'exact', reductions: undefined } as const
+    const proposal: Proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol) }
+    return new Turns(attempt, proposal, (error) => {
+      if (error instanceof ProtocolError) this.#hasEnded = !this.#goesOnAfter(error, protocol)
+      return error instanceof ProtocolError
+    })
+  }
+
+  #goesOnAfter(error: ProtocolError, { growing }: Protocol): boolean {
+    const { obstacles } = this.attempt.evidence
+    const keys = listed(growing!.keys.map((key) => `\`${key}\``))
+    if (!(error instanceof GrowingRefused)) {
+      // A loop that only loses a dead letter does not close in a real run.
+      if (this.#guesses!.keepDeadLetters()) return true
+      obstacles.note('growing', `with ${keys} as counters, ${error.message.split('\n')[0]}`)
+      return false
+    }
+    if (this.#guesses!.mend(error.facts)) return true
+    const { what, property } = error.facts
+    const isOfProperty = property !== undefined && this.#scope.includes(property)
+    obstacles.note('growing', `with ${keys} as counters, ${what}`, isOfProperty ? [property] : undefined)
+    if (!isOfProperty) return this.#guesses!.reject()
+    this.#refused.add(property)
+    return true
+  }
+
+  /** Keeps the verdicts of a search that are true of the protocol. */
+  #take(turns: Turns): void {
+    const { report, proposal } = turns
+    const { gaps, guess } = countersOf(turns)
+    if (guess?.untaken)
+      this.attempt.evidence.obstacles.note('growing', `${guess.untaken}, but may be with a larger counter`)
+    const isProof = !gaps!.hasCut && !guess?.untaken
+    const isTrue = ({ verdict, trace }: PropertyReport) => verdict !== 'unknown' && (trace !== undefined || isProof)
+    const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
+    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, qualified(found, proposal.protocol!)]))
+    const names = Object.keys(proposal.protocol!.properties).filter((name) => name in properties)
+    this.#checked.push({ without: [], names, report: { ...report!, properties } })
+  }
+}
+
+const countersOf = ({ proposal }: Turns): Counters => proposal.protocol!.growing!
+
+const isUnknownIn = ({ properties }: CheckReport, name: string): boolean =>
+  (properties[name]?.verdict ?? 'unknown') === 'unknown'
+
+/** That a loop repeats, or that a trap has no way out, rests on the probes as much as a `holds` does. */
+function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
+  const { trace, text } = found
+  if (!trace || (trace.loop === undefined && !trace.trap)) return found
+  const again = trace.raised ? ` Each round raises ${listed(trace.raised)}.` : ''
+  return { ...found, text: `${text}${again} ${probedText(protocol)}` }
+}
+
+function hasSign(search: Search): boolean {
+  const { relative } = search.model
+  if (!relative) return hasCounters(search.model)
+  if (nodeWithDeadLetters(search)) return true
+  const { least, most } = relative.shifts.measure(pairOf(search, search.states.size - 1))
+  return search.model.protocol.growing!.apart === undefined && most - least >= farApart
+}
+
+/** What holds without `within` holds with it. But a counterexample has to stay inside, and none there exists. */
+function withVerdictsBeyondBound(
+  report: CheckReport,
+  all: readonly Checked[],
+  isUnknown: (name: string) => boolean,
+): CheckReport {
+  const found = all.flatMap(({ names, report: own }) => names.map((name) => [name, own.properties[name]] as const))
+  const isHolding = (name: string) =>
+    found.some(([other, { verdict, trace }]) => other === name && verdict === 'holds' && !trace)
+  const merged = withVerdictsOf(report, all, (name) => isUnknown(name) && isHolding(name))
+  const told = found.flatMap(([name, { verdict, trace }]): [string, PropertyReport][] => {
+    const known = merged.properties[name]
+    if (!isUnknown(name)) return []
+    if (isHolding(name)) return [[name, { ...known, text: `${known.text} ${withoutBoundText}` }]]
+    if (verdict !== 'violated' || !trace) return []
+    return [[name, { ...known, text: violatedWithoutBoundText, hints: [{ kind: 'violatedWithoutBound' }] }]]
+  })
+  return mergeVerdicts(merged, Object.fromEntries(told))
+}

@@ -1,0 +1,376 @@
+/**
+ * The grain of a protocol whose machines read clocks: the greatest common divisor of all its constants of time. Those in
+ * the author's code are found by probing the states of a finished search in which all times are whole grains:
+ *
+ * - a step that then makes a time, a delay or a turn of its clock that is no whole grain has added a constant;
+ * - a step, a property or a monitor that changes its behaviour while one time moves on by less than a grain has compared
+ *   with a constant.
+ */
+
+import { getOrMake } from '../../common/wire/collections.js'
+import { greatestCommonDivisor } from '../../common/wire/divisors.js'
+import { isTime } from '../../common/wire/text/times.js'
+import { numbersIn } from '../../engine/code/digest.js'
+import { clockLooks, pure } from '../../engine/confinement/index.js'
+import type { Search } from '../../engine/search/search.js'
+import { TableStore } from '../../engine/search/storage/tableStore.js'
+import {
+  actionOf,
+  beyondContext,
+  type Cause,
+  computedRange,
+  copyInto,
+  copyOf,
+  DisplacedSteps,
+  type Displacement,
+  displacedView,
+  firstRange,
+  type Model,
+  MovableNumbers,
+  MovedParts,
+  mapSteps,
+  statesText,
+  type VectorPair,
+  Views,
+} from '../../engine/semantics/index.js'
+import { inBatches } from './batches.js'
+import { Occasions } from './occasions.js'
+import { statesOnGrain } from './relativeReduction.js'
+import { Piece } from './thresholds.js'
+
+/** Number of times that the author's code is run for steps, and for properties, in one pass over the states. */
+const mostTries = 100_000
+/**
+ * How many offsets are tried within the common divisor of the time constants (the grain): this many evenly spaced ones,
+ * and this many that numbers in the code suggest.
+ */
+const mostMoments = 12
+/** States are visited in strides of this prime, so that the tries reach all depths. */
+const stride = 1_000_003
+
+/** Numbers that depend on time: times themselves, or the durations that machines keep under one key. */
+interface Quantity {
+  readonly parts: MovedParts
+  readonly steps: DisplacedSteps
+  /** Change of the quantity per millisecond. */
+  readonly rate: number
+}
+
+export class Grain {
+  /** Does a machine or a monitor take a transition on a strict comparison of times, such as `readClock() > until`? */
+  isStrict = false
+  readonly #model: Model
+  readonly #views: Views
+  /** Quantities by the key that holds the duration; the empty key stands for times themselves. */
+  readonly #quantities = new Map<string, Quantity>()
+  readonly #moments = new Map<number, readonly number[]>()
+  #numbersInCode: readonly number[] | undefined
+  #tries = 0
+
+  /**
+   * @param properties names of the properties that are probed
+   * @param ms greatest common divisor of the time constants known so far, in milliseconds; {@link probe} refines it
+   */
+  constructor(
+    readonly search: Search,
+    readonly properties: readonly string[],
+    public ms: number,
+  ) {
+    this.#model = search.model
+    this.#views = new Views(search.model)
+    this.#addQuantity('', search.model.times!.parts, 1)
+  }
+
+  /** Probes the states until it learns nothing new. Yields often. */
+  *probe(): Generator<void, void> {
+    // Stop once the common divisor of the time constants is 2 ms or less: that needs the finest tick anyway.
+    for (let known = ''; known !== this.#knowledge && this.ms > 2; ) {
+      known = this.#knowledge
+      const starts = pure(() => this.#probeStarts())
+      const states = yield* statesOnGrain(this.search, starts, this.ms)
+      const occasions = new Occasions(this.#model, this.properties)
+      const settled = new Set<string>()
+      yield* this.#visit(states, (state) =>
+        occasions.newSteps(state, (local, cause) => this.#probeStep(occasions, local, cause)),
+      )
+      if (occasions.functions.length > 0) {
+        yield* this.#visit(states, (state) => this.#probeFunctions(occasions, state, settled))
+      }
+      if (occasions.transitions.length > 0 || this.#observersSeeTime) {
+        yield* this.#visit(states, (state) => this.#probeTransitions(occasions, state))
+      }
+    }
+  }
+
+  /** Probes states, until the tries are used up. */
+  #visit(states: readonly number[], probe: (state: VectorPair) => void): Generator<void, void> {
+    this.#tries = 0
+    return inBatches(states.keys(), (index) => {
+      if (this.#tries >= mostTries || this.ms <= 2) return false
+      probe(this.#stateAt(states[(index * stride) % states.length]))
+      return true
+    })
+  }
+
+  /** Does an observer start with a quantity, or has a step shown one to the observers? */
+  get #observersSeeTime(): boolean {
+    const { observers, observations } = this.#model
+    return [...this.#quantities.values()].some(
+      ({ parts }) =>
+        observers.all.some(({ initial }, index) => parts.ofObserver(index, initial).length > 0) ||
+        observations.numbers.some((number) => parts.ofObserved(number).length > 0),
+    )
+  }
+
+  /** Reached local states, with times and durations erased. If a finer tick adds one, the tick was too coarse. */
+  outlines(): Set<string> {
+    const { localStates, values, nodes } = this.#model
+    const erased = (value: unknown) =>
+      [...this.#quantities.values()].reduce((rest, { parts }) => parts.numbers.moved(rest, (number) => -number), value)
+    const { configuration } = this.search.successors
+    const locals = new Set<number>()
+    for (let state = 0; state < this.search.states.size; state++) {
+      this.search.load(state)
+      for (let node = 0; node < nodes.length; node++) locals.add(configuration[node])
+    }
+    const outlineOf = (local: number) => {
+      const { node, chart, context } = localStates.all[local]
+      return `${node} ${chart && statesText(chart._nodes)} ${values.of(erased([context, beyondContext(chart)])).key}`
+    }
+    return new Set(pure(() => [...locals].map(outlineOf)))
+  }
+
+  get #knowledge(): string {
+    return `${this.ms} ${this.#quantities.size}`
+  }
+
+  #addQuantity(key: string, parts: MovedParts, rate: number): void {
+    this.#quantities.set(key, { parts, rate, steps: new DisplacedSteps(this.#model, parts.numbers) })
+  }
+
+  /** A state as the search has compared it. It is valid until the next call. */
+  #stateAt(number: number): VectorPair {
+    const { search } = this
+    const normal = search.store instanceof TableStore ? search.store.normal : undefined
+    search.load(number)
+    if (!normal) return copyOf(search.successors)
+    normal.load(search.successors, number)
+    return normal.loaded
+  }
+
+  #areWhole(times: readonly number[]): boolean {
+    return times.every((time) => time % this.ms === 0)
+  }
+
+  #isWhole(state: VectorPair): boolean {
+    return this.#areWhole(this.#model.times!.parts.ofState(state))
+  }
+
+  #divide(constants: readonly number[]): void {
+    for (const constant of constants) {
+      this.ms = Number.isInteger(constant) ? greatestCommonDivisor(this.ms, Math.abs(constant)) : 1
+    }
+  }
+
+  /** Probes the nodes' first steps. @returns the initial states whose clocks differ by multiples of `this.ms` */
+  #probeStarts(): number[] {
+    const { times, localStates, nodes, clock } = this.#model
+    const { states } = this.search
+    const starts: number[] = []
+    for (let number = 0; number < states.size && states.predecessor(number) < 0; number++) {
+      const state = this.#stateAt(number)
+      const lists = nodes.map((_, node) => localStates.all[state.configuration[node]].timerList)
+      if (number > 0 && !this.#areWhole(lists.map((list) => list.clock / 1000))) continue
+      const exact = lists.flatMap(({ timers }) => timers).filter(({ left }) => left!.turn !== undefined)
+      this.#divide([...times!.parts.ofState(state), ...exact.map(({ left }) => left!.latest * clock!.tick)])
+      starts.push(number)
+    }
+    return starts
+  }
+
+  #probeStep(occasions: Occasions, local: number, cause: Cause): void {
+    const event = occasions.eventOf(local, cause)
+    const seen = ({ parts }: Quantity) => [...parts.ofLocal(local), ...parts.numbers.in(event)]
+    const times = this.#quantities.get('')!
+    if (!this.#areWhole(seen(times))) return
+    const outcomes = times.steps.take(local, cause)
+    if (outcomes) this.#divide(times.parts.numbers.in(times.steps.run(local, cause)))
+    for (const { turned, timersSet } of outcomes ?? []) {
+      this.#divide([turned / 1000, ...timersSet.flatMap(({ delay }) => endsOf(delay))])
+    }
+    for (const { piece, steps, by } of this.#move(seen, ({ steps }, by) => steps.run(local, cause, by))) {
+      this.isStrict ||= this.#isOpen(piece) && steps.take(local, cause, by(1))?.some(({ handled }) => handled) === true
+    }
+  }
+
+  /** @param settled configurations in which no function has read the network */
+  #probeFunctions(occasions: Occasions, state: VectorPair, settled: Set<string>): void {
+    const configuration = state.configuration.join()
+    if (settled.has(configuration)) return
+    if (!this.#isWhole(state)) return
+    this.#views.forget()
+    const view = this.#views.of(state.configuration, state.network)
+    this.#move(
+      ({ parts }) => parts.ofState(state),
+      ({ parts }, by) => {
+        const moved = displacedView(view, parts.numbers, by) as never
+        return occasions.functions.map(([name, of]) => occasions.outcomeOf(name, () => of(moved)))
+      },
+    )
+    if (!this.#views.networkRead) settled.add(configuration)
+  }
+
+  /** Probes what `step` properties and observers make of the steps out of a state. */
+  #probeTransitions(occasions: Occasions, before: VectorPair): void {
+    const model = this.#model
+    if (!this.#isWhole(before)) return
+    const { successors } = this.search
+    copyInto(successors, before)
+    const found = mapSteps(successors, (coded, step) => ({
+      after: copyOf(successors),
+      action: actionOf(model, coded, before.configuration[coded.a]),
+      observations: step?.observations,
+    }))
+    for (const { after, action, observations } of found) {
+      if (observations) this.#probeObservers(before, observations)
+      if (occasions.transitions.length === 0 || !this.#isWhole(after)) continue
+      const views = [before, after].map(({ configuration, network }) => this.#views.of(configuration, network))
+      this.#move(
+        ({ parts }) => [...parts.ofState(before), ...parts.ofState(after)],
+        ({ parts: { numbers } }, by) => {
+          const [from, to] = views.map((view) => displacedView(view, numbers, by) as never)
+          const moved = numbers.moved(action, by)
+          return occasions.transitions.map(([name, of]) => occasions.outcomeOf(name, () => of(from, to, moved)))
+        },
+      )
+    }
+  }
+
+  #probeObservers({ configuration }: VectorPair, observations: number): void {
+    const { observers, times } = this.#model
+    for (const [index, observer] of observers.all.entries()) {
+      const state = configuration[observers.first + index]
+      if (!this.properties.includes(observer.property)) continue
+      this.#divide(times!.parts.ofObserver(index, observers.after(index, state, observations)))
+      const moves = this.#move(
+        ({ parts }) => [...parts.ofObserver(index, state), ...parts.ofObserved(observations)],
+        ({ parts }, by) => {
+          const after = observers.after(index, parts.observer(index, state, by), parts.observed(observations, by))
+          return [observer.content(after), observer.violation(after) === undefined]
+        },
+      )
+      this.isStrict ||= moves.some(({ piece, parts, by }) => {
+        const before = parts.observer(index, state, by(1))
+        return this.#isOpen(piece) && observers.after(index, before, parts.observed(observations, by(1))) !== before
+      })
+    }
+  }
+
+  /**
+   * Shifts each number that some code sees by up to `this.ms`. If the code's behaviour changes on the way, it compares
+   * with a constant, and `this.ms` is reduced to a divisor of that constant.
+   * @param seen numbers of a quantity that the code sees
+   * @param run result of the code with moved numbers
+   * @returns the moves without a threshold
+   */
+  #move(seen: (of: Quantity) => readonly number[], run: (of: Quantity, by: Displacement) => unknown) {
+    const whole = []
+    for (const quantity of [...this.#quantities.values()]) {
+      for (const number of new Set(seen(quantity))) {
+        if (this.ms <= 2) return []
+        const by = (later: number) => (other: number) => (other === number ? later * quantity.rate : 0)
+        const piece = new Piece((later) => {
+          this.#tries++
+          return run(quantity, by(later))
+        })
+        const end = piece.endAmong(this.#momentsInGrain())
+        // Clocks show whole milliseconds, so `<= 24` equals `< 25`. Take the constant that gives the larger common
+        // divisor.
+        if (end) this.ms = Math.max(greatestCommonDivisor(this.ms, end), greatestCommonDivisor(this.ms, end + 1))
+        else {
+          this.#noteDurations(piece)
+          whole.push({ ...quantity, piece, by })
+        }
+      }
+    }
+    return whole
+  }
+
+  /** Does the code behave differently at an offset of 0 or `this.ms` than in between, as a strict comparison does? */
+  #isOpen(piece: Piece): boolean {
+    return !piece.has(0) || !piece.has(this.ms)
+  }
+
+  /** Tracks as a duration each number that varies with a time but is not one, because later code may compare it. */
+  #noteDurations(piece: Piece): void {
+    for (const { key, value, slope } of piece.changing()) {
+      if (isTime(value) || this.#quantities.has(key)) continue
+      const numbers = new MovableNumbers((number) => !isTime(number), 0, new Set([key]))
+      this.#addQuantity(key, new MovedParts(this.#model, numbers, false), Math.abs(slope))
+    }
+  }
+
+  /** The time offsets at which code is tried: at least 3 ms, and less than `this.ms`. */
+  #momentsInGrain(): readonly number[] {
+    const { ms } = this
+    return getOrMake(this.#moments, ms, () => {
+      const even = Array.from({ length: mostMoments }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / mostMoments))
+      const all = new Set([...even, ...(ms > mostMoments ? this.#suggested() : [])])
+      return [...all].filter((moment) => moment > 2 && moment < ms).sort((a, b) => a - b)
+    })
+  }
+
+  /** Offsets (modulo `this.ms`) at and just after the numbers in the code, where a narrow condition may hold. */
+  #suggested(): number[] {
+    const { nodes, properties, within, inputs } = this.#model.protocol
+    this.#numbersInCode ??= numbersIn([nodes, properties, within, inputs]).filter(Number.isInteger)
+    const rests = new Set(this.#numbersInCode.map((number) => Math.abs(number) % this.ms).filter((rest) => rest > 2))
+    return [...rests].slice(0, mostMoments).flatMap((rest) => [rest, rest + 1])
+  }
+}
+
+/** Milliseconds in a delay from XState. The delays that a protocol declares are known without probing. */
+function endsOf(delay: number): number[] {
+  const range = computedRange(delay)
+  return range ? [range.min, range.max] : delay < firstRange ? [delay] : []
+}
+
+/**
+ * Are clocks read at whole ticks only, even in real time? Then no constant or comparison needs a finer tick. It is so if
+ * the clocks agree, only steps of exact timers read them or set timers, and no property reads them.
+ *
+ * @param search a finished search of a model with clocks
+ * @param properties names of the properties that count
+ */
+export function readsOnTicksOnly(search: Search, properties: readonly string[]): boolean {
+  const { model, successors } = search
+  const { timing, drifts } = model.clock!
+  if (timing.kind !== 'synchronous' || timing.skew || drifts) return false
+  const occasions = new Occasions(model, properties)
+  if (model.localStates.table.timerLists.ties.hasInexact || occasions.transitions.length > 0) return false
+  const { numbers } = model.times!.parts
+  const steps = new DisplacedSteps(model, numbers)
+  const views = new Views(model)
+  let isBetween = false
+  for (let state = 0; state < search.states.size && !isBetween; state++) {
+    search.load(state)
+    pure(() => {
+      occasions.newSteps(successors, (local, cause) => {
+        if (typeof cause === 'number') return
+        const before = clockLooks()
+        const outcomes = steps.take(local, cause)
+        isBetween ||= !outcomes || outcomes.some(({ timersSet }) => timersSet.length > 0) || clockLooks() > before
+      })
+      // `displacedView` shifts contexts eagerly, but clocks and messages only when read. So a later shift means a read.
+      let moves = 0
+      const view = displacedView(views.of(successors.configuration, successors.network), numbers, () => {
+        moves++
+        return 0
+      })
+      const ofContexts = moves
+      for (const [name, of] of occasions.functions) occasions.outcomeOf(name, () => of(view as never))
+      isBetween ||= moves > ofContexts
+    })
+  }
+  return !isBetween
+}

@@ -1,0 +1,432 @@
+import { type Action, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { eventText, stateText } from '../../common/wire/text/values.js'
+import { clockReads, Speculation, TimedOut } from '../../engine/confinement/index.js'
+import { PairMemo } from '../../engine/interning/index.js'
+import {
+  beyondContext,
+  type Cause,
+  DisplacedSteps,
+  type Displacement,
+  displacedView,
+  type Model,
+  type MovableNumbers,
+  type Relative,
+  RoleViews,
+  type States,
+  statesText,
+  type VectorPair,
+} from '../../engine/semantics/index.js'
+import { largestByKey } from './numbersByKey.js'
+import { Occasions } from './occasions.js'
+import { OtherNumbers } from './otherNumbers.js'
+import { dependenceOnAge, type ShortHorizon, type Trial } from './shortHorizon.js'
+
+/** Thrown if a machine or property depends on absolute time: it does more than add, subtract and compare times. */
+export class DatesMatter extends Error {
+  /** @param shortHorizon given if the date does not matter, but an age beyond the horizon does */
+  constructor(readonly shortHorizon?: ShortHorizon) {
+    super()
+  }
+}
+
+/** Thrown if a machine or property does more with growing numbers than to raise and compare them. */
+export class GrowingRefused extends ProtocolError {
+  constructor(
+    { name, growing }: Protocol,
+    readonly facts: Misfit,
+  ) {
+    super(
+      `"${name}": \`growing\` does not fit ${listed(growing!.keys)}: ${facts.what}. Numbers that only grow start at 1, are only ` +
+        'compared with one another, and are only raised; 0 stands for none. Fix this, or remove `growing`. ' +
+        'If the code takes them modulo n, as in `round % n`, set `growing.period` to n.',
+    )
+  }
+}
+
+export interface Misfit {
+  /** A clause about the behaviour that depends on the size of the numbers. */
+  readonly what: string
+  /** The property that shows it; or the name of a condition. */
+  readonly property?: string | undefined
+  /** The keys that get one of the numbers in that step. */
+  readonly copiedTo?: readonly string[] | undefined
+  /** Does it only depend on the width of a gap; see `WideGaps`? */
+  readonly isAboutGap?: boolean
+  /** Is the only fault that dead letters are ignored? */
+  readonly needsDeadLetters?: boolean
+}
+
+/** A step or a function that behaves differently after a displacement. */
+interface Culprit extends Pick<Misfit, 'property' | 'copiedTo'> {
+  readonly subject: string
+  /** A verb phrase. */
+  readonly does: string
+}
+
+/** A number that moves this far with the growing numbers is made of one of them. */
+const far = 2 ** 20
+
+/**
+ * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `some` at first,
+ * and `few` after {@link mostTries}.
+ */
+const some = { steps: 16, functions: 2 }
+const few = { steps: 2, functions: 1 }
+/** After this many tries, even new kinds of steps and states get only a few displacements. Tests lower it. */
+export const mostTries = { steps: 40_000, functions: 10_000 }
+/** After {@link mostTries}, only every 8th transition is tried. */
+const sampled = 8
+
+const toZero: Displacement = (number) => -number
+const unmoved: Displacement = () => 0
+
+/**
+ * Code that reads no time or growing number need not run again. It still uses up its displacements, because the ids of
+ * observers' states, which checkpoints hold, depend on those that come later.
+ */
+function* unlessBlind(isBlind: boolean, displacements: Iterable<Displacement>): Iterable<Displacement> {
+  for (const by of displacements) if (!isBlind) yield by
+}
+
+/** Views that also notice whether a function has ever read a clock. */
+class WatchedViews extends RoleViews {
+  isClockRead = false
+
+  protected override clockOf(local: number): number {
+    this.isClockRead = true
+    return super.clockOf(local)
+  }
+}
+
+export class Invariance {
+  readonly #tried = { steps: 0, functions: 0, stepsAndCuts: 0 }
+  /** Number of transitions since {@link mostTries}. */
+  #skipped = 0
+  readonly #relative: Relative
+  readonly #numbers: MovableNumbers
+  readonly #others: OtherNumbers
+  readonly #steps: DisplacedSteps
+  readonly #views: WatchedViews
+  readonly #occasions: Occasions
+  readonly #speculation = new Speculation()
+  readonly #erasedLocals: string[] = []
+  /** Kinds of steps and states already tried with all displacements. A kind ignores times, growing numbers and ids. */
+  readonly #kinds = new Set<string>()
+  /** For each configuration: has no function read the network there? */
+  readonly #settled: boolean[] = []
+  /** Pairs of a state and observations that were compared, by observer. */
+  readonly #observed: readonly PairMemo[]
+
+  constructor(
+    readonly model: Model,
+    readonly states: States,
+  ) {
+    this.#relative = model.relative!
+    this.#numbers = this.#relative.parts.numbers
+    this.#others = new OtherNumbers(model)
+    this.#steps = new DisplacedSteps(model, this.#numbers)
+    this.#views = new WatchedViews(model)
+    this.#observed = model.observers.all.map(() => new PairMemo())
+    this.#occasions = new Occasions(model)
+    this.#verifyConstants()
+  }
+
+  /** Fails if an input or a Byzantine message holds a time or growing number, which would not shift with the rest. */
+  #verifyConstants(): void {
+    const { lies, inputs, envelopes } = this.model
+    const events = [...lies.map(({ envelope }) => envelopes.all[envelope].sent), ...inputs.map(({ event }) => event)]
+    for (const event of events) {
+      if (this.#numbers.in(event).length > 0)
+        this.#fail({ what: `"${event.type}" comes from outside with one of them` })
+    }
+  }
+
+  #fail(misfit: Misfit): never {
+    const { protocol, times } = this.model
+    throw times ? new DatesMatter() : new GrowingRefused(protocol, misfit)
+  }
+
+  /** Fails if a function has read the messages, although states with different dead letters count as one. */
+  #verifyReads(): void {
+    if (this.#relative.parts.ignoresDeadLetters && this.#views.networkRead)
+      this.#fail({ what: 'a function reads `messages`', needsDeadLetters: true })
+  }
+
+  /** Fails if a step makes a number that may lie beyond a wide gap in one state, and inside it in another. */
+  #verifyRises(given: readonly number[], results: readonly number[], property?: string): void {
+    if (this.#relative.gaps?.mayLeap(given, results))
+      this.#fail({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
+  }
+
+  /** Fails if code behaves differently after one of the displacements. */
+  #verify(trial: Trial, displacements: Iterable<Displacement>, describe: (by: Displacement) => Culprit): void {
+    try {
+      const by = this.#speculation.find(displacements, trial.differs)
+      if (!by) return
+      const { subject, does, ...more } = describe(by)
+      const onAge = this.model.times && this.#speculation.run(() => dependenceOnAge(this.model, trial, by))
+      if (onAge) throw new DatesMatter({ ...onAge, subject, states: this.states.size })
+      const isAboutGap = by(Number.NEGATIVE_INFINITY) !== by(Number.POSITIVE_INFINITY)
+      const change = isAboutGap ? 'two of them are further apart' : `all of them are ${by(1)} larger`
+      this.#fail({ what: `${subject} ${does} if ${change}`, isAboutGap, ...more })
+    } catch (error) {
+      if (!(error instanceof TimedOut && error.isStuck)) throw error
+      this.#fail({ what: `${error.message} if all of them are larger` })
+    }
+  }
+
+  /**
+   * Verifies that machines and properties behave the same in a state if its times or growing numbers are shifted.
+   *
+   * @param state normal form of a state
+   * @param number number of its configuration
+   * @throws DatesMatter, or ProtocolError
+   */
+  compare(state: VectorPair, number: number): void {
+    this.#occasions.newSteps(state, (local, cause) => this.#compareStep(local, cause))
+    if (this.#occasions.functions.length > 0 && !this.#settled[number]) this.#compareFunctions(state, number)
+  }
+
+  #compareStep(local: number, cause: Cause): void {
+    const { parts } = this.#relative
+    const event = this.#occasions.eventOf(local, cause)
+    const own = [...parts.ofLocal(local), ...this.#numbers.in(event)]
+    const reads = clockReads()
+    const expected = this.#speculation.calibrate(() => this.#steps.run(local, cause))
+    const hasNone = !this.#remembers(local) && clockReads() === reads && this.#numbers.in(expected).length === 0
+    if (hasNone && this.#numbers.in(event).length === 0) return
+    const isBlind = hasNone && typeof cause === 'object' && !this.#steps.readsNumbersOf(local, cause)
+    const displacements = this.#tries('steps', () => `${this.#erased(local)} ${this.#erasedText(event)}`, own)
+    this.#verify(
+      {
+        own,
+        differs: (by) => !this.#numbers.isMoved(expected, this.#steps.run(local, cause, by), by),
+        run: (numbers, by) => new DisplacedSteps(this.model, numbers).take(local, cause, by),
+      },
+      unlessBlind(isBlind, displacements),
+      () => ({
+        subject: `${this.#occasion(local, cause)}, the machine`,
+        does: 'does something else',
+        copiedTo: this.#relative.gaps && this.#keysThatFollow(local, cause, expected),
+      }),
+    )
+    this.#verifyRises(own, this.#numbers.in(expected))
+  }
+
+  /** The keys in the result of a step whose numbers are larger if the growing numbers are. */
+  #keysThatFollow(local: number, cause: Cause, expected: unknown): string[] {
+    const distance = far * (this.model.protocol.growing!.period ?? 1)
+    const moved = this.#speculation.run(() => this.#steps.run(local, cause, () => distance))
+    const before = largestByKey(this.model, expected)
+    return [...largestByKey(this.model, moved)].flatMap(([key, number]) =>
+      number - (before.get(key) ?? number) === distance ? key : [],
+    )
+  }
+
+  /** Does a local state hold a time or a growing number, besides its clock? */
+  #remembers(local: number): boolean {
+    const { parts } = this.#relative
+    return parts.ofLocal(local).length > (parts.hasClocks ? 1 : 0)
+  }
+
+  #occasion(local: number, cause: Cause): string {
+    const { node, chart, timers } = this.model.localStates.all[local]
+    const { id } = this.model.nodes[node]
+    if (cause === 'restart') return `when ${id} starts again`
+    const state = stateText(chart?.value ?? {})
+    const where = `${id}${state && ` in state ${state}`}`
+    return typeof cause === 'number'
+      ? `when the timer ${timers[cause].name} of ${where} fires`
+      : `when ${where} gets ${eventText(cause)}`
+  }
+
+  /** Text of a local state, with times, growing numbers and node ids erased. */
+  #erased(local: number): string {
+    let text = this.#erasedLocals[local]
+    if (text === undefined) {
+      const { node, chart, context } = this.model.localStates.all[local]
+      const { role } = this.model.nodes[node]
+      text = `${role} ${chart && statesText(chart._nodes)} ${this.#erasedText([context, beyondContext(chart)])}`
+      this.#erasedLocals[local] = text
+    }
+    return text
+  }
+
+  /** Text of a value, with times, growing numbers and node ids erased. */
+  #erasedText(value: unknown): string {
+    const period = this.model.protocol.growing?.period
+    // Remainders stay, because a shift by whole periods reaches only the numbers with the same one.
+    const erase: Displacement = period ? (number) => (number % period) - number : toZero
+    const { key } = this.model.values.of(this.#numbers.moved(value, erase))
+    return this.model.nodes.reduce((text, { id }) => text.replaceAll(id, '@'), key)
+  }
+
+  /**
+   * Yields shifts of all times and growing numbers. Code that only adds and compares them behaves the same after each.
+   *
+   * @param of the code to probe: a machine's step, or the predicates that read a state
+   * @param kindOf returns the text of the step or state, with times, growing numbers and node ids erased
+   * @param own all times or growing numbers that the code can see
+   */
+  *#tries(of: 'steps' | 'functions', kindOf: () => string, own: readonly number[]): Iterable<Displacement> {
+    const ways = this.#others.waysOf(own, 0)
+    const isEarly = this.#tried[of] < mostTries[of]
+    // A comparison that fails between 15 and 16 shows only in a step that has two different numbers.
+    const spread = this.model.times ? ways.ages.length : `${new Set(own).size} ${ways.ages.length}`
+    const kind = isEarly ? `${spread} ${kindOf()}` : ''
+    const isNew = isEarly && !this.#kinds.has(kind)
+    if (isNew) this.#kinds.add(kind)
+    const count = (isEarly ? some : few)[of]
+    for (const by of isNew ? this.#others.every(ways) : this.#others.some(count, ways)) {
+      this.#tried[of]++
+      yield by
+    }
+  }
+
+  /**
+   * Yields all shifts for a new kind of transition or cut. These take no turns and have a count of their own, so that
+   * they do not change the shifts of {@link #tries}.
+   */
+  *#triesIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
+    if (this.#tried.stepsAndCuts >= mostTries.functions) return
+    const kind = `${this.#relative.gaps?.among(own).length} ${kindOf()}`
+    if (this.#kinds.has(kind)) return
+    this.#kinds.add(kind)
+    for (const by of this.#others.every(this.#others.waysOf(own, now))) {
+      this.#tried.stepsAndCuts++
+      yield by
+    }
+  }
+
+  /** Text of the nodes of a state, with times, growing numbers and node ids erased. */
+  #erasedNodes({ configuration }: VectorPair): string {
+    return this.model.nodes.map((_, node) => this.#erased(configuration[node])).join()
+  }
+
+  /** Verifies that `within` also excludes the shifted forms of a state. @throws DatesMatter, or ProtocolError */
+  compareCut(state: VectorPair): void {
+    const within = this.model.protocol.within!
+    const own = this.#relative.parts.ofState(state)
+    const valuesAt = (by: Displacement, numbers: MovableNumbers) => [
+      this.#valueOf('within', () => Boolean(within(displacedView(this.#viewOf(state), numbers, by) as never))),
+    ]
+    const displacements = this.#triesIfNew(() => `cut ${this.#erasedNodes(state)}`, own, this.#relative.now(state))
+    this.#compareValues([['within']], own, valuesAt(unmoved, this.#numbers), valuesAt, displacements)
+  }
+
+  #compareFunctions(state: VectorPair, number: number): void {
+    this.#views.forget()
+    const view = this.#viewOf(state)
+    const expected = this.#valuesIn(view)
+    const { networkRead, isClockRead, unread } = this.#views
+    this.#settled[number] = !networkRead
+    const { nodes, mailboxes } = this.model
+    const isBlind =
+      !networkRead &&
+      !isClockRead &&
+      nodes.every(({ role }, node) => unread.has(role) || !this.#remembers(state.configuration[node]))
+    const kind = () =>
+      nodes.map((_, node) => {
+        const messages = networkRead ? mailboxes.count(state.network[node]) : 0
+        return `${this.#erased(state.configuration[node])} ${messages}`
+      })
+    const own = this.#relative.parts.ofState(state)
+    const valuesAt = (by: Displacement, numbers: MovableNumbers) => this.#valuesIn(displacedView(view, numbers, by))
+    const displacements = unlessBlind(
+      isBlind,
+      this.#tries('functions', () => kind().join(), own),
+    )
+    this.#compareValues(this.#occasions.functions, own, expected, valuesAt, displacements)
+  }
+
+  /** @param valuesAt the values of the functions after a displacement, in the order of `expected` */
+  #compareValues(
+    functions: readonly (readonly [name: string, ...unknown[]])[],
+    own: readonly number[],
+    expected: readonly unknown[],
+    valuesAt: (by: Displacement, numbers: MovableNumbers) => readonly unknown[],
+    displacements: Iterable<Displacement>,
+  ): void {
+    const otherAt = (by: Displacement) =>
+      valuesAt(by, this.#numbers).findIndex((value, index) => value !== expected[index])
+    this.#verify(
+      { own, differs: (by) => otherAt(by) >= 0, run: (numbers, by) => valuesAt(by, numbers) },
+      displacements,
+      (by) => {
+        const [property] = functions[Math.max(0, otherAt(by))]
+        return { subject: `"${property}"`, does: 'has another value', property }
+      },
+    )
+    this.#verifyReads()
+  }
+
+  #valuesIn(view: object): unknown[] {
+    return this.#occasions.functions.map(([name, of]) => this.#valueOf(name, () => of(view as never)))
+  }
+
+  /** Verifies that `step` properties are unaffected by shifted numbers. @throws DatesMatter, or ProtocolError */
+  compareTransition(before: VectorPair, after: VectorPair, action: Action): void {
+    if (this.#occasions.transitions.length === 0) return
+    if (this.#tried.functions >= mostTries.functions && ++this.#skipped % sampled !== 0) return
+    const [was, is] = [this.#viewOf(before), this.#viewOf(after)]
+    const valuesAt = (by: Displacement, numbers: MovableNumbers) => {
+      const [from, to] = [was, is].map((view) => displacedView(view, numbers, by) as never)
+      return this.#occasions.transitions.map(([name, of]) =>
+        this.#valueOf(name, () => of(from, to, numbers.moved(action, by))),
+      )
+    }
+    const { parts } = this.#relative
+    const own = [...new Set([...parts.ofState(before), ...parts.ofState(after)])]
+    const now = this.#relative.now(before)
+    const ways = this.#others.waysOf(own, now)
+    const expected = valuesAt(unmoved, this.#numbers)
+    this.#tried.functions += some.functions
+    const kind = () => `${this.#erasedNodes(before)} ${action.type} ${this.#erasedNodes(after)}`
+    for (const displacements of [this.#others.some(some.functions, ways), this.#triesIfNew(kind, own, now)])
+      this.#compareValues(this.#occasions.transitions, own, expected, valuesAt, displacements)
+  }
+
+  /**
+   * Verifies that observers treat a step's observations the same if times or growing numbers are shifted.
+   *
+   * @param before state before the step
+   * @param observations number of the observations
+   * @throws DatesMatter, or ProtocolError
+   */
+  compareObservers(before: VectorPair, observations: number): void {
+    const { observers } = this.model
+    const { parts } = this.#relative
+    const toNormal = this.#relative.toNormal(before)
+    const observed = parts.observed(observations, toNormal)
+    for (const [index, known] of this.#observed.entries()) {
+      const state = parts.observer(index, before.configuration[observers.first + index], toNormal)
+      if (known.get(state, observed) >= 0) continue
+      known.add(state, observed, 0)
+      const own = [...parts.ofObserver(index, state), ...parts.ofObserved(observed)]
+      const after = observers.after(index, state, observed)
+      if (own.length + parts.ofObserver(index, after).length === 0) continue
+      const { place, data } = observers.all[index].content(state)
+      const kind = () => `${index} ${place} ${this.#erasedText([data, this.model.observations.at(observed).events])}`
+      const violates = (state: number) => observers.all[index].violation(state) !== undefined
+      const differs = (by: Displacement) => {
+        const there = observers.after(index, parts.observer(index, state, by), parts.observed(observed, by))
+        return parts.observer(index, after, by) !== there || violates(after) !== violates(there)
+      }
+      const { property } = observers.all[index]
+      const culprit = { subject: `"${property}"`, does: 'judges otherwise', property }
+      this.#verify({ own, differs }, this.#tries('steps', kind, own), () => culprit)
+      this.#verifyRises(own, parts.ofObserver(index, after), property)
+    }
+  }
+
+  /** Value of a function of the author, in a form that `===` compares. */
+  #valueOf(name: string, run: () => unknown): unknown {
+    const value = this.#occasions.outcomeOf(name, run)
+    return typeof value === 'object' && value !== null ? this.model.values.of(value) : value
+  }
+
+  #viewOf({ configuration, network }: VectorPair): object {
+    return this.#views.of(configuration, network)
+  }
+}

@@ -1,0 +1,171 @@
+/**
+ * Values with which a check repeats steps, to test that shifting all times or growing numbers (terms, ballots) changes
+ * nothing. A condition in the code may hold for few values, such as one second of each day. So likely boundaries are
+ * chosen: at and near the numbers in the code, and at multiples of those and of the usual time units. Random values are
+ * added.
+ */
+import type { Protocol } from '../../../protocols/model/index.js'
+import { clockStart } from '../../common/wire/text/times.js'
+import { numbersIn } from '../../engine/code/digest.js'
+import { Random } from '../../engine/search/random.js'
+import { blocksOf, type Displacement, type Model, type Relative } from '../../engine/semantics/index.js'
+
+const hour = 3_600_000
+const units = [1000, 60_000, hour, 24 * hour, 7 * 24 * hour]
+/** Number of consecutive numbers that are tried, because short cycles repeat among them. */
+const consecutive = 100
+/** How many random values are tried. */
+const byChance = 100
+/** How many of {@link Range.lengths} are tried at all, and how many are combined as period and remainder. */
+const mostLengths = { all: 100, combined: 16 }
+
+/** Range of the numbers that are tried. */
+interface Range {
+  /** Thresholds and periods that the code may use, the most probable first. */
+  readonly lengths: readonly number[]
+  readonly most: number
+  /** Distance between consecutive values: one tick for times, otherwise 1. */
+  readonly step: number
+  /** Offset of the values as the code sees them: `clockStart` for times, otherwise 0. */
+  readonly start: number
+}
+
+/** Returns a displacement that moves one of a step's times or growing numbers to the value `to`. */
+type Way = (to: number) => Displacement
+
+interface Ways {
+  /** Ways that shift all numbers by the same amount. */
+  readonly together: readonly Way[]
+  /** Ways that make times beyond the horizon older, or a wide gap between counters wider. */
+  readonly ages: readonly Way[]
+}
+
+export class OtherNumbers {
+  /** All values to try, in random order. */
+  readonly #all: readonly number[]
+  readonly #horizon: number
+  /** Unit of displacements, as in the normal forms of the states. */
+  readonly #unit: number
+  readonly #gaps: Relative['gaps']
+  #turn = 0
+
+  constructor({ protocol, clock, times, relative }: Model) {
+    this.#gaps = relative?.gaps
+    const timing = times && clock?.timing
+    this.#unit = timing ? clock!.unit : (protocol.growing?.period ?? 1)
+    this.#horizon = timing?.horizon ?? Number.POSITIVE_INFINITY
+    const random = new Random(1, 'numbers')
+    const all = numbersNear(timing ? datesIn(protocol, clock!.tick) : countsIn(protocol), random)
+    this.#all = random.shuffled(all.length).map((index) => all[index])
+  }
+
+  /**
+   * Ways to shift the times or growing numbers of a step.
+   *
+   * @param numbers numbers that the step can see, the most important first
+   * @param now see `Relative.now`: how far they can move down
+   */
+  waysOf(numbers: readonly number[], now: number): Ways {
+    const together = (numbers.length > 0 ? numbers : [now]).map(
+      (number): Way =>
+        (to) => {
+          const by = Math.max(this.#whole(to - number), -Math.floor(now / this.#unit) * this.#unit)
+          return () => by
+        },
+    )
+    const ages = blocksOf(numbers, now, this.#horizon).flatMap(({ latest, gap }) =>
+      // The age counts from the present, or from the next time that is remembered.
+      (latest === now - gap ? [gap] : [now - latest, gap]).map(
+        (age): Way =>
+          (to) => {
+            const older = Math.max(this.#whole(to - age), Math.ceil((this.#horizon - gap) / this.#unit) * this.#unit)
+            return (time) => (time <= latest ? -older : 0)
+          },
+      ),
+    )
+    const wider = (this.#gaps?.among(numbers) ?? []).map(
+      ({ latest, gap }): Way =>
+        (to) => {
+          const by = Math.max(0, this.#whole(to - gap))
+          return (number) => (number >= latest + gap ? by : 0)
+        },
+    )
+    return { together, ages: [...ages, ...wider] }
+  }
+
+  /** Displacements to every value, by the first way and by each of `ages`. The other ways take turns. */
+  *every({ together: [first, ...others], ages }: Ways): Iterable<Displacement> {
+    for (const [index, to] of this.#all.entries()) {
+      yield first(to)
+      if (others.length > 0) yield others[index % others.length](to)
+      for (const age of ages) yield age(to)
+    }
+  }
+
+  /** Displacements to the next `count` values; each call continues where the last one ended. */
+  *some(count: number, { together, ages }: Ways): Iterable<Displacement> {
+    const ways = [...together, ...ages]
+    for (let i = 0; i < count; i++) {
+      const turn = this.#turn++
+      const lap = Math.floor(turn / this.#all.length)
+      yield ways[(turn + lap) % ways.length](this.#all[turn % this.#all.length])
+    }
+  }
+
+  #whole(distance: number): number {
+    return Math.round(distance / this.#unit) * this.#unit
+  }
+}
+
+/** Dates that the functions of a protocol may mean, up to 30 years after the start. In milliseconds. */
+const datesIn = (protocol: Protocol, tick: number): Range => ({
+  lengths: lengthsIn(protocol, units),
+  most: 30 * 365 * 24 * hour,
+  step: tick,
+  start: clockStart,
+})
+
+/** Typed arrays and bitwise operators wrap at these, although the code does not name them. */
+const wordSizes = [7, 8, 15, 16, 31, 32].map((bits) => 2 ** bits)
+
+const countsIn = (protocol: Protocol): Range => ({
+  lengths: lengthsIn(protocol, []).toSpliced(mostLengths.combined, 0, ...wordSizes),
+  most: 2 ** 33,
+  step: 1,
+  start: 0,
+})
+
+function lengthsIn({ nodes, properties, within, inputs }: Protocol, units: readonly number[]): number[] {
+  const numbers = numbersIn([nodes, properties, within, inputs])
+    .map(Math.abs)
+    .filter((number) => Number.isInteger(number) && number > 1)
+  const powers = Array.from({ length: 10 }, (_, power) => 10 ** (power + 1))
+  const inUnits = numbers.flatMap((number) => units.map((unit) => number * unit))
+  const products = numbers.flatMap((one, index) => numbers.slice(index).map((other) => one * other))
+  return [...new Set([...numbers, ...units, ...powers, ...inUnits, ...products])]
+}
+
+/** Values to try: near each threshold and near multiples of each period, plus consecutive and random ones. */
+function numbersNear({ lengths: known, most, step, start }: Range, random: Random): number[] {
+  const lengths = known.filter((length) => length <= most).slice(0, mostLengths.all)
+  const all = new Set<number>()
+  const near = (number: number) => {
+    for (const each of [number - step, number, number + step]) all.add(each)
+  }
+  /** A random value that the code sees as `remainder` modulo `length`. */
+  const inCycle = (length: number, remainder: number) => {
+    const cycles = 1 + random.below(Math.max(1, Math.min(1000, Math.floor(most / length) - 1)))
+    return cycles * length - (start % length) + remainder
+  }
+  for (const length of lengths) {
+    near(length)
+    near(inCycle(length, 0))
+  }
+  const first = lengths.slice(0, mostLengths.combined)
+  for (const length of first) {
+    for (const other of first) if (other < length) all.add(inCycle(length, other))
+  }
+  for (let steps = 1; steps <= consecutive; steps++) all.add(steps * step)
+  for (let i = 0; i < byChance; i++) all.add(Math.floor(most ** random.unit()))
+  return [...all].filter((number) => number >= 0 && number <= most)
+}

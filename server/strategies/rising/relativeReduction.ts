@@ -1,0 +1,123 @@
+import type { Reduction } from '../../engine/search/parts.js'
+import type { Search } from '../../engine/search/search.js'
+import type { NormalForms } from '../../engine/search/storage/normalForms.js'
+import {
+  ActionKind,
+  actionOf,
+  type CodedAction,
+  type Counters,
+  copyInto,
+  copyOf,
+  type Step,
+  type SuccessorSink,
+  type VectorPair,
+} from '../../engine/semantics/index.js'
+import { inBatches } from './batches.js'
+import { Invariance } from './invariance.js'
+
+/**
+ * For machines that read clocks, or have numbers that only grow. The store merges states that differ only in absolute
+ * time, or by the same amount in all these numbers, so that there are finitely many. The stored states are real ones.
+ * This reduction has {@link Invariance} test that the difference does not matter.
+ */
+export class RelativeReduction implements Reduction, SuccessorSink {
+  readonly shiftsNumbers = true
+  /** The expanded state, for comparing observers. */
+  readonly #before: VectorPair
+  #sink: SuccessorSink | undefined
+  #known: Invariance | undefined
+
+  constructor(
+    readonly search: Search,
+    readonly normal: NormalForms,
+  ) {
+    this.#before = copyOf(search.successors)
+    // Run few steps twice to detect hidden state in machines: `Invariance` repeats steps, and so detects it too.
+    search.model.localStates.runs.twice = 500
+  }
+
+  /** Created on demand: if the initial states decide all properties, nothing is assumed. */
+  get #invariance(): Invariance {
+    this.#known ??= new Invariance(this.search.model, this.search.states)
+    return this.#known
+  }
+
+  verifyState(state: VectorPair, number: number): void {
+    if (this.search.model.observers.all.length > 0) copyInto(this.#before, state)
+    this.normal.relative.gaps?.note(state)
+    this.normal.load(state, number)
+    this.#invariance.compare(this.normal.loaded, this.normal.loadedConfiguration)
+  }
+
+  verifyStep(before: VectorPair, action: CodedAction, after: VectorPair): boolean {
+    this.#invariance.compareTransition(
+      before,
+      after,
+      actionOf(this.search.model, action, before.configuration[action.a]),
+    )
+    return true
+  }
+
+  verifyCut(state: VectorPair): void {
+    this.#invariance.compareCut(state)
+  }
+
+  expand(_state: number, sink: SuccessorSink): boolean {
+    const { model, successors } = this.search
+    const mayCut = model.protocol.growing?.apart !== undefined || this.normal.relative.gaps
+    if (model.observers.all.length === 0 && !mayCut) return false
+    this.#sink = sink
+    successors.expand(this)
+    return true
+  }
+
+  successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
+    const { search } = this
+    if (step?.observations) this.#invariance.compareObservers(this.#before, step.observations)
+    const { relative } = this.normal
+    const isInside = relative.isInside(search.successors)
+    if (isInside && !relative.gaps?.cuts(search.successors)) return this.#sink!.successor(kind, a, b, step)
+    search.generated++
+    search.outside++
+    if (isInside) (search.model.protocol.growing as Counters).gaps!.hasCut = true
+    else search.border.isCutByApart = true
+    return true
+  }
+}
+
+/**
+ * The states of a finished search that are reachable if nodes act only at multiples of `grain` and no clock drifts. In
+ * other states, the moment of an earlier step may look like a constant of the code. Yields often.
+ * @param starts initial states of these runs
+ * @param grain greatest common divisor of the protocol's time constants, in milliseconds
+ */
+export function* statesOnGrain(search: Search, starts: readonly number[], grain: number): Generator<void, number[]> {
+  const { tick, drifts } = search.model.clock!
+  if (tick >= grain && !drifts) return Array.from({ length: search.states.size }, (_, state) => state)
+  const ticks = grain % tick === 0 ? grain / tick : 1
+  /** The states after one action; after an exact tick only, if `onlyTicks`. */
+  const successorsOf = (state: number, onlyTicks: boolean) => {
+    const found: { readonly state: number; readonly isTick: boolean }[] = []
+    search.load(state)
+    search.successors.expand({
+      successor(kind, way) {
+        const isTick = kind === ActionKind.tick
+        if (isTick ? way === 0 : !onlyTicks) found.push({ state: search.find(), isTick })
+        return true
+      },
+    })
+    return found.filter((each) => each.state >= 0)
+  }
+  const reached = new Set(starts)
+  yield* inBatches(reached, (from) => {
+    for (let { state, isTick } of successorsOf(from, false)) {
+      for (let passed = 1; isTick && passed < ticks; passed++) {
+        // A tick that changes nothing is no action.
+        state = successorsOf(state, true)[0]?.state ?? state
+      }
+      reached.add(state)
+    }
+    return true
+  })
+  return [...reached]
+}

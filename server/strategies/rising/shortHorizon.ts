@@ -1,0 +1,96 @@
+/** Finds out how code depends on the age of a time beyond the `horizon`, so that a report can say what to change. */
+import { numbersIn } from '../../engine/code/digest.js'
+import { type Displacement, type Model, MovableNumbers } from '../../engine/semantics/index.js'
+
+/** Plain JSON, because a checkpoint holds it. */
+export interface ShortHorizon {
+  /** Names the step or the property, as the subject of a sentence. */
+  readonly subject: string
+  /** The age that the code compares, or else that of the time with which it computes. In milliseconds. */
+  readonly age: number
+  readonly isCompared: boolean
+  /** Where the code uses the old time as a number. */
+  readonly stacks: readonly string[]
+  /** Number of states that the search had found. */
+  readonly states: number
+}
+
+/** Code of the author in one situation, which can run again with other times. */
+export interface Trial {
+  /** The times that it can see, a node's own clock first. */
+  readonly own: readonly number[]
+  /** Does it behave differently after a displacement? */
+  differs(by: Displacement): boolean
+  /** Runs it with times that `numbers` has moved. */
+  run?(numbers: MovableNumbers, by: Displacement): unknown
+}
+
+/** A step seldom uses an old time at more places, and a report names only the first ones. */
+const mostStacks = 8
+
+/**
+ * @param by a displacement after which the code behaves differently
+ * @returns `undefined` if the date is the reason
+ */
+export function dependenceOnAge(
+  model: Model,
+  trial: Trial,
+  by: Displacement,
+): Pick<ShortHorizon, 'age' | 'isCompared' | 'stacks'> | undefined {
+  const old = trial.own.filter((time) => by(time) !== 0).sort((a, b) => b - a)
+  const [latest] = old
+  if (by(Number.POSITIVE_INFINITY) !== 0 || old.length === 0 || trial.differs(() => by(latest))) return undefined
+  const olderBy = (distance: number) => (time: number) => (time <= latest ? -distance : 0)
+  const newer = [...trial.own.filter((time) => time > latest), 0]
+  const ages = newer.flatMap((later) => old.map((time) => later - time))
+  const stacks = stacksOfUses(model, trial, olderBy(1))
+  // A comparison flips on one side only.
+  if (trial.differs(olderBy(1)) && trial.differs(olderBy(-1))) return { age: ages[0], isCompared: false, stacks }
+  const ends = flipWithin(-by(latest), (distance) => trial.differs(olderBy(distance)))
+  const candidates = ages.flatMap((age) => ends.map((end) => age + end))
+  return { age: likeliest(model, candidates), isCompared: true, stacks }
+}
+
+/** Two adjacent distances between 0 and `far`, the lower first, of which only one makes a difference. */
+function flipWithin(far: number, differs: (distance: number) => boolean): number[] {
+  let [same, other] = [0, far]
+  while (Math.abs(other - same) > 1) {
+    const middle = Math.round((same + other) / 2)
+    if (differs(middle)) other = middle
+    else same = middle
+  }
+  return same < other ? [same, other] : [other, same]
+}
+
+/** Clocks show whole milliseconds, so `> 50` equals `>= 51`. Prefers a number of the code, then a whole number of ticks. */
+function likeliest({ protocol: { nodes, properties, within, inputs }, clock }: Model, ages: readonly number[]): number {
+  const inCode = numbersIn([nodes, properties, within, inputs])
+  return ages.find((age) => inCode.includes(age)) ?? ages.find((age) => age % clock!.tick === 0) ?? ages[0]
+}
+
+function stacksOfUses({ times }: Model, trial: Trial, by: Displacement): string[] {
+  const { isOne, zero } = times!.parts.numbers
+  const watched = new WatchedTimes(isOne, zero)
+  try {
+    trial.run?.(watched, by)
+  } catch {
+    // The code may not get along with objects in place of numbers. Its uses until then are known.
+  }
+  return [...watched.stacks].slice(0, mostStacks)
+}
+
+/** Replaces the times that move with objects that note where they are converted to numbers. */
+class WatchedTimes extends MovableNumbers {
+  readonly stacks = new Set<string>()
+
+  protected override shifted(time: number, distance: number): unknown {
+    if (distance === 0) return time
+    const toNumber = (): number => {
+      const trail: { stack?: string } = {}
+      Error.captureStackTrace(trail, toNumber)
+      this.stacks.add(trail.stack ?? '')
+      return time
+    }
+    return Object.create({ valueOf: toNumber })
+  }
+}

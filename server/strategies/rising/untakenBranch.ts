@@ -1,0 +1,89 @@
+/**
+ * Probes try only some values of a counter. If a condition on it has always had one result, as `token === 1 << 10` has,
+ * a value that they have missed may give the other. So the steps of a search are repeated, with breakpoints.
+ */
+import { unlessThrown } from '../../common/wire/errors.js'
+import { type Condition, conditionsOn } from '../../engine/code/conditions.js'
+import { objectsIn } from '../../engine/code/digest.js'
+import { type AnyFunction, isFunction, nodesIn, sourceOf } from '../../engine/code/functions.js'
+import { makerOf } from '../../engine/code/graph/makers.js'
+import { Breakpoints } from '../../engine/code/inspector.js'
+import { rangeIn } from '../../engine/code/scripts.js'
+import { type AnyNode, writtenText } from '../../engine/code/syntax.js'
+import { Slices, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
+import type { Search } from '../../engine/search/search.js'
+import { pairOf } from '../../engine/search/vectorPairs.js'
+import { DisplacedSteps, type Model, Views } from '../../engine/semantics/index.js'
+import { Occasions } from './occasions.js'
+
+/** @param search a complete one, with `growing` @returns a clause such as "`token === limit` was never true" */
+export async function untakenBranchIn(search: Search): Promise<string | undefined> {
+  const { nodes, properties, within, inputs, growing } = search.model.protocol
+  const ofMachines = functionsIn([nodes])
+  const functions = [...new Set([...ofMachines, ...functionsIn([properties, within, inputs])])]
+  const breakpoints = new Breakpoints()
+  try {
+    const watched = conditionsOn(growing!.keys, functions, guardsOf(search.model)).flatMap((condition) => {
+      const { owner, isPlain, isRelative } = condition
+      const isOfMachine = ofMachines.includes(owner)
+      // That a property always finds two counters in order is its success.
+      if (!isOfMachine && (isPlain || isRelative)) return []
+      const text = textOf(condition)
+      const watch = (test: string) => breakpoints.add(...rangeIn(owner, statementOf(condition)), test)[0]
+      const arrival = isOfMachine ? watch('true') : ''
+      const results = isPlain ? [true] : [true, false]
+      return results.map((result) => ({ text, result, arrival, id: watch(`!!(${text}) === ${result}`) }))
+    })
+    await new Slices().run(repeat(search, breakpoints))
+    const { waiting } = breakpoints
+    // Code that is never reached lies behind some other condition.
+    const untaken = watched.find(({ id, arrival }) => waiting.has(id) && !waiting.has(arrival))
+    return untaken && `\`${writtenText(untaken, { start: 0, end: untaken.text.length })}\` was never ${untaken.result}`
+  } finally {
+    breakpoints.close()
+  }
+}
+
+function* repeat(search: Search, breakpoints: Breakpoints): Generator<void, void> {
+  const { model, states } = search
+  const [occasions, views] = [new Occasions(model), new Views(model)]
+  const steps = new DisplacedSteps(model, model.relative!.parts.numbers)
+  for (let state = 0; state < states.size && breakpoints.waiting.size > 0; state++) {
+    const pair = pairOf(search, state)
+    occasions.newSteps(pair, (local, cause) => steps.take(local, cause))
+    const view = views.of(pair.configuration, pair.network) as never
+    for (const [, read] of occasions.functions) unlessThrown(() => read(view))
+    yield breakpoints.removeHit()
+  }
+}
+
+const functionsIn = (roots: readonly unknown[]): AnyFunction[] =>
+  objectsIn(roots)
+    .filter(isFunction)
+    .filter((each) => makerOf(each).kind === 'user' && nodesIn(each).length > 0)
+
+function guardsOf({ protocol }: Model): Set<unknown> {
+  const partsOf = (guard: unknown): unknown[] => Object(guard).guards?.flatMap(partsOf) ?? [guard]
+  const all = Object.values(protocol.nodes).flatMap(({ machine }) => [
+    ...Object.values(machine.implementations.guards),
+    ...stateNodes(machine.root).flatMap((state) => transitionsOf(state).map(({ guard }) => guard)),
+  ])
+  return new Set(all.flatMap(partsOf))
+}
+
+function textOf({ owner, parts }: Condition): string {
+  const source = sourceOf(owner)
+  const offset = nodesIn(owner)[0].end - source.length
+  const texts = parts.map(({ start, end }) => source.slice(start - offset, end - offset))
+  return texts.length > 1 ? `(${texts.join(') === (')})` : texts[0]
+}
+
+/** The innermost code around a condition at whose beginning a debugger can stop. */
+function statementOf({ owner, parts: [part] }: Condition): AnyNode {
+  const stops = nodesIn(owner).flatMap((node) => {
+    if (node.type === 'ArrowFunctionExpression') return node.body
+    if (/^(For|While|DoWhile)Statement$/.test(node.type)) return Object(node).test ?? []
+    return /Statement$|^VariableDeclarator$/.test(node.type) ? node : []
+  })
+  return stops.findLast(({ start, end }) => start <= part.start && part.end <= end) ?? part
+}

@@ -1,0 +1,152 @@
+/** Checks of variants, beside a search that is long. What holds alone, or in a model with more runs, holds here, too. */
+import { subjectOf } from '../../../protocols/model/errorSubject.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../engine/checker/attempts/obstacles.js'
+import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
+import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
+import { optionForAllStates } from '../../engine/checker/attempts/setScope.js'
+import { loosened, mayHaveVariants, type Variant, variantsOf } from '../../engine/checker/attempts/variants.js'
+import {
+  type Checked,
+  inPlaceOfSearch,
+  isFinal,
+  verdictsOf,
+  withVerdictsOf,
+} from '../../engine/checker/attempts/variantVerdicts.js'
+import { withoutText } from '../../engine/checker/sentences.js'
+import { TimedOut } from '../../engine/confinement/index.js'
+import { awaitedNames } from '../../engine/properties/index.js'
+import { defaultMemory, incidentsOf, prepared, unprepared, workOf } from '../../engine/search/index.js'
+import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
+
+export function areVariantsRuledOut({ protocol, options, turns }: Attempt): boolean {
+  const { order = 'breadth-first', complete, untilViolation, depth, inFlight } = options
+  // A limit on the depth or on messages asks about the runs of this very model.
+  const isLimited = depth !== undefined || inFlight !== undefined
+  const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete || untilViolation
+  // The searches with and without reused ids confirm each other's verdicts.
+  const isAboutIds = incidentsOf(protocol).some((incident) => incident === 'manyIds' || incident === 'freshIds')
+  return Boolean(turns || isLimited || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
+}
+
+/** The check of a variant, once it has begun. */
+interface Begun extends Variant {
+  readonly turns: Turns
+}
+
+export class Variants implements Contender {
+  /** Variants that have not begun; `undefined` before the search has paused. */
+  #planned: Variant[] | undefined
+  readonly #begun: Begun[] = []
+
+  constructor(readonly attempt: Attempt) {}
+
+  get turns(): Turns[] {
+    return this.#begun.map(({ turns }) => turns)
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    const finalOf = (checked: Checked) => Object.entries(verdictsOf(checked)).filter(([name]) => isFinal(checked, name))
+    return Object.fromEntries(this.#checked.flatMap(finalOf))
+  }
+
+  scopeIn({ search }: Standing): readonly string[] {
+    return this.#scopeOf(search.model)
+  }
+
+  /** The variant that has done the least work is next, because any of them may be endless where another is not. */
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    for (const { names, turns } of this.#running) if (!names.some(isOpen)) yield* turns.stop()
+    const [least] = this.#running.sort((one, other) => one.turns.work - other.turns.work)
+    yield* (this.#begin(isOpen) ?? least).turns.give()
+  }
+
+  lastTurns(report: CheckReport): LastTurns | undefined {
+    const { evidence, thresholds, protocol } = this.attempt
+    const { model } = evidence.borders
+    const isOpen = (name: string) =>
+      this.#isUnknown(report, name) && !this.#checked.some((each) => verdictsOf(each)[name])
+    const isOver = report.limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')
+    if (isOver || !model || !awaitedNames(protocol).some(isOpen)) return undefined
+    const share = 10 * thresholds.portion + 2 * workOf(report.statistics)
+    return { share, isOpen, hasRun: () => false, isWanted: () => this.#scopeOf(model).some(isOpen) }
+  }
+
+  merge(report: CheckReport): CheckReport {
+    const all = this.#checked
+    for (const checked of all)
+      for (const name of checked.names) this.#note(checked, whyUndecided(checked, name), [name])
+    const merged = withVerdictsOf(report, all, (name) => this.#isUnknown(report, name))
+    const isDecided = awaitedNames(this.attempt.protocol).every((name) => merged.properties[name].verdict !== 'unknown')
+    return merged !== report && isDecided ? inPlaceOfSearch(merged, all) : merged
+  }
+
+  /** A complete search is in doubt about a violation that it has met just beyond the bound. */
+  #isUnknown({ properties, statistics }: CheckReport, name: string): boolean {
+    const isInDoubt = statistics.complete && this.attempt.evidence.borders.has('violated', name)
+    return (properties[name]?.verdict ?? 'unknown') === 'unknown' && !isInDoubt
+  }
+
+  get #checked(): Checked[] {
+    return this.#begun.flatMap(({ without, names, turns: { report } }) => (report ? { without, names, report } : []))
+  }
+
+  get #running(): Begun[] {
+    return this.#begun.filter(({ turns }) => !turns.hasEnded)
+  }
+
+  #scopeOf(model: Model): string[] {
+    this.#planned ??= variantsOf(model)
+    return [...this.#planned, ...this.#running].flatMap(({ names }) => names)
+  }
+
+  #begin(isOpen: (name: string) => boolean): Begun | undefined {
+    const { attempt } = this
+    const count = this.#planned!.length + this.#running.length
+    const planned = this.#planned!.shift()
+    if (!planned) return undefined
+    const { without } = planned
+    const names = planned.names.filter(isOpen)
+    if (names.length === 0) return this.#begin(isOpen)
+    const protocol = prepared(loosened(only(unprepared(attempt.protocol), names), without), attempt.declared, [])
+    const { signal, memory = defaultMemory } = attempt.options
+    const options = { signal, memory: memory / 2 / count, storage: 'exact' } as const
+    const proposal: Proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol) }
+    const turns = new Turns(attempt, proposal, (error) => {
+      // The variant may fail in a state that the check does not have, or does not need.
+      if (error instanceof ProtocolError) this.#goOnAfter(error, { without, names })
+      return error instanceof ProtocolError
+    })
+    this.#begun.push({ without, names, turns })
+    return this.#begun.at(-1)
+  }
+
+  /** If one property has failed, the others get another check. */
+  #goOnAfter(error: ProtocolError, variant: Variant): void {
+    const { property } = subjectOf(error)
+    const { without, names } = variant
+    const others = names.filter((name) => name !== property)
+    const isOwn = others.length < names.length
+    const { cause } = error
+    const reason =
+      cause instanceof ViewDiffers
+        ? `${isOwn ? 'it' : 'a condition'} reads \`${cause.part}\``
+        : `${withoutText(without)}, ${error instanceof TimedOut ? '' : 'the check fails: '}${error.message.split('\n')[0]}`
+    this.#note(variant, reason, isOwn ? [property!] : names)
+    if (isOwn) this.#planned!.push({ without, names: others })
+  }
+
+  #note({ without }: Variant, reason: string, names: readonly string[]): void {
+    if (without.length > 0) this.attempt.evidence.obstacles.note('looserModel', reason, names)
+  }
+}
+
+function whyUndecided({ without, report }: Checked, name: string): string {
+  if (report.properties[name].verdict === 'violated') return `it is violated ${withoutText(without)}`
+  const hasError = Object.values(report.properties).some(({ kind, trace }) => kind === 'noUnhandledError' && trace)
+  return hasError ? `a node may fail ${withoutText(without)}` : unfinished
+}
