@@ -148,7 +148,7 @@ const onlyRun = {
   name: 'only run',
   setup({ initialOptions, onResolve }) {
     if (!initialOptions.outfile.endsWith('run-cli.cjs')) return
-    onResolve({ filter: /(Command|commandEnd)\.js$/ }, ({ path, importer }) =>
+    onResolve({ filter: /([cC]ommand|commandEnd)\.js$/ }, ({ path, importer }) =>
       importer.endsWith('commandLine.ts') && !path.startsWith('./run/') ? { path, external: true } : undefined,
     )
   },

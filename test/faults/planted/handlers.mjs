@@ -45,14 +45,14 @@ export const handlers = {
     test: 'if the search of the serial orders is cut',
   },
   untakenStepsCount: {
-    file: 'server/features/handlers/coverage/functionRuns.ts',
+    file: 'server/features/handlers/ran/functionRuns.ts',
     replace: 'if (step.taken) this.#steps.push',
     by: 'this.#steps.push',
     trap: 'test/server/engine/checker/untested/ran.test.ts',
     test: 'a step that is computed, and that no run takes, has not run',
   },
   errorHandlingIsNeeded: {
-    file: 'server/features/handlers/coverage/ingredients.ts',
+    file: 'server/features/handlers/ran/ingredients.ts',
     replace: ' || writesIn(model).isWrittenOnError({ role, path })',
     by: '',
     trap: 'test/server/engine/checker/untested/ran.test.ts',

@@ -1,0 +1,159 @@
+/** What the handlers and services of a check have done in real runs: their results, and the code that never ran. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { numberIn } from '../../../common/wire/collections.js'
+import type { CheckReport, FunctionReport, UnrunLines } from '../../../common/wire/report.js'
+import { valueText } from '../../../common/wire/text/values.js'
+import type { Untested } from '../../../common/wire/untested.js'
+import { exhaustive, noteUntested } from '../../../engine/checker/attempts/merge.js'
+import { stackAt } from '../../../engine/code/scripts.js'
+import { propertyOf } from '../../../engine/properties/index.js'
+import type { AsyncStep, Model, Step } from '../../../engine/semantics/index.js'
+import { placeOf } from '../../../engine/traces/index.js'
+import { idleRetriesIn } from './errorHandling.js'
+import { isAlarm, keysReadBy } from './keys.js'
+import { isLoopUpdate, mentions, type Statement, statementsOf } from './statements.js'
+import { isVariantOfRunCall } from './wrappers.js'
+import { writesIn } from './writes.js'
+
+const maxResults = 8
+
+interface Taken extends AsyncStep {
+  readonly role: string
+  readonly after: Model['localStates']['all'][number]
+}
+
+export class FunctionRuns {
+  readonly #steps: Taken[] = []
+  #model: Model | undefined
+  #isComplete = false
+
+  /** @param model that of a search which takes only steps of real runs */
+  add(model: Model, isComplete: boolean): void {
+    const { asyncSteps, all } = model.localStates
+    if (asyncSteps.length === 0) return
+    this.#model = model
+    this.#isComplete ||= isComplete
+    for (const each of asyncSteps)
+      for (const step of each.step.outcomes?.steps ?? [each.step])
+        if (step.taken) this.#steps.push({ ...each, step, role: model.nodes[each.node].role, after: all[step.next] })
+  }
+
+  /** @param protocol has all properties of the report, unlike the model of a search for some of them */
+  async noteIn(report: CheckReport, protocol: Protocol): Promise<CheckReport> {
+    const model = this.#model
+    const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
+    if (!model || holding.length === 0) return report
+    const { code, isNeededFor } = writesIn(model)
+    const statements = await statementsOf(new Set([...code.values()].flat()), distinctRepeats(this.#steps))
+    const handlers = Object.values(protocol.nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
+    // Nobody needs every method, and a helper that is never called shows where it would be.
+    const called = new Set([...handlers, ...statements.flatMap(({ unit, hasRun }) => (hasRun ? unit : []))])
+    const gaps = gapsIn(statements.filter((each) => called.has(each.unit) && !isLoopUpdate(each)))
+    // Without failures, a `catch` gets only errors that no retry would mend.
+    const failing = report.assumed?.flatMap((each) => (each.kind === 'failedCalls' && each.max ? each.role : [])) ?? []
+    const retrying = new Set(failing.flatMap((role) => code.get(role) ?? []))
+    const retries = [...retrying].flatMap((owner) => idleRetriesIn(owner, statements))
+    const gapsOf = (role: string) => gaps.filter(([{ owner }]) => code.get(role)!.includes(owner))
+    const functions = [...code.keys()].map((role): FunctionReport => {
+      const neverRan = gapsOf(role).map((gap) => ({
+        ...linesOf(gap),
+        ...(sharesLine(gap, statements) && { isPartial: true as const }),
+      }))
+      return { role, returned: this.#results(role, 'returned'), threw: this.#results(role, 'threw'), neverRan }
+    })
+    const ofHandlers = functions.flatMap((each) => this.#ofHandler(each, protocol))
+    const found = holding.map((name): [string, Untested[]] => {
+      const property = propertyOf(protocol, name)
+      const keys = property ? keysReadBy(property, model).keys : []
+      const matters = (each: Statement) => keys.some((key) => isNeededFor(each, key) && !isAlarm(key, property!, model))
+      const notes = functions.flatMap(({ role, returned, threw }): Untested[] => {
+        const isConstant = returned.length === 1 && returned[0] !== 'undefined' && threw.length === 0
+        const extent = this.#isComplete ? isConstant && { returned: returned[0] } : { isOpen: true as const }
+        const unrun = gapsOf(role).filter((gap) =>
+          gap.some((each) => matters(each) && !isVariantOfRunCall(each, statements)),
+        )
+        return unrun.map((gap) => ({ kind: 'unrunCode', place: linesOf(gap).place, ...extent }))
+      })
+      // A helper that retries gets the work from its callers.
+      for (const retry of retries)
+        if ([retry, ...statements.filter((each) => mentions(each, retry.owner.name))].some(matters))
+          notes.push({ kind: 'idleRetry', place: linesOf([retry]).place })
+      return [name, ofHandlers.some(({ kind }) => kind === 'idleHandler') ? ofHandlers : [...notes, ...ofHandlers]]
+    })
+    const shown = functions.filter(({ returned, threw, neverRan }) => returned[0] || threw[0] || neverRan[0])
+    return noteUntested({ ...report, ...(shown.length > 0 && { functions: shown }) }, found)
+  }
+
+  #results(role: string, type: 'returned' | 'threw'): string[] {
+    const ends = new Set(this.#steps.flatMap((each) => (each.role === role ? each.step.observed : [])))
+    const texts = [...ends].flatMap((end) => (end.type === type ? resultText(end) : []))
+    const sorted = [...new Set(texts)].sort()
+    return sorted.length > maxResults ? [...sorted.slice(0, maxResults), '…'] : sorted
+  }
+
+  /** A handler without services may stand for a system that always fails. */
+  #ofHandler({ role, returned, threw }: FunctionReport, { nodes }: Protocol): Untested[] {
+    const { machine } = nodes[role]
+    if (Object.keys(asyncTraitsOf(machine)?.handler?.services ?? {}).length === 0) return []
+    if (!this.#steps.some((each) => nodes[each.role].machine === machine && runsIn(each.after).length > 0)) {
+      const ends = [...returned.map((text) => `returned \`${text}\``), ...threw.map((text) => `threw \`${text}\``)]
+      return [{ kind: 'idleHandler', roles: [role], ...(ends.length > 0 && { text: ends.join(' or ') }) }]
+    }
+    return threw.length > 0 && returned.length === 0 ? [{ kind: 'throwingHandler', role }] : []
+  }
+}
+
+const runsIn = (local: AsyncStep['before']): readonly object[] => Object(local?.context).runs ?? []
+
+/** A local state of a handler combines all its runs, so many steps advance one run in the same way. */
+function* distinctRepeats(steps: readonly Taken[]): Iterable<() => void> {
+  const [numbers, seen] = [new Map<unknown, number>(), new Set<string>()]
+  for (const { node, before, after, cause, step, repeat } of steps) {
+    const [was, is] = [runsIn(before), runsIn(after)]
+    const changed = [...was, ...is].filter((run) => was.includes(run) !== is.includes(run))
+    const parts = [node, cause, ...step.observed, ...(changed.length > 0 ? changed : [before, step])]
+    const key = parts.map((part) => numberIn(numbers, part)).join()
+    if (!seen.has(key)) yield () => repeat(step)
+    seen.add(key)
+  }
+}
+
+function resultText({ value, error }: Step['observed'][number] & { value?: unknown; error?: unknown }): string {
+  const result = error ?? value
+  if (result instanceof Error) return `${result.name}: ${result.message}`
+  return typeof result === 'string' ? `'${result}'` : valueText(result)
+}
+
+/** The stretches of statements that never ran. */
+function gapsIn(statements: readonly Statement[]): Statement[][] {
+  const gaps: Statement[][] = []
+  for (const [at, statement] of statements.entries()) {
+    if (statement.hasRun) continue
+    const previous = statements[at - 1]
+    if (previous?.hasRun === false && previous.unit === statement.unit) gaps.at(-1)!.push(statement)
+    else gaps.push([statement])
+  }
+  return gaps
+}
+
+const lineOf = ({ start }: Statement) => placeOf(stackAt(start))?.text.replace(/(:\d+):\d+$/, '$1')
+
+/** Has other code run on a line of the gap? */
+function sharesLine(gap: readonly Statement[], all: readonly Statement[]): boolean {
+  const lines = new Set(gap.flatMap((each) => lineOf(each) ?? []))
+  return all.some((each) => each.hasRun && each.start.script === gap[0].start.script && lines.has(lineOf(each) ?? ''))
+}
+
+function linesOf(gap: readonly Statement[]): UnrunLines {
+  const places = gap.flatMap(({ start }) => placeOf(stackAt(start)) ?? [])
+  const lines = places
+    .map(({ text }) => /^(.*?):(\d+)(?::\d+)?$/.exec(text) ?? [text, text, ''])
+    .map(([, ...parts]) => parts)
+  const numbers = lines.map(([, line]) => Number(line))
+  const [first, last] = [Math.min(...numbers), Math.max(...numbers)]
+  return {
+    place: `${lines[0]?.[0] ?? gap[0].owner.name}${first ? `:${first}` : ''}${last > first ? `–${last}` : ''}`,
+    starts: places.flatMap(({ at }, index) => (at && numbers.indexOf(numbers[index]) === index ? at : [])),
+  }
+}

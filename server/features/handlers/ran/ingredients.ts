@@ -1,0 +1,128 @@
+/**
+ * A safety property forbids a combination, such as two leaders. If one of its ingredients never occurs, nothing could
+ * violate it: a state that it asks for, or an entry in a key that starts empty. What violates it all alone is no
+ * ingredient, but the failure itself.
+ */
+import { serialOf } from '../../../../protocols/model/roles/serialProperty.js'
+import type { Premise } from '../../../audits/vacuity/premises.js'
+import { sampleStates } from '../../../audits/vacuity/watchReads.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import { valueText } from '../../../common/wire/text/values.js'
+import { writesOutside } from '../../../engine/code/effects/reader.js'
+import { nodesIn } from '../../../engine/code/functions.js'
+import { stringOf } from '../../../engine/code/syntax.js'
+import { pure, tryBriefly } from '../../../engine/confinement/index.js'
+import { type KnownProperty, propertiesOf } from '../../../engine/properties/index.js'
+import { functionsReachedBy, type Model } from '../../../engine/semantics/index.js'
+import { firstStatesOf, keysReadBy, raised, valueAt, withRaised } from './keys.js'
+import { mayWriteKey, writesIn } from './writes.js'
+
+interface Node {
+  readonly up: boolean
+  readonly context: object
+  matches(state: string): boolean
+}
+
+type State = Readonly<Record<string, readonly Node[]>>
+
+interface Ingredient extends Pick<Premise, 'text' | 'absence'> {
+  readonly role: string
+  isIn(node: Node): boolean
+  /** The members of a node's view that differ if it has the ingredient. */
+  addTo(node: Node): Partial<Node>
+}
+
+export function ingredientsOf(property: KnownProperty, model: Model): Premise[] {
+  if (!isSafety(property)) return []
+  const states = unenteredStatesOf(property, model).filter((each) => isNeeded(each, property, model))
+  const entries = emptyKeysOf(property, model).filter((each) =>
+    verdictsWith(each, 1, property, model).some((holds) => holds !== false),
+  )
+  return [...states, ...entries].map(({ text, absence, role, isIn }) => ({
+    text,
+    absence,
+    goal: { kind: 'reachable', predicate: (state: State) => state[role].some((node) => node.up && isIn(node)) },
+    // biome-ignore lint/correctness/useYield: it takes no time
+    *occursIn(search, isComplete) {
+      // Macro steps also try steps that no run takes.
+      if (occursIn(search.model, { role, isIn })) return search.reductions?.macroSteps ? undefined : true
+      return isComplete && !search.distributedResult ? false : undefined
+    },
+  }))
+}
+
+const isSafety = (property: KnownProperty): boolean =>
+  'predicate' in property && !serialOf(property) && !property.demand && !property.isGoal
+
+const occursIn = ({ localStates, nodes }: Model, { role, isIn }: Pick<Ingredient, 'role' | 'isIn'>): boolean =>
+  localStates.all.some(
+    ({ node, up, context, chart }) =>
+      up && nodes[node].role === role && isIn({ up, context, matches: (state) => chart?.matches(state) === true }),
+  )
+
+const unenteredStatesOf = (property: KnownProperty, { protocol, coverage, nodes }: Model): Ingredient[] =>
+  Object.keys(protocol.nodes).flatMap((role) => {
+    // An empty list of inputs leaves the role alone on purpose, and the verdict names that as a bound.
+    if (protocol.inputs[role]?.length === 0) return []
+    const unentered = coverage.unentered(nodes.find((node) => node.role === role)!.stepper.machine)
+    const texts = functionsReachedBy(unentered.length > 0 ? [property] : []).flatMap((each) =>
+      nodesIn(each).map(stringOf),
+    )
+    return unentered
+      .filter((name) => texts.includes(name))
+      .map(
+        (name): Ingredient => ({
+          role,
+          text: `${name} is entered`,
+          absence: { kind: 'unenteredState', name },
+          isIn: (node) => node.matches(name),
+          addTo: (node) => ({ matches: (state) => state === name || node.matches(state) }),
+        }),
+      )
+  })
+
+/** Only those that the machine's own code would fill, and no `catch`. A store has tables that are only looked up. */
+const emptyKeysOf = (property: KnownProperty, model: Model): Ingredient[] =>
+  keysReadBy(property, model).keys.flatMap(({ role, path }): Ingredient | [] => {
+    const firstValues = firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
+    if (firstValues.some((value) => typeof value === 'boolean' || raised(value) === undefined)) return []
+    const [name, empty] = [path.join('.'), valueText(firstValues[0])]
+    const isIn = ({ context }: Node) => valueText(valueAt(context, path)) !== empty
+    const { machine } = model.protocol.nodes[role]
+    // Roles may divide the work of one machine between them.
+    const alike = model.nodes.filter((node) => model.protocol.nodes[node.role].machine === machine)
+    if (path[0] === 'tables' || alike.some(({ role }) => occursIn(model, { role, isIn }))) return []
+    if (!mayWriteKey(machine, path[0]) || writesIn(model).isWrittenOnError({ role, path })) return []
+    const addTo = (node: Node) => (isIn(node) ? {} : { context: withRaised(node.context, path) as object })
+    return { role, text: `${name} changes`, absence: { kind: 'unchangedKey', name }, isIn, addTo }
+  })
+
+/** Could the state help to violate the property, and does no property forbid it from the start? */
+function isNeeded(state: Ingredient, property: KnownProperty, model: Model): boolean {
+  const [without, ...withIt] = [0, 1, model.nodes.length].map((count) => verdictsWith(state, count, property, model))
+  return (
+    without.some((holds, at) => holds && withIt.some((verdicts) => verdicts[at] === false)) &&
+    !propertiesOf(model.protocol).some(([, each]) => isSafety(each) && verdictsWith(state, 1, each, model)[0] === false)
+  )
+}
+
+/** What a property says of a sample of states, the initial one first, if `count` nodes get the ingredient. */
+function verdictsWith({ role, addTo }: Ingredient, count: number, property: KnownProperty, model: Model) {
+  const predicate = Reflect.get(property, 'predicate')
+  const judge = (state: State): boolean => {
+    let left = count
+    const nodes = state[role].map((node) => (Object(node).byzantine || left-- <= 0 ? node : over(node, addTo(node))))
+    const changed = over(state, { [role]: nodes })
+    return Boolean(property.kind === 'step' ? predicate(state, changed, { type: 'timer' }) : predicate(changed))
+  }
+  const judgeAll = () =>
+    (sampleStates(model) as State[])
+      .filter((state) => state[role].every(({ up }) => up))
+      .map((state) => unlessThrown(() => judge(state)))
+  // A function that writes would remember states that no run has.
+  return (!writesOutside(predicate) && pure(() => tryBriefly(judgeAll))) || []
+}
+
+/** Views are frozen, and have getters. */
+const over = <T extends object>(view: T, members: Partial<T>): T =>
+  new Proxy({} as T, { get: (_, key) => Reflect.get(key in members ? members : view, key) })
