@@ -260,7 +260,7 @@ function emitDeclarations() {
 /** Only npm's package needs the declarations in one file, which takes API Extractor longer than all bundles take. */
 async function writeEntryTypes(name, types) {
   const file = join(dist, `${name}.d.ts`)
-  if (production && !editor) (await import('./publicApi.js')).writeDeclarations(join(declarations, types), file)
+  if (production && !editor) (await import('./scripts/publicApi.js')).writeDeclarations(join(declarations, types), file)
   else writeFileSync(file, `export * from './types/protocol-notebook/${types.replace('.d.ts', '.js')}'\n`)
   copyFileSync(file, join(dist, `${name}.d.cts`))
 }

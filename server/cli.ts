@@ -35,7 +35,7 @@ runProcess((own) =>
     colours: !process.env.NO_COLOR,
     serveAssistants: (command, options) =>
       serveAssistants(command, options, {
-        server: new URL(existsSync(bundled) ? './mcp.js' : './frontends/assistants/mcp.js', import.meta.url),
+        server: new URL(existsSync(bundled) ? './mcp.js' : './features/assistants/mcp.js', import.meta.url),
         root: join(here, existsSync(bundled) ? '..' : '../..'),
       }),
   }),

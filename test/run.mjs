@@ -1,11 +1,11 @@
 /** Builds the project, and runs the parts of a test suite. The last line is the total. See docs/internals/testing.md. */
 import fs from 'node:fs'
 import { vsixFile } from '../scripts/vsix.mjs'
-import { parseCommandLine, selectParts } from './run/commandLine.mjs'
-import { openJournal } from './run/journal.mjs'
-import { setUp, suites } from './run/parts.mjs'
-import { runPart, runParts } from './run/schedule.mjs'
-import { isGreen, summarise } from './run/summary.mjs'
+import { parseCommandLine, selectParts } from './support/run/commandLine.mjs'
+import { openJournal } from './support/run/journal.mjs'
+import { setUp, suites } from './support/run/parts.mjs'
+import { runPart, runParts } from './support/run/schedule.mjs'
+import { isGreen, summarise } from './support/run/summary.mjs'
 
 const options = parseCommandLine(process.argv.slice(2))
 const results = []

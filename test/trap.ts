@@ -1,6 +1,6 @@
 /**
  * Directed traps: tiny protocols whose verdicts are evident, each of which is wrong without some condition of the
- * engines. `test/faults/planted` has some of the faults that they catch.
+ * engines. `test/oracles/faults/planted` has some of the faults that they catch.
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'

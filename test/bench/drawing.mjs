@@ -5,9 +5,9 @@
  */
 import fs from 'node:fs'
 import { parseArgs } from 'node:util'
-import { launchBrowser } from '../host/browser.mjs'
 import { drawingText, measureDrawing } from '../notebooks/renderer/pages/drawingTimes.mjs'
 import { bundleRenderer } from '../notebooks/renderer/pages/stage.mjs'
+import { launchBrowser } from '../support/host/browser.mjs'
 
 const { values } = parseArgs({ options: { profile: { type: 'string' }, times: { type: 'string', default: '10' } } })
 const browser = await launchBrowser()

@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import { marksCell } from '../../out/notebooks/format/fences.js'
 import { blocksOf, manual, root, textOf } from '../../out/test/docs/pages.js'
 import { outputs, session } from '../../out/test/docs/session.js'
-import { launchBrowser } from '../host/browser.mjs'
 import { bundleRenderer, pageOf, themes } from '../notebooks/renderer/pages/stage.mjs'
+import { launchBrowser } from '../support/host/browser.mjs'
 
 const viewport = { width: 860, height: 1200 }
 /** Time for plots to load, and for diagrams to measure their labels. */

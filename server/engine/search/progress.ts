@@ -12,7 +12,7 @@ import type { Search } from './search.js'
 export const progressIntervalMs = 250
 /** Time after which values that grow are looked for, in milliseconds. Most checks end earlier. */
 const growthAfterMs = 1000
-/** Explains why a search is large. That decides no verdict, so `checker/advice` does it. */
+/** Explains why a search is large. That decides no verdict, so `audits/advice` does it. */
 export interface Advisor {
   /** The latest results, which cost nothing to read. */
   readonly latest: { readonly growing: Growing | undefined; readonly large: LargeParts | undefined }

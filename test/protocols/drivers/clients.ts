@@ -1,11 +1,13 @@
-/** The real clients and ORMs of test/clients, which are installed at their first use. */
+/** The real clients and ORMs of test/support/clients, which are installed at their first use. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { projectFolder } from '../../../protocols/drivers/project.js'
 import { importerIn } from '../../../server/runtime/execution/bundles.js'
 
-const { clientsFolder: install } = await import(new URL('../../../../test/host/install.mjs', import.meta.url).href)
+const { clientsFolder: install } = await import(
+  new URL('../../../../test/support/host/install.mjs', import.meta.url).href
+)
 
 /** The folder from which they are found. From now on, drivers find their packages there, too. */
 export function clientsFolder(): string {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { assertSame } from '../engine/checker/cluster/nearMachines.js'
+import { assertSame } from '../features/cluster/nearMachines.js'
 import { Recording } from '../runtime/execution/recording.js'
 import { commit } from './commit.js'
 import { RedisServer } from './redis.js'

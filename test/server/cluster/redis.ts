@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const installer = new URL('../../../../test/host/install.mjs', import.meta.url).href
+const installer = new URL('../../../../test/support/host/install.mjs', import.meta.url).href
 
 /** Polls until the probe returns something truthy. */
 export async function until<T>(probe: () => T): Promise<NonNullable<T>> {

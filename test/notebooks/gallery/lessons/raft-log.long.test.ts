@@ -7,7 +7,7 @@ test('the whole Raft has two leaders, too, if it counts a late vote', async () =
   await raft.run("check(lateVote, { only: ['election safety'], expect: { 'election safety': 'violated' } })")
 })
 
-// `test/server/engine/search/proofs` has the proof for five servers.
+// `test/server/strategies/proofs` has the proof for five servers.
 test('it is safe with two commands, which the notebook checks only on request', async () => {
   await raft.run('check(twoCommands, { reductions: { symmetry: true } })')
 })

@@ -1,7 +1,7 @@
 /** Draws a doubt with many findings of every kind, and uses it as a user does. */
 import assert from 'node:assert/strict'
 import { sampleReports } from '../../../../out/test/notebooks/renderer/samples/samples.js'
-import { screenshot } from '../../../host/browser.mjs'
+import { screenshot } from '../../../support/host/browser.mjs'
 import { pageWith } from './stage.mjs'
 
 const { trace } = Object.values(sampleReports())

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict'
 import { sampleTraces } from '../../../../out/test/notebooks/renderer/samples/largeTraces.js'
-import { newPage } from '../../../host/browser.mjs'
+import { newPage } from '../../../support/host/browser.mjs'
 import { pageOf, themes } from './stage.mjs'
 
 /**

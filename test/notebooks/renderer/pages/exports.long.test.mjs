@@ -8,8 +8,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { repository } from '../../../../scripts/locations.mjs'
-import { artifact, newPage, screenshot, sharedBrowser } from '../../../host/browser.mjs'
-import { installMermaid, mermaidFolder } from '../../../host/install.mjs'
+import { artifact, newPage, screenshot, sharedBrowser } from '../../../support/host/browser.mjs'
+import { installMermaid, mermaidFolder } from '../../../support/host/install.mjs'
 
 const folder = artifact('exports')
 const ending = (text) => fs.readdirSync(folder).filter((name) => name.endsWith(text))

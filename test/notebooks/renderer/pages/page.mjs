@@ -7,7 +7,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { launchBrowser } from '../../../host/browser.mjs'
+import { launchBrowser } from '../../../support/host/browser.mjs'
 import { bundleRenderer, pageOf, themes } from './stage.mjs'
 
 const option = { type: 'string' }

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { exponential, plot, protocol, seconds, simulate, uniform } from '../../../../out/server/api.js'
 import { client, server } from '../../../../out/test/models/retry.js'
-import { screenshot } from '../../../host/browser.mjs'
+import { screenshot } from '../../../support/host/browser.mjs'
 import { pageWith, themes } from './stage.mjs'
 
 const retry = protocol({

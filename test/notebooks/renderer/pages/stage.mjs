@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { layoutOf } from '../../../../out/server/common/charts/layout.js'
-import { newPage, sharedBrowser } from '../../../host/browser.mjs'
+import { newPage, sharedBrowser } from '../../../support/host/browser.mjs'
 
 const here = (file) => fileURLToPath(new URL(file, import.meta.url))
 

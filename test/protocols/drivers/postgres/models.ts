@@ -10,7 +10,7 @@ export type Client = any
 
 export type Database = Awaited<ReturnType<typeof postgres<Record<string, Record<string, Client>>>>>
 
-/** Lets `postgres()` find PGlite and the clients in test/clients. */
+/** Lets `postgres()` find PGlite and the clients in test/support/clients. */
 export const useTestClients = (): void => void Reflect.set(globalThis, projectFolder, clientsFolder())
 
 interface Options extends HandlerOptions {

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { check } from '../../../../server/api.js'
-import { type Plan, plans, protocolOf } from '../../../laws/random/serialRuns.js'
+import { type Plan, plans, protocolOf } from '../../../oracles/laws/random/serialRuns.js'
 import { Counts, seedOr } from '../../../seeded.js'
 import { judge } from './serialOracle.js'
 

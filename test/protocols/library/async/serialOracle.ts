@@ -6,7 +6,7 @@ import {
   operations,
   type Plan,
   type Request,
-} from '../../../laws/random/serialRuns.js'
+} from '../../../oracles/laws/random/serialRuns.js'
 
 /** The data, and the answers that each run has had. */
 interface World {

@@ -5,8 +5,8 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import { check, fromAsync, type KeyValueClient, keyValueStore, protocol, synchronous } from '../../../../server/api.js'
 import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { test } from '../../../effort.js'
-import { assertReplays } from '../../../laws/counterexamples.js'
-import { jumpingFrom } from '../../../laws/idleTime.js'
+import { assertReplays } from '../../../oracles/laws/counterexamples.js'
+import { jumpingFrom } from '../../../oracles/laws/idleTime.js'
 import { sleep } from './models.js'
 
 const week = 7 * 86_400_000

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline'
 import type { TestContext } from 'node:test'
 import { freePorts } from '../../../server/cluster/redis.js'
 
-export const installer = await import(new URL('../../../../../test/host/install.mjs', import.meta.url).href)
+export const installer = await import(new URL('../../../../../test/support/host/install.mjs', import.meta.url).href)
 
 export interface Connection {
   readonly processID: number

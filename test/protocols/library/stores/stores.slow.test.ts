@@ -12,7 +12,7 @@ import {
   type TransactionIsolation,
 } from '../../../../server/api.js'
 import { longTest, test } from '../../../effort.js'
-import { stepsOf } from '../../../laws/counterexamples.js'
+import { stepsOf } from '../../../oracles/laws/counterexamples.js'
 import { connected, type Db, db, endsOf, faultless, sleep, using } from './models.js'
 
 const increment =

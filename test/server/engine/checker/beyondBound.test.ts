@@ -10,7 +10,7 @@ import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'
 import { boundedCharges } from '../../../models/boundedCharges.js'
-import { withinBound } from '../../../reference/beyondBound.js'
+import { withinBound } from '../../../oracles/reference/beyondBound.js'
 
 const threads = 1
 const warned = ({ beyondBound = [] }: CheckReport) => beyondBound.map(({ property, steps }) => [property, steps.length])

@@ -15,7 +15,7 @@ import {
 import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { effort, scaledTest, test } from '../../../effort.js'
-import { agree } from '../../../reference/agreement.js'
+import { agree } from '../../../oracles/reference/agreement.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 const client = setup({

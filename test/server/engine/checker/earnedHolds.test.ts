@@ -8,8 +8,8 @@ import { plainLayout } from '../../../../server/common/text/style.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { type CheckOptions, check, frontier } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'
-import { resumed } from '../../../laws/support/checkpoints.js'
-import { NearMachines } from './cluster/nearMachines.js'
+import { resumed } from '../../../oracles/laws/support/checkpoints.js'
+import { NearMachines } from '../../features/cluster/nearMachines.js'
 
 const threads = 1
 const textsOf = ({ bounds = [] }: CheckReport) => bounds.map(({ text }) => text)

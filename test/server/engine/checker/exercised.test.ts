@@ -8,7 +8,7 @@ import { pure } from '../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../server/engine/search/assemble.js'
 import { ActionKind, Model, type Step, Successors, transitionText } from '../../../../server/engine/semantics/index.js'
 import { effort, scaledTest } from '../../../effort.js'
-import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
+import { protocolOf, protocolSpec } from '../../../oracles/reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../seeded.js'
 import type { SearchKind } from '../search/searches.js'
 

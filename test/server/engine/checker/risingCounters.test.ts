@@ -15,7 +15,7 @@ import { growthRemedyText } from '../../../../server/common/wire/estimate.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import type { CheckOptions } from '../../../../server/engine/checker/check.js'
-import { assertRepeats } from '../../../reference/judging/risingLoops.js'
+import { assertRepeats } from '../../../oracles/reference/judging/risingLoops.js'
 import { checkAt } from './withThresholds.js'
 
 type Numbers = Readonly<Record<string, number>>

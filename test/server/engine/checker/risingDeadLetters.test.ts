@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { boot, type Protocol, protocol, reply, send, synchronous } from '../../../../protocols/model/index.js'
-import { assertRepeats } from '../../../reference/judging/risingLoops.js'
+import { assertRepeats } from '../../../oracles/reference/judging/risingLoops.js'
 import { checkAt } from './withThresholds.js'
 
 const node = createMachine({ on: { lead: { actions: reply(({ event }) => ({ type: 'led', round: event.round })) } } })

@@ -15,7 +15,7 @@ import { ballot, carefulVoter } from '../../../models/ballot.js'
 import { echoBroadcast } from '../../../models/echoBroadcast.js'
 import { heartbeat, patientHeartbeat } from '../../../models/heartbeat.js'
 import { lease } from '../../../models/lease.js'
-import { agree } from '../../../reference/agreement.js'
+import { agree } from '../../../oracles/reference/agreement.js'
 
 test('a failure detector is accurate if time is bounded, and only then', async () => {
   const timing = synchronous({ delta: 10 })

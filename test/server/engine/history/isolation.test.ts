@@ -11,7 +11,7 @@ import {
 } from '../../../../server/engine/history/index.js'
 import { sequentialOf } from '../../../../server/engine/semantics/index.js'
 import { effort, longTest, scaledTest, test } from '../../../effort.js'
-import { keeps } from '../../../reference/judging/promises.js'
+import { keeps } from '../../../oracles/reference/judging/promises.js'
 import { seedsFrom } from '../../../seeded.js'
 
 const levels = ['readCommitted', 'snapshotIsolation', 'serializable', 'strictlySerializable'] as const

@@ -19,9 +19,9 @@ import {
 } from '../../../../server/engine/search/index.js'
 import { SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { searchedSets } from './messageSets/searchedSets.js'
-import { searchedInMacroSteps } from './reductions/macroSearches.js'
-import { inAnyOrder } from './reductions/reducedSearches.js'
+import { searchedSets } from '../../strategies/messageSets/searchedSets.js'
+import { searchedInMacroSteps } from '../../strategies/reductions/macroSearches.js'
+import { inAnyOrder } from '../../strategies/reductions/reducedSearches.js'
 
 type Decide = (protocol: Protocol) => Promise<Verdict>
 export type Searches = Readonly<Record<string, Decide>>

@@ -1,6 +1,6 @@
 /**
  * A trap is a tiny protocol whose verdict is evident, and which gets the other one if a search drops one condition of
- * its soundness. test/faults/planted has some such faults, each with the trap that catches it.
+ * its soundness. test/oracles/faults/planted has some such faults, each with the trap that catches it.
  */
 import assert from 'node:assert/strict'
 import { assign, createMachine, emit } from 'xstate'

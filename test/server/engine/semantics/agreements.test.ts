@@ -6,7 +6,7 @@ import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
 import { disagreementOf, type HistoryEvent, operationsOf } from '../../../../server/engine/history/index.js'
 import { Agreements, Sequential } from '../../../../server/engine/semantics/index.js'
 import { effort, scaledTest } from '../../../effort.js'
-import { agreeInTheEnd } from '../../../reference/judging/promises.js'
+import { agreeInTheEnd } from '../../../oracles/reference/judging/promises.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 const process = fc.constantFrom('a', 'b', 'c')

@@ -8,8 +8,8 @@ import { FastPath } from '../../../../server/engine/semantics/locals/fastPath.js
 import { LocalStepper } from '../../../../server/engine/semantics/machine/localStep.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 import { paxos } from '../../../models/paxos.js'
-import { agree } from '../../../reference/agreement.js'
-import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
+import { agree } from '../../../oracles/reference/agreement.js'
+import { protocolOf, protocolSpec } from '../../../oracles/reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }

@@ -20,7 +20,7 @@ import { check } from '../../../../server/engine/checker/index.js'
 import { LocalStepper, prepareMachine } from '../../../../server/engine/semantics/index.js'
 import { follow, recordCodePath } from '../../../../server/engine/semantics/machine/codePaths/codePath.js'
 import { effort, scaledTest, test } from '../../../effort.js'
-import { search } from '../../../reference/search.js'
+import { search } from '../../../oracles/reference/search.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 interface Given {

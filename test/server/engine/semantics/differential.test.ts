@@ -17,9 +17,9 @@ import type { NodeInput } from '../../../../protocols/model/index.js'
 import { LocalStepper, prepareMachine } from '../../../../server/engine/semantics/index.js'
 import { afterFiring, type Timer } from '../../../../server/engine/semantics/timers/timers.js'
 import { effort, scaledTest } from '../../../effort.js'
-import { inputTypes, messageTypes } from '../../../reference/random/randomActions.js'
-import { machineOf, machineSpec } from '../../../reference/random/randomMachine.js'
-import { keyOf } from '../../../reference/values.js'
+import { inputTypes, messageTypes } from '../../../oracles/reference/random/randomActions.js'
+import { machineOf, machineSpec } from '../../../oracles/reference/random/randomMachine.js'
+import { keyOf } from '../../../oracles/reference/values.js'
 import { seedOr } from '../../../seeded.js'
 
 const ids = ['p1', 'p2', 'q1']

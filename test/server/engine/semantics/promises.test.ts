@@ -7,7 +7,7 @@ import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
 import { type HistoryEvent, operationsOf, violationOf } from '../../../../server/engine/history/index.js'
 import { Histories, Sequential, unexplained } from '../../../../server/engine/semantics/index.js'
 import { effort, scaledTest, test, trials } from '../../../effort.js'
-import { isLinearizable, keeps } from '../../../reference/judging/promises.js'
+import { isLinearizable, keeps } from '../../../oracles/reference/judging/promises.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 const sequentialOf = (spec: SequentialSpec) => new Sequential(spec, new CanonicalValues())

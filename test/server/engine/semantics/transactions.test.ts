@@ -6,7 +6,7 @@ import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
 import { type HistoryEvent, operationsOf, violationOf } from '../../../../server/engine/history/index.js'
 import { Histories, sequentialOf, unexplained } from '../../../../server/engine/semantics/index.js'
 import { effort, scaledTest, test } from '../../../effort.js'
-import { keeps } from '../../../reference/judging/promises.js'
+import { keeps } from '../../../oracles/reference/judging/promises.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 const spec = kvMap<number>({ x: 0, y: 0 })

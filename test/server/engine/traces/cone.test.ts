@@ -16,10 +16,10 @@ import {
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { effort, scaledTest, test } from '../../../effort.js'
-import type { RandomContext } from '../../../reference/random/randomActions.js'
-import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
-import { replay } from '../../../reference/replay.js'
-import type { AnyView } from '../../../reference/view.js'
+import type { RandomContext } from '../../../oracles/reference/random/randomActions.js'
+import { protocolOf, protocolSpec } from '../../../oracles/reference/random/randomProtocol.js'
+import { replay } from '../../../oracles/reference/replay.js'
+import type { AnyView } from '../../../oracles/reference/view.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 const counter = setup({

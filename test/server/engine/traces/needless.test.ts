@@ -10,8 +10,8 @@ import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { effort, scaledTest, test } from '../../../effort.js'
-import { replay } from '../../../reference/replay.js'
-import type { AnyView } from '../../../reference/view.js'
+import { replay } from '../../../oracles/reference/replay.js'
+import type { AnyView } from '../../../oracles/reference/view.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 const faults = ['crash', 'restart', 'partition', 'heal', 'lose', 'duplicate']

@@ -14,10 +14,10 @@ import {
 import { reportText } from '../../../../server/common/text/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { effort, scaledTest, test } from '../../../effort.js'
-import type { RandomContext } from '../../../reference/random/randomActions.js'
-import { protocolOf, protocolSpec } from '../../../reference/random/randomProtocol.js'
-import { search } from '../../../reference/search.js'
-import type { AnyView } from '../../../reference/view.js'
+import type { RandomContext } from '../../../oracles/reference/random/randomActions.js'
+import { protocolOf, protocolSpec } from '../../../oracles/reference/random/randomProtocol.js'
+import { search } from '../../../oracles/reference/search.js'
+import type { AnyView } from '../../../oracles/reference/view.js'
 import { Counts, seedOr } from '../../../seeded.js'
 
 type Kinds = PropertyKinds<AnyView>

@@ -4,7 +4,7 @@ import type { CodeLens } from 'vscode-languageserver-protocol'
 import { cellEnded, cellOutput } from '../../../../server/common/wire/editor/messages.js'
 import type { CellOutput } from '../../../../server/common/wire/output.js'
 import { longTest, test } from '../../../effort.js'
-import { tickets } from '../../tools/doubt/tickets.js'
+import { tickets } from '../../features/doubt/tickets.js'
 import { type EditedNotebook, Editor } from './editor.js'
 import { acquireEditor, releaseEditor } from './sharedEditor.js'
 

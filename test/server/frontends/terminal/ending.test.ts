@@ -1,4 +1,4 @@
-/** Endings whose outcome is exactly known. test/endings tries all of them at random moments. */
+/** Endings whose outcome is exactly known. test/system/endings tries all of them at random moments. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

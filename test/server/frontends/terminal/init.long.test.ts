@@ -8,7 +8,7 @@ import { blocksOf, root } from '../../../docs/pages.js'
 import { run } from './program.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'init-'))
-cpSync(join(root, 'test/server/frontends/init/fixtures'), folder, { recursive: true })
+cpSync(join(root, 'test/server/features/init/fixtures'), folder, { recursive: true })
 after(() => rmSync(folder, { recursive: true }))
 
 const at = (name: string) => join(folder, name)

@@ -32,7 +32,7 @@ test('a notebook is an importer of a file only if an import leads to that very f
 })
 
 test('the labs that release 0.4.0 has handed out are labs, with stages', (context) => {
-  const labs = resolve(import.meta.dirname, '../../../../../test/promises/fixtures/0.4.0-a9834776/labs')
+  const labs = resolve(import.meta.dirname, '../../../../../test/system/promises/fixtures/0.4.0-a9834776/labs')
   for (const name of readdirSync(labs).map((file) => basename(file, '.json'))) {
     const { files } = JSON.parse(readFileSync(join(labs, `${name}.json`), 'utf8'))
     const importers = projectOf(context, files)

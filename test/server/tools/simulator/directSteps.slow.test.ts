@@ -13,10 +13,10 @@ import { StepCache } from '../../../../server/tools/simulator/run/memory.js'
 import { Run } from '../../../../server/tools/simulator/run/run.js'
 import type { Options } from '../../../../server/tools/simulator/setting.js'
 import { ringOf } from '../../../bench/counting/rings.js'
-import { protocolSpec } from '../../../laws/random/drawProtocols.js'
-import { type ActionSpec, messageTypes, timerTypes } from '../../../laws/random/machines.js'
-import { type ProtocolSpec, protocolOf } from '../../../laws/random/protocols.js'
-import { declaredWorld, forSimulation } from '../../../laws/runsAreRuns.js'
+import { protocolSpec } from '../../../oracles/laws/random/drawProtocols.js'
+import { type ActionSpec, messageTypes, timerTypes } from '../../../oracles/laws/random/machines.js'
+import { type ProtocolSpec, protocolOf } from '../../../oracles/laws/random/protocols.js'
+import { declaredWorld, forSimulation } from '../../../oracles/laws/runsAreRuns.js'
 
 const { assign, createMachine } = xstate
 

@@ -12,7 +12,7 @@ import { check } from '../../../../../server/engine/checker/check.js'
 import { explains } from '../../../../../server/features/logs/conformance/claims.js'
 import { conforms } from '../../../../../server/features/logs/conformance/replayRun.js'
 import { effort, scaledTest, test, trials } from '../../../../effort.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 import { request } from '../traces.js'
 

@@ -12,7 +12,7 @@ import { replay } from '../../../../../server/features/logs/conformance/index.js
 import { explore } from '../../../../../server/tools/explorer/index.js'
 import { simulate, sweep } from '../../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../../effort.js'
-import { assertSame, NearMachines } from '../cluster/nearMachines.js'
+import { assertSame, NearMachines } from '../../../features/cluster/nearMachines.js'
 
 const implied = 'no unhandled error'
 

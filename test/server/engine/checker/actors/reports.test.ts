@@ -7,7 +7,7 @@ import { plainLayout } from '../../../../../server/common/text/style.js'
 import { check, frontier } from '../../../../../server/engine/checker/index.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../../effort.js'
-import { assertSame, NearMachines } from '../cluster/nearMachines.js'
+import { assertSame, NearMachines } from '../../../features/cluster/nearMachines.js'
 
 const pool = protocol({
   name: 'Pool',

@@ -13,8 +13,8 @@ import { type Finding, faultsOf } from '../../../../../server/engine/search/inde
 import { isOneOf, pairOf } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { traceOf } from '../../../../../server/engine/traces/index.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
-import { replay } from '../../../../reference/replay.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 import { searchedCompactly } from '../../search/storage/compactSearches.js'
 import { withFarProperties } from './farProperties.js'
 

@@ -3,7 +3,7 @@ import { now, pure } from '../../../../../server/engine/confinement/index.js'
 import { directSearch } from '../../../../../server/engine/search/assemble.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
 import { Model, Views } from '../../../../../server/engine/semantics/index.js'
-import type { AnyView } from '../../../../reference/view.js'
+import type { AnyView } from '../../../../oracles/reference/view.js'
 
 /**
  * Adds properties that only late states decide, because the first levels decide most random ones. They read one role,

@@ -9,7 +9,7 @@ import { runOf } from '../../../../../server/features/doubt/examiner.js'
 import { replay } from '../../../../../server/features/logs/conformance/index.js'
 import { Walk } from '../../../../../server/tools/explorer/index.js'
 import { longTest, test } from '../../../../effort.js'
-import { assertSame, NearMachines } from '../cluster/nearMachines.js'
+import { assertSame, NearMachines } from '../../../features/cluster/nearMachines.js'
 
 function waitingFor(delays: readonly number[], tick?: number): Protocol {
   const machine = createMachine({

@@ -15,8 +15,8 @@ import { SearchRunner } from '../../../../../server/engine/search/index.js'
 import { conforms } from '../../../../../server/features/logs/conformance/replayRun.js'
 import { walkOf } from '../../../../../server/tools/explorer/explore.js'
 import { longTest, test } from '../../../../effort.js'
-import { replay } from '../../../../reference/replay.js'
-import { NearMachines } from '../cluster/nearMachines.js'
+import { replay } from '../../../../oracles/reference/replay.js'
+import { NearMachines } from '../../../features/cluster/nearMachines.js'
 
 const later = (type: string, delay: number) => raise({ type }, { delay }) as never
 const logs = {

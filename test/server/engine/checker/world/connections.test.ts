@@ -17,7 +17,7 @@ import { frontier } from '../../../../../server/features/frontier/frontier.js'
 import { conforms, replay } from '../../../../../server/features/logs/conformance/index.js'
 import { tlaOf } from '../../../../../server/features/tla/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
-import { agree } from '../../../../reference/agreement.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
 
 const network = { order: 'fifo', connections: { breaks: { max: 1 } } } as const
 const writer = createMachine({

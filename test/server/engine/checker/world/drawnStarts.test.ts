@@ -10,7 +10,7 @@ import type { CheckProgress } from '../../../../../server/common/wire/report.js'
 import { unknownSummaries } from '../../../../../server/common/wire/text/unknown/summary.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { walkOf } from '../../../../../server/tools/explorer/explore.js'
-import { assertReplays, stepsOf } from '../../../../laws/counterexamples.js'
+import { assertReplays, stepsOf } from '../../../../oracles/laws/counterexamples.js'
 
 const member = createMachine({
   context: () => ({ value: choose(1, 2, 3, 4, 5, 6, 7, 8, 9) }),

@@ -15,7 +15,7 @@ import { Walk } from '../../../../../server/tools/explorer/walk.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../../effort.js'
 import { changRoberts } from '../../../../models/changRoberts.js'
-import { replay } from '../../../../reference/replay.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 
 interface Member {
   readonly peers: readonly NodeId[]

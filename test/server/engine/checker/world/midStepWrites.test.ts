@@ -6,7 +6,7 @@ import { check } from '../../../../../server/engine/checker/check.js'
 import { replay } from '../../../../../server/features/logs/conformance/replayRun.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../../effort.js'
-import { resumed } from '../../../../laws/support/checkpoints.js'
+import { resumed } from '../../../../oracles/laws/support/checkpoints.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types
 type Any = any

@@ -6,8 +6,8 @@ import { protocol, reply, send } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { tlaOf } from '../../../../../server/features/tla/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
-import { assertReplays } from '../../../../laws/counterexamples.js'
-import { agree } from '../../../../reference/agreement.js'
+import { assertReplays } from '../../../../oracles/laws/counterexamples.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
 
 const client = createMachine({
   initial: 'joining',

@@ -11,7 +11,7 @@ import {
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../../effort.js'
-import { agree } from '../../../../reference/agreement.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
 
 const baker = setup({ types: { events: {} as Message<{ type: 'order' } | { type: 'full' }> } }).createMachine({
   on: { order: { actions: reply({ type: 'bread' }) }, full: { actions: reply({ type: 'sorry' }) } },

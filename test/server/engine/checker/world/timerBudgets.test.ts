@@ -10,10 +10,10 @@ import { replay } from '../../../../../server/features/logs/conformance/index.js
 import { tlaOf } from '../../../../../server/features/tla/index.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
-import { resumed } from '../../../../laws/support/checkpoints.js'
-import { agree } from '../../../../reference/agreement.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
-import { budgetsFor } from '../../../../reference/random/timerBudgets.js'
+import { resumed } from '../../../../oracles/laws/support/checkpoints.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
+import { budgetsFor } from '../../../../oracles/reference/random/timerBudgets.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 
 const server = setup({ types: { context: {} as { term: number } }, delays: { election: 20 } }).createMachine({

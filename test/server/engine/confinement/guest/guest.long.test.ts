@@ -18,7 +18,7 @@ const pristine = snapshot()
 const library = await import('../../../../../server/api.js')
 const { check, conforms, cover, doubt, drive, explore, frontier, protocol, replay, simulate, withoutEffects } = library
 const { counting, increment } = await import('../../../../protocols/library/async/models.js')
-const { node, register1, store } = await import('../../../tools/programs/programs.js')
+const { node, register1, store } = await import('../../../features/programs/programs.js')
 const changedByImport = changesSince(pristine)
 syncBuiltinESMExports()
 const loaded = snapshot()

@@ -17,7 +17,7 @@ import { needsTraps } from '../../../../../server/engine/confinement/values/inPl
 import { RunningNode } from '../../../../../server/engine/semantics/locals/runningNode.js'
 import { longTest, test } from '../../../../effort.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
-import { copiers, type Form, newForm, writers } from '../../../../twin/writers.js'
+import { copiers, type Form, newForm, writers } from '../../../../oracles/twin/writers.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the contexts of these machines differ.
 type Any = any

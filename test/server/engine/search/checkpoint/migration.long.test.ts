@@ -16,7 +16,7 @@ import { Model } from '../../../../../server/engine/semantics/index.js'
 import { described } from '../../checker/described.js'
 
 const repository = path.resolve(import.meta.dirname, '../../../../../..')
-const { courier } = await import(path.join(repository, 'test/promises/fixtures/courier.mjs'))
+const { courier } = await import(path.join(repository, 'test/system/promises/fixtures/courier.mjs'))
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-migration-'))
 after(() => fs.rmSync(folder, { recursive: true, force: true }))
 

@@ -13,11 +13,11 @@ import { SavesTooLittle } from '../../../../../server/engine/search/reductions/r
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 import { DatesMatter } from '../../../../../server/strategies/rising/invariance.js'
 import { effort, scaledTest } from '../../../../effort.js'
-import { protocolSpec } from '../../../../laws/random/drawProtocols.js'
-import { protocolOf } from '../../../../laws/random/protocols.js'
+import { protocolSpec } from '../../../../oracles/laws/random/drawProtocols.js'
+import { protocolOf } from '../../../../oracles/laws/random/protocols.js'
 import { Counts } from '../../../../seeded.js'
-import { roleProtocol, tableProtocol, tables } from '../reductions/tables.js'
-import { randomClocks } from '../relative/randomClocks.js'
+import { roleProtocol, tableProtocol, tables } from '../../../strategies/reductions/tables.js'
+import { randomClocks } from '../../../strategies/rising/randomClocks.js'
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-resumed-'))
 after(() => fs.rmSync(folder, { recursive: true, force: true }))

@@ -21,7 +21,7 @@ import { ActionKind, Model } from '../../../../../server/engine/semantics/index.
 import { effort, longTest, scaledTest } from '../../../../effort.js'
 import { choices } from '../../../../models/choices.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 import { described } from '../../checker/described.js'
 import type { SearchKind } from '../searches.js'

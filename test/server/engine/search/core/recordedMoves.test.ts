@@ -11,7 +11,7 @@ import { Model } from '../../../../../server/engine/semantics/index.js'
 import { Minimiser } from '../../../../../server/engine/traces/index.js'
 import { effort, scaledTest } from '../../../../effort.js'
 import { ask, service } from '../../../../models/service.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 import { described } from '../../checker/described.js'
 

@@ -12,7 +12,7 @@ import {
   send,
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { replay } from '../../../../reference/replay.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 
 /** A node that asks again and again until the other answers. */
 const asker = setup({

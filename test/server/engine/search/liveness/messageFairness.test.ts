@@ -11,7 +11,7 @@ import {
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { longTest, test } from '../../../../effort.js'
-import { agree } from '../../../../reference/agreement.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
 
 type Letter = { type: 'letter'; to: 'nobody' | 'anna' }
 

@@ -6,7 +6,7 @@ import { type Protocol, protocol, reply, send, synchronous } from '../../../../.
 import { recordedSteps } from '../../../../../server/common/exchange/recorded.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { replay } from '../../../../../server/features/logs/conformance/replayRun.js'
-import { agree } from '../../../../reference/agreement.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
 
 /** A protocol in which the node `a` should come to the state `done`. */
 const pair = (a: AnyStateMachine, b: AnyStateMachine, more: object = {}) =>

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, raise } from 'xstate'
 import { type Protocol, protocol, readClock, reply, send, synchronous } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { followed } from '../../../../reference/replay.js'
+import { followed } from '../../../../oracles/reference/replay.js'
 
 type Numbered = { readonly context: { readonly term: number } }
 

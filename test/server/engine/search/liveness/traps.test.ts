@@ -6,8 +6,8 @@ import { protocol, toss } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../../effort.js'
-import { agree } from '../../../../reference/agreement.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 
 const saga = (hasTrap: boolean) =>

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { assign, createMachine, spawnChild } from 'xstate'
 import { type Machines, oneOf, protocol, send } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { agree } from '../../../../reference/agreement.js'
+import { agree } from '../../../../oracles/reference/agreement.js'
 import { Counts } from '../../../../seeded.js'
 import { type Claim, type Condition, events, graph, isIn, node, trap } from '../../../../trap.js'
 

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { protocol } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { replay } from '../../../../reference/replay.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 
 const machine = createMachine({
   initial: 'idle',

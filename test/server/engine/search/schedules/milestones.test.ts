@@ -5,7 +5,7 @@ import { protocol } from '../../../../../protocols/model/index.js'
 import { huntLines } from '../../../../../server/common/wire/hunt.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
-import { replay } from '../../../../reference/replay.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 
 test('milestones lead a hunt to a violation that it misses without them', async () => {
   const code = 'abbabaaabbab'

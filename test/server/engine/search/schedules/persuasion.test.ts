@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { replay } from '../../../../reference/replay.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 
 const phases = ['prepare', 'accept', 'commit', 'seal']
 const digests = Array.from({ length: 20 }, (_, digest) => digest)

@@ -16,11 +16,11 @@ import {
   mapSteps,
 } from '../../../../../server/engine/semantics/index.js'
 import { effort, longTest, scaledTest, test } from '../../../../effort.js'
-import { protocolSpec } from '../../../../laws/random/drawProtocols.js'
-import { protocolOf } from '../../../../laws/random/protocols.js'
-import { unlessRefused } from '../../../../laws/support/law.js'
 import { deepMistakes, deepRaft } from '../../../../models/bugs/deepRaft.js'
-import { replay } from '../../../../reference/replay.js'
+import { protocolSpec } from '../../../../oracles/laws/random/drawProtocols.js'
+import { protocolOf } from '../../../../oracles/laws/random/protocols.js'
+import { unlessRefused } from '../../../../oracles/laws/support/law.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 
 /** A hunt that has taken only its first steps, which belong to swarm walks. */

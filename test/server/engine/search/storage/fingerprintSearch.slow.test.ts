@@ -17,8 +17,8 @@ import { effort, longTest, scaledTest, test } from '../../../../effort.js'
 import { alternatingBit as model } from '../../../../models/alternatingBit.js'
 import { paxos } from '../../../../models/paxos.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
-import { protocolOf, protocolSpec } from '../../../../reference/random/randomProtocol.js'
-import { replay } from '../../../../reference/replay.js'
+import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 
 /** Measured numbers have different lengths in each run, so lines would break at different words. */

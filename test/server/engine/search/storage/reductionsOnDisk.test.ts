@@ -11,7 +11,7 @@ import type { Plan } from '../../../../../server/engine/search/plan.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { traceOf } from '../../../../../server/engine/traces/index.js'
 import { longTest, test } from '../../../../effort.js'
-import { replay } from '../../../../reference/replay.js'
+import { replay } from '../../../../oracles/reference/replay.js'
 
 /** The property sees each count, but not the rest between two of them. */
 function counting(most: number): Protocol {

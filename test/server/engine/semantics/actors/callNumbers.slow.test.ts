@@ -9,7 +9,7 @@ import { check } from '../../../../../server/engine/checker/check.js'
 import { replay } from '../../../../../server/features/logs/conformance/index.js'
 import { Walk } from '../../../../../server/tools/explorer/walk.js'
 import { longTest, test } from '../../../../effort.js'
-import { stepsOf } from '../../../../laws/counterexamples.js'
+import { stepsOf } from '../../../../oracles/laws/counterexamples.js'
 
 const echo = createMachine({ on: { ask: { actions: reply(({ event }) => ({ type: 'told', turn: event.turn })) } } })
 

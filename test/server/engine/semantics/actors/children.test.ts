@@ -1,4 +1,4 @@
-/** Child machines as parts of a node's state. That their steps are XState's is tested in test/twin. */
+/** Child machines as parts of a node's state. That their steps are XState's is tested in test/oracles/twin. */
 import assert from 'node:assert/strict'
 import { assign, forwardTo, sendParent, sendTo, spawnChild, stopChild } from 'xstate'
 import { choose, send } from '../../../../../protocols/model/index.js'

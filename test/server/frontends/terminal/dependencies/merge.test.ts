@@ -8,7 +8,7 @@ import type { RunDocument } from '../../../../../server/frontends/terminal/resul
 import { run } from '../program.js'
 import { notebook } from './project.js'
 
-const fixtures = fileURLToPath(new URL('../../../../../../test/promises/fixtures', import.meta.url))
+const fixtures = fileURLToPath(new URL('../../../../../../test/system/promises/fixtures', import.meta.url))
 const start = process.cwd()
 const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
 const read = (file: string) => readFileSync(file, 'utf8')

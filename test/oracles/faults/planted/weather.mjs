@@ -1,0 +1,57 @@
+/** Faults in the search of runs with few mishaps, and in the hunt for stuck systems. */
+
+const folder = 'server/strategies/hunts/mishaps'
+const trap = 'test/server/strategies/mishaps/stuck.slow.test.ts'
+
+/** @type {Record<string, import('../faults.mjs').Fault>} */
+export const weather = {
+  scopeIsOneTooWide: {
+    file: `${folder}/mishapSearch.ts`,
+    replace: 'onComplete(count)',
+    by: 'onComplete(count + 1)',
+    trap,
+    test: 'a scope ends below the number of mishaps that a bug needs',
+  },
+  eachTraitorCounts: {
+    file: `${folder}/disturbances.ts`,
+    replace: 'envelopes.all[envelope].sent,',
+    by: 'envelopes.all[envelope],',
+    trap,
+    test: 'the same lie from two traitors is one mishap',
+  },
+  lateMessageNeverArrives: {
+    file: `${folder}/disturbances.ts`,
+    replace: 'if (isHeld(entry)) this',
+    by: 'if (false) this',
+    trap,
+    test: 'a message that is overtaken is one mishap',
+  },
+  unfairLoopCounts: {
+    file: `${folder}/loops.ts`,
+    replace: 'labels.levelOf(label) === Level.weak && ',
+    by: '',
+    trap,
+    test: 'a calm does not overlook a strongly fair input',
+  },
+  constantsAreNotProbed: {
+    file: `${folder}/rise.ts`,
+    replace: '[0, ...all]',
+    by: '[0]',
+    trap,
+    test: 'a calm does not overlook a limit that only one round meets',
+  },
+  readPileIsIgnored: {
+    file: `${folder}/loops.ts`,
+    replace: 'this.moments.goals.readsMessages ||',
+    by: '',
+    trap,
+    test: 'a calm does not overlook a goal that reads the pile',
+  },
+  stormHasNoCalm: {
+    file: 'server/strategies/hunts/hunt/storms.ts',
+    replace: 'yield* stuck.seekAfter(before, luck)',
+    by: '',
+    trap,
+    test: 'storms find a loop in which messages pile up before a partition',
+  },
+}

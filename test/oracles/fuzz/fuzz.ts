@@ -1,0 +1,42 @@
+/** Random protocols, one seed after the other, until the checker and the reference disagree. */
+import fc from 'fast-check'
+import { FastPath } from '../../../server/engine/semantics/locals/fastPath.js'
+import { type FuzzCase, fuzzCase, judge } from './fuzzCase.js'
+import { emptyTally, note, type Tally } from './tally.js'
+
+// Random protocols are too small to get as far as a check that follows code paths.
+FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
+
+/** Number of protocols for each seed. */
+const perSeed = 25
+/** Time limit for making a counterexample smaller. */
+const shrinkingMs = 180_000
+
+export interface Disagreement {
+  readonly seed: number
+  /** The smallest case found for which the two disagree. */
+  readonly smallest: FuzzCase
+  readonly shrunk: number
+  readonly error: unknown
+}
+
+/** Tries the protocols of one seed, which are the same each time. */
+export async function trySeed(
+  seed: number,
+  protocols = perSeed,
+): Promise<{ tally: Tally; disagreement?: Disagreement }> {
+  const tally = { ...emptyTally(), seeds: 1 }
+  let failing: { smallest: FuzzCase; error: unknown; since: number } | undefined
+  const property = fc.asyncProperty(fuzzCase, async (tried) => {
+    if (failing && Date.now() - failing.since > shrinkingMs) return
+    try {
+      const answer = await judge(tried)
+      if (!failing) note(tally, tried, answer)
+    } catch (error) {
+      failing = { smallest: tried, error, since: failing?.since ?? Date.now() }
+      throw error
+    }
+  })
+  const { numShrinks } = await fc.check(property, { seed, numRuns: protocols })
+  return { tally, ...(failing && { disagreement: { seed, shrunk: numShrinks, ...failing } }) }
+}

@@ -1,0 +1,16 @@
+/** Reported bugs of real systems, modelled with their heartbeats and without bounds, get the verdicts that they expect. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import fs from 'node:fs'
+import path from 'node:path'
+import { test } from 'node:test'
+
+const repository = path.resolve(import.meta.dirname, '../../../..')
+const folder = path.join(repository, 'test/models/publicBugs')
+
+for (const name of fs.readdirSync(folder))
+  test(name, () => {
+    const command = [path.join(repository, 'dist/cli.js'), 'run', '--no-cache', '--types', 'ignore', name]
+    const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' })
+    assert.equal(status, 0, stdout + stderr)
+  })

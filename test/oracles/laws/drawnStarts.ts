@@ -1,0 +1,37 @@
+/** Starts that are drawn prove nothing, and show only runs that a search of all starts would show. */
+import assert from 'node:assert/strict'
+import { createMachine } from 'xstate'
+import { oneOf, type Protocol, protocol } from '../../../protocols/model/index.js'
+import { maxStarts } from '../../../server/engine/semantics/choices/everyOutcome.js'
+import { assertReplays } from './counterexamples.js'
+import { protocolSpec } from './random/drawProtocols.js'
+import { definitionOf, type ProtocolSpec } from './random/protocols.js'
+import { assertNothingHidden, checked, deniesRun, type Law } from './support/law.js'
+
+const bystander = createMachine({ context: ({ input }) => ({ seat: input }) })
+const count = 3
+const tooManySeats = Math.floor(maxStarts ** (1 / count)) + 1
+
+/** Nothing reads a bystander's seat, so the number of seats changes only the number of starts. */
+function withBystanders(spec: ProtocolSpec, seats: number): Protocol {
+  const definition = definitionOf(spec)
+  const watcher = { machine: bystander, count, input: () => oneOf(...Array(seats).keys()) }
+  return protocol({ ...definition, nodes: { ...definition.nodes, watcher } } as never)
+}
+
+export const drawnStarts: Law = {
+  protocols: protocolSpec,
+  async verify({ spec }) {
+    const listed = await checked(withBystanders(spec, 1))
+    const crowded = withBystanders(spec, tooManySeats)
+    const drawn = listed && (await checked(crowded, { states: 1000 }))
+    if (!listed || !drawn) return undefined
+    assert.equal(drawn.established?.mishaps, undefined, 'a sample of the starts has no exact scope')
+    assertNothingHidden(drawn, listed, 'when all starts are listed')
+    const properties = Object.entries(drawn.properties)
+    for (const [name, property] of properties) assert.ok(!deniesRun(property), `"${name}": ${property.text}`)
+    const traces = properties.flatMap(([, { trace }]) => trace ?? [])
+    for (const trace of traces) await assertReplays(trace, crowded)
+    return traces.length > 0 ? 'a run' : 'no proof'
+  },
+}

@@ -1,0 +1,69 @@
+/** The laws of simulations: a figure is true, or it is not shown. */
+import fc from 'fast-check'
+import { scaledTest } from '../../../effort.js'
+import { seedOr } from '../../../seeded.js'
+import { type Case, cases, closedLoad, openLoad } from './cases.js'
+import { declaredTakesEffect } from './effects.js'
+import { littlesLaw, lostIsLikeFailed, nothingVanishes, oneWindow, onlySuccessAnswers } from './figures.js'
+import { jobs, openIsNotJudged } from './obligations.js'
+import { tryLaw } from './trial.js'
+
+scaledTest('nothing vanishes', () =>
+  tryLaw(seedOr(1), cases(), nothingVanishes, {
+    compared: 40,
+    'requests refused': 10,
+    'requests without a receiver': 10,
+    'operations failed': 10,
+    'operations abandoned': 10,
+    'operations pending': 10,
+  }),
+)
+
+scaledTest('only a success is an answer', () =>
+  tryLaw(seedOr(2), cases(), onlySuccessAnswers, { compared: 40, mixed: 10, queued: 10, anonymous: 8, available: 4 }),
+)
+
+/** Clients that are always either waiting or thinking. */
+const closedLoops = cases({
+  style: fc.constant('serial'),
+  onTimeout: fc.constantFrom('fail', 'give up'),
+  clientTime: fc.constant(undefined),
+  loads: closedLoad.map((load) => [{ ...load, from: undefined, until: undefined, patience: undefined }]),
+}).map((drawn): Case => ({ ...drawn, timeline: drawn.timeline.filter(({ who }) => who === 'server1') }))
+
+scaledTest("a closed load obeys Little's law", () =>
+  tryLaw(seedOr(3), closedLoops, littlesLaw, { answered: 20, failed: 8, abandoned: 8 }),
+)
+
+scaledTest('what is declared takes effect, or is named', () =>
+  tryLaw(seedOr(4), cases(), declaredTakesEffect, {
+    compared: 40,
+    idle: 10,
+    every: 4,
+    when: 4,
+    chaos: 4,
+    place: 4,
+    overlapping: 2,
+    'left out': 10,
+    'shared client': 5,
+  }),
+)
+
+scaledTest('all figures have one window, and each name has one meaning', () =>
+  tryLaw(seedOr(5), cases({ runs: fc.integer({ min: 1, max: 3 }) }), oneWindow, { pooled: 10, warmedUp: 10 }),
+)
+
+scaledTest('an open obligation is not judged', () =>
+  tryLaw(seedOr(6), jobs, openIsNotJudged, {
+    violated: 10,
+    'not violated': 10,
+    'not judged': 15,
+    'inputs in a row': 6,
+  }),
+)
+
+scaledTest('availability is the same whether requests fail or are silently lost', () => {
+  const loads = fc.array(openLoad, { minLength: 1, maxLength: 2 })
+  const drawn = cases({ style: fc.constant('named'), rejects: fc.constantFrom(0.3, 0.3, 1), loads })
+  return tryLaw(seedOr(9), drawn, lostIsLikeFailed, { compared: 20, mixed: 8 })
+})

@@ -1,0 +1,55 @@
+/** Checks that stop after some states, and go on from their checkpoint. */
+
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../../server/common/wire/report.js'
+import { ForgottenOrders, now, OrderMatters } from '../../../../server/engine/confinement/index.js'
+import type { CheckOptions } from '../../../../server/engine/search/options.js'
+import { SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
+import { SearchRunner } from '../../../../server/engine/search/runner.js'
+import { DatesMatter } from '../../../../server/strategies/rising/invariance.js'
+import { checked, limits, unlessRefused } from './law.js'
+
+/**
+ * Saves the search of one protocol after more than `states` states, and checks another one with that checkpoint.
+ *
+ * @returns `undefined` if either is refused, or if the first search ends earlier
+ */
+export async function resumed(
+  first: Protocol,
+  states: number,
+  second: () => Protocol,
+  options: CheckOptions = {},
+): Promise<CheckReport | undefined> {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-laws-'))
+  const checkpoint = { file: path.join(folder, 'search'), every: 60 }
+  try {
+    const isSaved = await unlessRefused(() => saved(first, states, { ...limits, ...options, checkpoint }))
+    return isSaved ? await checked(second(), { ...options, checkpoint }) : undefined
+  } finally {
+    fs.rmSync(folder, { recursive: true })
+  }
+}
+
+/** The options of `check` stop a search only by the clock, which no small search waits for. */
+async function saved(protocol: Protocol, above: number, options: CheckOptions): Promise<boolean> {
+  const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
+  const runner = await SearchRunner.begin(protocol, options, forgotten, false, now())
+  try {
+    if ((await runner.run(above)) === 'paused') {
+      await runner.supersede()
+      return true
+    }
+    // Only a breadth-first search pauses. Another one is saved when it is complete.
+    if (!options.order || runner.search.stopped) return false
+    await runner.save()
+    return true
+  } catch (error) {
+    if ([OrderMatters, DatesMatter, SavesTooLittle].some((kind) => error instanceof kind)) return false
+    throw error
+  } finally {
+    runner.close()
+  }
+}

@@ -1,0 +1,43 @@
+/** Adds faults to a random protocol without a draw, so that seeds keep their protocols. `choice` selects their options. */
+import type { Faults, Network } from '../../../../protocols/model/index.js'
+
+interface Spec {
+  readonly roles: readonly unknown[]
+  readonly network: Network
+  readonly faults: Faults
+}
+
+/** Sets whether the crashes of a protocol, if it has any, lose messages. */
+export const withCrashLoss = <S extends Spec>(spec: S, losesMessages = true): S => ({
+  ...spec,
+  faults: { ...spec.faults, crash: spec.faults.crash && { ...spec.faults.crash, losesMessages } },
+})
+
+const crashLimits = [{ max: 'unbounded', maxDown: 1 }, { max: 'unbounded' }, { max: 2, maxDown: 1 }] as const
+
+export const withEndlessCrashes = <S extends Spec>(spec: S, choice: number): S => ({
+  ...spec,
+  faults: { ...spec.faults, crash: { ...spec.faults.crash, ...crashLimits[choice % crashLimits.length] } },
+})
+
+const breakLimits = [{ max: 1 }, 'unbounded', { max: 2 }, 'unbounded', undefined] as const
+
+const overlaps = [undefined, true, ['p'], false, true, ['p']] as const
+
+/** With connections, and without what they exclude. The caller removes the timing. */
+export function connected<S extends Spec>(spec: S, choice: number): S {
+  const { crash } = spec.faults
+  const between = choice % 4 === 0 ? [['p', spec.roles.length > 1 ? 'q' : 'p1']] : undefined
+  const connections = {
+    between,
+    breaks: breakLimits[choice % breakLimits.length],
+    overlap: overlaps[choice % overlaps.length],
+  }
+  return {
+    ...spec,
+    network: { ...spec.network, order: 'fifo', loss: undefined, duplication: undefined, connections },
+    faults: { ...spec.faults, byzantine: undefined, crash: crash && { ...crash, midStep: false } },
+    membership: undefined,
+    capacity: undefined,
+  }
+}

@@ -1,0 +1,40 @@
+/** The reference searches with one tick. A check goes on with finer ones, and may then change its verdicts. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
+import { mergeVerdicts } from '../../../../server/engine/checker/attempts/merge.js'
+import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
+import { drawnFinerText } from '../../../../server/engine/checker/sentences.js'
+import { withinBound } from '../beyondBound.js'
+import { replay } from '../replay.js'
+
+/** Is the verdict about a loop that may need random delays to be whole ticks? The check does not show that loop. */
+export const isDrawnFiner = ({ text, hints = [] }: PropertyReport): boolean =>
+  text.includes(drawnFinerText) || hints.some((hint) => hint.kind === 'tick' && hint.isOfDraws)
+
+/** Takes back what finer draws have decided. The reference replays the runs that these found. */
+function withOwnDraws(protocol: Protocol, report: CheckReport): CheckReport {
+  const before = Object.entries(report.properties)
+    .filter(([, property]) => isDrawnFiner(property))
+    .map(([name, { kind, trace }]) => {
+      if (trace) replay({ ...protocol, timing: { ...protocol.timing, tick: trace.tick } } as Protocol, trace)
+      return [name, { kind, verdict: 'violated', text: drawnFinerText }]
+    })
+  return before.length > 0 ? mergeVerdicts(report, Object.fromEntries(before)) : report
+}
+
+/** The report of a check as it was before finer ticks were tried. The reference replays the runs that these found. */
+export async function checkInOwnTicks(protocol: Protocol, options: CheckOptions): Promise<CheckReport> {
+  const report = withOwnDraws(protocol, withinBound(protocol, await check(protocol, options)))
+  const changed = Object.entries(report.properties).filter(
+    ([, { trace, text }]) => trace?.tick || text.includes('there may be one between two ticks'),
+  )
+  if (changed.length === 0) return report
+  for (const [, { trace }] of changed) {
+    if (trace) replay({ ...protocol, timing: { ...protocol.timing, tick: trace.tick } } as Protocol, trace)
+  }
+  const before = changed.map(([name, { kind }]) => [
+    name,
+    { kind, verdict: kind === 'reachable' ? 'violated' : 'holds', text: '' },
+  ])
+  return { ...mergeVerdicts(report, Object.fromEntries(before)), limits: [] }
+}

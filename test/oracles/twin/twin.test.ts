@@ -1,0 +1,27 @@
+/**
+ * Random machines behave in a search, step by step, and in a simulation as they do as real actors of XState. `node
+ * out/test/oracles/twin/run.js` tries many more.
+ */
+import assert from 'node:assert/strict'
+import { asOneCheck } from '../../../server/engine/code/perCheck.js'
+import { effort, scaledTest } from '../../effort.js'
+import { seedsFrom } from '../../seeded.js'
+import { families, statecharts } from './seeds.js'
+
+for (const [machines, kind, generator] of [
+  [effort(160, 2000), 'statecharts', statecharts],
+  [effort(32, 500), 'machines with actors', families],
+] as const) {
+  scaledTest(`${machines} random ${kind} do here what they do in XState`, async () => {
+    const seeds = seedsFrom(1, machines)
+    // Within one check, the libraries that the machines call are read only once.
+    for (let from = 0; from < seeds.length; from += 100) {
+      await asOneCheck(async () => {
+        for (const seed of seeds.slice(from, from + 100)) {
+          const difference = generator.differs(seed)
+          assert.ok(!difference, difference && generator.told(seed, difference))
+        }
+      })
+    }
+  })
+}

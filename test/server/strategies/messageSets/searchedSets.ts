@@ -1,0 +1,36 @@
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { ForgottenOrders, OrderMatters } from '../../../../server/engine/confinement/index.js'
+import { searchOf } from '../../../../server/engine/search/assemble.js'
+import {
+  type CheckOptions,
+  CopiesMatter,
+  planOf,
+  type Reductions,
+  type Search,
+  SetTask,
+} from '../../../../server/engine/search/index.js'
+import { Model } from '../../../../server/engine/semantics/index.js'
+import type { SetExpander } from '../../../../server/strategies/messageSets/setExpander.js'
+import type { SetStore } from '../../../../server/strategies/messageSets/setStore.js'
+
+/** Searches the message sets of a protocol to the end, without a check around it. */
+export function searchedSets(
+  protocol: Protocol,
+  limits: CheckOptions & { reductions?: Reductions },
+  counted: readonly string[] = [],
+): Search<SetStore, SetExpander> {
+  const options = { ...limits, complete: true, messageSets: new SetTask(protocol.within) }
+  for (const type of counted) options.messageSets.counted.add(type)
+  const forgotten = limits.reductions?.symmetry ? new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)) : undefined
+  for (;;) {
+    try {
+      const model = new Model(protocol, undefined, forgotten)
+      const search = searchOf(model, options, planOf(model, options))
+      search.run(() => 0, 1)
+      return search as Search<SetStore, SetExpander>
+    } catch (error) {
+      if (error instanceof OrderMatters && error.moved) forgotten?.learn(error.moved)
+      else if (!(error instanceof CopiesMatter)) throw error
+    }
+  }
+}

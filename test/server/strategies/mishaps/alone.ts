@@ -1,0 +1,53 @@
+/** Runs a search for bugs as a check does, but alone, and without swallowing its errors. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { Vacuity } from '../../../../server/audits/vacuity/vacuity.js'
+import { heedingInvariants } from '../../../../server/common/wire/invariant.js'
+import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { Allowance } from '../../../../server/engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../../../server/engine/checker/attempts/evidence.js'
+import { AttemptLoop } from '../../../../server/engine/checker/attempts/loop.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { holdingPatches } from '../../../../server/engine/confinement/index.js'
+import { type Incident, NewIncident, prepared, type SearchOptions } from '../../../../server/engine/search/index.js'
+
+export const searchesForBugs = { mishaps: { countsMishaps: true }, storms: {} } as const
+
+/** Begins again whenever a run meets an incident for which the protocol was not prepared. */
+export async function withIncidents<T>(declared: Protocol, search: (protocol: Protocol) => Promise<T>): Promise<T> {
+  for (let incidents: readonly Incident[] = ['manyIds', 'freshIds']; ; ) {
+    try {
+      return await heedingInvariants(() => holdingPatches(() => search(prepared(declared, declared, incidents))))
+    } catch (error) {
+      if (!(error instanceof NewIncident) || error.incidents.every((each) => incidents.includes(each))) throw error
+      incidents = [...new Set([...incidents, ...error.incidents])]
+    }
+  }
+}
+
+class OneTurn implements Allowance {
+  constructor(public workLeft: number) {}
+
+  get isStopped(): boolean {
+    return this.workLeft <= 0
+  }
+
+  *spend(work: number): Generator<never, void> {
+    this.workLeft -= work
+    yield* []
+  }
+}
+
+export const searchAlone = (declared: Protocol, options: SearchOptions, work: number): Promise<CheckReport> =>
+  withIncidents(declared, (protocol) =>
+    new AttemptLoop({ warnings: new Set(), machines: async () => undefined }).run({
+      purpose: 'sharedHunt',
+      declared,
+      protocol,
+      options: { order: 'hunt', takesTurns: true, seconds: Number.POSITIVE_INFINITY, ...options },
+      turns: new OneTurn(work),
+      thresholds,
+      vacuity: new Vacuity(declared),
+      premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
+      evidence: noEvidence(protocol),
+    }),
+  )

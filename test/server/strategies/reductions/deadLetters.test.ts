@@ -1,0 +1,106 @@
+/** Liveness where messages pile up at a node that has crashed for good. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { createMachine } from 'xstate'
+import { protocol, reply, send, synchronous } from '../../../../protocols/model/index.js'
+import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
+import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
+import { check } from '../../../../server/engine/checker/check.js'
+import { checkAt } from '../../engine/checker/withThresholds.js'
+
+const client = createMachine({
+  initial: 'asking',
+  states: {
+    asking: {
+      entry: [send('server1', { type: 'ask' }), send('server2', { type: 'ask' })],
+      after: { 50: { target: 'asking', reenter: true } },
+      on: { ok: 'done' },
+    },
+    done: { entry: send('server1', { type: 'beat' }), after: { 50: { target: 'done', reenter: true } } },
+  },
+})
+const server = createMachine({ on: { ask: { actions: reply({ type: 'ok' }) } } })
+
+const asking = (crashes: number) =>
+  protocol({
+    name: 'asking',
+    nodes: { client: { machine: client }, server: { machine: server, count: 2 } },
+    timing: synchronous({ delta: 10 }),
+    faults: { crash: { max: crashes, nodes: ['server'], restart: false } },
+    properties: ({ eventually }) => ({ answered: eventually(({ client }) => client[0]!.matches('done')) }),
+  })
+const small = { threads: 1, states: 20_000 }
+
+test('a retry against crashed servers is a loop, although its messages pile up', async () => {
+  const { verdict, trace } = (await check(asking(2), small)).properties.answered
+  assert.equal(verdict, 'violated')
+  assert.equal(trace!.steps.slice(trace!.loop).flatMap(({ sent }) => sent).length, 2)
+  assert.equal(loopTexts(trace!)!.ends, 'and again, with more undeliverable messages')
+})
+
+test('a goal holds, although heartbeats pile up at a crashed server', async () => {
+  assert.equal((await check(asking(1), small)).verdict, 'holds')
+})
+
+test('a verdict without dead letters is confirmed for timers that tie', async () => {
+  const tying = createMachine({
+    initial: 'asking',
+    entry: send('server1', { type: 'ask' }),
+    after: { 50: { target: '.done' } },
+    states: {
+      asking: { on: { ok: 'resting' } },
+      resting: { after: { 40: 'done' } },
+      done: { entry: send('server1', { type: 'beat' }), after: { 50: { target: 'done', reenter: true } } },
+    },
+  })
+  const { verdict, text } = (await check(asking(1).with({ nodes: { client: { machine: tying } } }), small)).properties
+    .answered
+  assert.equal(verdict, 'holds')
+  assert.match(text, /The order of timers that are due in the same tick makes no difference/)
+})
+
+test('dead letters are dropped after the steps of `from`, too', async () => {
+  const { verdict, trace } = (await check(asking(2), { ...small, from: [{ crash: 'server2' }] })).properties.answered
+  assert.equal(verdict, 'violated')
+  assert.ok(trace!.given === 1 && trace!.loop! < trace!.steps.length)
+})
+
+test('a property that reads dead letters gets no verdict without them, and the advice names their receiver', async () => {
+  const reading = asking(1).with({
+    properties: ({ infinitelyOften }) => ({ few: infinitelyOften(({ messages }) => messages.length < 1000) }),
+  })
+  const report = await check(reading, { threads: 1, states: 3000 })
+  assert.equal(report.verdict, 'unknown')
+  const [{ cause, step }] = unknownSummaries(report)
+  assert.match(cause, /server1, which has crashed and never restarts/)
+  // With `losesMessages` they only may be lost, and so still pile up.
+  assert.match(step, /duplication: 'unbounded'/)
+})
+
+test('a message to a node that may still join is no dead letter', async () => {
+  const waits = Array.from({ length: 40 }, (_, at) => [`s${at}`, { after: { 10: `s${at + 1}` } }])
+  const greeter = createMachine({
+    entry: Array.from({ length: 8 }, () => send('guest1', { type: 'hello' })),
+    initial: 's0',
+    states: { ...Object.fromEntries(waits), s40: {} },
+  })
+  const guest = createMachine({
+    initial: 'idle',
+    states: { idle: { on: { hello: 'stuck' } }, stuck: {} },
+  })
+  const joining = protocol({
+    name: 'joining',
+    nodes: { greeter: { machine: greeter }, guest: { machine: guest } },
+    timing: synchronous({ delta: 10 }),
+    faults: { crash: { max: 1, nodes: ['guest'], restart: false } },
+    network: { unhandled: 'keep' },
+    membership: { join: { max: 1 }, leave: { max: 1, nodes: ['guest'] } },
+    properties: ({ leadsTo }) => ({
+      free: leadsTo(
+        ({ guest }) => guest[0].present && !guest[0].up,
+        ({ greeter, guest }) => greeter[0].matches('s40') && !guest[0].matches('stuck'),
+      ),
+    }),
+  })
+  assert.equal((await checkAt({ first: 2 }, joining as never, small)).verdict, 'violated')
+})

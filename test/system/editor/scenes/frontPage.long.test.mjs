@@ -1,0 +1,36 @@
+/** The first screen of the Raft notebook, which is also the picture of the README and of the marketplace's page. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import { repository } from '../../../../scripts/locations.mjs'
+import { frameWith, isOnScreen } from '../../../support/host/looking.mjs'
+import { galleryText, scene } from './scene.mjs'
+
+const picture = path.join(repository, 'extension', 'media', 'counterexample.png')
+const viewport = { width: 1340, height: 930 }
+/** Time for colours and lenses to catch up. */
+const settleMs = 5000
+const marginPx = 12
+
+scene('the front page', async (code, page) => {
+  await page.setViewportSize(viewport)
+  await code.command('workbench.action.closeSidebar')
+  for (const name of ['raft-log.protocol.md', 'raft.ts'])
+    fs.writeFileSync(path.join(code.workspace, name), galleryText(name))
+  await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
+  const outputs = await frameWith(page, '.pn-trace')
+  await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
+  const output = outputs.locator('.pn-check').first()
+  for (const part of [outputs.locator('h1'), output]) assert.ok(await isOnScreen(page, part))
+  if (process.env.PROTOCOL_NOTEBOOK_PICTURES) await renewPicture(page, output)
+})
+
+/** From the editor's tab to the end of the output. */
+async function renewPicture(page, output) {
+  await page.mouse.move(0, 0) // a cell under the pointer shows its controls
+  await page.waitForTimeout(settleMs)
+  const editor = await page.locator('.part.editor').boundingBox()
+  const { y, height } = await output.boundingBox()
+  const clip = { ...editor, height: y + height + marginPx - editor.y }
+  await page.screenshot({ path: picture, clip, style: '.cell-title-toolbar, .cursors-layer { opacity: 0 !important }' })
+}

@@ -1,0 +1,86 @@
+/** Opens the notebook that `npm start` opens, and steps through the counterexample that it shows without a click. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import { frameWith, isOnScreen, until } from '../../../support/host/looking.mjs'
+import { galleryText, scene } from './scene.mjs'
+
+scene('the first minute with Raft', async (code, page) => {
+  for (const name of ['raft-log.protocol.md', 'raft.ts'])
+    fs.writeFileSync(path.join(code.workspace, name), galleryText(name))
+  await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
+  const outputs = await frameWith(page, '.pn-check')
+  await outputs
+    .getByText(/server\d and server\d are both leader, with term 1/)
+    .first()
+    .waitFor()
+  await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
+  for (const part of ['h1', '.pn-reason', '.pn-selectedrow'])
+    assert.ok(await isOnScreen(page, outputs.locator(part).first()), part)
+  await walkCounterexample(page, outputs)
+  await openBeside(code, page, outputs)
+  await marksInSource(code, page)
+  assert.deepEqual(await errorMessages(code, page), [])
+})
+
+/** Steps through the first counterexample with the keyboard. */
+async function walkCounterexample(page, outputs) {
+  const trace = outputs.locator('.pn-trace.pn-violation').first()
+  await trace.getByRole('listbox').focus()
+  const last = /^Step (\d+) of \1$/
+  const reaches = (step) => trace.locator('.pn-now b', { hasText: step }).waitFor()
+  const press = async (key, step) => {
+    await page.keyboard.press(key)
+    await reaches(step)
+  }
+  await reaches(last)
+  await press('Home', /^Initial state$/)
+  await press('ArrowDown', /^Step 1 of /)
+  await press('j', /^Step 2 of /)
+  await press('End', last)
+}
+
+/** The trace opens beside raft.ts, for which VS Code starts its own TypeScript server. */
+async function openBeside(code, page, outputs) {
+  await outputs.getByRole('button', { name: 'Open Beside' }).first().press('Enter')
+  await frameWith(page, '.pn-beside .pn-trace')
+  await page.locator('.editor-instance .monaco-editor[data-uri$="raft.ts"]').waitFor()
+  await until('the TypeScript server answers', () => code.evaluate(askTypeScript, path.join(code.workspace, 'raft.ts')))
+}
+
+/** Runs in the extension host. */
+async function askTypeScript({ commands, Uri, workspace }, file) {
+  const document = await workspace.openTextDocument(Uri.file(file))
+  const { line, character } = document.positionAt(document.getText().search(/(?<=^(export )?const )/m))
+  const place = { file: document.uri, line: line + 1, offset: character + 1 }
+  return (await commands.executeCommand('typescript.tsserverRequest', 'quickinfo', place))?.success
+}
+
+/** The open trace marks the lines of its steps in the source. */
+async function marksInSource(code, page) {
+  const show = (wanted) =>
+    page.waitForFunction(
+      (wanted) => {
+        const spans = [...document.querySelectorAll('.view-line span')]
+        const marks = spans.filter((span) => /[①-⑳]/.test(getComputedStyle(span, '::before').content))
+        return marks.length > 0 === wanted
+      },
+      wanted,
+      { polling: 200 },
+    )
+  await code.command('protocolNotebook.showStepInSource')
+  await show(true)
+  await page.locator('.editor-instance .monaco-editor.focused[data-uri$="raft.ts"]').waitFor()
+  await page.keyboard.press('Escape')
+  await show(false)
+}
+
+/** Texts of the errors among VS Code's notifications. */
+async function errorMessages(code, page) {
+  await code.command('notifications.showList')
+  const list = page.locator('.notifications-center.visible')
+  await list.waitFor()
+  const texts = await list.locator('.notification-list-item:has(.codicon-error)').allInnerTexts()
+  await code.command('notifications.hideList')
+  return texts
+}

@@ -1,0 +1,122 @@
+import { strict as assert } from 'node:assert'
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import {
+  commands,
+  NotebookCellData,
+  NotebookCellKind,
+  type NotebookDocument,
+  NotebookRange,
+  Uri,
+  window,
+  workspace,
+} from 'vscode'
+import { parseNotebook } from '../../../../notebooks/format/index.js'
+import { languageId } from '../../../../server/common/wire/editor/messages.js'
+import { eventually, folder, openNotebook, replaceCells, shownText, writeNotebook } from '../notebook.js'
+
+describe('opening a notebook', () => {
+  it('has the cells of the Raft notebook as the file has them', async () => {
+    const file = join(folder(), 'raft.protocol.md')
+    const document = await workspace.openNotebookDocument(Uri.file(file))
+    const shown = document.getCells().map(({ kind, document: cell }) => ({
+      kind: kind === NotebookCellKind.Code ? 'code' : 'text',
+      text: cell.getText(),
+      language: cell.languageId,
+    }))
+    const expected = parseNotebook(readFileSync(file, 'utf8')).cells.map(({ kind, text }) => ({
+      kind,
+      text,
+      language: kind === 'code' ? languageId : 'markdown',
+    }))
+    assert.ok(expected.some(({ kind }) => kind === 'code'))
+    assert.deepEqual(shown, expected)
+  })
+
+  it('runs Raft as far as its first counterexample, but not if a file that it imports has changed @long', async () => {
+    const changed = join(folder(), 'changed-raft')
+    for (const file of ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts'])
+      cpSync(join(folder(), file), join(changed, file))
+    appendFileSync(join(changed, 'raft.ts'), '\nexport const more = 1\n')
+    const other = await openNotebook(join(changed, 'raft.protocol.md'))
+    const own = await openNotebook(join(folder(), 'raft.protocol.md'))
+    const withOutputs = (document: NotebookDocument) => document.getCells().filter(({ outputs }) => outputs.length > 0)
+    await eventually('the check and the statechart are shown', () => withOutputs(own).length === 2 || undefined)
+    assert.match(shownText(own.cellAt(1)), /violated/)
+    assert.deepEqual(withOutputs(other), [])
+  })
+
+  it('runs the first cells, too, if Run All interrupts their automatic run @long', async () => {
+    await commands.executeCommand('protocolNotebook.openExample', 'clocks.protocol.md')
+    const document = window.activeNotebookEditor?.notebook ?? assert.fail('no notebook is shown')
+    const code = document.getCells().filter(({ kind }) => kind === NotebookCellKind.Code)
+    await eventually('the first cell has begun', () => code[0].executionSummary?.executionOrder)
+    await commands.executeCommand('notebook.execute', document.uri)
+    await eventually('the last cell has run', () => code.at(-1)!.executionSummary?.success)
+    assert.deepEqual(
+      code.filter(({ executionSummary }) => !executionSummary?.success).map(({ index }) => index),
+      [],
+    )
+  })
+
+  it('makes a file of a template, and never over another one @long', async () => {
+    for (const name of ['lease', 'lease-2']) {
+      await commands.executeCommand('protocolNotebook.new', 'lease.protocol.md')
+      const file = join(folder(), `${name}.protocol.md`)
+      assert.equal(window.activeNotebookEditor?.notebook.uri.fsPath, file)
+      assert.match(readFileSync(file, 'utf8'), /^# A lease/)
+    }
+  })
+
+  it('copies an example once, and brings the copy back @long', async () => {
+    const file = join(folder(), 'protocol-gallery', 'two-generals', 'two-generals.protocol.md')
+    await commands.executeCommand('protocolNotebook.openExample', 'two-generals.protocol.md')
+    const copy = window.activeNotebookEditor?.notebook ?? assert.fail('no notebook is shown')
+    assert.equal(copy.uri.fsPath, file)
+    const note = new NotebookCellData(NotebookCellKind.Markup, 'my note', 'markdown')
+    await replaceCells(copy, new NotebookRange(copy.cellCount, copy.cellCount), [note])
+    assert.ok(await copy.save())
+    await commands.executeCommand('workbench.action.closeActiveEditor')
+    await commands.executeCommand('protocolNotebook.openExample', 'two-generals.protocol.md')
+    assert.equal(window.activeNotebookEditor?.notebook.uri.fsPath, file)
+    assert.match(readFileSync(file, 'utf8'), /my note/)
+  })
+
+  it('copies an example together with the files that it needs @long', async () => {
+    const copies = mkdtempSync(join(tmpdir(), 'copies-'))
+    for (const name of ['logs-of-a-system', 'logs-of-a-system-2']) {
+      await commands.executeCommand('protocolNotebook.openExample', 'logs-of-a-system.protocol.md', Uri.file(copies))
+      const copy = join(copies, name)
+      assert.equal(window.activeNotebookEditor?.notebook.uri.fsPath, join(copy, 'logs-of-a-system.protocol.md'))
+      for (const file of ['logs/quiet.jsonl', 'logs/busy.shiviz.log']) {
+        assert.deepEqual(readFileSync(join(copy, file)), readFileSync(join(folder(), file)))
+      }
+      const withoutLinks = (place: string) =>
+        readFileSync(join(place, 'logs-of-a-system.protocol.md'), 'utf8').replace(/\]\([^)]*\)/g, ']')
+      assert.equal(withoutLinks(copy), withoutLinks(folder()))
+    }
+    rmSync(copies, { recursive: true })
+  })
+
+  const whole = '# Title\r\n\r\n```ts protocol\r\nconst one = 1\r\n```\r\n\r\nétoile ★\r\n'
+  const torn: Record<string, Uint8Array> = {
+    'cut inside a character': Buffer.from(whole).subarray(0, Buffer.from(whole).length - 3),
+    'cut inside a cell': Buffer.from('text\n\n```ts protocol\nconst one = {\n'),
+    'not text at all': Uint8Array.from({ length: 512 }, (_, index) => (index * 151) % 256),
+    'with a byte order mark and mixed line ends': Buffer.from(`\uFEFF${whole}\n\r~~~~typescript protocol x\n1\n~~~~~`),
+    'that is empty': new Uint8Array(),
+  }
+  for (const [name, bytes] of Object.entries(torn)) {
+    const tag = name === 'cut inside a character' ? '' : ' @long'
+    it(`opens and saves unchanged a file ${name}${tag}`, async () => {
+      const file = writeNotebook(`torn ${name}`, bytes)
+      const document = await workspace.openNotebookDocument(Uri.file(file))
+      const cell = new NotebookCellData(NotebookCellKind.Markup, 'a cell that comes and goes', 'markdown')
+      await replaceCells(document, new NotebookRange(document.cellCount, document.cellCount), [cell])
+      await replaceCells(document, new NotebookRange(document.cellCount - 1, document.cellCount), [])
+      assert.ok(await document.save())
+      assert.deepEqual(new Uint8Array(readFileSync(file)), new Uint8Array(bytes))
+    })
+  }
+})

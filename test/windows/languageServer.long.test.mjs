@@ -1,5 +1,0 @@
-import { test } from 'node:test'
-import { assertPassOnWindows } from './run.mjs'
-
-test('the language server works on Windows', (context) =>
-  assertPassOnWindows(context, ['test/windows/cases/languageServer.mjs']))

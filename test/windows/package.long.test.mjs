@@ -1,5 +1,0 @@
-import { test } from 'node:test'
-import { assertPassOnWindows } from './run.mjs'
-
-test('the installed package works on Windows', (context) =>
-  assertPassOnWindows(context, ['test/windows/cases/package.mjs']))
