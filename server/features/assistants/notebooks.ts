@@ -3,9 +3,9 @@ import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { listed } from '../../common/wire/text/amounts.js'
+import type { FileRange } from '../../frontends/terminal/findings/finding.js'
 import { type FileCell, type NotebookFile, notebookOf, readNotebook } from '../../frontends/terminal/notebookFile.js'
 import { notebooksIn } from '../../frontends/terminal/notebookPaths.js'
-import type { FileRange } from '../reporters/finding.js'
 
 /** Folders of a client, and texts that its user has not saved yet. */
 export interface Workspace {

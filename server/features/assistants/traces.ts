@@ -8,7 +8,7 @@ import { verdictText } from '../../common/wire/trace/reason.js'
 import { isShown } from '../../common/wire/trace/shownSteps.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { loopTexts } from '../../common/wire/trace/traceTexts.js'
-import { type ReportedProperty, ReportPlaces } from '../reporters/reportPlaces.js'
+import { type ReportedProperty, ReportPlaces } from '../../frontends/terminal/findings/reportPlaces.js'
 import { type Notebook, placeText, Refusal } from './notebooks.js'
 
 /** A trace that an answer refers to, with the source location of each step. */

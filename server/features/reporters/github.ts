@@ -3,7 +3,14 @@
  * https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands
  */
 import { printable, printableLines, withSigns } from '../../common/wire/text/printable.js'
-import { type Examined, type FileRange, findingsOf, repositoryPath, type Severity, stepLines } from './finding.js'
+import {
+  type Examined,
+  type FileRange,
+  findingsOf,
+  repositoryPath,
+  type Severity,
+  stepLines,
+} from '../../frontends/terminal/findings/finding.js'
 
 /** Number of steps in an annotation. GitHub cuts long messages, and the summary has all steps. */
 const maxSteps = 15

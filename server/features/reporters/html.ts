@@ -13,10 +13,15 @@ import { linesWithSigns, withoutCommands } from '../../common/wire/text/printabl
 import { displayed } from '../../common/wire/value/display.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { until } from '../../frontends/terminal/ending/ending.js'
+import { failureTexts, headline, isWrong } from '../../frontends/terminal/findings/counts.js'
+import {
+  type Examined,
+  type ExaminedNotebook,
+  type Finding,
+  placeText,
+} from '../../frontends/terminal/findings/finding.js'
 import { type FinishedNotebook, type PlacedOutput, reportsInOrder } from '../../frontends/terminal/result.js'
 import { chartsOf, drawnMachines, type LayoutChart } from '../../runtime/execution/traceFiles.js'
-import { failureTexts, headline, isWrong } from './counts.js'
-import { type Examined, type ExaminedNotebook, type Finding, placeText } from './finding.js'
 
 export interface Drawn {
   /** What the cells have shown, by the file of their notebook. */

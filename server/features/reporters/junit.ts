@@ -3,9 +3,15 @@
 import { sumOf } from '../../common/wire/collections.js'
 import { markup } from '../../common/wire/text/markup.js'
 import { withSigns } from '../../common/wire/text/printable.js'
-import { findingOfError } from './claims.js'
-import { counted } from './counts.js'
-import { type Examined, type ExaminedNotebook, type Finding, placeText, stepLines } from './finding.js'
+import { findingOfError } from '../../frontends/terminal/findings/claims.js'
+import { counted } from '../../frontends/terminal/findings/counts.js'
+import {
+  type Examined,
+  type ExaminedNotebook,
+  type Finding,
+  placeText,
+  stepLines,
+} from '../../frontends/terminal/findings/finding.js'
 
 /**
  * A test suite for each notebook, and a test case for each property. One more test case has the errors. A notebook that

@@ -2,8 +2,15 @@
 
 import { number, plural } from '../../common/wire/text/amounts.js'
 import { withSigns } from '../../common/wire/text/printable.js'
-import { counted, failureTexts, headline, isWrong } from './counts.js'
-import { type Examined, type ExaminedNotebook, type Finding, findingsOf, listedSteps, placeText } from './finding.js'
+import { counted, failureTexts, headline, isWrong } from '../../frontends/terminal/findings/counts.js'
+import {
+  type Examined,
+  type ExaminedNotebook,
+  type Finding,
+  findingsOf,
+  listedSteps,
+  placeText,
+} from '../../frontends/terminal/findings/finding.js'
 
 /**
  * The first line says what is wrong. A table of the notebooks follows, then each finding with its steps.

@@ -7,7 +7,14 @@ import { sumOf } from '../../common/wire/collections.js'
 import { fileAddress } from '../../common/wire/editor/fileAddress.js'
 import { number, plural, shortened } from '../../common/wire/text/amounts.js'
 import { linesWithSigns, printableJson, withSigns } from '../../common/wire/text/printable.js'
-import { bySeverity, type Examined, type FileRange, type Finding, findingsOf, repositoryPath } from './finding.js'
+import {
+  bySeverity,
+  type Examined,
+  type FileRange,
+  type Finding,
+  findingsOf,
+  repositoryPath,
+} from '../../frontends/terminal/findings/finding.js'
 
 /** Limits on the contents of a SARIF file. */
 interface Limits {

@@ -2,7 +2,7 @@
 import type { CodeAction } from 'vscode-languageserver/node'
 import type { PropertyReport } from '../../common/wire/report.js'
 import { acceptable, entryText } from '../../common/wire/text/exceptions.js'
-import { acceptingEdit } from '../../features/init/acceptFix.js'
+import { acceptingEdit } from '../../runtime/language/lint/acceptFix.js'
 import type { Place } from '../../runtime/language/machines/reading/place.js'
 import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
 import type { Contributor } from './contributor.js'

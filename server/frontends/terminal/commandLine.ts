@@ -49,14 +49,14 @@ export async function commandLine(options: CommandLineOptions): Promise<ExitCode
     case 'worker':
       return (await import('../../features/cluster/workers/workerCommand.js')).runWorker(command, options)
     case 'history':
-      return (await import('../../features/logs/command.js')).history(command, options).catch(fail)
+      return (await import('../../features/logs/historyCommand.js')).history(command, options).catch(fail)
     case 'grade':
       return (await import('../../features/grading/gradeCommand.js')).grade(command, options).catch(fail)
     case 'handout':
       return (await import('../../features/grading/handoutCommand.js')).handOut(command, options).catch(fail)
     case 'init':
-      return (await import('../../features/init/command.js')).init(command, options)
+      return (await import('../../features/init/initCommand.js')).init(command, options)
     case 'tla':
-      return (await import('../../features/tla/command.js')).writeTla(command, options).catch(fail)
+      return (await import('../../features/tla/tlaCommand.js')).writeTla(command, options).catch(fail)
   }
 }

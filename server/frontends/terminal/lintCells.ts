@@ -1,8 +1,8 @@
 /** Runs the lint on the cells of a notebook file, and on the user's files that they import. */
 import ts from 'typescript'
-import type { Finding, Severity } from '../../features/reporters/finding.js'
 import { isIgnored, problemsIn, type Severities, severitiesFrom } from '../../runtime/language/lint/lint.js'
 import type { Severity as RuleSeverity } from '../../runtime/language/lint/rule.js'
+import type { Finding, Severity } from './findings/finding.js'
 import { fileRangeOf, machineIndexOf } from './machineIndexOf.js'
 import type { FileCell } from './notebookFile.js'
 

@@ -1,7 +1,6 @@
 /** Indexes the machines and protocols of a notebook from its file. */
 import ts from 'typescript'
 import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
-import type { FileRange } from '../../features/reporters/finding.js'
 import { parseCell, tooDeep } from '../../runtime/language/cells.js'
 import { libraryFiles } from '../../runtime/language/machines/libraryFiles.js'
 import { indexMachines, type MachineIndex } from '../../runtime/language/machines/machineIndex.js'
@@ -10,6 +9,7 @@ import type { FindFile } from '../../runtime/language/machines/reading/sources.j
 import { codeOf, isNotebook } from '../../runtime/language/notebookFile.js'
 import { findImport } from '../../runtime/language/project/findImport.js'
 import { isCode } from '../../runtime/language/project/importGraph.js'
+import type { FileRange } from './findings/finding.js'
 import { type FileCell, placeOf } from './notebookFile.js'
 import type { ErrorResult } from './result.js'
 

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs'
 import { readText } from '../../../notebooks/format/index.js'
 import type { ReportOutput } from '../../common/wire/output.js'
-import { resultsOf } from '../../features/reporters/reportRun.js'
 import type { CommandLineOptions, MergeCommand } from './commands.js'
 import { Failure } from './ending/ending.js'
 import { Reporting } from './ending/reporting.js'
+import { resultsOf } from './findings/reportRun.js'
 import { readNotebook } from './notebookFile.js'
 import {
   type ExitCode,

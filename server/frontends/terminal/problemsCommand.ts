@@ -1,20 +1,14 @@
 /** Finds problems in notebooks without running them, for the commands `lint` and `types`. */
 import { plural } from '../../common/wire/text/amounts.js'
-import { findingOfError } from '../../features/reporters/claims.js'
-import { cutLines } from '../../features/reporters/closing.js'
-import {
-  type ExaminedNotebook,
-  type Finding,
-  findingsOf,
-  type Severity,
-  severities,
-} from '../../features/reporters/finding.js'
 import { nothingDrawn } from '../../features/reporters/html.js'
 import { TypeService } from '../../runtime/language/types/typeServiceThread.js'
 import { chosenNotebooks } from './chosenNotebooks.js'
 import type { CommandLineOptions, ProblemsCommand } from './commands.js'
 import { failedStop, pollSignals, type Stop, stopOf, unexpected, until } from './ending/ending.js'
 import { Reporting } from './ending/reporting.js'
+import { findingOfError } from './findings/claims.js'
+import { cutLines } from './findings/closing.js'
+import { type ExaminedNotebook, type Finding, findingsOf, type Severity, severities } from './findings/finding.js'
 import { lintCells, lintSettings } from './lintCells.js'
 import { isTooDeep, tooDeepIn } from './machineIndexOf.js'
 import { type FileCell, readNotebook } from './notebookFile.js'

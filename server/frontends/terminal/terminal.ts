@@ -28,7 +28,7 @@ import type { SimulationReport } from '../../common/wire/simulation/simulation.j
 import { bytes, number, plural } from '../../common/wire/text/amounts.js'
 import { establishedLines } from '../../common/wire/text/established.js'
 import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
-import type { Finding } from '../../features/reporters/finding.js'
+import type { Finding } from './findings/finding.js'
 import {
   codeOfReport,
   documented,

@@ -1,6 +1,6 @@
 /** Makes of a seed a command, its reporters, and what ends it. */
 import { Random } from '../../../server/engine/search/random.js'
-import { type ReporterName, reporterNames } from '../../../server/features/reporters/choices.js'
+import { type ReporterName, reporterNames } from '../../../server/frontends/terminal/arguments/reporters.js'
 import type { Injection, Strike } from './injector.js'
 import { type Scenario, scenarios } from './scenarios.js'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ReporterName } from '../../../server/features/reporters/choices.js'
+import type { ReporterName } from '../../../server/frontends/terminal/arguments/reporters.js'
 import { run } from '../../server/frontends/terminal/program.js'
 import { summaryFile, type Trial } from './draw.js'
 import type { Outcome } from './perform.js'

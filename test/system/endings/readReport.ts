@@ -1,6 +1,6 @@
 /** Reads reports as their consumers do. Each reader fails if its report is not whole. */
 import assert from 'node:assert/strict'
-import type { ReporterName } from '../../../server/features/reporters/choices.js'
+import type { ReporterName } from '../../../server/frontends/terminal/arguments/reporters.js'
 import type { RunDocument } from '../../../server/frontends/terminal/result.js'
 
 export interface Reading {

@@ -1,7 +1,7 @@
 /** Lists what the command line and the extension offer, from their own tables: one thing in each line. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { reporterNames } from '../../../server/features/reporters/choices.js'
+import { reporterNames } from '../../../server/frontends/terminal/arguments/reporters.js'
 import {
   type CommandName,
   commandNames,

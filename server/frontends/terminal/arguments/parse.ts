@@ -4,9 +4,9 @@ import { totalmem } from 'node:os'
 import { parseArgs } from 'node:util'
 import { historyModels } from '../../../common/wire/historyModels.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import { type ReporterChoice, reportersOf } from '../../../features/reporters/choices.js'
 import type { NotebookChoice } from '../chosenNotebooks.js'
 import type { Command, RunningCommand } from '../commands.js'
+import { type ReporterChoice, reportersOf } from './reporters.js'
 import {
   type CommandName,
   commandNames,

@@ -4,7 +4,7 @@
  */
 import { historyModels, isolationLevels } from '../../../common/wire/historyModels.js'
 import { ednOption } from '../../../features/logs/files/ednOption.js'
-import { reporterNames } from '../../../features/reporters/choices.js'
+import { reporterNames } from './reporters.js'
 import {
   atLeast,
   bytesOf,

@@ -1,11 +1,11 @@
 /** Runs notebooks for the commands `run`, `doubt`, `simulate` and `validate`, and reports their results. */
 import { ChartThread } from '../../../common/charts/chartThread.js'
-import { resultsOf } from '../../../features/reporters/reportRun.js'
 import { writeTraces } from '../../../runtime/execution/traceFiles.js'
 import { chosenNotebooks, inShard } from '../chosenNotebooks.js'
 import type { CommandLineOptions } from '../commands.js'
 import { Failure, failedStop, stopOf, unexpected, until } from '../ending/ending.js'
 import { Reporting } from '../ending/reporting.js'
+import { resultsOf } from '../findings/reportRun.js'
 import { type ExitCode, type NotebookResult, worstOf } from '../result.js'
 import { shardsOf } from '../shards.js'
 import { notRun } from './runNotebook.js'

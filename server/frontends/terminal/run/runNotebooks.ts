@@ -1,6 +1,7 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
 import { setEnvironmentData } from 'node:worker_threads'
 import { appendTo } from '../../../common/wire/collections.js'
+import { taskCells } from '../../../features/grading/taskCells.js'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
 import { checksOnce, compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
@@ -12,7 +13,6 @@ import type { Terminal } from '../terminal.js'
 import { Heartbeat } from './heartbeat.js'
 import { matchingCells } from './matchingCells.js'
 import { notRun, type RanNotebook, type RunOptions, runNotebook } from './runNotebook.js'
-import { taskCells } from './taskCells.js'
 
 export type RunningCommand = RunCommand | DoubtCommand | SimulateCommand | ValidateCommand
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import ts from 'typescript'
-import { acceptingEdit } from '../../../../server/features/init/acceptFix.js'
+import { acceptingEdit } from '../../../../server/runtime/language/lint/acceptFix.js'
 
 function accepted(call: string, entry: string): string | undefined {
   const [statement] = ts.createSourceFile('cell.ts', call, ts.ScriptTarget.Latest, true).statements

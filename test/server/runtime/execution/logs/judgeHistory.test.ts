@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { historyText } from '../../../../../server/features/logs/command.js'
 import { ednOption } from '../../../../../server/features/logs/files/ednOption.js'
 import { type HistoryOptions, judgeHistory } from '../../../../../server/features/logs/files/judgeHistory.js'
+import { historyText } from '../../../../../server/features/logs/historyCommand.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'history-'))
 after(() => rmSync(folder, { recursive: true }))

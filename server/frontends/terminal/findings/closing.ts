@@ -1,7 +1,7 @@
 /** The closing summary of the text output: what is wrong, and how to inspect it. */
-import { listed, plural } from '../../common/wire/text/amounts.js'
-import { interruption } from '../../frontends/terminal/ending/ending.js'
-import { addCommand } from '../../runtime/language/project/packageManager.js'
+import { listed, plural } from '../../../common/wire/text/amounts.js'
+import { addCommand } from '../../../runtime/language/project/packageManager.js'
+import { interruption } from '../ending/ending.js'
 import { endText, notRunIn } from './counts.js'
 import { bySeverity, type Examined, type ExaminedNotebook, type Finding, findingsOf, placeText } from './finding.js'
 

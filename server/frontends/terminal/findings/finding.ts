@@ -1,8 +1,8 @@
 /** What a run has found, in the terms that all reporters share. */
 import { isAbsolute, relative, resolve, sep } from 'node:path'
-import { plural } from '../../common/wire/text/amounts.js'
-import { withSigns } from '../../common/wire/text/printable.js'
-import type { RunError } from '../../frontends/terminal/result.js'
+import { plural } from '../../../common/wire/text/amounts.js'
+import { withSigns } from '../../../common/wire/text/printable.js'
+import type { RunError } from '../result.js'
 
 /** A range of a file. Lines and columns count from 1. The end is the place after the last character. */
 export interface FileRange {

@@ -1,5 +1,5 @@
 /** Reads which reporters the user asks for. */
-import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { nearest } from '../../../../protocols/model/validation/nearest.js'
 
 export const reporterNames = ['text', 'json', 'junit', 'github', 'markdown', 'sarif', 'html'] as const
 

@@ -1,10 +1,10 @@
 /** Adds an entry to the list `except` of a property. */
 import ts from 'typescript'
-import { entryText } from '../../common/wire/text/exceptions.js'
-import type { Edit } from '../../runtime/language/lint/rule.js'
-import type { Code } from '../../runtime/language/machines/reading/place.js'
-import { propertyNamed, valueNode } from '../../runtime/language/syntax.js'
+import { entryText } from '../../../common/wire/text/exceptions.js'
+import type { Code } from '../machines/reading/place.js'
+import { propertyNamed, valueNode } from '../syntax.js'
 import { appended } from './appending.js'
+import type { Edit } from './rule.js'
 
 /** @returns `undefined` if the list has the entry, or if the call does not show its options */
 export function acceptingEdit({ source, node: call }: Code, entry: string): Edit | undefined {

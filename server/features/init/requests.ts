@@ -6,11 +6,11 @@ import {
   trialProgress,
 } from '../../common/wire/editor/firstNotebook.js'
 import { importersOfFile } from '../../common/wire/editor/importedFiles.js'
-import { proposeNotebook } from '../../features/init/firstNotebook.js'
-import { machinesInText } from '../../features/init/reading/fileMachines.js'
+import { answer } from '../../frontends/lsp/requests.js'
+import type { Server } from '../../frontends/lsp/server.js'
 import { importersOf } from '../../runtime/language/importers.js'
-import { answer } from './requests.js'
-import type { Server } from './server.js'
+import { proposeNotebook } from './firstNotebook.js'
+import { machinesInText } from './reading/fileMachines.js'
 
 export function register({ connection, types, kernel }: Server): void {
   answer(connection, machinesInFile, ({ path, text }) => machinesInText(path, text))

@@ -1,7 +1,7 @@
 /** Finds the cells that `--grep 'Stage 2'` asks for. */
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { cellsOfTask, readAssignment } from '../../../features/grading/assignment.js'
-import type { FileCell } from '../notebookFile.js'
+import { unlessThrown } from '../../common/wire/errors.js'
+import type { FileCell } from '../../frontends/terminal/notebookFile.js'
+import { cellsOfTask, readAssignment } from './assignment.js'
 
 /**
  * The cells that `grade` runs for the stage or exercise of this name. The names of its protocols do not matter, because

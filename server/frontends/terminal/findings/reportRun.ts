@@ -1,10 +1,11 @@
 /** Gives the reporters the results of notebooks that have run. */
-import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
-import type { Results } from '../../frontends/terminal/ending/reporting.js'
-import type { ExitCode, FinishedNotebook, RunDocument, Shards } from '../../frontends/terminal/result.js'
+
+import { drawnReports } from '../../../features/reporters/html.js'
+import type { CommandLineOptions } from '../commands.js'
+import type { Results } from '../ending/reporting.js'
+import type { ExitCode, FinishedNotebook, RunDocument, Shards } from '../result.js'
 import { examined } from './claims.js'
 import { closingLines } from './closing.js'
-import { drawnReports } from './html.js'
 
 /** For `advice`, see {@link closingLines}. */
 export function resultsOf(

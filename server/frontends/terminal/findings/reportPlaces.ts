@@ -1,10 +1,10 @@
 /** Finds the lines of a notebook that a report is about: the same that the editor marks. */
-import type { Trace } from '../../common/wire/trace/trace.js'
-import { fileRangeOf, machineIndexOf } from '../../frontends/terminal/machineIndexOf.js'
-import type { FileCell } from '../../frontends/terminal/notebookFile.js'
-import type { MachineIndex } from '../../runtime/language/machines/machineIndex.js'
-import type { Place } from '../../runtime/language/machines/reading/place.js'
-import { placesOfStep, reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { MachineIndex } from '../../../runtime/language/machines/machineIndex.js'
+import type { Place } from '../../../runtime/language/machines/reading/place.js'
+import { placesOfStep, reportedProtocol } from '../../../runtime/language/machines/stepPlaces.js'
+import { fileRangeOf, machineIndexOf } from '../machineIndexOf.js'
+import type { FileCell } from '../notebookFile.js'
 import type { FileRange, FindingStep } from './finding.js'
 
 /** Places of a property and of the steps of its trace. */

@@ -1,6 +1,6 @@
 /** Counts the results of notebooks, and sums them up in one line. */
-import { number, plural } from '../../common/wire/text/amounts.js'
-import { interruption } from '../../frontends/terminal/ending/ending.js'
+import { number, plural } from '../../../common/wire/text/amounts.js'
+import { interruption } from '../ending/ending.js'
 import type { Examined, ExaminedNotebook } from './finding.js'
 
 export interface Counts {
