@@ -65,8 +65,6 @@ export {
 export { checkHistory, type HistoryEvent, type HistoryReport, type Operation } from './engine/history/index.js'
 export { type CoverOptions, cover } from './features/cover/coverToFiles.js'
 export { type DoubtOptions, doubt } from './features/doubt/index.js'
-export type { GrowingLog, LoggedFact, LogNames, LogNews, LogReading } from './features/logs/conformance/index.js'
-export { conforms, type LogOptions, type ReplayOptions, replay } from './features/logs/conformance/index.js'
 export { type HistoryOptions, type HistoryVerdict, judgeHistory } from './features/logs/files/judgeHistory.js'
 export { type OpenOptions, openLog } from './features/logs/files/openLog.js'
 export { type DriveOptions, drive } from './features/programs/index.js'
@@ -77,6 +75,8 @@ export { replaceModule } from './runtime/execution/modules/replaceModule.js'
 export { simulate, sweep, type Threads } from './runtime/execution/nodeSimulations.js'
 export { show } from './runtime/execution/show.js'
 export { type ExploreOptions, explore } from './tools/explorer/index.js'
+export type { GrowingLog, LoggedFact, LogNames, LogNews, LogReading } from './tools/replay/index.js'
+export { conforms, type LogOptions, type ReplayOptions, replay } from './tools/replay/index.js'
 export type { RecordedRun, Simulation, SweepOptions } from './tools/simulator/index.js'
 
 // Engine helpers that stay exported for compatibility. They are redeclared so that the deprecation warnings reach

@@ -3,10 +3,10 @@
  * service, a step is a span; the step that handles a message is a child of the step that sent it.
  */
 
+import { entryAttribute } from '../../features/logs/formats/otlpLog.js'
 import { appendTo } from '../wire/collections.js'
 import type { JsonValue, Trace } from '../wire/trace/trace.js'
 import { networkHost } from '../wire/trace/vectorClocks.js'
-import { entryAttribute } from './logs/otlpLog.js'
 import { recordedStart, recordedSteps } from './recorded.js'
 
 export interface OtlpTraces {

@@ -18,16 +18,8 @@ import { plural } from '../../common/wire/text/amounts.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { assumptionsOf, overall, refuseConnections, SizeAdvisor } from '../../engine/checker/index.js'
 import { holdingPatches, inTask } from '../../engine/confinement/index.js'
-import {
-  type KeptTrace,
-  readTraces,
-  type Taken,
-  takenAgain,
-  textOf,
-  titleOf,
-  writeTrace,
-} from '../../runtime/execution/keptTraces.js'
 import { Covering, type Found, type Goal } from './index.js'
+import { type KeptTrace, readTraces, type Taken, takenAgain, textOf, titleOf, writeTrace } from './keptTraces.js'
 
 /** Options of `cover`. */
 export interface CoverOptions<R extends Machines = Machines> {

@@ -36,7 +36,7 @@ import {
   withTick,
 } from '../../engine/semantics/index.js'
 import { lanesOf, machinesOf, Replay, type Replayed } from '../../engine/traces/index.js'
-import { traceOf } from '../../features/logs/conformance/index.js'
+import { traceOf } from '../replay/index.js'
 import { describes, type Enabled, enabledIn, isStuck } from './enabled.js'
 import { initialStatesOf } from './initialStates.js'
 import { type Moved, PropertyValues, type ValueWithReason } from './propertyValues.js'

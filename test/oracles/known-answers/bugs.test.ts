@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { NodeId, RunStep } from '../../../protocols/model/index.js'
 import { check } from '../../../server/engine/checker/check.js'
-import { replay } from '../../../server/features/logs/conformance/index.js'
+import { replay } from '../../../server/tools/replay/index.js'
 import { longTest, test } from '../../effort.js'
 import { realBugs, staleRead } from '../../models/bugs/bugs.js'
 

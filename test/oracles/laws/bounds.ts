@@ -5,7 +5,7 @@ import { type PropertyKinds, type Protocol, protocol } from '../../../protocols/
 import { traitsOf as traitsOfKind } from '../../../server/common/wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
-import { replay } from '../../../server/features/logs/conformance/index.js'
+import { replay } from '../../../server/tools/replay/index.js'
 import { hasIgnoredBound } from '../reference/tightBound.js'
 import type { AnyView } from '../reference/view.js'
 import { stepsOf, withTickOf } from './counterexamples.js'

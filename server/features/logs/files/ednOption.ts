@@ -1,4 +1,4 @@
-import { canonicalText, integer, isLiteral, readEdn } from '../../../common/exchange/histories/edn.js'
+import { canonicalText, integer, isLiteral, readEdn } from '../formats/edn.js'
 
 /** Reads the value of a command-line option as EDN. */
 export function ednOption(text: string, flag: string): unknown {

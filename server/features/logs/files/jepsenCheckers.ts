@@ -1,9 +1,10 @@
 /** The invariants of Jepsen's checkers for sets, counters and banks. They search no order, and take linear time. */
-import { canonicalText, nameIn } from '../../../common/exchange/histories/edn.js'
+
 import { getOrMake } from '../../../common/wire/collections.js'
 import { plural, shortened } from '../../../common/wire/text/amounts.js'
 import { operationText, valueText } from '../../../common/wire/text/values.js'
 import type { Operation, Violation } from '../../../engine/history/index.js'
+import { canonicalText, nameIn } from '../formats/edn.js'
 
 /** Empty if the invariant holds. */
 export interface Judgement {

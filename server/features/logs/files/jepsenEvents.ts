@@ -1,10 +1,10 @@
 /** Reads the file of a Jepsen history into the events of its clients. */
 import { basename } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { JepsenEntries, type JepsenEntry } from '../../../common/exchange/histories/jepsenEntries.js'
 import { LogError } from '../../../common/exchange/logs/logError.js'
 import { operationText } from '../../../common/wire/text/values.js'
 import type { HistoryEvent } from '../../../engine/history/index.js'
+import { JepsenEntries, type JepsenEntry } from '../formats/jepsenEntries.js'
 import { fileLines } from './fileLines.js'
 import { isTransaction, type JepsenModel } from './jepsenModels.js'
 

@@ -1,9 +1,9 @@
 /** The objects that Jepsen's tests use: their specifications, and how their entries become operations. */
 import { compareAndSet, register } from '../../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../../protocols/model/index.js'
-import { nameIn } from '../../../common/exchange/histories/edn.js'
 import { bisect } from '../../../common/wire/collections.js'
 import type { HistoryModel } from '../../../common/wire/historyModels.js'
+import { nameIn } from '../formats/edn.js'
 import { type BankOptions, bankChecker, type Checker, counterChecker, setChecker } from './jepsenCheckers.js'
 
 /** The fields of an entry that say what was done. */

@@ -2,7 +2,6 @@
 
 import { basename } from 'node:path'
 import type { IsolationLevel } from '../../../../protocols/model/index.js'
-import { canonicalText } from '../../../common/exchange/histories/edn.js'
 import { printable } from '../../../common/text/index.js'
 import { assuming } from '../../../common/wire/assumptions.js'
 import { type HistoryModel, historyModels, isolationLevels } from '../../../common/wire/historyModels.js'
@@ -16,7 +15,8 @@ import {
   type Violation,
   violationIn,
 } from '../../../engine/history/index.js'
-import { violatedConsistency } from '../conformance/index.js'
+import { violatedConsistency } from '../../../tools/replay/index.js'
+import { canonicalText } from '../formats/edn.js'
 import { normalized } from './ednOption.js'
 import { callOf, type Judgement, judgeByKey } from './jepsenCheckers.js'
 import { type JepsenEvent, jepsenEvents } from './jepsenEvents.js'

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import ts from 'typescript'
 import { readText } from '../../../../notebooks/format/index.js'
+import { cellFunctions } from '../../../common/wire/tools.js'
 import { calledBy } from '../../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../../language/cells.js'
 import { listedBy, originalName, specifierOf } from '../../language/imports.js'
@@ -15,7 +16,6 @@ import { codeCellsOf, isNotebook } from '../../language/notebookFile.js'
 import { findImport } from '../../language/project/findImport.js'
 import { cellsThatChange, withUsedCells } from '../../language/sideEffects/neededCells.js'
 import { declaringCells } from '../../language/types/importedNotebooks.js'
-import { cellFunctions } from '../cellFunctions.js'
 
 /** Text of a module that exports names of a notebook. It imports the cells that declare these names. */
 export function textOfNames(path: string, cells: readonly LinkedCell[], names: readonly string[]): string {

@@ -16,6 +16,7 @@ import type { CellOutput } from '../../../common/wire/output.js'
 import type { Progress } from '../../../common/wire/progress.js'
 import type { CheckProgress, CheckReport } from '../../../common/wire/report.js'
 import type { SimulationReport, SweepReport } from '../../../common/wire/simulation/simulation.js'
+import type { CellFunctions } from '../../../common/wire/tools.js'
 import {
   type CheckOptions,
   type Cluster,
@@ -27,11 +28,11 @@ import {
 import { inTask } from '../../../engine/confinement/index.js'
 import { type CoverOptions, cover } from '../../../features/cover/coverToFiles.js'
 import { type DoubtOptions, doubtWith, type ExaminerPool } from '../../../features/doubt/index.js'
-import { conforms, type GrowingLog, replay } from '../../../features/logs/conformance/index.js'
 import { type HistoryOptions, type HistoryVerdict, judgeHistory } from '../../../features/logs/files/judgeHistory.js'
 import { type OpenOptions, openLog } from '../../../features/logs/files/openLog.js'
 import { type DriveOptions, drive } from '../../../features/programs/index.js'
 import { type ExploreOptions, type Walk, walkOf } from '../../../tools/explorer/index.js'
+import { conforms, type GrowingLog, replay } from '../../../tools/replay/index.js'
 import {
   type EmbeddingOptions,
   identityOf,
@@ -43,7 +44,6 @@ import {
   type ThreadPool,
   threadPoolOf,
 } from '../../../tools/simulator/index.js'
-import type { CellFunctions } from '../cellFunctions.js'
 import type { Exports } from '../modules/packages.js'
 import { isReport, outputOf, type Report } from './display.js'
 import type { Outcome, Trial } from './kernelMessages.js'

@@ -6,8 +6,8 @@ import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { toJson } from '../../../../server/common/wire/text/json.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { taken } from '../../../../server/features/logs/conformance/claims.js'
-import { replay } from '../../../../server/features/logs/conformance/replayRun.js'
+import { taken } from '../../../../server/tools/replay/claims.js'
+import { replay } from '../../../../server/tools/replay/replayRun.js'
 import { checked, request } from './traces.js'
 
 /** Runs the text of a cell. */

@@ -14,7 +14,7 @@ import { type ActionName, actionKinds, actionNames, actionTraits } from '../../.
 import { actionName, messagesOf, writtenStep } from '../../../../server/common/wire/trace/actions.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { replay } from '../../../../server/features/logs/conformance/index.js'
+import { replay } from '../../../../server/tools/replay/index.js'
 
 const machine: AnyStateMachine = createMachine({
   entry: broadcast({ type: 'ping' }, { to: 'peer' }),

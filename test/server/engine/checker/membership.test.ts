@@ -16,7 +16,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import type { CheckOptions } from '../../../../server/engine/search/index.js'
-import { replay } from '../../../../server/features/logs/conformance/replayRun.js'
+import { replay } from '../../../../server/tools/replay/replayRun.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 
 const client = setup({ types: { events: {} as Message<{ type: 'answer' }> } }).createMachine({

@@ -4,7 +4,7 @@ import { createMachine } from 'xstate'
 import { protocol, type RunStep } from '../../../../protocols/model/index.js'
 import { recordedSteps } from '../../../../server/common/exchange/recorded.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { replay } from '../../../../server/features/logs/conformance/index.js'
+import { replay } from '../../../../server/tools/replay/index.js'
 
 test('a trace replays if its contexts hold numbers that JSON lacks', async () => {
   const machine = createMachine({

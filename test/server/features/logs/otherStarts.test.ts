@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { assign, createMachine, raise } from 'xstate'
 import { oneOf, type Protocol, protocol } from '../../../../protocols/model/index.js'
-import { readLog } from '../../../../server/common/exchange/logs/readLog.js'
 import { jsonlOf } from '../../../../server/common/exchange/recorded.js'
 import { exploringCell, regressionCell } from '../../../../server/common/exchange/regression.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { conforms, replay } from '../../../../server/features/logs/conformance/index.js'
+import { readLog } from '../../../../server/features/logs/formats/readLog.js'
 import { walkOf } from '../../../../server/tools/explorer/explore.js'
 import { Walk } from '../../../../server/tools/explorer/walk.js'
+import { conforms, replay } from '../../../../server/tools/replay/index.js'
 import { longTest, test } from '../../../effort.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { canonicalText, readEdn } from '../../../../../server/common/exchange/histories/edn.js'
-import { JepsenEntries } from '../../../../../server/common/exchange/histories/jepsenEntries.js'
+import { canonicalText, readEdn } from '../../../../../server/features/logs/formats/edn.js'
+import { JepsenEntries } from '../../../../../server/features/logs/formats/jepsenEntries.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
 
 /** Each row has spellings of one value, which differs from that of every other row. */

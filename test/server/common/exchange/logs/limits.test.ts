@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { checkBytes, checkEntries } from '../../../../../server/common/exchange/logs/limits.js'
-import { latest } from '../../../../../server/common/exchange/logs/order.js'
-import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
 import { openLog } from '../../../../../server/features/logs/files/openLog.js'
+import { latest } from '../../../../../server/features/logs/formats/order.js'
+import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 
 test('a file that no text can hold is not even read', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'log-'))

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { logReportOf } from '../../../../../server/common/exchange/logs/logTrace.js'
-import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
+import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 
 test('entries in one array, and names as the Elastic Common Schema nests them', () => {
   const entries = [

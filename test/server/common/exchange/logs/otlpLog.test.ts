@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
+import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 
 interface Written {
   readonly service?: string

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { logReportOf } from '../../../../../server/common/exchange/logs/logTrace.js'
-import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
+import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 
 const textsWithCauses = (text: string) =>
   readLog(text, 'a.log').entries.map(({ host, text, causes }) => [host, text, ...causes] as const)

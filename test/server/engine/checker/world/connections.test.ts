@@ -10,12 +10,12 @@ import {
   reply,
   send,
 } from '../../../../../protocols/model/index.js'
-import { readLog } from '../../../../../server/common/exchange/logs/readLog.js'
 import { jsonlOf } from '../../../../../server/common/exchange/recorded.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
-import { conforms, replay } from '../../../../../server/features/logs/conformance/index.js'
+import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 import { tlaOf } from '../../../../../server/features/tla/index.js'
+import { conforms, replay } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 import { agree } from '../../../../oracles/reference/agreement.js'
 

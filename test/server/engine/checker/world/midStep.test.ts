@@ -14,7 +14,7 @@ import {
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
-import { replay } from '../../../../../server/features/logs/conformance/replayRun.js'
+import { replay } from '../../../../../server/tools/replay/replayRun.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../../effort.js'
 

@@ -5,7 +5,7 @@ import { type AnyStateMachine, cancel, createMachine, raise } from 'xstate'
 import { type Protocol, protocol, reply, send, synchronous } from '../../../../../protocols/model/index.js'
 import { recordedSteps } from '../../../../../server/common/exchange/recorded.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { replay } from '../../../../../server/features/logs/conformance/replayRun.js'
+import { replay } from '../../../../../server/tools/replay/replayRun.js'
 import { agree } from '../../../../oracles/reference/agreement.js'
 
 /** A protocol in which the node `a` should come to the state `done`. */

@@ -6,8 +6,8 @@ import { type AnyEventObject, type AnyStateMachine, assign, createMachine, fromP
 import { fromAsync, service } from '../../../../../protocols/library/index.js'
 import { type Protocol, protocol, reply, send, synchronous } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { replay } from '../../../../../server/features/logs/conformance/index.js'
 import { Walk } from '../../../../../server/tools/explorer/walk.js'
+import { replay } from '../../../../../server/tools/replay/index.js'
 import { longTest, test } from '../../../../effort.js'
 import { stepsOf } from '../../../../oracles/laws/counterexamples.js'
 

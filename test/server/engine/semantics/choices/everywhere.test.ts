@@ -17,9 +17,9 @@ import { regressionCell } from '../../../../../server/common/exchange/regression
 import { check } from '../../../../../server/engine/checker/check.js'
 import type { CheckOptions } from '../../../../../server/engine/search/index.js'
 import { RunningNode } from '../../../../../server/engine/semantics/index.js'
-import { replay } from '../../../../../server/features/logs/conformance/index.js'
 import { simulate } from '../../../../../server/runtime/execution/nodeSimulations.js'
 import { Walk } from '../../../../../server/tools/explorer/index.js'
+import { replay } from '../../../../../server/tools/replay/index.js'
 import { longTest, test } from '../../../../effort.js'
 
 /** A node passes a token on to any peer, and may count it. */

@@ -1,6 +1,6 @@
 /** Options of `replay` and `conforms`. */
 
-import { type Machines, type RunStep, type RunStepKind, runStepKinds } from '../../../../protocols/model/index.js'
+import { type Machines, type RunStep, type RunStepKind, runStepKinds } from '../../../protocols/model/index.js'
 import {
   byName,
   call,
@@ -14,14 +14,14 @@ import {
   signal,
   text,
   whole,
-} from '../../../../protocols/model/validation/shape.js'
-import { validateOptions } from '../../../../protocols/model/validation/validation.js'
-import type { LogProgress } from '../../../common/wire/progress.js'
-import type { Verdict } from '../../../common/wire/report.js'
-import { runStep } from '../../../engine/following/index.js'
-import { verdict } from '../../../engine/properties/index.js'
+} from '../../../protocols/model/validation/shape.js'
+import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import type { LogProgress } from '../../common/wire/progress.js'
+import type { Verdict } from '../../common/wire/report.js'
+import { runStep } from '../../engine/following/index.js'
+import { verdict } from '../../engine/properties/index.js'
 import type { explains, taken } from './claims.js'
-import type { LogNames, LogReading } from './log/logSteps.js'
+import type { LogNames, LogReading } from './logSteps.js'
 
 /** Expected verdicts on a run. */
 export interface ReplayOptions<P extends string = string> {

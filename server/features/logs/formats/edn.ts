@@ -3,8 +3,8 @@
  * `0xff`, `#'var`, `#:namespace{}`, and in old versions `#<Object text>`.
  */
 
-import { isObject } from '../../wire/text/values.js'
-import { mostLevels, tooDeep } from '../logs/limits.js'
+import { mostLevels, tooDeep } from '../../../common/exchange/logs/limits.js'
+import { isObject } from '../../../common/wire/text/values.js'
 
 /** Finds the next token or comment. Of a string, it finds the opening quote. */
 export const tokenPattern = /;[^\r\n]*|#[_{"]|#<[^>\r\n]*>+|["()[\]{}]|(?:\\\S?|[^\s,])[^\s,;"()[\]{}\\]*/g

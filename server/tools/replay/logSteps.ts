@@ -10,14 +10,14 @@ import {
   ProtocolError,
   type RunStep,
   runStepKinds,
-} from '../../../../../protocols/model/index.js'
-import { kindsWithEvent } from '../../../../common/wire/actionKinds.js'
-import type { LogEntry, OperationEvent, SystemLog } from '../../../../common/wire/log.js'
-import { fromJson } from '../../../../common/wire/text/json.js'
-import { nodeKeys } from '../../../../engine/following/index.js'
-import type { HistoryEvent } from '../../../../engine/history/index.js'
-import type { Model } from '../../../../engine/semantics/index.js'
-import type { LoggedEvent } from '../loggedOperations.js'
+} from '../../../protocols/model/index.js'
+import { kindsWithEvent } from '../../common/wire/actionKinds.js'
+import type { LogEntry, OperationEvent, SystemLog } from '../../common/wire/log.js'
+import { fromJson } from '../../common/wire/text/json.js'
+import { nodeKeys } from '../../engine/following/index.js'
+import type { HistoryEvent } from '../../engine/history/index.js'
+import type { Model } from '../../engine/semantics/index.js'
+import type { LoggedEvent } from './loggedOperations.js'
 
 /** An entry that means nothing in the protocol. The advice says how an option of `conforms` can translate it. */
 export class UntranslatedEntry extends ProtocolError {

@@ -1,9 +1,9 @@
 /** Finds how far a log can be followed if no run explains all of it. */
 
-import { inTask, pure } from '../../../../engine/confinement/index.js'
-import { Followed, type Middle } from '../../../../engine/following/index.js'
-import { inSlices } from '../slices.js'
+import { inTask, pure } from '../../engine/confinement/index.js'
+import { Followed, type Middle } from '../../engine/following/index.js'
 import type { LoggedStep } from './logSteps.js'
+import { inSlices } from './slices.js'
 import type { SomeOrder } from './someOrder.js'
 
 /** The longest part of a log that can be followed. */

@@ -1,4 +1,4 @@
-import { Slices } from '../../../engine/confinement/index.js'
+import { Slices } from '../../engine/confinement/index.js'
 
 /**
  * Does long work in slices, so that the process can handle an abort between two of them.

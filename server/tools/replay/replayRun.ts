@@ -9,13 +9,13 @@ import {
   ProtocolError,
   type RunStep,
   type RunStepKind,
-} from '../../../../protocols/model/index.js'
-import { printable } from '../../../common/text/index.js'
-import type { SystemLog } from '../../../common/wire/log.js'
-import type { CheckReport, PropertyReport, Verdict } from '../../../common/wire/report.js'
-import { holdingPatches, inTask, now, pure } from '../../../engine/confinement/index.js'
-import { Followed, type Following, hiddenStepsOf, refuseFaults, unnoticed } from '../../../engine/following/index.js'
-import { withImpliedProperty } from '../../../engine/properties/index.js'
+} from '../../../protocols/model/index.js'
+import { printable } from '../../common/text/index.js'
+import type { SystemLog } from '../../common/wire/log.js'
+import type { CheckReport, PropertyReport, Verdict } from '../../common/wire/report.js'
+import { holdingPatches, inTask, now, pure } from '../../engine/confinement/index.js'
+import { Followed, type Following, hiddenStepsOf, refuseFaults, unnoticed } from '../../engine/following/index.js'
+import { withImpliedProperty } from '../../engine/properties/index.js'
 import {
   callCarriersOf,
   type Fitted,
@@ -30,11 +30,12 @@ import {
   withCallCarriers,
   withIds,
   withTick,
-} from '../../../engine/semantics/index.js'
+} from '../../engine/semantics/index.js'
+import { followLog, type GrowingLog } from '../../features/logs/growing/followLog.js'
 import { explains, taken, type Written } from './claims.js'
 import { consistencyVerdicts } from './consistency.js'
-import { followLog, type GrowingLog } from './growing/followLog.js'
-import { furthestOf } from './log/furthest.js'
+import { furthestOf } from './furthest.js'
+import { operationsOfLog } from './loggedOperations.js'
 import {
   contentOfList,
   contentOfLog,
@@ -42,14 +43,13 @@ import {
   type LoggedFact,
   type LoggedStep,
   type LogReading,
-} from './log/logSteps.js'
-import { Precedence } from './log/precedence.js'
-import { SomeOrder } from './log/someOrder.js'
-import { operationsOfLog } from './loggedOperations.js'
+} from './logSteps.js'
 import { type LogOptions, type ReplayOptions, validateReading, validateReplay } from './options.js'
+import { Precedence } from './precedence.js'
 import { otherViolationsOf, reportOf, violationsOf } from './report.js'
 import { verdictOf } from './runVerdict.js'
 import { inSlices } from './slices.js'
+import { SomeOrder } from './someOrder.js'
 
 /**
  * Takes the steps of a run, one after the other. Use it as a regression test for a corrected counterexample, or to show

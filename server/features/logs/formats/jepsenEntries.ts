@@ -1,6 +1,6 @@
 /** Reads the entries of a Jepsen history line by line: maps of EDN, objects of JSON, or the columns of a text. */
-import { checkLevels } from '../logs/limits.js'
-import { LogError, parsed } from '../logs/logError.js'
+import { checkLevels } from '../../../common/exchange/logs/limits.js'
+import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
 import { closers, isTag, nameIn, readEdn, stringEnd, tokenPattern } from './edn.js'
 
 /** An entry of a history, with Jepsen's field names. Keywords in `process`, `type` and `f` are strings. */

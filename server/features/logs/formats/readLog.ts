@@ -1,12 +1,12 @@
 /** Reads logs of real systems in all known formats. */
 
-import { unlessThrown } from '../../wire/errors.js'
-import type { LogEntry, LogFormat, SystemLog } from '../../wire/log.js'
-import { shortened } from '../../wire/text/amounts.js'
+import { jsonEntriesIn, jsonLinesIn } from '../../../common/exchange/logs/jsonLines.js'
+import { checkBytes, checkLevels, memoryPerByteOfStates } from '../../../common/exchange/logs/limits.js'
+import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import type { LogEntry, LogFormat, SystemLog } from '../../../common/wire/log.js'
+import { shortened } from '../../../common/wire/text/amounts.js'
 import { isItf, itfEntriesIn } from './itfLog.js'
-import { jsonEntriesIn, jsonLinesIn } from './jsonLines.js'
-import { checkBytes, checkLevels, memoryPerByteOfStates } from './limits.js'
-import { LogError, parsed } from './logError.js'
 import { isOtlp, otlpEntriesIn } from './otlpLog.js'
 import { isShiviz, type ShivizOptions, shivizLogIn } from './shivizLog.js'
 

@@ -3,15 +3,16 @@
  * writes them. A service is a host. If the parent or a link of a span is at another host, the span has received
  * something from that host. A span may also be the operation of a client.
  */
-import type { LogEntry, OperationEvent } from '../../wire/log.js'
-import { isObject } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
-import { checkEntries } from './limits.js'
-import { LogError, parsed } from './logError.js'
-import { entryOfOperation, operationEventIn } from './operations.js'
+
+import { checkEntries } from '../../../common/exchange/logs/limits.js'
+import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
+import { entryOfOperation, operationEventIn } from '../../../common/exchange/logs/operations.js'
+import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
+import type { LogEntry, OperationEvent } from '../../../common/wire/log.js'
+import { isObject } from '../../../common/wire/text/values.js'
+import type { JsonValue } from '../../../common/wire/trace/trace.js'
 import { causalOrder } from './order.js'
 import { anyValue, attributesOf, type Fields, numberOf, textOf } from './otlpValues.js'
-import { readWords, usesWords } from './words.js'
 
 /** Attribute that holds a step as JSON, in the format of `replay` and `conforms`. */
 export const entryAttribute = 'protocol.entry'

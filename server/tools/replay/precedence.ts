@@ -3,11 +3,11 @@
  * order, and causes precede their effects. Entries about the whole network or about time keep their position relative
  * to all others.
  */
-import type { RunStep } from '../../../../../protocols/model/index.js'
-import { kindsWithNode } from '../../../../common/wire/actionKinds.js'
-import { getOrMake, numberIn } from '../../../../common/wire/collections.js'
-import { nodeOf } from '../../../../common/wire/text/steps.js'
-import type { Model } from '../../../../engine/semantics/index.js'
+import type { RunStep } from '../../../protocols/model/index.js'
+import { kindsWithNode } from '../../common/wire/actionKinds.js'
+import { getOrMake, numberIn } from '../../common/wire/collections.js'
+import { nodeOf } from '../../common/wire/text/steps.js'
+import type { Model } from '../../engine/semantics/index.js'
 import type { LoggedStep } from './logSteps.js'
 
 /** A totally ordered sequence of entries, such as those of one host. */

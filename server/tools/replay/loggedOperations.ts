@@ -1,6 +1,6 @@
 /** Pairs the invocations and responses in a log into operations. */
-import { type Outcome, ProtocolError, type SequentialSpec } from '../../../../protocols/model/index.js'
-import { checkEventType, type HistoryEvent, type Operation } from '../../../engine/history/index.js'
+import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
+import { checkEventType, type HistoryEvent, type Operation } from '../../engine/history/index.js'
 
 /** The call or the answer of an operation, with its place in the log. */
 export interface LoggedEvent {

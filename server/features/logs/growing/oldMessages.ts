@@ -2,10 +2,10 @@
  * Drops messages that have been in flight for very long, if the network allows unbounded loss. There is no telling
  * which messages a live log will still need, and a system that keeps retrying would pile them up without bound.
  */
-import type { RunStep } from '../../../../../protocols/model/index.js'
-import { nodeOf } from '../../../../common/wire/text/steps.js'
-import type { EntryPaths, PathStep, Unneeded } from '../../../../engine/following/index.js'
-import type { Model } from '../../../../engine/semantics/index.js'
+import type { RunStep } from '../../../../protocols/model/index.js'
+import { nodeOf } from '../../../common/wire/text/steps.js'
+import type { EntryPaths, PathStep, Unneeded } from '../../../engine/following/index.js'
+import type { Model } from '../../../engine/semantics/index.js'
 
 /** A mailbox with more than `crowd` messages is trimmed to `left` messages. */
 const [crowd, left] = [96, 64]

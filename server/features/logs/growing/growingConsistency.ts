@@ -1,10 +1,10 @@
 /** Checks a consistency model as operations arrive. */
-import type { SequentialSpec } from '../../../../../protocols/model/index.js'
-import { firstResult } from '../../../../common/wire/collections.js'
-import { pure } from '../../../../engine/confinement/index.js'
-import { type Violation, violationOf } from '../../../../engine/history/index.js'
-import { Linearizations, Sequential, sequentialOf, unexplained } from '../../../../engine/semantics/index.js'
-import type { LoggedOperation } from '../loggedOperations.js'
+import type { SequentialSpec } from '../../../../protocols/model/index.js'
+import { firstResult } from '../../../common/wire/collections.js'
+import { pure } from '../../../engine/confinement/index.js'
+import { type Violation, violationOf } from '../../../engine/history/index.js'
+import { Linearizations, Sequential, sequentialOf, unexplained } from '../../../engine/semantics/index.js'
+import type { LoggedOperation } from '../../../tools/replay/loggedOperations.js'
 
 /** An operation whose response may not have been logged yet. */
 export interface GrowingOperation extends Omit<LoggedOperation, 'invoked'> {

@@ -1,20 +1,20 @@
 /** Verdict on a written run or a log itself: can it happen? */
 
-import type { PropertyReport } from '../../../common/wire/report.js'
-import { capital, number, plural } from '../../../common/wire/text/amounts.js'
-import { toJson } from '../../../common/wire/text/json.js'
-import { nodeOf } from '../../../common/wire/text/steps.js'
-import { shownValue, stateText, valueText } from '../../../common/wire/text/values.js'
-import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
-import { inTask, pure } from '../../../engine/confinement/index.js'
-import { type Followed, type FollowedRun, writtenStepText } from '../../../engine/following/index.js'
-import { Replay } from '../../../engine/traces/index.js'
+import type { PropertyReport } from '../../common/wire/report.js'
+import { capital, number, plural } from '../../common/wire/text/amounts.js'
+import { toJson } from '../../common/wire/text/json.js'
+import { nodeOf } from '../../common/wire/text/steps.js'
+import { shownValue, stateText, valueText } from '../../common/wire/text/values.js'
+import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
+import { inTask, pure } from '../../engine/confinement/index.js'
+import { type Followed, type FollowedRun, writtenStepText } from '../../engine/following/index.js'
+import { Replay } from '../../engine/traces/index.js'
 import type { Written } from './claims.js'
-import type { Furthest } from './log/furthest.js'
-import type { LoggedStep } from './log/logSteps.js'
-import type { SomeOrder } from './log/someOrder.js'
+import type { Furthest } from './furthest.js'
+import type { LoggedStep } from './logSteps.js'
 import { traceSteps } from './runTrace.js'
 import { inSlices } from './slices.js'
+import type { SomeOrder } from './someOrder.js'
 
 export async function verdictOf(
   written: Written,

@@ -2,10 +2,10 @@
  * Matches a live log in stretches of entries. Each stretch starts from the possible end states of the previous one. Old
  * stretches are discarded, so the cost of a new entry does not depend on the length of the log.
  */
-import type { RunStepKind } from '../../../../../protocols/model/index.js'
-import { sumOf } from '../../../../common/wire/collections.js'
-import type { PropertyReport } from '../../../../common/wire/report.js'
-import { pure } from '../../../../engine/confinement/index.js'
+import type { RunStepKind } from '../../../../protocols/model/index.js'
+import { sumOf } from '../../../common/wire/collections.js'
+import type { PropertyReport } from '../../../common/wire/report.js'
+import { pure } from '../../../engine/confinement/index.js'
 import {
   EntryPaths,
   Followed,
@@ -14,17 +14,17 @@ import {
   type HiddenSteps,
   hiddenStepsOf,
   type Middle,
-} from '../../../../engine/following/index.js'
-import { StateSpace } from '../../../../engine/properties/index.js'
-import { emptyMailbox, Model } from '../../../../engine/semantics/index.js'
-import type { Written } from '../claims.js'
-import { furthestOf } from '../log/furthest.js'
-import type { LoggedStep } from '../log/logSteps.js'
-import { Precedence } from '../log/precedence.js'
-import { SomeOrder } from '../log/someOrder.js'
-import { violationsOf } from '../report.js'
-import { verdictOf } from '../runVerdict.js'
-import { inSlices } from '../slices.js'
+} from '../../../engine/following/index.js'
+import { StateSpace } from '../../../engine/properties/index.js'
+import { emptyMailbox, Model } from '../../../engine/semantics/index.js'
+import type { Written } from '../../../tools/replay/claims.js'
+import { furthestOf } from '../../../tools/replay/furthest.js'
+import type { LoggedStep } from '../../../tools/replay/logSteps.js'
+import { Precedence } from '../../../tools/replay/precedence.js'
+import { violationsOf } from '../../../tools/replay/report.js'
+import { verdictOf } from '../../../tools/replay/runVerdict.js'
+import { inSlices } from '../../../tools/replay/slices.js'
+import { SomeOrder } from '../../../tools/replay/someOrder.js'
 import { OldMessages } from './oldMessages.js'
 
 /** A batch of consecutive entries that were matched together. */

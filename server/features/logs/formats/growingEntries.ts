@@ -1,9 +1,10 @@
 /** Reads the entries of a log line by line, while it is written. */
-import type { LogEntry } from '../../wire/log.js'
-import { shortened } from '../../wire/text/amounts.js'
-import { isObject } from '../../wire/text/values.js'
-import { jsonLineIn } from './jsonLines.js'
-import { LogError, parsed } from './logError.js'
+
+import { jsonLineIn } from '../../../common/exchange/logs/jsonLines.js'
+import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
+import type { LogEntry } from '../../../common/wire/log.js'
+import { shortened } from '../../../common/wire/text/amounts.js'
+import { isObject } from '../../../common/wire/text/values.js'
 import { type Instances, isOtlp, type OtlpDocument, otlpEntriesIn } from './otlpLog.js'
 
 export class GrowingEntries {

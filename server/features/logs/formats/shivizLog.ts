@@ -2,15 +2,15 @@
  * Reads logs for ShiViz (Beschastnikh et al.: "Debugging Distributed Systems", 2016). Each event has a vector clock.
  */
 import { bisector } from 'd3-array'
-import { appendTo } from '../../wire/collections.js'
-import type { LogEntry } from '../../wire/log.js'
-import { plural, shortened } from '../../wire/text/amounts.js'
-import { isObject } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
-import { checkEntries } from './limits.js'
-import { LogError, parsed } from './logError.js'
+import { checkEntries } from '../../../common/exchange/logs/limits.js'
+import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
+import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
+import { appendTo } from '../../../common/wire/collections.js'
+import type { LogEntry } from '../../../common/wire/log.js'
+import { plural, shortened } from '../../../common/wire/text/amounts.js'
+import { isObject } from '../../../common/wire/text/values.js'
+import type { JsonValue } from '../../../common/wire/trace/trace.js'
 import { causalOrder, latest } from './order.js'
-import { readWords, usesWords } from './words.js'
 
 /**
  * Entries of a log. `missing` is the number of events of each host that the clocks count, but the log does not have.

@@ -9,12 +9,12 @@
  * reduction; Flanagan, Godefroid 2005).
  */
 
-import { appendTo, getOrMake } from '../../../../common/wire/collections.js'
-import { unlessThrown } from '../../../../common/wire/errors.js'
-import type { FollowedRun, Following, Middle, TakenStep } from '../../../../engine/following/index.js'
-import { EntriesAbout, EntryPaths, fitsState, type PathStep, Surplus } from '../../../../engine/following/index.js'
-import { StateSpace } from '../../../../engine/properties/index.js'
-import { type Model, outcomesOf } from '../../../../engine/semantics/index.js'
+import { appendTo, getOrMake } from '../../common/wire/collections.js'
+import { unlessThrown } from '../../common/wire/errors.js'
+import type { FollowedRun, Following, Middle, TakenStep } from '../../engine/following/index.js'
+import { EntriesAbout, EntryPaths, fitsState, type PathStep, Surplus } from '../../engine/following/index.js'
+import { StateSpace } from '../../engine/properties/index.js'
+import { type Model, outcomesOf } from '../../engine/semantics/index.js'
 import type { LoggedStep } from './logSteps.js'
 import { isAboutMessage, type Precedence } from './precedence.js'
 

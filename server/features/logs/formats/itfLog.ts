@@ -2,13 +2,14 @@
  * Reads traces in ITF (Apalache ADR-015) as logs: each state after the first is an entry. Variables whose values are
  * maps keyed by names or numbers describe the nodes; the other variables describe the system as a whole.
  */
-import { getOrMake } from '../../wire/collections.js'
-import { unlessThrown } from '../../wire/errors.js'
-import type { LogEntry, SeenNode } from '../../wire/log.js'
-import { isObject } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
-import { LogError } from './logError.js'
-import { readWords, usesWords } from './words.js'
+
+import { LogError } from '../../../common/exchange/logs/logError.js'
+import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import type { LogEntry, SeenNode } from '../../../common/wire/log.js'
+import { isObject } from '../../../common/wire/text/values.js'
+import type { JsonValue } from '../../../common/wire/trace/trace.js'
 
 type Values = { readonly [name: string]: JsonValue }
 

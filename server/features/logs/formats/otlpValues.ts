@@ -1,7 +1,7 @@
 /** Values in the JSON of OTLP: numbers of 64 bits as exporters write them, and attributes. */
 
-import { isObject } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
+import { isObject } from '../../../common/wire/text/values.js'
+import type { JsonValue } from '../../../common/wire/trace/trace.js'
 
 export type Fields = Readonly<Record<string, unknown>>
 
