@@ -6,10 +6,10 @@ import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { hasSetExpiry, propertyOf } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
-import { changeFor } from '../../features/handlers/ran/change.js'
 import { FunctionRuns } from '../../features/handlers/ran/functionRuns.js'
-import { ingredientsOf } from '../../features/handlers/ran/ingredients.js'
+import { changeFor } from './change.js'
 import { falsifiability } from './falsifiable.js'
+import { ingredientsOf } from './ingredients.js'
 import { excusedRunIn, type Premise, premisesOf } from './premises.js'
 
 export class Vacuity {

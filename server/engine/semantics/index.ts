@@ -11,10 +11,10 @@ export {
   type PlacedUse,
 } from '../../features/handlers/replay/columns.js'
 export { shownMemoryOf, stacksOf } from '../../features/handlers/replay/inspection.js'
-export { functionsReachedBy, membersReadBy } from '../../features/handlers/replay/memberReads.js'
 export { furthest, judgeReach, type Reach, reachOf } from '../../features/handlers/replay/reach.js'
 export { visitReached, withCodeOf } from '../code/graph/graph.js'
 export { entriesIn, itemsIn } from '../code/items.js'
+export { functionsReachedBy, membersReadBy } from '../confinement/outside/memberReads.js'
 export {
   ActionKind,
   actionOf,

@@ -1,6 +1,6 @@
 /** Turns a finding of a search into a trace with an explanation. */
 
-export { memoryIn, shownState, traitsAt } from './awaits.js'
+export { memoryIn, shownState, traitsAt } from '../../features/handlers/traces/awaits.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
 export {

@@ -12,6 +12,7 @@ import { nodeAction } from '../../common/wire/trace/actions.js'
 import { shownChoices } from '../../common/wire/trace/awaits.js'
 import { changesBetween } from '../../common/wire/trace/changes.js'
 import type { Trace, TraceStep, WatcherState } from '../../common/wire/trace/trace.js'
+import { Awaits, awaitsText, shownChanges, shownSessions, shownState } from '../../features/handlers/traces/awaits.js'
 import { pure } from '../confinement/index.js'
 import { areEqual } from '../interning/index.js'
 import {
@@ -48,7 +49,6 @@ import {
   Views,
   vectorsOf,
 } from '../semantics/index.js'
-import { Awaits, awaitsText, shownChanges, shownSessions, shownState } from './awaits.js'
 import { datedStep } from './datedStep.js'
 import { coneOf } from './explain/cone.js'
 import { explanationOf } from './explain/explanation.js'

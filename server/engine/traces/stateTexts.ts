@@ -5,8 +5,8 @@ import { clockStart, timeText } from '../../common/wire/text/times.js'
 import { valueText } from '../../common/wire/text/values.js'
 import { isAboutFailure } from '../../common/wire/trace/awaits.js'
 import type { Change, Clocks, Trace } from '../../common/wire/trace/trace.js'
+import { traitsAt } from '../../features/handlers/traces/awaits.js'
 import type { Model, StateVectors } from '../semantics/index.js'
-import { traitsAt } from './awaits.js'
 import { actingNode } from './explain/happensBefore.js'
 
 // Times that the clocks of the nodes show in a trace: as data, and in words if the clocks do not agree.

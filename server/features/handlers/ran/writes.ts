@@ -1,12 +1,12 @@
 /** Which code may write what a property reads. Names decide this, so it may take a tick, and never gives a verdict. */
 import type { AnyStateMachine } from 'xstate'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import type { Key } from '../../../audits/vacuity/keys.js'
 import { type AnyFunction, nodesIn, wordsIn } from '../../../engine/code/functions.js'
 import { type AnyNode, descendantsOf, memberOf, nameOf, targetsOf } from '../../../engine/code/syntax.js'
 import { actionsOf } from '../../../engine/confinement/index.js'
 import { functionsReachedBy, type Model } from '../../../engine/semantics/index.js'
 import { catchesIn, isInside } from './errorHandling.js'
-import type { Key } from './keys.js'
 import type { Statement } from './statements.js'
 
 const assignedIn = (nodes: readonly AnyNode[]): string[] =>

@@ -52,7 +52,7 @@ export const handlers = {
     test: 'a step that is computed, and that no run takes, has not run',
   },
   errorHandlingIsNeeded: {
-    file: 'server/features/handlers/ran/ingredients.ts',
+    file: 'server/audits/vacuity/ingredients.ts',
     replace: ' || writesIn(model).isWrittenOnError({ role, path })',
     by: '',
     trap: 'test/server/audits/vacuity/ran.test.ts',

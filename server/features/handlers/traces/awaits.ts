@@ -1,12 +1,12 @@
 /** Where a handler waits. Lines are in no state, because they depend on paths, so a trace replays the run to find them. */
 
-import { type AsyncTraits, asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import type { Recording } from '../../../protocols/model/roles/asyncRuntime.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { eventText, valueText } from '../../common/wire/text/values.js'
-import { awaitLine } from '../../common/wire/trace/awaits.js'
-import { nodeChanges } from '../../common/wire/trace/changes.js'
+import { type AsyncTraits, asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import type { Recording } from '../../../../protocols/model/roles/asyncRuntime.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { toJson } from '../../../common/wire/text/json.js'
+import { eventText, valueText } from '../../../common/wire/text/values.js'
+import { awaitLine } from '../../../common/wire/trace/awaits.js'
+import { nodeChanges } from '../../../common/wire/trace/changes.js'
 import type {
   Change,
   NodeState,
@@ -14,12 +14,12 @@ import type {
   TraceAwait,
   TraceMessage,
   TraceStep,
-} from '../../common/wire/trace/trace.js'
-import { positionIn, stackAt } from '../code/scripts.js'
-import { type LocalEvent, type Model, nodeStateOf, shownMemoryOf, stacksOf } from '../semantics/index.js'
+} from '../../../common/wire/trace/trace.js'
+import { positionIn, stackAt } from '../../../engine/code/scripts.js'
+import { type LocalEvent, type Model, nodeStateOf, shownMemoryOf, stacksOf } from '../../../engine/semantics/index.js'
+import { placeOf } from '../../../engine/traces/sourcePlaces.js'
 import { shownClients } from './clients.js'
 import { Requests } from './failedCalls.js'
-import { placeOf } from './sourcePlaces.js'
 
 type Run = Recording & {
   readonly id: number

@@ -3,19 +3,19 @@
  * violate it: a state that it asks for, or an entry in a key that starts empty. What violates it all alone is no
  * ingredient, but the failure itself.
  */
-import { serialOf } from '../../../../protocols/model/roles/serialProperty.js'
-import type { Premise } from '../../../audits/vacuity/premises.js'
-import { sampleStates } from '../../../audits/vacuity/watchReads.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { valueText } from '../../../common/wire/text/values.js'
-import { writesOutside } from '../../../engine/code/effects/reader.js'
-import { nodesIn } from '../../../engine/code/functions.js'
-import { stringOf } from '../../../engine/code/syntax.js'
-import { pure, tryBriefly } from '../../../engine/confinement/index.js'
-import { type KnownProperty, propertiesOf } from '../../../engine/properties/index.js'
-import { functionsReachedBy, type Model } from '../../../engine/semantics/index.js'
+import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
+import { unlessThrown } from '../../common/wire/errors.js'
+import { valueText } from '../../common/wire/text/values.js'
+import { writesOutside } from '../../engine/code/effects/reader.js'
+import { nodesIn } from '../../engine/code/functions.js'
+import { stringOf } from '../../engine/code/syntax.js'
+import { pure, tryBriefly } from '../../engine/confinement/index.js'
+import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import { functionsReachedBy, type Model } from '../../engine/semantics/index.js'
+import { mayWriteKey, writesIn } from '../../features/handlers/ran/writes.js'
 import { firstStatesOf, keysReadBy, raised, valueAt, withRaised } from './keys.js'
-import { mayWriteKey, writesIn } from './writes.js'
+import type { Premise } from './premises.js'
+import { sampleStates } from './watchReads.js'
 
 interface Node {
   readonly up: boolean

@@ -1,12 +1,12 @@
 /** The parts of contexts that a safety property reads, and which some code has to change if it is to be tested. */
-import { serialOf } from '../../../../protocols/model/roles/serialProperty.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { writesOutside } from '../../../engine/code/effects/reader.js'
-import { isPlainObject } from '../../../engine/code/objects.js'
-import { pure, tryBriefly } from '../../../engine/confinement/index.js'
-import { heldKeysOf, type KnownProperty } from '../../../engine/properties/index.js'
-import { type Model, membersReadBy } from '../../../engine/semantics/index.js'
-import { functionsOf } from '../../../engine/traces/index.js'
+import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
+import { unlessThrown } from '../../common/wire/errors.js'
+import { writesOutside } from '../../engine/code/effects/reader.js'
+import { isPlainObject } from '../../engine/code/objects.js'
+import { pure, tryBriefly } from '../../engine/confinement/index.js'
+import { heldKeysOf, type KnownProperty } from '../../engine/properties/index.js'
+import { type Model, membersReadBy } from '../../engine/semantics/index.js'
+import { functionsOf } from '../../engine/traces/index.js'
 
 export interface Key {
   readonly role: string

@@ -1,8 +1,8 @@
 /** Follows the requests of handlers through a trace, to say whether a call that fails takes effect. */
-import { toJson } from '../../common/wire/text/json.js'
-import { eventText } from '../../common/wire/text/values.js'
-import type { FailedCall, TraceAction, TraceAwait, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
-import { type Model, nodeStateOf, type Step } from '../semantics/index.js'
+import { toJson } from '../../../common/wire/text/json.js'
+import { eventText } from '../../../common/wire/text/values.js'
+import type { FailedCall, TraceAction, TraceAwait, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+import { type Model, nodeStateOf, type Step } from '../../../engine/semantics/index.js'
 
 /** `waiting`: it has arrived, and its method waits for a condition. */
 type Fate = 'in flight' | 'waiting' | 'done' | 'lost'

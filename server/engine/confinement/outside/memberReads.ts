@@ -1,9 +1,9 @@
 /** Finds the members that some code reads, as in `row.owner` or `const { owner } = row`. */
 
-import { type AnyFunction, nodesIn, referencesOf } from '../../../engine/code/functions.js'
-import { makerOf } from '../../../engine/code/graph/makers.js'
-import { type AnyNode, memberOf, nameOf } from '../../../engine/code/syntax.js'
-import { ClientSearch } from '../../../engine/confinement/outside/realClients.js'
+import { type AnyFunction, nodesIn, referencesOf } from '../../code/functions.js'
+import { makerOf } from '../../code/graph/makers.js'
+import { type AnyNode, memberOf, nameOf } from '../../code/syntax.js'
+import { ClientSearch } from './realClients.js'
 
 /** As in `Array.from`. */
 const isOfGlobalClass = (node: AnyNode): boolean =>

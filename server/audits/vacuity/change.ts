@@ -1,12 +1,12 @@
 /** A safety property about contexts is tested only if some step changes what it reads. That is one of its premises. */
 
-import type { Premise } from '../../../audits/vacuity/premises.js'
-import { valueText } from '../../../common/wire/text/values.js'
-import type { KnownProperty } from '../../../engine/properties/index.js'
-import type { Search } from '../../../engine/search/index.js'
-import type { Model } from '../../../engine/semantics/index.js'
+import { valueText } from '../../common/wire/text/values.js'
+import type { KnownProperty } from '../../engine/properties/index.js'
+import type { Search } from '../../engine/search/index.js'
+import type { Model } from '../../engine/semantics/index.js'
+import { mayWriteKey } from '../../features/handlers/ran/writes.js'
 import { firstStatesOf, isAlarm, type Key, keysReadBy, raised, valueAt } from './keys.js'
-import { mayWriteKey } from './writes.js'
+import type { Premise } from './premises.js'
 
 /** The members of a node's view, or of the state, that may change although no context does. */
 const changing = ['matches', 'hasTag', 'value', 'status', 'can', 'children', 'clock', 'messages']
