@@ -12,12 +12,9 @@ import {
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
-import { renamingsOf, symmetryCandidates } from '../../engine/checker/attempts/rules/chooseReductions.js'
 import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
 import type { Contender, Known } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { isOwnFailure, Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
-import { optionForAllStates } from '../../engine/checker/attempts/setScope.js'
-import { withVerdictsOf } from '../../engine/checker/attempts/variantVerdicts.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import {
   defaultMemory,
@@ -31,6 +28,9 @@ import {
   severalOf,
 } from '../../engine/search/index.js'
 import { inputsOf, type Model } from '../../engine/semantics/index.js'
+import { optionForAllStates } from '../messageSets/scope.js'
+import { renamingsOf, symmetryCandidates } from '../reductions/choose.js'
+import { withVerdictsOf } from '../variants/verdicts.js'
 
 export function obstacleInOptions(options: SearchOptions): string | undefined {
   const { order = 'breadth-first', complete, depth } = options

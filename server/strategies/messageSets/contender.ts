@@ -7,12 +7,12 @@ import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
-import { obstacleToSets, optionForAllStates, scopeOf } from '../../engine/checker/attempts/setScope.js'
 import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.js'
 import { pure, TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { BoundFailure, defaultMemory, MessageBound, SetTask, workOf } from '../../engine/search/index.js'
 import { noteBeyondProofs } from '../proofs/contender.js'
+import { obstacleToSets, optionForAllStates, scopeOf } from './scope.js'
 
 export function areSetsRuledOut(attempt: Attempt): boolean {
   const obstacle = obstacleToSets(attempt.protocol, attempt.options)

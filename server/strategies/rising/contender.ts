@@ -12,8 +12,6 @@ import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import { isFound, type Standing } from '../../engine/checker/attempts/scheduler/standing.js'
 import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
-import { optionForAllStates } from '../../engine/checker/attempts/setScope.js'
-import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../../engine/checker/attempts/variantVerdicts.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
@@ -33,6 +31,8 @@ import {
   workOf,
 } from '../../engine/search/index.js'
 import { type Counters, Model } from '../../engine/semantics/index.js'
+import { optionForAllStates } from '../messageSets/scope.js'
+import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../variants/verdicts.js'
 import { Guesses } from './guesses.js'
 
 /** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */

@@ -5,15 +5,10 @@ import type { CheckReport } from '../../common/wire/report.js'
 import type { Attempt, Proposals } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
-import {
-  ofRoom,
-  renamingsOf,
-  symmetryCandidates,
-  whyNone,
-} from '../../engine/checker/attempts/rules/chooseReductions.js'
 import type { Contender, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { defaultMemory, severalOf, workOf } from '../../engine/search/index.js'
+import { ofRoom, renamingsOf, symmetryCandidates, whyNone } from '../reductions/choose.js'
 
 export function isSymmetryRuledOut({ protocol, options }: Attempt): boolean {
   const isFree = options.reductions === undefined && !options.cluster && !options.complete && !options.untilViolation

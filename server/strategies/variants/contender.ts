@@ -8,20 +8,14 @@ import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
 import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
-import { optionForAllStates } from '../../engine/checker/attempts/setScope.js'
-import { loosened, mayHaveVariants, type Variant, variantsOf } from '../../engine/checker/attempts/variants.js'
-import {
-  type Checked,
-  inPlaceOfSearch,
-  isFinal,
-  verdictsOf,
-  withVerdictsOf,
-} from '../../engine/checker/attempts/variantVerdicts.js'
 import { withoutText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
 import { defaultMemory, incidentsOf, prepared, unprepared, workOf } from '../../engine/search/index.js'
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
+import { optionForAllStates } from '../messageSets/scope.js'
+import { loosened, mayHaveVariants, type Variant, variantsOf } from './variants.js'
+import { type Checked, inPlaceOfSearch, isFinal, verdictsOf, withVerdictsOf } from './verdicts.js'
 
 export function areVariantsRuledOut({ protocol, options, turns }: Attempt): boolean {
   const { order = 'breadth-first', complete, untilViolation, depth, inFlight } = options

@@ -171,7 +171,7 @@ export const reductions = {
     test: 'a message that is sent twice',
   },
   looserViolationCounts: {
-    file: 'server/engine/checker/attempts/variantVerdicts.ts',
+    file: 'server/strategies/variants/verdicts.ts',
     replace: "decided.filter(([, { verdict }]) => verdict === 'holds')",
     by: 'decided',
     trap: 'test/server/engine/checker/attemptTraps.test.ts',

@@ -1,7 +1,6 @@
 /** The verdict that each kind of search gives by itself, for a protocol with one property. */
 import { nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { Verdict } from '../../../../server/common/wire/report.js'
-import { obstacleToSets, scopeOf } from '../../../../server/engine/checker/attempts/setScope.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
@@ -19,6 +18,7 @@ import {
 } from '../../../../server/engine/search/index.js'
 import { SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
+import { obstacleToSets, scopeOf } from '../../../../server/strategies/messageSets/scope.js'
 import { searchedSets } from '../../strategies/messageSets/searchedSets.js'
 import { searchedInMacroSteps } from '../../strategies/reductions/macroSearches.js'
 import { inAnyOrder } from '../../strategies/reductions/reducedSearches.js'

@@ -1,3 +1,4 @@
+import { hasManyNodes } from '../../../../strategies/messageSets/scope.js'
 import { pure } from '../../../confinement/index.js'
 import {
   Liveness,
@@ -8,7 +9,6 @@ import {
   workOf,
 } from '../../../search/index.js'
 import type { Attempt } from '../attempt.js'
-import { hasManyNodes } from '../setScope.js'
 
 /** A search multiplies if so many more levels would give it so many times the states of a large one. */
 const huge = { levels: 12, factor: 4 }

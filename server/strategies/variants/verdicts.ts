@@ -1,9 +1,9 @@
 /** What the check of a variant says about the protocol: see `variants.ts`. */
-import { type Assumption, foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
-import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
-import { withWarnings } from '../report.js'
-import { looserModelText, withoutText } from '../sentences.js'
-import { mergeVerdicts } from './merge.js'
+import { type Assumption, foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { withWarnings } from '../../engine/checker/report.js'
+import { looserModelText, withoutText } from '../../engine/checker/sentences.js'
 import type { Variant } from './variants.js'
 
 export interface Checked extends Variant {

@@ -1,11 +1,11 @@
-import { type AnyMessagesObstacle, attemptText, withAssumptions } from '../../../../common/wire/assumptions.js'
-import { appendTo } from '../../../../common/wire/collections.js'
-import { pure } from '../../../confinement/index.js'
-import { isImplied, propertiesOf } from '../../../properties/index.js'
-import { alsoHoldsText } from '../../sentences.js'
-import type { Rule } from '../attempt.js'
-import { mergeVerdicts } from '../merge.js'
-import { obstacleToSets, scopeOf } from '../setScope.js'
+import { type AnyMessagesObstacle, attemptText, withAssumptions } from '../../common/wire/assumptions.js'
+import { appendTo } from '../../common/wire/collections.js'
+import type { Rule } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { alsoHoldsText } from '../../engine/checker/sentences.js'
+import { pure } from '../../engine/confinement/index.js'
+import { isImplied, propertiesOf } from '../../engine/properties/index.js'
+import { obstacleToSets, scopeOf } from './scope.js'
 
 /** Says of each property that holds under a bound on messages what is known without that bound. */
 export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({

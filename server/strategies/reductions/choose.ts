@@ -1,17 +1,6 @@
-import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
-import type { CheckReport, ReductionReport } from '../../../../common/wire/report.js'
-import { number } from '../../../../common/wire/text/amounts.js'
-import { TimedOut } from '../../../confinement/index.js'
-import { propertiesOf } from '../../../properties/index.js'
-import {
-  type CheckOptions,
-  factorial,
-  ReductionRefused,
-  type Reductions,
-  SavesTooLittle,
-  type Search,
-  severalOf,
-} from '../../../search/index.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport, ReductionReport } from '../../common/wire/report.js'
+import { number } from '../../common/wire/text/amounts.js'
 import {
   type Attempt,
   catchProtocolError,
@@ -20,8 +9,19 @@ import {
   type Proposals,
   type Rule,
   type Scheduling,
-} from '../attempt.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../merge.js'
+} from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { TimedOut } from '../../engine/confinement/index.js'
+import { propertiesOf } from '../../engine/properties/index.js'
+import {
+  type CheckOptions,
+  factorial,
+  ReductionRefused,
+  type Reductions,
+  SavesTooLittle,
+  type Search,
+  severalOf,
+} from '../../engine/search/index.js'
 
 /** State limits of trial searches: with partial-order reduction (`ordered`), and with symmetry (`probe`). */
 const maxTrialStates = { ordered: 10_000, probe: 500 }

@@ -1,8 +1,8 @@
-import { isHuntRuledOut } from '../../../../strategies/hunts/contender.js'
-import { prepared, unprepared } from '../../../search/index.js'
-import { TooManyStarts } from '../../../semantics/index.js'
-import { propose, type Rule } from '../attempt.js'
-import { noEvidence } from '../evidence.js'
+import { propose, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { prepared, unprepared } from '../../engine/search/index.js'
+import { TooManyStarts } from '../../engine/semantics/index.js'
+import { isHuntRuledOut } from './contender.js'
 
 /** No search of all states can begin if the initial ones are too many to list. A hunt draws some of them. */
 export const drawStarts: Rule = (attempt) => ({

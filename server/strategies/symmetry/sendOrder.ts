@@ -3,12 +3,12 @@
  * which a step serves its receivers in any order is, and it has all runs of the declared one. So what it cannot do is
  * impossible. A run that it finds may be impossible too, and is searched for again in the declared model.
  */
-import { ProtocolError } from '../../../../../protocols/model/index.js'
-import { listed } from '../../../../common/wire/text/amounts.js'
-import { mayReorderSends, ReductionRefused, SendOrderMatters } from '../../../search/index.js'
-import { midStepOf, withMidStep } from '../../../semantics/index.js'
-import { catchProtocolError, only, propose, type Rule } from '../attempt.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../merge.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { catchProtocolError, only, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { mayReorderSends, ReductionRefused, SendOrderMatters } from '../../engine/search/index.js'
+import { midStepOf, withMidStep } from '../../engine/semantics/index.js'
 
 export const allowAnySendOrder: Rule = ({ protocol, options }) => ({
   *onError(error) {

@@ -1,10 +1,10 @@
 /** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` is true of it, too. */
-import { asynchronous, type Protocol } from '../../../../protocols/model/index.js'
-import { groupBy } from '../../../common/wire/collections.js'
-import type { Restriction } from '../../../common/wire/report.js'
-import { type KnownProperty, propertiesOf } from '../../properties/index.js'
-import { mayPend, unprepared } from '../../search/index.js'
-import { type Loosened, type Model, type Prefixed, prefixOf } from '../../semantics/index.js'
+import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
+import { groupBy } from '../../common/wire/collections.js'
+import type { Restriction } from '../../common/wire/report.js'
+import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import { mayPend, unprepared } from '../../engine/search/index.js'
+import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine/semantics/index.js'
 
 export interface Variant {
   /** What the protocol declares, and the variant does not. */

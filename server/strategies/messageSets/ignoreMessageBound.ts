@@ -2,9 +2,15 @@
  * A bound on the number of messages that cuts some transition every time is no bound that the author meant: with
  * five servers, `messages.length <= 3` forbids every broadcast. So the check begins again without that bound.
  */
-import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
-import type { BoundReport } from '../../../../common/wire/bounds.js'
-import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { BoundReport } from '../../common/wire/bounds.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import { type Attempt, only, type Proposals, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { alwaysCutsText } from '../../engine/checker/bounds.js'
+import { withWarnings } from '../../engine/checker/report.js'
+import { moreMessagesText } from '../../engine/checker/sentences.js'
 import {
   incidentsOf,
   MessageBound,
@@ -12,14 +18,8 @@ import {
   prepared,
   unprepared,
   withoutCount,
-} from '../../../search/index.js'
-import { alwaysCutsText } from '../../bounds.js'
-import { withWarnings } from '../../report.js'
-import { moreMessagesText } from '../../sentences.js'
-import { type Attempt, only, type Proposals, propose, type Rule } from '../attempt.js'
-import { noEvidence } from '../evidence.js'
-import { mergeVerdicts } from '../merge.js'
-import { hasManyNodes, obstacleToSets } from '../setScope.js'
+} from '../../engine/search/index.js'
+import { hasManyNodes, obstacleToSets } from './scope.js'
 
 /**
  * Default limits on the states, which may be endless without the bound. A proof decides many such models with many

@@ -1,9 +1,9 @@
 /** Signs in a search of all states that message sets would do better. */
 import { countIn, sumOf } from '../../common/wire/collections.js'
-import { areEqual, mix } from '../../engine/interning/index.js'
-import type { Search } from '../../engine/search/search.js'
-import { envelopesIn, pairOf } from '../../engine/search/vectorPairs.js'
-import type { Model, VectorPair } from '../../engine/semantics/index.js'
+import { areEqual, mix } from '../interning/index.js'
+import type { Model, VectorPair } from '../semantics/index.js'
+import type { Search } from './search.js'
+import { envelopesIn, pairOf } from './vectorPairs.js'
 
 /** Number of late states whose past is examined, and the number of steps of that past. */
 const examined = { states: 100, steps: 12 }

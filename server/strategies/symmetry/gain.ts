@@ -1,11 +1,11 @@
 /** Tries a symmetry reduction for a short time, to say what it would save. */
 
-import { minSecondsForTrial } from '../../../../audits/advice/nextSteps.js'
-import type { LargePart } from '../../../../common/wire/largeParts.js'
-import { now } from '../../../confinement/index.js'
-import { ReductionRefused, severalOf } from '../../../search/index.js'
-import { type Attempt, type Proposals, propose, type Rule } from '../attempt.js'
-import { noEvidence } from '../evidence.js'
+import { minSecondsForTrial } from '../../audits/advice/nextSteps.js'
+import type { LargePart } from '../../common/wire/largeParts.js'
+import { type Attempt, type Proposals, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { now } from '../../engine/confinement/index.js'
+import { ReductionRefused, severalOf } from '../../engine/search/index.js'
 
 /** The trials together may take this share of the search's time, and each may visit this many orbits. */
 const maxTrial = { share: 0.04, orbits: 5000 }

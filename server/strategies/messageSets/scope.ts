@@ -1,9 +1,9 @@
 /** Which checks and properties a search of message sets can decide. */
-import type { Protocol } from '../../../../protocols/model/index.js'
-import type { AnyMessagesObstacle } from '../../../common/wire/assumptions.js'
-import { propertiesOf } from '../../properties/index.js'
-import { type CheckOptions, mayPend } from '../../search/index.js'
-import { callCarriersOf, Model } from '../../semantics/index.js'
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { AnyMessagesObstacle } from '../../common/wire/assumptions.js'
+import { propertiesOf } from '../../engine/properties/index.js'
+import { type CheckOptions, mayPend } from '../../engine/search/index.js'
+import { callCarriersOf, Model } from '../../engine/semantics/index.js'
 
 /** More messages must never forbid a step. Limits on depth and messages ask about real runs, which sets do not show. */
 export function obstacleToSets(protocol: Protocol, options: CheckOptions): AnyMessagesObstacle | undefined {

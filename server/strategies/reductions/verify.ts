@@ -1,10 +1,10 @@
 /** `reductions: 'verify'`: compares the verdicts of a small instance with and without reductions. */
-import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../common/wire/report.js'
-import { type Reductions, severalOf } from '../../../search/index.js'
-import type { Proposals, Rule } from '../attempt.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../merge.js'
-import { tryReductions } from './chooseReductions.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import type { Proposals, Rule } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { type Reductions, severalOf } from '../../engine/search/index.js'
+import { tryReductions } from './choose.js'
 
 export const verifyReductions: Rule = ({ protocol, options }) =>
   options.reductions === 'verify' ? { onReport: (full) => verify(protocol, full) } : undefined

@@ -1,7 +1,7 @@
-import { TimedOut } from '../../../confinement/index.js'
-import { ReductionRefused, SavesTooLittle } from '../../../search/index.js'
-import type { Rule } from '../attempt.js'
-import { noteReductions } from '../merge.js'
+import type { Rule } from '../../engine/checker/attempts/attempt.js'
+import { noteReductions } from '../../engine/checker/attempts/merge.js'
+import { TimedOut } from '../../engine/confinement/index.js'
+import { ReductionRefused, SavesTooLittle } from '../../engine/search/index.js'
 
 /**
  * Retries for the reductions that the author has named. If partial order saves too little, or one of its trials does

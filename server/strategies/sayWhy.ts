@@ -1,14 +1,14 @@
 /** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
 
-import { ProtocolError } from '../../../../../protocols/model/index.js'
-import { isLimitOfSize } from '../../../../audits/advice/nextSteps.js'
-import { type StrongerSearch, searchNames } from '../../../../common/wire/obstacles.js'
-import type { CheckReport } from '../../../../common/wire/report.js'
-import { TimedOut } from '../../../confinement/index.js'
-import { declaredNames } from '../../../properties/index.js'
-import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../../../search/index.js'
-import type { Attempt, Rule } from '../attempt.js'
-import { whyNeeded } from '../variants.js'
+import { ProtocolError } from '../../protocols/model/index.js'
+import { isLimitOfSize } from '../audits/advice/nextSteps.js'
+import { type StrongerSearch, searchNames } from '../common/wire/obstacles.js'
+import type { CheckReport } from '../common/wire/report.js'
+import type { Attempt, Rule } from '../engine/checker/attempts/attempt.js'
+import { TimedOut } from '../engine/confinement/index.js'
+import { declaredNames } from '../engine/properties/index.js'
+import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../engine/search/index.js'
+import { whyNeeded } from './variants/variants.js'
 
 export const sayWhy: Rule = (attempt) =>
   attempt.turns || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
