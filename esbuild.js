@@ -148,8 +148,8 @@ const onlyRun = {
   name: 'only run',
   setup({ initialOptions, onResolve }) {
     if (!initialOptions.outfile.endsWith('run-cli.cjs')) return
-    onResolve({ filter: /([cC]ommand|commandEnd)\.js$/ }, ({ path, importer }) =>
-      importer.endsWith('commandLine.ts') && !path.startsWith('./run/') ? { path, external: true } : undefined,
+    onResolve({ filter: /(Command|\/fault)\.js$/ }, ({ path, importer }) =>
+      importer.endsWith('commands.ts') && !path.includes('/run/') ? { path, external: true } : undefined,
     )
   },
 }

@@ -2,7 +2,6 @@
 import './runtime/execution/nodeOnly.js'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { serveAssistants } from './features/assistants/mcpCommand.js'
 import { cacheFolder } from './frontends/terminal/cache/cacheFolder.js'
 import { commandLine } from './frontends/terminal/commandLine.js'
 import { runProcess } from './frontends/terminal/ending/processEnding.js'
@@ -33,11 +32,7 @@ runProcess((own) =>
     ...(existsSync(bundled) && { cacheFolder: cacheFolder() }),
     version: versionAbove(here),
     colours: !process.env.NO_COLOR,
-    serveAssistants: (command, options) =>
-      serveAssistants(command, options, {
-        server: new URL(existsSync(bundled) ? './mcp.js' : './features/assistants/mcp.js', import.meta.url),
-        root: join(here, existsSync(bundled) ? '..' : '../..'),
-      }),
+    packageFolder: join(here, existsSync(bundled) ? '..' : '../..'),
   }),
 )
 

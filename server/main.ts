@@ -14,10 +14,9 @@ import {
 import { ChartThread } from './common/charts/chartThread.js'
 import { idleMs, releaseMemory, whenIdle } from './common/threads/idleMemory.js'
 import { filePath } from './common/wire/editor/fileAddress.js'
-import { askAssistant, languageId, notebookType, type ServerOptions } from './common/wire/editor/messages.js'
-import { Assistant } from './features/assistants/assistant.js'
-import type { ToolInputs, ToolName } from './features/assistants/tools.js'
-import * as firstNotebook from './features/init/requests.js'
+import { languageId, notebookType, type ServerOptions } from './common/wire/editor/messages.js'
+import * as assistants from './features/assistants/requests.js'
+import * as init from './features/init/requests.js'
 import { acceptFindings } from './frontends/lsp/acceptFindings.js'
 import { Asker } from './frontends/lsp/ask.js'
 import * as cellCode from './frontends/lsp/cellCode.js'
@@ -31,7 +30,6 @@ import { WorkspaceEdits } from './frontends/lsp/edits.js'
 import * as exportTrace from './frontends/lsp/exportTrace.js'
 import * as files from './frontends/lsp/files.js'
 import { FileTexts } from './frontends/lsp/fileTexts.js'
-import * as handlerNotebook from './frontends/lsp/handlerNotebook.js'
 import { Importers } from './frontends/lsp/importers.js'
 import { LastReports, TypedReports } from './frontends/lsp/lastReports.js'
 import * as lint from './frontends/lsp/lint.js'
@@ -40,7 +38,6 @@ import { Machines } from './frontends/lsp/machines.js'
 import { OpenNotebooks } from './frontends/lsp/notebooks.js'
 import { DiagnosticPublisher } from './frontends/lsp/publisher.js'
 import { refactorings } from './frontends/lsp/refactorings.js'
-import { answer } from './frontends/lsp/requests.js'
 import { roleNames } from './frontends/lsp/roleNames.js'
 import * as run from './frontends/lsp/run.js'
 import type { Server } from './frontends/lsp/server.js'
@@ -134,13 +131,8 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   diagnostics.register(server)
   cells.register(server, contributors)
   const followFiles = files.register(server)
-  handlerNotebook.register(server)
-  firstNotebook.register(server)
-  const assistant = new Assistant({ ...server.kernel, parts, root: join(places.rules, '../..'), types: () => types })
-  answer(connection, askAssistant, ({ tool, input, ...workspace }, signal) =>
-    // The casts are safe: the editor has validated the input against the tool's schema in the manifest.
-    assistant.answer(tool as ToolName, input as ToolInputs[ToolName], { workspace, signal, report() {} }),
-  )
+  init.register(server)
+  assistants.register(server, parts, join(places.rules, '../..'))
   codeLens.register(server, options?.translations)
   tests.register(server)
   transitionCounts.register(server)

@@ -9,8 +9,8 @@ import type { Response } from './common/threads/channel.js'
 import { releaseMemory } from './common/threads/idleMemory.js'
 import { storeCode } from './common/threads/storeCode.js'
 import { getOrMake } from './common/wire/collections.js'
-import { allAnswers } from './features/init/answers.js'
-import type { Answers } from './runtime/language/answers/answers.js'
+import { initAnswers } from './features/init/answers.js'
+import { type Answers, answers } from './runtime/language/answers/answers.js'
 import type { QuestionKind } from './runtime/language/questions.js'
 import { startCompiler } from './runtime/language/types/compiler.js'
 import { compilerPath, typesAreOff } from './runtime/language/types/compilerPath.js'
@@ -26,6 +26,7 @@ const port = parentPort
 if (!port) throw new Error('typeServiceWorker is the entry of a worker thread; start it with new TypeService()')
 
 const { typesRoot, urgent, compilerId } = workerData as TypeServiceStart
+const allAnswers: Answers = { ...answers, ...initAnswers }
 const programs = new Map<string, NotebookProgram>()
 const queue = new RequestQueue((id) => send({ type: 'answer', id, result: undefined }))
 

@@ -1,13 +1,15 @@
 /** `protocol-notebook grade FILE SUBMISSIONS`: judges the work of students by the teacher's notebook. */
+
 import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative, resolve, sep } from 'node:path'
 import { listed, plural } from '../../common/wire/text/amounts.js'
 import { printable } from '../../common/wire/text/printable.js'
-import type { CommandLineOptions, GradeCommand } from '../../frontends/terminal/commands.js'
+import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { stopOf } from '../../frontends/terminal/ending/ending.js'
 import type { ExitCode } from '../../frontends/terminal/result.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
+import type { GradeCommand } from './arguments.js'
 import { type Assignment, readAssignment, type Task } from './assignment.js'
 import { Wanted } from './candidates.js'
 import { feedbackOf, feedbackPage, gradescopeResults } from './feedback.js'

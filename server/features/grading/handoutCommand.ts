@@ -1,15 +1,17 @@
 /** `protocol-notebook handout FILE FOLDER`: copies a lab or a lesson for students, with the files that it needs. */
+
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { forStudents, picturesForStudents, readText } from '../../../notebooks/format/index.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { printable } from '../../common/wire/text/printable.js'
-import type { CommandLineOptions, HandoutCommand } from '../../frontends/terminal/commands.js'
+import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { dependenciesOf } from '../../frontends/terminal/dependencies/dependencies.js'
 import { stopOf } from '../../frontends/terminal/ending/ending.js'
 import type { ExitCode } from '../../frontends/terminal/result.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
 import { isNotebook } from '../../runtime/language/notebookFile.js'
+import type { HandoutCommand } from './arguments.js'
 import { readAssignment } from './assignment.js'
 import { judge } from './judge.js'
 

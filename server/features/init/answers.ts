@@ -4,8 +4,7 @@ import { handlerNotebookIn } from './functions/reading/proposal.js'
 import { outcomeActions } from './outcomesFix.js'
 import { firstNotebookIn } from './reading/proposal.js'
 
-export const allAnswers: Answers = {
-  ...answers,
+export const initAnswers: Answers<'firstNotebook' | 'handlerNotebook' | 'actions'> = {
   firstNotebook: (program, _, choice) => firstNotebookIn(program, choice),
   handlerNotebook: (program, _, choice) => handlerNotebookIn(program, choice),
   actions: (program, cell, asked) => [

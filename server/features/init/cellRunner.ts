@@ -1,9 +1,8 @@
 /** A kernel that evaluates one cell after the other, as if each were the only one of a notebook. */
-import { basename, dirname } from 'node:path'
-import { NotebookSession, type SessionOptions, silence } from '../../runtime/execution/session.js'
-import type { Outcome } from './trial/trials.js'
 
-export type KernelOptions = Pick<SessionOptions, 'kernelPath' | 'memoryLimitBytes' | 'trusted'>
+import { basename, dirname } from 'node:path'
+import { type KernelSettings, NotebookSession, silence } from '../../runtime/execution/session.js'
+import type { Outcome } from './trial/trials.js'
 
 /** The checks of a trial are bounded by their work. This ends a cell whose code never returns. */
 const maxCellMilliseconds = 120_000
@@ -24,7 +23,7 @@ export class CellRunner {
   #isOver = false
 
   /** @param notebook path of the notebook, which need not exist */
-  constructor(notebook: string, kernel: KernelOptions) {
+  constructor(notebook: string, kernel: KernelSettings) {
     this.#session = new NotebookSession(
       { ...kernel, notebook: basename(notebook), folder: dirname(notebook) },
       {

@@ -1,10 +1,12 @@
 /** Makes the starter notebook of a machine: TypeScript's thread proposes it, and a kernel of its own tries it. */
+
 import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import type { FirstNotebook, MachineChoice, TrialStage } from '../../common/wire/editor/firstNotebook.js'
+import type { KernelSettings } from '../../runtime/execution/session.js'
 import { xstateRefusalOf } from '../../runtime/language/project/importGraph.js'
 import type { TypeService } from '../../runtime/language/types/typeServiceThread.js'
-import { CellRunner, guardedLoad, type KernelOptions } from './cellRunner.js'
+import { CellRunner, guardedLoad } from './cellRunner.js'
 import type { Draft } from './draft.js'
 import { notebookText } from './notebookText.js'
 import { repair } from './trial/repair.js'
@@ -12,7 +14,7 @@ import type { Outcome } from './trial/trials.js'
 
 export interface TrialOptions {
   /** Without trust, there is no trial. */
-  readonly kernel: KernelOptions
+  readonly kernel: KernelSettings
   readonly signal: AbortSignal
   /** Called once for each stage. */
   progress(stage: TrialStage): void

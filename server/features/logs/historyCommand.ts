@@ -1,10 +1,12 @@
 /** `protocol-notebook history FILE`: judges a Jepsen history. */
+
 import { shortened } from '../../common/wire/text/amounts.js'
 import { printableLines } from '../../common/wire/text/printable.js'
-import type { CommandLineOptions, HistoryCommand } from '../../frontends/terminal/commands.js'
+import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'
 import type { ExitCode } from '../../frontends/terminal/result.js'
+import type { HistoryCommand } from './arguments.js'
 import { type HistoryVerdict, judgeHistory } from './files/judgeHistory.js'
 
 const exitCodes = { holds: 0, violated: 1, unknown: 3 } as const

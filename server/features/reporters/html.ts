@@ -6,6 +6,7 @@ import markdownIt from 'markdown-it'
 import { parseNotebook, readText } from '../../../notebooks/format/index.js'
 import { ChartThread } from '../../common/charts/chartThread.js'
 import { type DrawnMachines, pageOf, placeOf, type ShownReport } from '../../common/exchange/html.js'
+import { getOrMake } from '../../common/wire/collections.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { type CellError, type CellOutput, isNotice, type ReportOutput } from '../../common/wire/output.js'
 import { characterReference, markup } from '../../common/wire/text/markup.js'
@@ -13,6 +14,7 @@ import { linesWithSigns, withoutCommands } from '../../common/wire/text/printabl
 import { displayed } from '../../common/wire/value/display.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { until } from '../../frontends/terminal/ending/ending.js'
+import type { FinishedRun } from '../../frontends/terminal/ending/reporting.js'
 import { failureTexts, headline, isWrong } from '../../frontends/terminal/findings/counts.js'
 import {
   type Examined,
@@ -23,7 +25,7 @@ import {
 import { type FinishedNotebook, type PlacedOutput, reportsInOrder } from '../../frontends/terminal/result.js'
 import { chartsOf, drawnMachines, type LayoutChart } from '../../runtime/execution/traceFiles.js'
 
-export interface Drawn {
+interface Drawn {
   /** What the cells have shown, by the file of their notebook. */
   readonly outputs: ReadonlyMap<string, readonly PlacedOutput[]>
   /** Texts of the notebooks by their files. */
@@ -33,11 +35,17 @@ export interface Drawn {
   readonly viewer: string
 }
 
+/** A page is written again after each error of the run, but its charts are laid out once. */
+const drawings = new WeakMap<readonly FinishedNotebook[], Promise<Drawn>>()
+
+export const htmlPage = async ({ report, ran }: FinishedRun, options: CommandLineOptions): Promise<string> =>
+  htmlText(report, ran ? await getOrMake(drawings, ran, () => drawnReports(ran, options)) : nothingDrawn)
+
 /**
  * The page begins with what is wrong. Each notebook is shown as the editor shows it. Of several notebooks, those that are
  * as expected are folded away.
  */
-export function htmlText(examined: Examined, { outputs, texts, chartsOf, viewer }: Drawn): string {
+function htmlText(examined: Examined, { outputs, texts, chartsOf, viewer }: Drawn): string {
   const { notebooks } = examined
   const shown: ShownReport[] = []
   const outputText = (output: CellOutput): string => {
@@ -120,7 +128,7 @@ const findingText = (finding: Finding): string =>
 
 // Prepares reports for the page of the reporter `html`.
 
-export async function drawnReports(
+async function drawnReports(
   notebooks: readonly FinishedNotebook[],
   { viewerPath, chartWorkerPath, signal, ending }: CommandLineOptions,
 ): Promise<Drawn> {
@@ -165,4 +173,4 @@ async function chartsIn(output: CellOutput, layout: LayoutChart): Promise<DrawnM
 const textOf = (file: string): string => unlessThrown(() => readText(readFileSync(file), file)) ?? ''
 
 /** Empty input of the reporter `html`, for commands that run no cells. */
-export const nothingDrawn: Drawn = { outputs: new Map(), texts: new Map(), chartsOf: () => ({}), viewer: '' }
+const nothingDrawn: Drawn = { outputs: new Map(), texts: new Map(), chartsOf: () => ({}), viewer: '' }

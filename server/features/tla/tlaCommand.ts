@@ -1,12 +1,14 @@
 /** `protocol-notebook tla FILE`: writes a protocol as a TLA+ module, for a second opinion by TLC. */
+
 import { join } from 'node:path'
 import { number } from '../../common/wire/text/amounts.js'
 import { printable } from '../../common/wire/text/printable.js'
-import type { CommandLineOptions, TlaCommand } from '../../frontends/terminal/commands.js'
+import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
 import { loadProtocol } from '../programs/nodes/loadedProtocol.js'
+import type { TlaCommand } from './arguments.js'
 import { tlaOf } from './index.js'
 
 /** @returns the exit code */

@@ -1,4 +1,5 @@
 /** Tracks the open files that cells may import, including their unsaved changes, and asks for their requests. */
+
 import {
   CodeActionKind,
   CodeActionRequest,
@@ -14,7 +15,9 @@ import {
 } from 'vscode-languageserver/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { filePath } from '../../common/wire/editor/fileAddress.js'
-import { notebooksOnDisk } from '../../common/wire/editor/importedFiles.js'
+import { importersOfFile, notebooksOnDisk } from '../../common/wire/editor/importedFiles.js'
+import { importersOf } from '../../runtime/language/importers.js'
+import { answer } from './requests.js'
 import type { Server } from './server.js'
 
 const documentSelector: DocumentSelector = [{ scheme: 'file', pattern: '**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs,json}' }]
@@ -30,6 +33,7 @@ const code: DocumentSelector = ['typescript', 'typescriptreact', 'javascript', '
 
 /** @returns a function that asks the editor for the texts. To be called when the editor is ready for requests. */
 export function register({ connection, capabilities, types, texts, machines: { importers } }: Server): () => void {
+  answer(connection, importersOfFile, ({ path }) => importersOf(path))
   const documents = new Map<string, TextDocument>()
   const update = (uri: string) => {
     const path = filePath(uri)

@@ -1,6 +1,7 @@
 /** What the features of the language server share. Each takes the parts that it needs. */
+
 import type { ClientCapabilities, Connection } from 'vscode-languageserver/node'
-import type { KernelOptions } from '../../features/init/cellRunner.js'
+import type { KernelSettings } from '../../runtime/execution/session.js'
 import type { TypeService } from '../../runtime/language/types/typeServiceThread.js'
 import type { Asker } from './ask.js'
 import type { WorkspaceEdits } from './edits.js'
@@ -26,5 +27,5 @@ export interface Server {
   readonly publisher: DiagnosticPublisher
   readonly reports: LastReports
   readonly typedReports: TypedReports
-  readonly kernel: KernelOptions
+  readonly kernel: KernelSettings
 }

@@ -1,9 +1,10 @@
 /** Finds problems in notebooks without running them, for the commands `lint` and `types`. */
+
 import { plural } from '../../common/wire/text/amounts.js'
-import { nothingDrawn } from '../../features/reporters/html.js'
 import { TypeService } from '../../runtime/language/types/typeServiceThread.js'
+import type { ProblemsCommand } from './arguments/coreRows.js'
 import { chosenNotebooks } from './chosenNotebooks.js'
-import type { CommandLineOptions, ProblemsCommand } from './commands.js'
+import type { CommandLineOptions } from './commands.js'
 import { failedStop, pollSignals, type Stop, stopOf, unexpected, until } from './ending/ending.js'
 import { Reporting } from './ending/reporting.js'
 import { findingOfError } from './findings/claims.js'
@@ -45,7 +46,6 @@ export async function findProblems(command: ProblemsCommand, options: CommandLin
     document,
     code: signal.aborted ? stopOf(signal).code : isIncomplete ? 2 : isWrong ? 1 : 0,
     examined: () => notebooks,
-    drawn: async () => nothingDrawn,
     lastLines: ({ report }) => [`${found} in ${part}${plural(files.length, 'notebook')}`, ...cutLines(report)],
   })
 }

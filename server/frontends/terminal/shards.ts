@@ -1,8 +1,9 @@
 /** Records the shard in a run's JSON document, and checks whether a set of documents adds up to complete runs. */
+
 import { createHash } from 'node:crypto'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { listed } from '../../common/wire/text/amounts.js'
-import type { RunCommand } from './commands.js'
+import type { RunCommand } from './arguments/coreRows.js'
 import { dependenciesOf } from './dependencies/dependencies.js'
 import { realPathOf } from './dependencies/realPaths.js'
 import { readNotebook } from './notebookFile.js'

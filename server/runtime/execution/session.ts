@@ -31,6 +31,8 @@ export interface SessionOptions extends KernelOptions {
   readonly trial?: (cell: LinkedCell) => Trial
 }
 
+export type KernelSettings = Pick<SessionOptions, 'kernelPath' | 'memoryLimitBytes' | 'trusted'>
+
 /** Receives the events of a session, in their order. Cells are given by their ids. */
 export interface SessionListener {
   /** @param order number of the run in this session, from 1 @param key see `codeKeys` */

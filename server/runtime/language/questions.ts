@@ -134,7 +134,7 @@ interface At {
 }
 
 /** Data and answer for each kind of request. Each request names a cell, or only a notebook. */
-export interface Questions {
+export interface CoreQuestions {
   diagnostics: { asked: object; answer: readonly CellProblem[] }
   /** Type errors of the whole notebook, not of one cell. */
   typeErrors: { asked: object; answer: readonly TypeProblem[] }
@@ -178,6 +178,9 @@ export interface Questions {
   incomingCalls: { asked: { readonly item: CallHierarchyItem }; answer: CallHierarchyIncomingCall[] }
   outgoingCalls: { asked: { readonly item: CallHierarchyItem }; answer: CallHierarchyOutgoingCall[] }
 }
+
+/** A feature adds its own kinds by augmenting this interface. */
+export interface Questions extends CoreQuestions {}
 
 export type QuestionKind = keyof Questions
 export type Asked<K extends QuestionKind> = Questions[K]['asked']

@@ -1,8 +1,12 @@
 /** Makes of a seed a command, its reporters, and what ends it. */
+
 import { Random } from '../../../server/engine/search/random.js'
-import { type ReporterName, reporterNames } from '../../../server/frontends/terminal/arguments/reporters.js'
+import { reporters } from '../../../server/features/commands.js'
 import type { Injection, Strike } from './injector.js'
 import { type Scenario, scenarios } from './scenarios.js'
+
+export type ReporterName = keyof typeof reporters
+const reporterNames = Object.keys(reporters) as ReporterName[]
 
 /** Trouble that the surroundings of the process make. */
 export interface Trouble {

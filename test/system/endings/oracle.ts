@@ -1,10 +1,10 @@
 /** What must be true after any ending. Nothing here depends on the moment at which it has struck. */
+
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ReporterName } from '../../../server/frontends/terminal/arguments/reporters.js'
 import { run } from '../../server/frontends/terminal/program.js'
-import { summaryFile, type Trial } from './draw.js'
+import { type ReporterName, summaryFile, type Trial } from './draw.js'
 import type { Outcome } from './perform.js'
 import { type Reading, readReport } from './readReport.js'
 import { files, updated } from './scenarios.js'

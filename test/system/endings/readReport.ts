@@ -1,7 +1,8 @@
 /** Reads reports as their consumers do. Each reader fails if its report is not whole. */
+
 import assert from 'node:assert/strict'
-import type { ReporterName } from '../../../server/frontends/terminal/arguments/reporters.js'
 import type { RunDocument } from '../../../server/frontends/terminal/result.js'
+import type { ReporterName } from './draw.js'
 
 export interface Reading {
   /** True if a reader concludes that all is well. */

@@ -1,14 +1,15 @@
 /** Lists what the command line and the extension offer, from their own tables: one thing in each line. */
+
 import fs from 'node:fs'
 import path from 'node:path'
-import { reporterNames } from '../../../server/frontends/terminal/arguments/reporters.js'
+import { reporters } from '../../../server/features/commands.js'
+import { typeErrors } from '../../../server/frontends/terminal/arguments/coreRows.js'
+import type { Option } from '../../../server/frontends/terminal/arguments/row.js'
 import {
   type CommandName,
   commandNames,
   generalOptions,
-  type Option,
   rowOf,
-  typeErrors,
 } from '../../../server/frontends/terminal/arguments/table.js'
 import { writtenFormats } from '../../../server/frontends/terminal/arguments/values.js'
 import { jsonFields } from './jsonFields.js'
@@ -22,7 +23,7 @@ export function programOffer(): string {
   const sections: { readonly [title: string]: readonly string[] } = {
     'Commands and their options': commandNames.flatMap(optionLines),
     'Values of options': [
-      ...reporterNames.map((name) => `--reporter ${name}`),
+      ...Object.keys(reporters).map((name) => `--reporter ${name}`),
       ...writtenFormats.map((name) => `--format ${name}`),
       ...typeErrors.map((name) => `--types ${name}`),
     ],

@@ -1,8 +1,9 @@
 /** `doubt_protocol`: what does a check that holds hide? */
+
 import { type DoubtEntry, doubtSections, killsText } from '../../../common/wire/doubt.js'
 import { machineIndexOf } from '../../../frontends/terminal/machineIndexOf.js'
 import { placeOf } from '../../../frontends/terminal/notebookFile.js'
-import { doubtingText } from '../../../frontends/terminal/run/addedCells.js'
+import { doubtingText } from '../../doubt/arguments.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor, placeText, withCell } from '../notebooks.js'
 import { meantProtocol, namedProtocols, withoutOtherRuns } from '../protocols.js'

@@ -6,6 +6,7 @@ import { createPool } from '../../../common/threads/pool.js'
 import { plural } from '../../../common/wire/text/amounts.js'
 import { printable } from '../../../common/wire/text/printable.js'
 import type { Task } from '../../../engine/checker/index.js'
+import type { WorkerCommand } from '../arguments.js'
 import { clusterPackage, type TaskHandler } from './clusterPackage.js'
 import { buildOf, type FirstRun, packed, type SentWork, unpacked } from './sentWork.js'
 import { assertRedisAddress, settings } from './settings.js'
@@ -18,13 +19,6 @@ interface CommandOptions {
   readonly errors: { write(text: string): unknown }
   /** Stops the worker, after a grace period for its running tasks. */
   readonly signal: AbortSignal
-}
-
-/** Arguments of `protocol-notebook worker`. */
-export interface WorkerCommand {
-  readonly type: 'worker'
-  /** Number of threads that do tasks. Default: the number of processors. */
-  readonly threads: number | undefined
 }
 
 const noKey =

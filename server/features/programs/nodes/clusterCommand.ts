@@ -1,23 +1,14 @@
 /** `protocol-notebook cluster FILE`: starts all nodes of a protocol as programs, with a prompt to talk to them. */
+
 import { resolve } from 'node:path'
 import { isProgramOnly, type NodeOfRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import { type CommandOptions, commandEnd, type EndCode, fault, separateStreams } from './commandEnd.js'
+import { fault } from '../../../frontends/terminal/ending/fault.js'
+import type { ClusterCommand } from '../arguments.js'
+import { type CommandOptions, commandEnd, type EndCode, separateStreams } from './commandEnd.js'
 import { loadProtocol } from './loadedProtocol.js'
 import { NetworkShell } from './networkShell.js'
 import { Prompt } from './prompt.js'
-
-/** Arguments of `protocol-notebook cluster`. */
-export interface ClusterCommand {
-  readonly type: 'cluster'
-  readonly file: string
-  /** Variable name or declared name of the protocol. Default: the only protocol of the file. */
-  readonly protocol: string | undefined
-  /** Values of `--replace`, such as `server2=node server.mjs`. */
-  readonly replace: readonly string[]
-  /** Port for clients. */
-  readonly port: number | undefined
-}
 
 /** @returns the exit code */
 export async function runCluster(

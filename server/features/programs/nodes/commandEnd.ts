@@ -1,8 +1,6 @@
-/** Shared by the commands `node` and `cluster`: shutdown, error messages and output streams. */
-import { relative } from 'node:path'
-import { filePath } from '../../../common/wire/editor/fileAddress.js'
+/** Shared by the commands `node` and `cluster`: shutdown and output streams. */
 import { printableLines, printablePieces } from '../../../common/wire/text/printable.js'
-import { cellErrorOf, mapStackTraces } from '../../../runtime/execution/kernel/stacks.js'
+import { mapStackTraces } from '../../../runtime/execution/kernel/stacks.js'
 import { captureStreams } from '../../../runtime/execution/kernel/streams.js'
 
 export interface CommandOptions {
@@ -24,14 +22,6 @@ export function commandEnd(signal: AbortSignal): {
   })
   signal.addEventListener('abort', () => end(130))
   return { reached, with: (code) => end(code) }
-}
-
-/** Message of an error, with its place in the user's file. */
-export function fault(thrown: unknown): string {
-  const { message, frames } = cellErrorOf(thrown)
-  const position = frames[0]?.position
-  const path = position && filePath(position.uri)
-  return path ? `${message} (${relative('', path)}:${position.line + 1}:${position.column + 1})` : message
 }
 
 /** Streams of a command that runs the user's code. */

@@ -1,24 +1,13 @@
 /** `protocol-notebook node FILE`: runs the machine of one node as a program. */
+
 import { holdingPatches } from '../../../engine/confinement/index.js'
-import { type CommandOptions, commandEnd, type EndCode, fault, separateStreams } from './commandEnd.js'
+import { fault } from '../../../frontends/terminal/ending/fault.js'
+import type { NodeCommand } from '../arguments.js'
+import { type CommandOptions, commandEnd, type EndCode, separateStreams } from './commandEnd.js'
 import { loadProtocol } from './loadedProtocol.js'
 import { LoopbackServer, Peer } from './loopback.js'
 import { MachineProgram } from './machineProgram.js'
 import { lineOf, readMessages, type WireMessage } from './messages.js'
-
-/** Arguments of `protocol-notebook node`. */
-export interface NodeCommand {
-  readonly type: 'node'
-  readonly file: string
-  /** Variable name or declared name of the protocol. Default: the only protocol of the file. */
-  readonly protocol: string | undefined
-  readonly role: string | undefined
-  readonly id: string | undefined
-  /** Value of `--peers`, such as `server1=7001,server2=7002`. */
-  readonly peers: string | undefined
-  /** Folder for the durable keys. */
-  readonly data: string | undefined
-}
 
 /** Connects the program with its driver or its peers. */
 interface Wire {

@@ -1,15 +1,11 @@
 /** The texts of `protocol-notebook --help` and `protocol-notebook COMMAND --help`. */
+
 import { wrap } from '../../../common/text/style.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import { type CommandName, commandNames, generalOptions, listedOptions, type Option, rowOf } from './table.js'
+import type { Option } from './row.js'
+import { type CommandName, commandNames, generalOptions, helpOf, listedOptions, rowOf } from './table.js'
 
 const width = 100
-
-const operandNotes: { readonly [operand: string]: string } = {
-  'FILE...': "FILE... may also be a folder, or a pattern such as 'notebooks/**/raft*.protocol.md'.",
-  SUBMISSIONS: "SUBMISSIONS is a folder or a zip with each student's work, as from Canvas or Moodle, or one file.",
-  'RESULT...': 'RESULT is a file of --reporter json=FILE.',
-}
 
 const exitCodes = `Exit codes:
   0    every result is as expected
@@ -25,11 +21,11 @@ export const help = (command?: CommandName): string =>
   `${[...(command ? commandParagraphs(command) : generalParagraphs()), exitCodes].join('\n\n')}\n`
 
 function commandParagraphs(name: CommandName): string[] {
-  const { summary, operands } = rowOf(name)
+  const { summary, operands, note } = rowOf(name)
   return [
     `Usage: ${['protocol-notebook', name, '[options]', ...operands].join(' ')}`,
     summary.replace(/^./, (first) => first.toUpperCase()).replace(/\w$/, '$&.'),
-    ...operands.flatMap((operand) => operandNotes[operand] ?? []),
+    ...(note ? [note] : []),
     optionsParagraph('Options', [...listedOptions(name), ...Object.entries(generalOptions)]),
   ]
 }
@@ -40,7 +36,7 @@ function generalParagraphs(): string[] {
     'Checks and simulates the protocols of notebooks (*.protocol.md).',
     'Usage: protocol-notebook COMMAND [options]',
     ['Commands:', ...rows, row('help [COMMAND]', 'print this help, or that of one command')].join('\n'),
-    Object.values(operandNotes).join('\n'),
+    [...new Set(commandNames.flatMap((name) => rowOf(name).note ?? []))].join('\n'),
     ...[...optionsByCommands()].map(([names, options]) => optionsParagraph(`Options of ${names}`, options)),
     optionsParagraph('Options of all commands', Object.entries(generalOptions)),
     'The text has colours on a terminal, unless NO_COLOR is set.',
@@ -61,7 +57,7 @@ function optionsParagraph(title: string, options: Iterable<[string, Option]>): s
   const rows = [...options].map(([name, { help, value, short, multiple, default: usual, otherwise = usual }]) =>
     row(
       `${short ? `-${short}, ` : ''}--${name}${value ? ` ${value}` : ''}`,
-      `${help}${multiple ? '; may be repeated' : ''}${otherwise ? ` (default: ${otherwise})` : ''}`,
+      `${helpOf({ help })}${multiple ? '; may be repeated' : ''}${otherwise ? ` (default: ${otherwise})` : ''}`,
     ),
   )
   return [`${title}:`, ...rows].join('\n')

@@ -1,23 +1,19 @@
 /** Parses the command line by the table of commands. */
 
-import { totalmem } from 'node:os'
 import { parseArgs } from 'node:util'
-import { historyModels } from '../../../common/wire/historyModels.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import type { NotebookChoice } from '../chosenNotebooks.js'
-import type { Command, RunningCommand } from '../commands.js'
-import { type ReporterChoice, reportersOf } from './reporters.js'
+import type { Option } from './row.js'
 import {
+  type Command,
   type CommandName,
   commandNames,
+  commandOf,
   generalOptions,
   listedOptions,
-  type Option,
   rowOf,
   usageOf,
-  type Values,
 } from './table.js'
-import { leastMemoryBytes, meantBy } from './values.js'
+import { meantBy } from './values.js'
 
 /** An option as the user has written it. */
 interface Given {
@@ -108,7 +104,7 @@ function checkOperands(command: CommandName, { length }: readonly string[]): voi
   if (length > operands.length && !operands.at(-1)?.endsWith('...')) throw new Error(`${surplus}: ${usageOf(command)}`)
 }
 
-function valuesOf<Name extends CommandName>(command: Name, given: readonly Given[]): Values<Name> {
+function valuesOf(command: CommandName, given: readonly Given[]): object {
   const { options } = rowOf(command)
   const foreign = given.find(({ name }) => !(name in options))
   if (foreign) {
@@ -123,102 +119,4 @@ function valuesOf<Name extends CommandName>(command: Name, given: readonly Given
     return [name, text !== undefined && option.read ? option.read(text, `--${name}`) : text]
   })
   return Object.fromEntries(entries)
-}
-
-const makers: { readonly [Name in CommandName]: (values: Values<Name>, operands: readonly string[]) => Command } = {
-  run: (values, files) => {
-    const { types, grep, watch, jobs, update } = values
-    return {
-      ...{ type: 'run', ...running(values, jobs), ...choice(values, files), ...(grep && { grep }) },
-      ...{ types, watch, jobs, update, cache: !values['no-cache'] },
-    }
-  },
-  doubt: (values, [file]) => {
-    const { protocol, seconds, states, threads } = values
-    return { type: 'doubt', file, ...running(values), protocol, seconds, states, threads }
-  },
-  simulate: (values, [file]) => {
-    const { scenario, seed, runs, threads, only } = values
-    return {
-      ...{ type: 'simulate', file, ...running(values), scenario, seed, runs, threads, failFast: values['fail-fast'] },
-      ...(only?.length && { only }),
-    }
-  },
-  validate: (values, [file, log]) => {
-    const { protocol, reading, follow } = values
-    return { type: 'validate', file, log, ...running(values), protocol, reading, follow }
-  },
-  history: ({ model, accounts, 'negative-balances': negativeBalances, ...values }, [file]) => {
-    if (!model) throw new Error(`Say with --model what the clients use: ${historyModels.join(', ')}.`)
-    return {
-      type: 'history',
-      file,
-      model,
-      accounts: accounts?.match(/[^\s,[\]]+/g) ?? undefined,
-      negativeBalances,
-      ...values,
-    }
-  },
-  grade: ({ folder, jobs, stage, points, gradescope, timeout, memory }, [file, submissions]) => ({
-    ...{ type: 'grade', file, submissions, folder, jobs, stage, points, gradescope },
-    ...{ timeoutSeconds: timeout ?? 120, memoryLimitBytes: memory ?? defaultMemory(jobs) },
-    // By default, Gradescope ends a run after 10 minutes.
-    ...(gradescope && timeout === undefined && { totalSeconds: 540 }),
-  }),
-  handout: ({ memory }, [file, folder]) => ({
-    type: 'handout',
-    file,
-    folder,
-    memoryLimitBytes: memory ?? defaultMemory(1),
-  }),
-  lint: (values, files) => ({
-    ...{ type: 'lint', reporters: reporters(values), ...choice(values, files) },
-    ...(values['max-warnings'] !== undefined && { maxWarnings: values['max-warnings'] }),
-  }),
-  types: (values, files) => ({ type: 'types', reporters: reporters(values), ...choice(values, files) }),
-  merge: (values, files) => ({ type: 'merge', files, reporters: reporters(values) }),
-  // Budget memory for two kernels, because an assistant may make two calls at once.
-  mcp: ({ memory }) => ({ type: 'mcp', memoryLimitBytes: memory ?? defaultMemory(2) }),
-  init: (values, [file]) => ({ type: 'init', file, ...values }),
-  tla: (values, [file]) => ({ type: 'tla', file, ...values }),
-  node: (values, [file]) => ({ type: 'node', file, ...values }),
-  cluster: (values, [file]) => ({ type: 'cluster', file, ...values }),
-  worker: (values) => ({ type: 'worker', ...values }),
-}
-
-/**
- * Builds a command from its parsed options.
- * @throws Error if the values do not fit together
- */
-const commandOf = <Name extends CommandName>(name: Name, values: Values<Name>, operands: readonly string[]): Command =>
-  makers[name](values, operands)
-
-const reporters = ({ json, reporter }: Values<'merge'>): ReporterChoice[] =>
-  reportersOf([...(json ? ['json'] : []), ...reporter])
-
-const choice = (
-  { shard, 'changed-since': changedSince }: Values<'types'>,
-  files: readonly string[],
-): NotebookChoice => ({
-  files,
-  ...(changedSince !== undefined && { changedSince }),
-  ...(shard && { shard }),
-})
-
-/** @param kernels number of kernels that run at the same time */
-function running(values: Values<'run' | 'doubt' | 'simulate' | 'validate'>, kernels = 1): RunningCommand {
-  const { verbose, memory, timeout, traces: folder, format, theme } = values
-  if (format && folder === undefined)
-    throw new Error('--format needs --traces FOLDER, which says where the traces are written.')
-  return {
-    ...{ reporters: reporters(values), verbose, memoryLimitBytes: memory ?? defaultMemory(kernels) },
-    ...(timeout !== undefined && { timeoutSeconds: timeout }),
-    ...(folder !== undefined && { traces: { folder, formats: format ?? ['html'], theme } }),
-  }
-}
-
-/** Half of the machine's or container's memory, in bytes, shared by the kernels. Each gets between 64 MB and 4 GB. */
-function defaultMemory(kernels: number): number {
-  const usable = Math.min(totalmem(), process.constrainedMemory() || Infinity)
-  return Math.max(leastMemoryBytes, Math.min(4 * 2 ** 30, usable / 2 / kernels))
 }

@@ -1,18 +1,13 @@
 /** Reads which reporters the user asks for. */
+
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
+import { printableJson } from '../../../common/wire/text/printable.js'
+import type { ReporterChoice, Reporters } from '../ending/reporting.js'
 
-export const reporterNames = ['text', 'json', 'junit', 'github', 'markdown', 'sarif', 'html'] as const
-
-export type ReporterName = (typeof reporterNames)[number]
-
-export interface ReporterChoice {
-  readonly name: ReporterName
-  /** File that the report is written to. Default: the standard output. */
-  readonly file?: string
-}
-
-/** Reporters that can share the standard output. All others print a document that has to stand alone. */
-const sharing: readonly ReporterName[] = ['text', 'github']
+export const coreReporters = {
+  text: { sharesOutput: true },
+  json: { text: ({ document }) => `${printableJson(document, 2)}\n` },
+} satisfies Reporters
 
 /**
  * Reporters for the values of `--reporter`, such as `text` and `junit=report.xml`. If none of them prints, `text` does,
@@ -20,19 +15,20 @@ const sharing: readonly ReporterName[] = ['text', 'github']
  *
  * Throws an error if the values make no sense.
  */
-export function reportersOf(values: readonly string[]): ReporterChoice[] {
-  const choices = [...new Set(values)].map(reporterOf)
+export function reportersOf(values: readonly string[], known: Reporters): ReporterChoice[] {
+  const choices = [...new Set(values)].map((value) => reporterOf(value, known))
   const printed = choices.filter(({ file }) => file === undefined)
-  const alone = printed.find(({ name }) => !sharing.includes(name))
+  const alone = printed.find(({ sharesOutput }) => !sharesOutput)
   if (alone && printed.length > 1) {
     throw new Error(
       `Only ${alone.name} or ${printed.find((each) => each !== alone)?.name} can be printed, not both: write one into a file, as in --reporter ${alone.name}=FILE`,
     )
   }
-  return printed.length > 0 ? choices : [{ name: 'text' }, ...choices]
+  return printed.length > 0 ? choices : [reporterOf('text', known), ...choices]
 }
 
-function reporterOf(value: string): ReporterChoice {
+function reporterOf(value: string, known: Reporters): ReporterChoice {
+  const reporterNames = Object.keys(known)
   const [, wanted = '', file] = /^([^=]*)(?:=(.*))?$/s.exec(value) ?? []
   const name = reporterNames.find((each) => each === wanted)
   if (!name) {
@@ -45,5 +41,5 @@ function reporterOf(value: string): ReporterChoice {
     )
   }
   if (file === '') throw new Error(`--reporter ${name}= needs the name of a file.`)
-  return { name, ...(file !== undefined && { file }) }
+  return { ...known[name], name, ...(file !== undefined && { file }) }
 }

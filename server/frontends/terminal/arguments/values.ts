@@ -45,23 +45,11 @@ export const atLeast =
     throw new Error(`${flag} takes a whole number, at least ${least}, not "${text}".`)
   }
 
-export const portOf: Reader<number> = (text, flag) => {
-  const port = Number(text)
-  if (Number.isInteger(port) && port >= 1 && port <= 65_535) return port
-  throw new Error(`${flag} takes the number of a port, from 1 to 65535, not "${text}".`)
-}
-
 export const secondsOf: Reader<number> = (text, flag) => {
   const seconds = Number(text)
   // A timer of Node.js counts at most 2³¹ ms.
   if (seconds > 0 && seconds <= 2_000_000) return seconds
   throw new Error(`${flag} takes a number of seconds above 0, at most 2000000, not "${text}".`)
-}
-
-export const pointsOf: Reader<number[]> = (text, flag) => {
-  const parts = text.split(',')
-  if (parts.every((part) => /^\d{1,9}(\.\d+)?$/.test(part.trim()))) return parts.map(Number)
-  throw new Error(`${flag} takes numbers that are separated by commas, such as 10,20,2.5, not "${text}".`)
 }
 
 export const bytesOf: Reader<number> = (text, flag) => {

@@ -5,18 +5,11 @@
 
 import { appendFileSync, existsSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { printableJson } from '../../../common/wire/text/printable.js'
-import { githubText } from '../../../features/reporters/github.js'
-import { type Drawn, htmlText } from '../../../features/reporters/html.js'
-import { junitText } from '../../../features/reporters/junit.js'
-import { markdownText } from '../../../features/reporters/markdown.js'
-import { sarifText } from '../../../features/reporters/sarif.js'
 import { makeFolder } from '../../../runtime/execution/files.js'
-import type { ReporterChoice, ReporterName } from '../arguments/reporters.js'
 import type { CommandLineOptions } from '../commands.js'
 import type { Examined, ExaminedNotebook } from '../findings/finding.js'
 import { readNotebook } from '../notebookFile.js'
-import { type ExitCode, type RunError, worstOf } from '../result.js'
+import { type ExitCode, type FinishedNotebook, type RunError, worstOf } from '../result.js'
 import { Terminal } from '../terminal.js'
 import { Failure, interruption, unexpected, until } from './ending.js'
 
@@ -27,9 +20,36 @@ export interface Results {
   /** Exit code, unless the run has errors of its own. */
   readonly code: ExitCode
   examined(): readonly ExaminedNotebook[]
-  drawn(): Promise<Drawn>
+  /** Absent if the command runs no cells. */
+  readonly ran?: readonly FinishedNotebook[]
   /** Last lines of the reporter `text`. */
   lastLines(run: FinishedRun): readonly string[]
+}
+
+/** Input of the reporters that write at the end of a run. */
+export interface FinishedRun extends Pick<Results, 'ran'> {
+  readonly exitCode: ExitCode
+  /** The document of the reporter `json`. */
+  readonly document: object
+  /** The findings of the run. Computed lazily, because that analyses the source of each violated property. */
+  readonly report: Examined
+}
+
+interface Reporter {
+  /** The report at the end of a run. Without it, results are printed as they come. */
+  text?(run: FinishedRun, options: CommandLineOptions): string | Promise<string>
+  /** What it adds to the summary of a pipeline's step. */
+  summary?(run: FinishedRun, maxBytes: number): Promise<string>
+  /** True if it can share the standard output. A document has to stand alone. */
+  readonly sharesOutput?: boolean
+}
+
+export type Reporters = { readonly [name: string]: Reporter }
+
+export interface ReporterChoice extends Reporter {
+  readonly name: string
+  /** File that the report is written to. Default: the standard output. */
+  readonly file?: string
 }
 
 /** A report that is written at the end of the run. */
@@ -62,22 +82,22 @@ export class Reporting {
     // reporter's document.
     const printsText = reporters.some(({ name, file }) => name === 'text' && file === undefined)
     this.screen = new Terminal(printsText ? out : errors, errors, colours, verbose)
-    for (const { name, file: path } of reporters) {
+    for (const { text, file: path } of reporters) {
       const file = path === undefined ? undefined : new ReportFile(path, failed)
       if (file) this.#files.push(file)
-      if (name !== 'text') this.#reports.add({ file, text: reportTexts[name] })
+      if (text) this.#reports.add({ file, text: (run) => text(run, options) })
       else if (!file) this.texts.push(this.screen)
       else {
         const output = { write: (text: string) => file.append(text) }
         this.texts.push(new Terminal(output, output, false, verbose))
       }
     }
-    const hasSummary = summaryFile && reporters.some(({ name }) => name === 'github')
-    if (hasSummary) {
+    const summary = summaryFile && reporters.find((each) => each.summary)?.summary
+    if (summary) {
       const file = new ReportFile(summaryFile, failed, true)
-      this.#reports.add({ file, text: ({ report }) => markdownText(report, maxSummaryBytes - file.start) })
+      this.#reports.add({ file, text: (run) => summary(run, maxSummaryBytes - file.start) })
     }
-    if (hasSummary || this.#files.length > 0) options.ending?.outliveOutput()
+    if (summary || this.#files.length > 0) options.ending?.outliveOutput()
   }
 
   /** The screen and the terminals of the reporter `text`, each once. */
@@ -127,7 +147,7 @@ export class Reporting {
   async end(results: Results): Promise<ExitCode> {
     const { out, ending } = this.#options
     if (results.code === 130) this.fail(interruption)
-    const remembered = { ...results, examined: once(results.examined), drawn: once(results.drawn) }
+    const remembered = { ...results, examined: once(results.examined) }
     const now = () => this.#finished(remembered)
     const write = async (report: Report) => {
       try {
@@ -196,7 +216,7 @@ export class Reporting {
       get report(): Examined {
         return { exitCode, errors, version, root, notebooks: results.examined() }
       },
-      drawn: results.drawn,
+      ran: results.ran,
     }
   }
 }
@@ -291,28 +311,4 @@ class ReportFile {
       this.failed(`The report ${this.path} cannot be written: ${(error as Error).message}`)
     }
   }
-}
-
-// The texts of the reporters that write at the end of a run.
-
-/** Input of the reporters that write at the end of a run. */
-export interface FinishedRun {
-  readonly exitCode: ExitCode
-  /** The document of the reporter `json`. */
-  readonly document: object
-  /** The findings of the run. Computed lazily, because that analyses the source of each violated property. */
-  readonly report: Examined
-  /** What the reporter `html` draws. */
-  drawn(): Promise<Drawn>
-}
-
-const reportTexts: {
-  readonly [Name in Exclude<ReporterName, 'text'>]: (run: FinishedRun) => string | Promise<string>
-} = {
-  json: ({ document }) => `${printableJson(document, 2)}\n`,
-  junit: ({ report }) => junitText(report),
-  github: ({ report }) => githubText(report),
-  markdown: ({ report }) => markdownText(report),
-  sarif: ({ report }) => sarifText(report),
-  html: async ({ report, drawn }) => htmlText(report, await drawn()),
 }

@@ -1,6 +1,5 @@
 /** Gives the reporters the results of notebooks that have run. */
 
-import { drawnReports } from '../../../features/reporters/html.js'
 import type { CommandLineOptions } from '../commands.js'
 import type { Results } from '../ending/reporting.js'
 import type { ExitCode, FinishedNotebook, RunDocument, Shards } from '../result.js'
@@ -21,9 +20,10 @@ export function resultsOf(
     ...(shards && { shards }),
   }
   return {
-    ...{ document, code },
+    document,
+    code,
     examined: () => notebooks.map((each) => examined(each, options.parts)),
-    drawn: () => drawnReports(notebooks, options),
+    ran: notebooks,
     lastLines: (run) => (results.length < 2 && run.exitCode === 0 ? [] : closingLines(run.report, advice)),
   }
 }

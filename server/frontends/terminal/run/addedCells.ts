@@ -1,10 +1,12 @@
-/** Makes the cells that the commands `simulate`, `validate` and `doubt` add to a notebook. */
+/** Makes the cells that commands such as `simulate` add to a notebook. */
 
-import { resolve } from 'node:path'
 import type { CellVariable } from '../../../common/wire/editor/cellFacts.js'
 import { factsOf } from '../../../runtime/language/cellFacts.js'
-import type { DoubtCommand, SimulateCommand, ValidateCommand } from '../commands.js'
+import type { SimulateCommand } from '../arguments/coreRows.js'
 import type { FileCell } from '../notebookFile.js'
+
+/** Makes the cells that run instead of the whole notebook, after those that they depend on, or an error message. */
+export type AddedCells = (cells: readonly FileCell[]) => FileCell | readonly FileCell[] | string
 
 /** The variables of all cells, with their lines in the file. */
 const variablesOf = (cells: readonly FileCell[]) =>
@@ -19,7 +21,7 @@ const listOf = (variables: readonly CellVariable[]): string =>
   variables.map(({ name, title }) => (title ? `${name} ("${title}")` : name)).join(', ')
 
 /** The scenarios to simulate, and the options of the simulation. */
-export type Simulated = Pick<SimulateCommand, 'scenario' | 'seed' | 'runs' | 'threads' | 'only' | 'failFast'>
+export type Simulated = Pick<SimulateCommand, 'seed' | 'runs' | 'failFast'> & Partial<SimulateCommand>
 
 /**
  * Cells that simulate scenarios, or an error message if there are none. A scenario is found by its constant or its
@@ -51,7 +53,7 @@ export function simulatingCells(
  *
  * @param purpose ends the question "which protocol ..."
  */
-function cellFor(
+export function cellFor(
   cells: readonly FileCell[],
   wanted: string | undefined,
   purpose: string,
@@ -67,29 +69,3 @@ function cellFor(
   const [{ name, id, line }] = chosen
   return { id: `${id}-added`, line, text: textOf(name) }
 }
-
-/** Cell that compares a log with a protocol, or an error message. */
-export function validatingCell(
-  cells: readonly FileCell[],
-  { protocol, log, reading, follow }: Pick<ValidateCommand, 'protocol' | 'log' | 'reading' | 'follow'>,
-): FileCell | string {
-  const growing = follow ? ', { follow: true }' : ''
-  const how = reading === undefined ? '' : `, ${reading}`
-  return cellFor(cells, protocol, 'the log belongs to', (constant) =>
-    [
-      "import { conforms as holdsAgainst, openLog as readFrom } from 'protocol-notebook'",
-      `await holdsAgainst(${constant}, await readFrom(${JSON.stringify(resolve(log))}${growing})${how})`,
-    ].join('\n'),
-  )
-}
-
-/** Cell that doubts a protocol, or an error message. */
-export const doubtingCell = (cells: readonly FileCell[], command: DoubtCommand): FileCell | string =>
-  cellFor(cells, command.protocol, 'to doubt', (constant) => doubtingText(constant, command))
-
-/** The text has one line, so that an error is reported at the protocol. */
-export const doubtingText = (
-  constant: string,
-  { seconds, states, threads }: Partial<Pick<DoubtCommand, 'seconds' | 'states' | 'threads'>>,
-): string =>
-  `import { doubt as doubtProtocol } from 'protocol-notebook'; await doubtProtocol(${constant}, ${JSON.stringify({ seconds, states, threads })})`

@@ -1,11 +1,12 @@
 /** Runs cells of a notebook in a session of their own, until they end or are stopped. */
+
 import { dirname, resolve } from 'node:path'
 import type { CellError, CellOutput } from '../../../common/wire/output.js'
 import type { Progress } from '../../../common/wire/progress.js'
 import { heedingTypes, type NotebookTypes } from '../../../runtime/execution/mistyped.js'
 import { NotebookSession } from '../../../runtime/execution/session.js'
+import type { RunCommand } from '../arguments/coreRows.js'
 import type { RanOutput } from '../cache/resultCache.js'
-import type { RunCommand } from '../commands.js'
 import { until } from '../ending/ending.js'
 import { type FileCell, type Place, placeOf } from '../notebookFile.js'
 import { type Update, updateNotebook } from '../updateNotebook.js'

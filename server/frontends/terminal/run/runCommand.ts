@@ -1,25 +1,28 @@
-/** Runs notebooks for the commands `run`, `doubt`, `simulate` and `validate`, and reports their results. */
+/** Runs notebooks for `run` and for the commands that add cells, and reports their results. */
+
 import { ChartThread } from '../../../common/charts/chartThread.js'
 import { writeTraces } from '../../../runtime/execution/traceFiles.js'
+import type { SimulateCommand } from '../arguments/coreRows.js'
 import { chosenNotebooks, inShard } from '../chosenNotebooks.js'
-import type { CommandLineOptions } from '../commands.js'
+import type { CommandLineOptions, Runner } from '../commands.js'
 import { Failure, failedStop, stopOf, unexpected, until } from '../ending/ending.js'
 import { Reporting } from '../ending/reporting.js'
 import { resultsOf } from '../findings/reportRun.js'
 import { type ExitCode, type NotebookResult, worstOf } from '../result.js'
 import { shardsOf } from '../shards.js'
+import { simulatingCells } from './addedCells.js'
 import { notRun } from './runNotebook.js'
-import { type RunningCommand, runNotebooks } from './runNotebooks.js'
+import { type NotebooksCommand, runNotebooks } from './runNotebooks.js'
 
 /** @returns the exit code of the CLI */
-export async function run(command: RunningCommand, options: CommandLineOptions): Promise<ExitCode> {
+export async function run(command: NotebooksCommand, options: CommandLineOptions): Promise<ExitCode> {
   const { errors, signal, ending } = options
   const reporting = new Reporting(command.reporters, options, command.verbose)
   const chosen = command.type === 'run' ? chosenNotebooks({ ...command, shard: undefined }) : [command.file]
   const [all, refusal] = typeof chosen === 'string' ? [[], chosen] : [chosen]
   const [files, shards] = command.type === 'run' ? [inShard(all, command.shard), shardsOf(command, all)] : [all]
   const noneRun = () => files.map((file) => notRun(file, failedStop))
-  if (!reporting.open(command.type === 'validate' ? [...files, command.log] : files, refusal))
+  if (!reporting.open(command.type === 'adding' ? [...files, ...(command.inputs ?? [])] : files, refusal))
     return reporting.end(resultsOf(noneRun(), 2, options, { shards }))
   // Only the setup can throw here: a notebook's errors are recorded in its own result.
   const notebooks = await runNotebooks(files, command, options, reporting).catch((error) => {
@@ -44,14 +47,17 @@ export async function run(command: RunningCommand, options: CommandLineOptions):
   const repeated = command.type === 'run' ? undefined : 'add --traces traces to this command'
   const advice = command.traces ? `open its page in ${command.traces.folder}` : repeated
   const codes = notebooks.map(({ code }) => code)
-  if (signal.aborted && !(command.type === 'validate' && command.follow)) codes.push(stopOf(signal).code)
+  if (signal.aborted && !(command.type === 'adding' && command.follow)) codes.push(stopOf(signal).code)
   return reporting.end(resultsOf(notebooks, worstOf(codes), options, { advice, shards }))
 }
+
+export const simulate: Runner<SimulateCommand> = (command, options) =>
+  run({ ...command, type: 'adding', added: (cells) => simulatingCells(cells, command) }, options)
 
 /** Writes the traces of all reports. @returns paths of the files */
 async function tracesIn(
   notebooks: readonly NotebookResult[],
-  traces: NonNullable<RunningCommand['traces']>,
+  traces: NonNullable<NotebooksCommand['traces']>,
   { viewerPath, chartWorkerPath }: CommandLineOptions,
 ): Promise<readonly string[]> {
   const charts = new ChartThread(chartWorkerPath)

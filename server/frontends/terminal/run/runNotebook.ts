@@ -1,15 +1,15 @@
 /** Runs a notebook from a file, without an editor. */
+
 import { dirname, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { withChangingCells } from '../../../runtime/language/sideEffects/neededCells.js'
 import type { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
 import type { ResultCache } from '../cache/resultCache.js'
-import type { DoubtCommand, ValidateCommand } from '../commands.js'
 import { interruption, type Stop, stopOf, unexpected } from '../ending/ending.js'
 import { machineIndexOf } from '../machineIndexOf.js'
 import { type FileCell, readNotebook } from '../notebookFile.js'
 import type { ErrorResult, ExitCode, FinishedNotebook } from '../result.js'
-import { doubtingCell, type Simulated, simulatingCells, validatingCell } from './addedCells.js'
+import type { AddedCells } from './addedCells.js'
 import { type CellsOptions, CellsRun, type RunListener } from './cellsRun.js'
 import { CollectedResult } from './collectedResult.js'
 import { errorPlaces, typeErrors } from './typeErrors.js'
@@ -18,12 +18,9 @@ import { type LeftCell, leftCells, leftText } from './unfinished.js'
 export interface RunOptions extends CellsOptions {
   /** Folder with the sources of the library's machines. */
   readonly parts: string
-  /** Scenarios to simulate. They replace the run of all cells. */
-  readonly simulated?: Simulated
-  /** Log to compare with a protocol of the notebook. The comparison replaces the run of all cells. */
-  readonly validated?: Pick<ValidateCommand, 'protocol' | 'log' | 'reading' | 'follow'>
-  /** Protocol to doubt. The doubt replaces the run of all cells. */
-  readonly doubted?: DoubtCommand
+  readonly added?: AddedCells
+  /** True if the added cell runs until it is stopped. */
+  readonly follow?: boolean
   /** Chooses the cells to run. The cells that they depend on run, too. Default: all cells. */
   readonly choose?: (file: string, cells: readonly FileCell[]) => readonly FileCell[]
   /** Returns the service that type-checks the notebook while its cells run. Default: no type checking. */
@@ -81,12 +78,13 @@ async function runInto(
 ): Promise<RanNotebook | undefined> {
   const { file } = result
   const notebook = readNotebook(file)
-  const added = typeof notebook === 'string' ? notebook : addedCells(notebook.cells, options)
-  if (typeof notebook === 'string' || typeof added === 'string') {
-    result.addFailure('InputError', String(added))
+  const made = typeof notebook === 'string' ? notebook : (options.added?.(notebook.cells) ?? [])
+  if (typeof notebook === 'string' || typeof made === 'string') {
+    result.addFailure('InputError', String(made))
     return { ...result.end(), cells: [] }
   }
   const { cells } = notebook
+  const added = [made].flat()
   const chosen = options.choose?.(file, cells)
   if (chosen?.length === 0 && notebook.warnings.length === 0) return undefined
   for (const { line, message } of notebook.warnings) {
@@ -148,7 +146,7 @@ async function runInto(
   })
   // With `--follow`, an interrupt or timeout is the normal way to end, provided that the log's report was produced.
   const isFollowed =
-    options.validated?.follow && run.outputs.some(({ cell, output }) => cell >= cells.length && 'report' in output)
+    options.follow && run.outputs.some(({ cell, output }) => cell >= cells.length && 'report' in output)
   const left = isFollowed ? [] : leftCells(cells, asked, run)
   if (!isFollowed) explainEnd(run, left, lacksTypes)
   if (!run.stopped.aborted && result.isFaultless)
@@ -177,17 +175,4 @@ function explainEnd(
     const skipped = left.filter(({ began }) => !began)
     if (skipped.length > 0) result.addFailure('NotRun', leftText(skipped, false).trim())
   }
-}
-
-/**
- * The generated cells that `doubt`, `simulate` and `validate` run instead of the whole notebook, after the cells that they
- * depend on. Returns an error message if they cannot be generated.
- */
-function addedCells(
-  cells: readonly FileCell[],
-  { simulated, validated, doubted }: RunOptions,
-): readonly FileCell[] | string {
-  if (simulated) return simulatingCells(cells, simulated)
-  const added = validated ? validatingCell(cells, validated) : doubted ? doubtingCell(cells, doubted) : []
-  return typeof added === 'string' ? added : [added].flat()
 }

@@ -1,20 +1,34 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
+
 import { setEnvironmentData } from 'node:worker_threads'
 import { appendTo } from '../../../common/wire/collections.js'
-import { taskCells } from '../../../features/grading/taskCells.js'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
 import { checksOnce, compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import { TypeService } from '../../../runtime/language/types/typeServiceThread.js'
+import type { RunCommand } from '../arguments/coreRows.js'
+import type { RunningCommand } from '../arguments/options.js'
 import { ResultCache } from '../cache/resultCache.js'
-import type { CommandLineOptions, DoubtCommand, RunCommand, SimulateCommand, ValidateCommand } from '../commands.js'
+import type { CommandLineOptions } from '../commands.js'
 import { closedOutput, interruption, pollSignals, stopOf, unexpected, until } from '../ending/ending.js'
 import type { Reporting } from '../ending/reporting.js'
+import type { FileCell } from '../notebookFile.js'
 import type { Terminal } from '../terminal.js'
 import { Heartbeat } from './heartbeat.js'
 import { matchingCells } from './matchingCells.js'
 import { notRun, type RanNotebook, type RunOptions, runNotebook } from './runNotebook.js'
 
-export type RunningCommand = RunCommand | DoubtCommand | SimulateCommand | ValidateCommand
+/** A command that runs cells of its own in one notebook. */
+interface AddingCommand extends RunningCommand, Pick<RunOptions, 'added' | 'follow'> {
+  readonly type: 'adding'
+  readonly file: string
+  /** Other files that it reads. */
+  readonly inputs?: readonly string[]
+}
+
+/** The cells that the text of `--grep` names, if it names something other than protocols. */
+type NamedCells = (file: string, cells: readonly FileCell[], text: string) => readonly FileCell[] | undefined
+
+export type NotebooksCommand = (RunCommand & { readonly namedCells?: NamedCells }) | AddingCommand
 
 /**
  * Runs notebooks until the signal stops the run.
@@ -22,7 +36,7 @@ export type RunningCommand = RunCommand | DoubtCommand | SimulateCommand | Valid
  */
 export async function runNotebooks(
   files: readonly string[],
-  command: RunningCommand,
+  command: NotebooksCommand,
   options: CommandLineOptions,
   reporting: Reporting,
 ): Promise<RanNotebook[]> {
@@ -96,24 +110,26 @@ export async function runNotebooks(
 }
 
 function runOptionsOf(
-  command: RunningCommand,
+  command: NotebooksCommand,
   { kernelPath, signal, ending, parts, types, cacheFolder }: CommandLineOptions,
 ): RunOptions {
   const { memoryLimitBytes, timeoutSeconds } = command
   const common = {
     parts,
-    ...{ kernelPath, memoryLimitBytes, signal },
+    kernelPath,
+    memoryLimitBytes,
+    signal,
     ...(ending && { hurry: ending.hurry }),
     ...(timeoutSeconds !== undefined && { timeoutSeconds }),
   }
-  if (command.type === 'doubt') return { ...common, doubted: command }
-  if (command.type === 'simulate') return { ...common, simulated: command }
-  if (command.type === 'validate') return { ...common, validated: command }
-  const { grep, update, cache } = command
+  if (command.type === 'adding') return { ...common, added: command.added, follow: command.follow }
+  const { grep, update, cache, namedCells } = command
   return {
-    ...{ ...common, update, typesFail: command.types === 'fail' },
+    ...common,
+    update,
+    typesFail: command.types === 'fail',
     ...(grep !== undefined && {
-      choose: (file, cells) => taskCells(file, cells, grep) ?? matchingCells(file, cells, grep, parts),
+      choose: (file, cells) => namedCells?.(file, cells, grep) ?? matchingCells(file, cells, grep, parts),
     }),
     ...(cache &&
       cacheFolder !== undefined && { cache: new ResultCache(cacheFolder, [kernelPath, types.worker].map(bundleOf)) }),

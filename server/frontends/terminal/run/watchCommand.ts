@@ -1,10 +1,12 @@
 /** `protocol-notebook run --watch`: runs notebooks, and reruns those that a change affects. */
+
 import { relative, resolve } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { printable } from '../../../common/wire/text/printable.js'
+import type { RunCommand } from '../arguments/coreRows.js'
 import { userCacheFolder } from '../cache/cacheFolder.js'
 import { chosenNotebooks } from '../chosenNotebooks.js'
-import type { CommandLineOptions, RunCommand } from '../commands.js'
+import type { CommandLineOptions } from '../commands.js'
 import { WatchedFiles } from '../dependencies/watchedFiles.js'
 import { notebookPaths } from '../notebookPaths.js'
 import type { ExitCode } from '../result.js'

@@ -1,6 +1,6 @@
 /** The function that answers each kind of request. */
 
-import type { Answer, Asked, QuestionKind } from '../questions.js'
+import type { Answer, Asked, CoreQuestions, QuestionKind } from '../questions.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { actionDone, actionsIn } from './actions.js'
 import { completionDetailsAt, completionsAt } from './completions.js'
@@ -13,8 +13,8 @@ import { prepareRename, renamed } from './rename.js'
 import { foldingOf, outlineOf, selectionsAt } from './structure.js'
 import { inlayHintsIn, tokensOf } from './tokens.js'
 
-export type Answers = {
-  readonly [K in QuestionKind]: (program: NotebookProgram, cell: string, asked: Asked<K>) => Answer<K> | undefined
+export type Answers<Kinds extends QuestionKind = QuestionKind> = {
+  readonly [K in Kinds]: (program: NotebookProgram, cell: string, asked: Asked<K>) => Answer<K> | undefined
 }
 
 /** A request about a cell has no answer if the cell has been removed meanwhile. */
@@ -26,7 +26,7 @@ const inCell =
   }
 
 /** @throws ts.OperationCanceledException from `diagnostics` if the program's cancellation token is cancelled */
-export const answers: Omit<Answers, 'firstNotebook' | 'handlerNotebook'> = {
+export const answers: Answers<keyof CoreQuestions> = {
   diagnostics: (program, cell) => problemsOf(program, cell),
   typeErrors: typeErrorsOf,
   completion: inCell(completionsAt),

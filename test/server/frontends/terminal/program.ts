@@ -29,7 +29,7 @@ export async function runWith(options: Partial<CommandLineOptions>, ...args: str
     out: { write: (text) => (written.out += text) },
     errors: { write: (text) => (written.errors += text) },
     signal: new AbortController().signal,
-    serveAssistants: () => Promise.reject(new Error('No test serves assistants here.')),
+    packageFolder: root,
     ...options,
   })
   return { code, ...written }

@@ -1,4 +1,5 @@
 /** What an editor asks by itself is answered without the program of TypeScript 6. */
+
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +8,8 @@ import { after, afterEach } from 'node:test'
 import ts from 'typescript'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import type { TextEdit } from 'vscode-languageserver-types'
-import { allAnswers as answers } from '../../../../server/features/init/answers.js'
+import { initAnswers } from '../../../../server/features/init/answers.js'
+import { answers } from '../../../../server/runtime/language/answers/answers.js'
 import { startCompiler } from '../../../../server/runtime/language/types/compiler.js'
 import { EditedFiles } from '../../../../server/runtime/language/types/editedFiles.js'
 import { NotebookProgram } from '../../../../server/runtime/language/types/notebookProgram.js'
@@ -77,7 +79,7 @@ test('the caret moves through a cell', () => {
   for (const { index: offset } of text.matchAll(/\b|$/g)) {
     for (const kind of ['hover', 'highlights', 'signatureHelp', 'completion'] as const)
       answers[kind](program, 'cell', { offset })
-    answers.actions(program, 'cell', { span: { start: offset, end: offset }, problems: [], invoked: false })
+    initAnswers.actions(program, 'cell', { span: { start: offset, end: offset }, problems: [], invoked: false })
   }
 })
 
@@ -150,11 +152,11 @@ test('the light bulb offers the common fixes, and refactorings', () => {
   ]) {
     write(text)
     const [span] = answers.diagnostics(program, 'cell', {})!
-    const [fix] = answers.actions(program, 'cell', { span, problems: [{ code: span.code, span }], invoked: false })!
+    const [fix] = initAnswers.actions(program, 'cell', { span, problems: [{ code: span.code, span }], invoked: false })!
     assert.equal(edited(fix.changes!.cell.changes), expected)
   }
   write('add(size + 1)')
-  const actions = answers.actions(program, 'cell', { span: { start: 4, end: 12 }, problems: [], invoked: false })!
+  const actions = initAnswers.actions(program, 'cell', { span: { start: 4, end: 12 }, problems: [], invoked: false })!
   assert.ok(actions.some(({ kind }) => kind === 'refactor.extract.constant'))
 })
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { simulatingCells, validatingCell } from '../../../../server/frontends/terminal/run/addedCells.js'
+import { validatingCell } from '../../../../server/features/logs/validateCommand.js'
+import { simulatingCells } from '../../../../server/frontends/terminal/run/addedCells.js'
 import { factsOf, importsRuns } from '../../../../server/runtime/language/cellFacts.js'
 import { parseCell } from '../../../../server/runtime/language/cells.js'
 
