@@ -1,7 +1,6 @@
 /** `check` and `frontier`: verdicts and their reasons. */
 
 export { SizeAdvisor } from '../../audits/advice/sizeAdvisor.js'
-export { actorAssumptions, assumptionsOf } from '../../audits/assumptions/assumptions.js'
 export { serveLevels } from '../../features/cluster/checks/partitionWorker.js'
 export type { Cluster, ResultOf, Store, Task, TaskProgress } from '../../features/cluster/checks/tasks.js'
 export { frontier } from '../../features/frontier/frontier.js'
@@ -12,8 +11,9 @@ export { globalScopes, isInspecting, placeholders } from '../code/standIns.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'
 export { refuseConnections } from '../semantics/index.js'
 export { withoutEffects } from './actors/withoutEffects.js'
-export { protocolCard } from './card.js'
 export { type CheckOptions, check, checkWith } from './check.js'
+export { actorAssumptions, assumptionsOf } from './declared/assumptions.js'
+export { protocolCard } from './declared/card.js'
 export { overall } from './report.js'
 export { sentenceOf } from './sentences.js'
 export { forSimulation, ignoredBySimulation } from './sharedOptions.js'

@@ -1,7 +1,6 @@
 /** Makes the report of a frontier from the results at the points of a box. Undecided points are reported as unknown. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { assumptionsOf } from '../../audits/assumptions/assumptions.js'
 import { type Assumption, assuming, type ImpossibleFault, isFault } from '../../common/wire/assumptions.js'
 import {
   type Budgets,
@@ -14,6 +13,7 @@ import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { LimitReport, Verdict } from '../../common/wire/report.js'
 import { type Scope, scopeNotes } from '../../common/wire/scope.js'
 import { plural } from '../../common/wire/text/amounts.js'
+import { assumptionsOf } from '../../engine/checker/declared/assumptions.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { machinesOf } from '../../engine/traces/index.js'
 import { type Box, isBelow, type Known, type Point } from './box.js'

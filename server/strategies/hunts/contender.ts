@@ -1,6 +1,5 @@
 /** Hunts beside the search of all states. They only add runs: no `holds` rests on them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { Growth, recordsOfRun } from '../../audits/advice/growth/growth.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import type { Established } from '../../common/wire/established.js'
 import type { Growing } from '../../common/wire/estimate.js'
@@ -12,6 +11,7 @@ import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { establishedBy } from '../../engine/checker/stalls.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import { Growth, recordsOfRun } from '../../engine/search/growth/growth.js'
 import {
   defaultMemory,
   type Incident,

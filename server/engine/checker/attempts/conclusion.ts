@@ -1,6 +1,5 @@
 /** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
 
-import { shortHorizonText, withHorizonAdvice } from '../../../audits/advice/shortHorizon.js'
 import type { SizeAdvisor } from '../../../audits/advice/sizeAdvisor.js'
 import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport } from '../../../common/wire/report.js'
@@ -23,6 +22,7 @@ import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
 import { exhaustive, noteUntested } from './merge.js'
 import type { PathJudging } from './pathJudging.js'
+import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
  * @param speculate runs a slice of a probe, with a time limit

@@ -1,6 +1,5 @@
 /** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
 
-import { growthOfTime } from '../../../audits/advice/shortHorizon.js'
 import { SizeAdvisor } from '../../../audits/advice/sizeAdvisor.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { forgottenOf } from '../../../features/cluster/checks/checkpoint.js'
@@ -19,6 +18,7 @@ import { purposes } from './purposes.js'
 import { retryTimeout } from './rules/retryTimeout.js'
 import { Scheduler } from './scheduler/scheduler.js'
 import { takeTurns } from './scheduler/turns.js'
+import { growthOfTime } from './shortHorizon.js'
 
 /** Threads and machines that help with a check. */
 export interface Helpers {

@@ -3,6 +3,7 @@
  * result in the order of these lists, and each may propose more attempts, which have their own purposes.
  */
 
+import { tryAdvice } from '../../../audits/advice/trials.js'
 import { drawStarts } from '../../../strategies/hunts/drawStarts.js'
 import { heedRefusal, repeatInOneThread } from '../../../strategies/macroSteps/contender.js'
 import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
@@ -28,7 +29,6 @@ import { reuseIds } from './rules/reuseIds.js'
 import { showRunToError } from './rules/runToError.js'
 import { seekPremises } from './rules/seekPremises.js'
 import { seekTraps } from './rules/seekTraps.js'
-import { tryAdvice } from './rules/tryAdvice.js'
 import { liftBound } from './rules/withoutBound.js'
 
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */

@@ -1,7 +1,7 @@
 /** Takes long walks as a probe. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { LongWalks } from '../../../audits/advice/growth/longWalks.js'
 import { pure } from '../../confinement/index.js'
+import { LongWalks } from '../../search/growth/longWalks.js'
 import { NewIncident } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
 import type { Attempt, Proposals } from './attempt.js'

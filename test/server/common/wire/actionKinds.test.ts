@@ -63,7 +63,7 @@ for (const name of actionNames) {
     if (!actionTraits(name).budget) return
     const { assumptions } = await check(forbidding(name, {}))
     const added = report.assumptions.filter((each) => !assumptions.includes(each))
-    assert.match(added.join(), /at most/, 'server/audits/assumptions/assumptions.ts must state the budget')
+    assert.match(added.join(), /at most/, 'server/engine/checker/declared/assumptions.ts must state the budget')
   })
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setup } from 'xstate'
 import { type NodeInput, type Protocol, protocol } from '../../../../protocols/model/index.js'
-import { protocolCard } from '../../../../server/engine/checker/card.js'
+import { protocolCard } from '../../../../server/engine/checker/declared/card.js'
 
 test('the context of a card is that of a node, which knows the nodes of every role', () => {
   const client = setup({

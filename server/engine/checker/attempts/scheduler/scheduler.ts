@@ -3,13 +3,13 @@
  * and not timed, so the speed of the machine decides no verdict, unless `seconds` ends a turn.
  */
 
-import { recordsOfSearch } from '../../../../audits/advice/growth/growth.js'
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
 import type { Established } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
 import { now } from '../../../confinement/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
+import { recordsOfSearch } from '../../../search/growth/growth.js'
 import { isUnlimited, type Search, type SearchOptions } from '../../../search/index.js'
 import { searchedSteps } from '../../sentences.js'
 import { withNotes, withSuspicions } from '../../stalls.js'

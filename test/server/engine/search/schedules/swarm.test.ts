@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
-import { Growth } from '../../../../../server/audits/advice/growth/growth.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { inTask, now, pure } from '../../../../../server/engine/confinement/index.js'
+import { Growth } from '../../../../../server/engine/search/growth/growth.js'
 import { actionBetween, directSearch, pairOf, pathTo, type Search } from '../../../../../server/engine/search/index.js'
 import {
   ActionKind,

@@ -1,8 +1,7 @@
 /** Long runs that show what grows: a calm one delivers messages soon, and a hasty one lets them pile up. */
 import { groupBy } from '../../../common/wire/collections.js'
 import type { Growing } from '../../../common/wire/estimate.js'
-import { now } from '../../../engine/confinement/index.js'
-import { Random, workOf } from '../../../engine/search/index.js'
+import { now } from '../../confinement/index.js'
 import {
   ActionKind,
   copyInto,
@@ -14,7 +13,8 @@ import {
   mapSteps,
   Successors,
   type VectorPair,
-} from '../../../engine/semantics/index.js'
+} from '../../semantics/index.js'
+import { Random, workOf } from '../index.js'
 import { Growth, recordsOfRun } from './growth.js'
 
 /** Steps of a walk. Messages pile up much faster than a term rises. */

@@ -1,21 +1,19 @@
 /** Collects the assumptions of a verdict: those of the declared model, and those that a search adds. */
 
-import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { asyncTraitsOf, maxFailuresOf, mayCommunicate } from '../../../protocols/model/roles/asyncRoles.js'
+import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf, maxFailuresOf, mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
 import type {
   ActorBehaviour,
   ActorOutcome,
   Assumption,
   AssumptionOf,
   ImpossibleFault,
-} from '../../common/wire/assumptions.js'
-import { clockStart } from '../../common/wire/text/times.js'
-import { eventText } from '../../common/wire/text/values.js'
-import { knownActors } from '../../engine/checker/actors/knownActors.js'
-import { fairnessAssumptions } from '../../engine/checker/fairnessText.js'
-import { pure, substitutionsOf } from '../../engine/confinement/index.js'
-import { propertiesOf } from '../../engine/properties/index.js'
-import type { Search } from '../../engine/search/index.js'
+} from '../../../common/wire/assumptions.js'
+import { clockStart } from '../../../common/wire/text/times.js'
+import { eventText } from '../../../common/wire/text/values.js'
+import { pure, substitutionsOf } from '../../confinement/index.js'
+import { propertiesOf } from '../../properties/index.js'
+import type { Search } from '../../search/index.js'
 import {
   budgetedTimers,
   canOverlap,
@@ -27,8 +25,10 @@ import {
   mayHit,
   prefixOf,
   undeclaredDelays,
-} from '../../engine/semantics/index.js'
-import { impossibleFaults } from './faults/declared.js'
+} from '../../semantics/index.js'
+import { knownActors } from '../actors/knownActors.js'
+import { fairnessAssumptions } from '../fairnessText.js'
+import { impossibleFaults } from './impossibleFaults.js'
 
 /** Can a fault happen? True unless it is known to be impossible. */
 type Can = (fault: ImpossibleFault['fault']) => boolean

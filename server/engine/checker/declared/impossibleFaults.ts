@@ -9,7 +9,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { ImpossibleFault } from '../../../common/wire/assumptions.js'
-import { connectedPairs, mayHit, Topology } from '../../../engine/semantics/index.js'
+import { connectedPairs, mayHit, Topology } from '../../semantics/index.js'
 
 type Fault = ImpossibleFault['fault'] | keyof Faults
 

@@ -1,14 +1,14 @@
 /** Output of a cell that declares a protocol. */
 
 import type { AnyStateMachine } from 'xstate'
-import { choicesOf, idsByRole, type Protocol } from '../../../protocols/model/index.js'
-import { assumptionsOf } from '../../audits/assumptions/assumptions.js'
-import { type Assumption, assuming } from '../../common/wire/assumptions.js'
-import type { ProtocolCard } from '../../common/wire/output.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { pure } from '../confinement/index.js'
-import { firstOutcome, LocalStepper, prepareMachine } from '../semantics/index.js'
-import { outlineOf } from '../traces/index.js'
+import { choicesOf, idsByRole, type Protocol } from '../../../../protocols/model/index.js'
+import { type Assumption, assuming } from '../../../common/wire/assumptions.js'
+import type { ProtocolCard } from '../../../common/wire/output.js'
+import { toJson } from '../../../common/wire/text/json.js'
+import { pure } from '../../confinement/index.js'
+import { firstOutcome, LocalStepper, prepareMachine } from '../../semantics/index.js'
+import { outlineOf } from '../../traces/index.js'
+import { assumptionsOf } from './assumptions.js'
 
 /** @throws any error that a machine throws while its first context is computed */
 export function protocolCard(protocol: Protocol): ProtocolCard {

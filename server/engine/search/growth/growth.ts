@@ -8,7 +8,7 @@ import { getOrMake } from '../../../common/wire/collections.js'
 import type { Growing } from '../../../common/wire/estimate.js'
 import { isOpaque } from '../../../common/wire/text/instances.js'
 import { clockStart, isTime } from '../../../common/wire/text/times.js'
-import type { Model } from '../../../engine/semantics/index.js'
+import type { Model } from '../../semantics/index.js'
 
 /** Records from which growth may end a check. */
 export const recordsOfSearch = 32

@@ -2,9 +2,10 @@
  * Finds declared faults that were never enabled in a complete search, by inspecting the model's tables afterwards. The
  * tables hold at least everything that any thread or worker has met, so a fault that can happen is never reported.
  */
-import type { Search } from '../../../engine/search/index.js'
-import { type Model, mayHit, prefixOf, slot, type VectorPair } from '../../../engine/semantics/index.js'
-import type { Reasons } from './declared.js'
+
+import type { Reasons } from '../../engine/checker/declared/impossibleFaults.js'
+import type { Search } from '../../engine/search/index.js'
+import { type Model, mayHit, prefixOf, slot, type VectorPair } from '../../engine/semantics/index.js'
 
 /** @param search must be complete */
 export function reasonsFrom(search: Search): Reasons {

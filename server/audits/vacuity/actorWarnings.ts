@@ -1,13 +1,13 @@
 /** Warnings about the `actors` option: entries that name no actor, have no effect, or are probably missing. */
 import type { AnyStateMachine } from 'xstate'
-import type { ActorOptions } from '../../../../protocols/model/index.js'
-import { nearest } from '../../../../protocols/model/validation/nearest.js'
-import { groupBy } from '../../../common/wire/collections.js'
-import { listed } from '../../../common/wire/text/amounts.js'
-import { keyText } from '../../../common/wire/text/source.js'
-import { stateNodes } from '../../confinement/index.js'
-import { knows, type Logic, type Model } from '../../semantics/index.js'
-import { knownActors } from './knownActors.js'
+import type { ActorOptions } from '../../../protocols/model/index.js'
+import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { groupBy } from '../../common/wire/collections.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { keyText } from '../../common/wire/text/source.js'
+import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { stateNodes } from '../../engine/confinement/index.js'
+import { knows, type Logic, type Model } from '../../engine/semantics/index.js'
 
 /** @param unsent types of the events that machines handle and that nothing sends, as far as that is certain */
 export function actorWarnings(

@@ -1,12 +1,12 @@
 /** What to change if code depends on the age of a time beyond the `horizon`. */
-import type { Protocol } from '../../../protocols/model/index.js'
-import type { Growing } from '../../common/wire/estimate.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import { capital, number } from '../../common/wire/text/amounts.js'
-import { coarseClocksText } from '../../engine/checker/sentences.js'
-import type { ShortHorizon } from '../../engine/search/index.js'
-import { clockOf } from '../../engine/semantics/index.js'
-import { placeOf } from '../../engine/traces/index.js'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { Growing } from '../../../common/wire/estimate.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { capital, number } from '../../../common/wire/text/amounts.js'
+import type { ShortHorizon } from '../../search/index.js'
+import { clockOf } from '../../semantics/index.js'
+import { placeOf } from '../../traces/index.js'
+import { coarseClocksText } from '../sentences.js'
 
 const mostPlaces = 3
 /** A search with half the tick has ten to a hundred times as many states. From this size on, it seldom ends. */
