@@ -4,13 +4,13 @@ import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import type { Assumption } from '../../common/wire/assumptions.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
-import { gapsOf } from '../../engine/checker/exercised.js'
 import { mayContain } from '../../engine/code/functions.js'
 import { type AnyNode, assignedBy, memberOf, nameOf } from '../../engine/code/syntax.js'
 import { decidersOf, readBy, stateNodes } from '../../engine/confinement/index.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
 import type { Logic, Model } from '../../engine/semantics/index.js'
 import { silenceIn, undeclaredTwins, unusedEntries } from './actorWarnings.js'
+import { gapsOf } from './exercised.js'
 
 export const untestedActors = (model: Model): Untested[] =>
   knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {

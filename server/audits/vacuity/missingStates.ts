@@ -3,12 +3,12 @@ import { pathToStateValue, type StateValue } from 'xstate'
 import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { gapsOf } from '../../engine/checker/exercised.js'
 import { isFunction, nodesIn } from '../../engine/code/functions.js'
 import { visitReached } from '../../engine/code/graph/graph.js'
 import { memberOf, stringOf } from '../../engine/code/syntax.js'
 import { type AnyStateNode, stateNodes } from '../../engine/confinement/index.js'
 import { actorsOf, type Model, type Question } from '../../engine/semantics/index.js'
+import { gapsOf } from './exercised.js'
 
 /** @param functions those of the askers. A search may never get to a call that their source shows. */
 export function missingStates(model: Model, isAsker: (name: string) => boolean, functions: unknown[]): Untested[] {

@@ -2,6 +2,7 @@ import { withNextSteps } from '../../audits/advice/nextSteps.js'
 import { orderWarnings } from '../../audits/advice/orderWarnings.js'
 import { reasonsFrom } from '../../audits/assumptions/impossibleFaults.js'
 import { actorWarnings, timerWarnings } from '../../audits/vacuity/actorWarnings.js'
+import { exercisedBy, gapsOf } from '../../audits/vacuity/exercised.js'
 import { untestedIn } from '../../audits/vacuity/searched.js'
 import { assuming, assumptionText } from '../../common/wire/assumptions.js'
 import type { Growing } from '../../common/wire/estimate.js'
@@ -47,7 +48,6 @@ import { columnFaults, columnUsesOf, judgeReach, prefixOf, reachOf } from '../se
 import { isMinimal, machinesOf, placeIn, traceOf } from '../traces/index.js'
 import { assumptionsOf, searchAssumptions, timerAssumptions } from './declared/assumptions.js'
 import { impossibleFaults } from './declared/impossibleFaults.js'
-import { exercisedBy, gapsOf } from './exercised.js'
 import { pathVerdict } from './pathVerdict.js'
 import {
   allVisited,

@@ -4,6 +4,7 @@
  */
 
 import { tryAdvice } from '../../../audits/advice/trials.js'
+import { seekTraps } from '../../../audits/vacuity/traps.js'
 import { drawStarts } from '../../../strategies/hunts/drawStarts.js'
 import { heedRefusal, repeatInOneThread } from '../../../strategies/macroSteps/contender.js'
 import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
@@ -28,7 +29,6 @@ import { judgeLivingKeys } from './rules/livingKeys.js'
 import { reuseIds } from './rules/reuseIds.js'
 import { showRunToError } from './rules/runToError.js'
 import { seekPremises } from './rules/seekPremises.js'
-import { seekTraps } from './rules/seekTraps.js'
 import { liftBound } from './rules/withoutBound.js'
 
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { gapsOf } from '../../../audits/vacuity/exercised.js'
 import { only } from '../../../engine/checker/attempts/attempt.js'
-import { gapsOf } from '../../../engine/checker/exercised.js'
 import { NotPlainError, now, OrderMatters, pure, Slices } from '../../../engine/confinement/index.js'
 import {
   type CheckOptions,

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { exercisedBy } from '../../../../server/engine/checker/exercised.js'
+import { exercisedBy } from '../../../../server/audits/vacuity/exercised.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../server/engine/search/assemble.js'
 import { ActionKind, Model, type Step, Successors, transitionText } from '../../../../server/engine/semantics/index.js'

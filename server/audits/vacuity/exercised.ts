@@ -4,11 +4,18 @@ import type { AnyStateMachine, EventObject } from 'xstate'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { sumOf } from '../../common/wire/collections.js'
 import type { ExercisedRole } from '../../common/wire/report.js'
-import { type AnyTransition, stateNodes, transitionsOf } from '../confinement/index.js'
-import { raisedBy, sentBy } from '../properties/index.js'
-import type { Search } from '../search/index.js'
-import { type Gaps, type Logic, type Model, snapshotKey, transitionId, transitionText } from '../semantics/index.js'
-import { knownActors } from './actors/knownActors.js'
+import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { type AnyTransition, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
+import { raisedBy, sentBy } from '../../engine/properties/index.js'
+import type { Search } from '../../engine/search/index.js'
+import {
+  type Gaps,
+  type Logic,
+  type Model,
+  snapshotKey,
+  transitionId,
+  transitionText,
+} from '../../engine/semantics/index.js'
 
 /**
  * Exercised transitions by role. The remembered local steps are counted once, after the search, so that

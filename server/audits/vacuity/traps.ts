@@ -1,8 +1,8 @@
-import { ProtocolError } from '../../../../../protocols/model/index.js'
-import type { Untested } from '../../../../common/wire/untested.js'
-import { prepared, unprepared } from '../../../search/index.js'
-import { catchProtocolError, only, propose, type Rule, unlessTimedOut } from '../attempt.js'
-import { noEvidence } from '../evidence.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import type { Untested } from '../../common/wire/untested.js'
+import { catchProtocolError, only, propose, type Rule, unlessTimedOut } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { prepared, unprepared } from '../../engine/search/index.js'
 
 /** Few enough to be cheap beside a check that needs its reductions. */
 const maxStates = 250_000
