@@ -11,7 +11,7 @@ import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf
 import { whyNeeded } from './variants/variants.js'
 
 export const sayWhy: Rule = (attempt) =>
-  attempt.turns || attempt.options.untilViolation ? undefined : { amend: (report) => withObstacles(report, attempt) }
+  attempt.turns ? undefined : { amend: (report) => withObstacles(report, attempt) }
 
 /** For the trials of reductions, whose proposers go on after a refusal. */
 export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({

@@ -1,15 +1,46 @@
-/** The whole advice on a limit, for the details of a report: what to try, and what has ruled out each stronger search. */
+/** Advice on a slow or unfinished check: what to try, and what has ruled out each stronger search. */
 
 import { quoted } from '../../common/wire/assumptions.js'
 import { groupBy } from '../../common/wire/collections.js'
 import type { Hint } from '../../common/wire/hints.js'
 import { type Obstacle, searchNames } from '../../common/wire/obstacles.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { listed } from '../../common/wire/text/amounts.js'
-import { isLimitOfSize } from './nextSteps.js'
+import { listed, number } from '../../common/wire/text/amounts.js'
+import { forReader, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
+import { isLimitOfSize } from '../../engine/checker/limits.js'
+import type { Model } from '../../engine/semantics/index.js'
+import { placeIn } from '../../engine/traces/index.js'
+import { withAdvice } from './nextSteps.js'
+import { tryAdvice } from './trials.js'
+
+export const advice: SearchingAudit = {
+  read: (finished) => ({
+    annotate(report) {
+      const warnings = [...(report.warnings ?? []), ...orderWarnings(finished.search.model)]
+      return { ...withAdvice(report, finished), ...(warnings.length > 0 && { warnings }) }
+    },
+  }),
+  rule: forReader(tryAdvice),
+  conclude: withLimitAdvice,
+}
+
+/** Names the lines that have slowed a search, because they had to run in every order of a collection. */
+function orderWarnings({ values }: Model): string[] {
+  const byPlace = new Map<string, number>()
+  for (const [stack, orders] of values.forgotten?.costs.orders ?? []) {
+    const place = placeIn(stack)
+    byPlace.set(place, Math.max(orders, byPlace.get(place) ?? 0))
+  }
+  return [...byPlace].map(
+    ([place, orders]) =>
+      `Code that iterates over a Set, a Map or an object${place} slows the check: ` +
+      `it runs ${number(orders)} times instead of once, to try every order. ` +
+      'Sort the items first, as in `[...set].sort().filter(test)`.',
+  )
+}
 
 /** Words the hints and obstacles of a report, once all searches are merged. */
-export function withLimitAdvice(report: CheckReport): CheckReport {
+function withLimitAdvice(report: CheckReport): CheckReport {
   const { limits, obstacles = [] } = report
   const at = limits.findIndex(isLimitOfSize)
   if (at < 0) return report

@@ -1,13 +1,18 @@
 /** What to try after a search has run out of states, time or memory. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/wire/errors.js'
+import type { Growing } from '../../common/wire/estimate.js'
 import type { Hint } from '../../common/wire/hints.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../common/wire/report.js'
+import type { FinishedSearch } from '../../engine/checker/audit.js'
+import { isLimitOfSize, setNetwork } from '../../engine/checker/limits.js'
 import {
   type CheckOptions,
   defaultMemory,
   type EndedEarly,
+  estimateOf,
+  isOfPathsIn,
   mayReorderSends,
   nodeWithDeadLetters,
   planOf,
@@ -28,23 +33,65 @@ interface Outcome extends Pick<CheckReport, 'properties'>, Pick<EndedEarly, 'lar
   readonly seconds: number
 }
 
-export const isLimitOfSize = ({ limit }: LimitReport): boolean =>
-  limit === 'states' || limit === 'seconds' || limit === 'memory'
+export function withAdvice(
+  report: CheckReport,
+  { search, options, ended, seconds, isComplete }: FinishedSearch,
+): CheckReport {
+  const { limits, properties } = report
+  const { counts, levelEnds } = search.result
+  // If a limit keeps states out, the sizes of the levels say nothing about the whole state space.
+  const isUncut = search.shortest && !counts.cutByDepth && !counts.cutByInFlight
+  const estimate =
+    isUncut && limits.length > 0 && !search.done && !ended.growing
+      ? estimateOf([0, ...levelEnds], counts.distinct, seconds > 0 ? counts.distinct / seconds : 0)
+      : undefined
+  const open = Object.keys(properties).filter((name) => properties[name].verdict === 'unknown' && properties[name].text)
+  const hidesLiveness = open.length > 0 && open.every((name) => isOfPathsIn(search.model, name))
+  const growing = ended.growing && { ...ended.growing, ...(hidesLiveness && { hidesLiveness }) }
+  const advised = limits.map((limit) => (hidesLiveness ? withoutBound(limit, growing) : withBound(limit, growing)))
+  return {
+    ...report,
+    limits: withNextSteps(advised, { ...ended, search, options, seconds, properties }),
+    estimate,
+    large: limits.length > 0 || isComplete ? ended.large : undefined,
+    growing: limits.length > 0 ? growing : undefined,
+  }
+}
+
+/** Adds growth that was found after the search. It refutes an estimate of the rest, and the advice to raise a limit. */
+export function withGrowth({ estimate: _, ...report }: CheckReport, found: Growing): CheckReport {
+  if (report.growing) return { ...report, growing: found }
+  const open = Object.values(report.properties).filter(({ verdict, text }) => verdict === 'unknown' && text)
+  const hidesLiveness = open.every(({ kind }) => traitsOf(kind).decidedBy === 'path')
+  if (hidesLiveness) return { ...report, growing: { ...found, hidesLiveness } }
+  return { ...report, growing: found, limits: report.limits.map((limit) => withBound(limit, found)) }
+}
+
+/** Advises a bound instead of more time or a higher limit, if the state space is infinite or seems to be. */
+function withBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
+  if (!growing || limit.limit === 'fingerprints') return limit
+  if (growing.endless) return { ...limit, advice: 'Add a bound: without one, the search cannot finish.' }
+  const guess = 'Add a bound: without one, the search may never finish.'
+  if (limit.limit === 'cancelled') return { ...limit, advice: guess }
+  return limit.limit === 'seconds' ? { ...limit, advice: `${guess} If the model is finite, raise \`seconds\`.` } : limit
+}
+
+/** For liveness properties: a bound cuts the endless runs that decide them. */
+function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
+  const { limit: name, value } = limit
+  if (growing?.endless && name !== 'fingerprints')
+    return { ...limit, advice: 'No higher limit lets the search finish.' }
+  if (name === 'memory') return { ...limit, advice: 'To go on, check fewer nodes, or lower the budgets.' }
+  return name === 'states' || name === 'inFlight' ? { ...limit, advice: `Raise \`${name}\` above ${value}.` } : limit
+}
 
 /** Adds hints to the first limit on states, time or memory, or else to the last one. */
-export function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
+function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
   if (!ended) return limits
   const finders = [handlerLoop, idBound, deadLetters, setNetwork, mostNodes, symmetry, hunt, moreMemory]
   const hints = finders.flatMap((find) => find(outcome, ended) ?? [])
   return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
-}
-
-/** A network that is a set holds each message once, so sending again makes no new state. */
-export function setNetwork({ search: { model } }: Pick<Outcome, 'search'>): Hint | undefined {
-  const { order, duplication } = model.protocol.network
-  const mayHelp = model.envelopes.all.length > 0 && order !== 'fifo' && duplication !== 'unbounded'
-  return mayHelp ? { kind: 'setNetwork' } : undefined
 }
 
 function deadLetters({ search }: Outcome): Hint | undefined {

@@ -62,7 +62,6 @@ export class SizeAdvisor implements Advisor {
     this.#measure(search, growing)
   }
 
-  /** Advice for the report of a search that has ended. @param isLate is the time for measuring over? */
   conclude(search: Search, isLate: () => boolean): Advisor['latest'] {
     const growing = growingWithPlace(search, this.#growingAtEnd(search))
     return { growing, large: largeWithPlaces(search, this.#largeParts(search, growing, isLate)) }

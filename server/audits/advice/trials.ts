@@ -12,13 +12,12 @@ import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { isFound } from '../../engine/checker/attempts/scheduler/standing.js'
 import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
 import { isHarmless, walk } from '../../engine/checker/attempts/walk.js'
-import { withGrowth } from '../../engine/checker/report.js'
+import { isLimitOfSize, setNetwork } from '../../engine/checker/limits.js'
 import { now } from '../../engine/confinement/index.js'
 import { declaredNames } from '../../engine/properties/index.js'
 import type { LongWalks } from '../../engine/search/growth/longWalks.js'
 import { graceAfter, prepared, type Search, workOf } from '../../engine/search/index.js'
-import { Vacuity } from '../vacuity/vacuity.js'
-import { isLimitOfSize, setNetwork } from './nextSteps.js'
+import { withGrowth } from './nextSteps.js'
 import { type Change, changesFor } from './smallerModels.js'
 
 /** A walk or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
@@ -29,10 +28,10 @@ const walksAfter = { seconds: 1, share: 0.2 }
 const shareOfTrials = 0.15
 
 export const tryAdvice: Rule = (attempt, secondsLeft) => {
-  const { untilViolation, from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
+  const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
   const isSample = order !== 'breadth-first' && order !== 'depth-first'
   // Given steps and serial orders belong to the protocol as it is.
-  if (untilViolation || attempt.isSpeculative || isSample || from || serialNameIn(attempt.declared)) return undefined
+  if (attempt.isSpeculative || isSample || from || serialNameIn(attempt.declared)) return undefined
   const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
   const trials = new Trials(attempt)
   return {
@@ -136,8 +135,9 @@ class Trials {
     // A quarter of the time stays for the other trials.
     const seconds = deadline && (0.75 * Math.max(1, deadline - now())) / 1000
     const options = { signal, memory, seconds, only: names, threads: 1, storage: 'exact' } as const
-    const own = { evidence: noEvidence(protocol), vacuity: new Vacuity(declared) }
-    return { purpose: 'variant', declared, protocol, options, ...own }
+    // What happens in another protocol must not count for this one.
+    const audits = this.attempt.audits.map(({ read }) => ({ read }))
+    return { purpose: 'variant', declared, protocol, options, evidence: noEvidence(protocol), audits }
   }
 }
 

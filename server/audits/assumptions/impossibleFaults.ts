@@ -3,12 +3,15 @@
  * tables hold at least everything that any thread or worker has met, so a fault that can happen is never reported.
  */
 
-import type { Reasons } from '../../engine/checker/declared/impossibleFaults.js'
+import type { ImpossibleFault } from '../../common/wire/assumptions.js'
+import { getOrMake } from '../../common/wire/collections.js'
+import type { FinishedSearch } from '../../engine/checker/audit.js'
+import { impossibleFaults, type Reasons } from '../../engine/checker/declared/impossibleFaults.js'
 import type { Search } from '../../engine/search/index.js'
 import { type Model, mayHit, prefixOf, slot, type VectorPair } from '../../engine/semantics/index.js'
 
 /** @param search must be complete */
-export function reasonsFrom(search: Search): Reasons {
+function reasonsFrom(search: Search): Reasons {
   const { model } = search
   const { protocol, localStates, nodes, envelopes } = model
   const { crash, clockSkew, storage } = protocol.faults
@@ -126,3 +129,11 @@ function isNeverSpent(search: Search, component: number): boolean {
   }
   return true
 }
+
+const known = new WeakMap<FinishedSearch, readonly ImpossibleFault[]>()
+
+/** Remembered, because the audit of vacuity asks too. */
+export const impossibleFaultsIn = (finished: FinishedSearch): readonly ImpossibleFault[] =>
+  getOrMake(known, finished, () =>
+    impossibleFaults(finished.search.model.protocol, finished.isComplete ? reasonsFrom(finished.search) : {}),
+  )

@@ -3,7 +3,7 @@
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { sumOf } from '../../common/wire/collections.js'
-import type { ExercisedRole } from '../../common/wire/report.js'
+import { type CheckReport, type ExercisedRole, unknownVacuity } from '../../common/wire/report.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
 import { type AnyTransition, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
 import { raisedBy, sentBy } from '../../engine/properties/index.js'
@@ -12,6 +12,7 @@ import {
   type Gaps,
   type Logic,
   type Model,
+  prefixOf,
   snapshotKey,
   transitionId,
   transitionText,
@@ -95,3 +96,25 @@ function typesSent({ kind, source, options }: Logic): string[] {
   if (kind === 'machine') return [...sentBy(source as AnyStateMachine)]
   return Array.isArray(options?.sends) ? options.sends.map((event: EventObject | null) => event?.type ?? '') : []
 }
+
+export function coverageOf(search: Search, complete: boolean): Pick<CheckReport, 'vacuity' | 'exercised'> {
+  const { model } = search
+  const roles = exercisedBy(search)
+  // Tables that also have steps which no run takes only tell what never happens.
+  const hasOtherSteps = search.reductions?.proofs || search.reductions?.macroSteps || prefixOf(model.protocol)
+  const neverFalse = complete && !search.distributedResult ? model.coverage.neverFalse() : []
+  const vacuity = search.reductions?.partialOrder
+    ? unknownVacuity
+    : {
+        ...gapsOf(model),
+        ...(neverFalse.length > 0 && { neverFalse }),
+        ...(roles && { transitions: neverTaken(roles) }),
+        antecedents: [],
+      }
+  return { vacuity, ...(roles && !hasOtherSteps && { exercised: roles }) }
+}
+
+const neverTaken = (roles: readonly ExercisedRole[]): string[] =>
+  roles.flatMap(({ role, transitions }) =>
+    transitions.filter(({ steps }) => steps === 0).map(({ words }) => `${role}: ${words}`),
+  )

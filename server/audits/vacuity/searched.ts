@@ -1,29 +1,33 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
-import type { ImpossibleFault } from '../../common/wire/assumptions.js'
 import type { Untested } from '../../common/wire/untested.js'
-import type { KnownProperty } from '../../engine/properties/index.js'
-import type { CheckOptions, Search } from '../../engine/search/index.js'
-import type { ColumnFault } from '../../engine/semantics/index.js'
+import type { FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
+import { impossibleFaultsIn } from '../assumptions/impossibleFaults.js'
+import { actorWarnings, timerWarnings } from './actorWarnings.js'
+import { coverageOf } from './exercised.js'
 import { MissingNames } from './missingNames.js'
 import { untestedOf } from './ofProperty.js'
 import { untestedByServices } from './standIns.js'
 import { untestedAround } from './surroundings.js'
 
-/** @returns a function that says it for a property that holds */
-export function untestedIn(
-  search: Search,
-  options: CheckOptions,
-  impossible: readonly ImpossibleFault[],
-  columns: readonly ColumnFault[],
-): (name: string, property: KnownProperty) => Untested[] {
-  const ofServices = untestedByServices(search.model)
-  const missing = new MissingNames(search.model)
+export function readCoverage(finished: FinishedSearch): SearchNotes {
+  const { search, options, isComplete } = finished
+  const { model } = search
+  const impossible = impossibleFaultsIn(finished)
+  const ofServices = untestedByServices(model)
+  const missing = new MissingNames(model)
   let around: Untested[] | undefined
-  return (name, property) => [
-    ...missing.of(name, property),
-    ...untestedOf(name, property, search),
-    ...(around ??= untestedAround(search, options, impossible)),
-    ...ofServices,
-    ...columns.flatMap(({ untested }) => untested ?? []),
-  ]
+  return {
+    untested: (name, property) => [
+      ...missing.of(name, property),
+      ...untestedOf(name, property, search),
+      ...(around ??= untestedAround(search, options, impossible)),
+      ...ofServices,
+    ],
+    annotate(report) {
+      const coverage = coverageOf(search, isComplete)
+      const unsent = isComplete ? coverage.vacuity.unsentMessages : []
+      const warnings = [...(report.warnings ?? []), ...actorWarnings(model, unsent), ...timerWarnings(model)]
+      return { ...report, ...coverage, ...(warnings.length > 0 && { warnings }) }
+    },
+  }
 }

@@ -1,8 +1,7 @@
-import { ProtocolError } from '../../../protocols/model/index.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { catchProtocolError, only, propose, type Rule, unlessTimedOut } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../engine/checker/attempts/evidence.js'
-import { prepared, unprepared } from '../../engine/search/index.js'
+import { only, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { checkVariant } from '../../engine/checker/attempts/checkVariant.js'
+import { unprepared } from '../../engine/search/index.js'
 
 /** Few enough to be cheap beside a check that needs its reductions. */
 const maxStates = 250_000
@@ -11,18 +10,14 @@ const isOpen = ({ kind }: Untested) => kind === 'openTrap'
 const isAboutTraps = ({ kind }: Untested) => ['openTrap', 'timelock', 'restless'].includes(kind)
 
 /** Whether time stops, or runs never rest, shows only in a graph with all steps. So a small one is searched once more. */
-export const seekTraps: Rule = ({ protocol: asked, declared, options }) => ({
+export const seekTraps: Rule = (attempt) => ({
   *onReport(report) {
     const properties = { ...report.properties }
     const names = Object.keys(properties).filter((name) => properties[name].untested?.some(isOpen))
-    const { signal, memory } = options
-    const states = Math.min(options.states ?? maxStates, maxStates)
+    const states = Math.min(attempt.options.states ?? maxStates, maxStates)
     if (names.length === 0 || report.statistics.distinct > states) return report
-    const protocol = prepared(only(unprepared(asked), names), declared, [])
-    const own = { signal, memory, states, only: undefined, reductions: 'none', storage: 'exact' } as const
-    const proposal = { purpose: 'variant', protocol, options: own, evidence: noEvidence(protocol) } as const
-    const found = yield* catchProtocolError(unlessTimedOut(propose(proposal)))
-    if (!found || found instanceof ProtocolError) return report
+    const found = yield* checkVariant(attempt, only(unprepared(attempt.protocol), names), states, 'none')
+    if (!found) return report
     for (const name of names) {
       const { verdict, untested: answers = [] } = found.properties[name] ?? {}
       if (verdict !== 'holds') continue

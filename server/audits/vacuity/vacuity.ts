@@ -4,33 +4,27 @@ import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { hasSetExpiry, propertyOf } from '../../engine/properties/index.js'
-import type { Search } from '../../engine/search/index.js'
-import { FunctionRuns } from '../../features/handlers/ran/functionRuns.js'
+import { type Attempt, forReader, type Proposals, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
+import { checkVariant } from '../../engine/checker/attempts/checkVariant.js'
+import { propertyOf } from '../../engine/properties/index.js'
+import { type Search, unprepared } from '../../engine/search/index.js'
 import { changeFor } from './change.js'
 import { falsifiability } from './falsifiable.js'
 import { ingredientsOf } from './ingredients.js'
 import { excusedRunIn, type Premise, premisesOf } from './premises.js'
 
-export class Vacuity {
-  readonly functionRuns = new FunctionRuns()
-  /** Has a key had a lifetime? Then `quiescent` may hold only because it has expired. */
-  hasExpiries = false
+export class Vacuity implements SearchingAudit {
   readonly #byProperty = new Map<string, Premise[]>()
   /** Whether a premise occurs. One that is missing is open. */
   readonly #occurs = new Map<Premise, boolean>()
-  /** The premises that the goals stand for, by the index that is their name. */
-  #sought: Premise[] = []
   /** The `asIfSerial` properties that may have excused a run. */
   readonly #excusing = new Map<string, Untested>()
 
+  readonly rule = forReader((attempt) => ({ onReport: (report) => this.#seekPremises(attempt, report) }))
+
   constructor(readonly protocol: Protocol) {}
 
-  /** Yields often. @param search one whose states are all reachable in the protocol */
   *examine(search: Search, { properties, statistics }: CheckReport): Generator<void, void> {
-    this.hasExpiries ||= hasSetExpiry(search.model)
-    // Macro steps also try steps that no run takes.
-    if (!search.reductions?.macroSteps) this.functionRuns.add(search.model, statistics.complete)
     for (const name of Object.keys(properties)) {
       if (properties[name].verdict === 'violated') continue
       const serial = serialOf(this.protocol.properties[name] ?? {})
@@ -44,16 +38,23 @@ export class Vacuity {
     }
   }
 
-  /** The properties that would settle the open premises of the verdicts that hold. */
-  goalsFor(report: CheckReport): Protocol['properties'] {
+  /**
+   * The premises that the searches have left open become the goals of one more check. It chooses its own reductions, and
+   * may visit twice as many states.
+   */
+  *#seekPremises(attempt: Attempt, report: CheckReport): Proposals {
     const all = holdingIn(report).flatMap((name) => this.#of(name))
-    this.#sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
-    return Object.fromEntries(this.#sought.map(({ goal }, index) => [`premise ${index}`, goal])) as never
+    const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
+    if (sought.length === 0) return this.#noteIn(report)
+    const properties = Object.fromEntries(sought.map(({ goal }, index) => [`premise ${index}`, goal])) as never
+    const { states = Math.max(4 * attempt.thresholds.many, 2 * report.statistics.distinct) } = attempt.options
+    const found = yield* checkVariant(attempt, { ...unprepared(attempt.protocol), properties }, states)
+    if (found) this.#learn(sought, found)
+    return this.#noteIn(report)
   }
 
-  /** @param report that of the check of {@link goalsFor} */
-  learn({ properties, statistics: { complete } }: CheckReport): void {
-    for (const [index, premise] of this.#sought.entries()) {
+  #learn(sought: readonly Premise[], { properties, statistics: { complete } }: CheckReport): void {
+    for (const [index, premise] of sought.entries()) {
       const { verdict, trace, anyMessages } = properties[`premise ${index}`]
       // After a complete search, message sets only find runs beyond the bound.
       if (trace) this.#occurs.set(premise, !(complete && anyMessages))
@@ -61,7 +62,7 @@ export class Vacuity {
     }
   }
 
-  noteIn(report: CheckReport): CheckReport {
+  #noteIn(report: CheckReport): CheckReport {
     const since = report.assumed?.some(({ kind }) => kind === 'from') ? ' from the last given state on' : ''
     const bound = report.statistics.outside > 0 ? ' within the declared bound' : ''
     const properties = { ...report.properties }

@@ -1,17 +1,33 @@
 /** The last word on what the verdicts of a check have not tested, once all its searches are merged. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
+import { withAssumptions } from '../../common/wire/assumptions.js'
 import { untestedFields, warningOf } from '../../common/wire/caveats.js'
 import { distinctBy } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
+import type { Audit } from '../../engine/checker/audit.js'
+import { watchMachines } from '../../engine/confinement/index.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { unseenEffects } from './actors.js'
 import { listsAsInputs, slipsIn } from './declared.js'
+import { withMissingInputs } from './missingInputs.js'
 import { unorderedNodesIn, untestedByAssumptions } from './standIns.js'
 
+/** Begins to watch the variables outside of the machines, so make it before the first search. */
+export function untestedByCheck(protocol: Protocol): Audit {
+  const outsideState = watchMachines(protocol)
+  return {
+    conclude(found) {
+      const report = withMissingInputs(protocol, found)
+      const { assumed, shared } = outsideState()
+      return withUntested(protocol, assumed.length > 0 ? withAssumptions(report, assumed) : report, shared)
+    },
+  }
+}
+
 /** Its warnings come last, because others may name their cause. */
-export function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
+function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
   const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
   const shared = sharedVariables.map((name): Untested => ({ kind: 'sharedVariable', name }))
   const ofAll = [...shared, ...listsAsInputs(protocol)]

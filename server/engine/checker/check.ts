@@ -1,16 +1,13 @@
 import { type Machines, type Protocol, ProtocolError, type View } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
-import { withLimitAdvice } from '../../audits/advice/limitAdvice.js'
-import { withMissingInputs } from '../../audits/vacuity/missingInputs.js'
-import { Vacuity } from '../../audits/vacuity/vacuity.js'
-import { withUntested } from '../../audits/vacuity/withUntested.js'
+import { auditsOf } from '../../audits/index.js'
 import { printable } from '../../common/text/index.js'
-import { withAssumptions } from '../../common/wire/assumptions.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Cluster } from '../../features/cluster/checks/tasks.js'
+import { handlerAudit } from '../../features/handlers/audit.js'
 import { afterSerialOrders, withOwnSerialOrders } from '../../features/handlers/serial/report.js'
-import { holdingPatches, inTask, watchLateEvents, watchMachines } from '../confinement/index.js'
+import { holdingPatches, inTask, watchLateEvents } from '../confinement/index.js'
 import { fromFields, startingFrom } from '../following/index.js'
 import {
   type CheckOptions,
@@ -71,7 +68,6 @@ export async function checkWith<R extends Machines, P extends string>(
   const { warnings = new Set<string>(), untilViolation, isSpeculative } = helpers
   for (const warning of ignoredByCheck(given)) warnings.add(warning)
   let checked: CheckReport
-  let sharedVariables: readonly string[] = []
   try {
     const asked = {
       ...firstAttempt(declared, { ...options, untilViolation }, helpers.thresholds ?? thresholds),
@@ -79,18 +75,15 @@ export async function checkWith<R extends Machines, P extends string>(
     }
     const loop = new AttemptLoop({ ...helpers, machines, warnings })
     const run = async () => {
-      const outsideState = untilViolation ? undefined : watchMachines(declared)
+      const audits = auditsOf(declared, [handlerAudit(declared)], !untilViolation)
       const refuseLateEvents = watchLateEvents(declared)
-      const found = await afterSerialOrders(asked.protocol, asked.options, async (changes) => {
-        const first = { ...asked, options: { ...asked.options, ...changes } }
+      let report = await afterSerialOrders(asked.protocol, asked.options, async (changes) => {
+        const first = { ...asked, audits, options: { ...asked.options, ...changes } }
         return loop.run(options.from ? await inTask(() => withFrom(first)) : first)
       })
       await refuseLateEvents()
-      if (!outsideState) return found
-      const report = withMissingInputs(declared, await asked.vacuity.functionRuns.noteIn(found, declared))
-      const { assumed, shared } = outsideState()
-      sharedVariables = shared
-      return assumed.length > 0 ? withAssumptions(report, assumed) : report
+      if (!untilViolation) for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
+      return report
     }
     checked = await heedingInvariants(() => holdingPatches(run))
   } catch (error) {
@@ -98,10 +91,7 @@ export async function checkWith<R extends Machines, P extends string>(
   } finally {
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
-  if (!untilViolation) checked = withUntested(declared, checked, sharedVariables)
-  return printable(
-    withWarnings(withLimitAdvice(withEstablishedTexts(withBoundTexts(checked))), warnings),
-  ) as CheckReport<P>
+  return printable(withWarnings(withEstablishedTexts(withBoundTexts(checked)), warnings)) as CheckReport<P>
 }
 
 /** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */
@@ -128,7 +118,7 @@ function firstAttempt(declared: Protocol, options: SearchOptions, thresholds: Th
       ...(typeof reductions === 'object' && { askedFor: reductions }),
     },
     thresholds,
-    vacuity: new Vacuity(declared),
+    audits: [],
     premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
     evidence: noEvidence(protocol),
   }

@@ -1,6 +1,5 @@
 /** `check` and `frontier`: verdicts and their reasons. */
 
-export { SizeAdvisor } from '../../audits/advice/sizeAdvisor.js'
 export { serveLevels } from '../../features/cluster/checks/partitionWorker.js'
 export type { Cluster, ResultOf, Store, Task, TaskProgress } from '../../features/cluster/checks/tasks.js'
 export { frontier } from '../../features/frontier/frontier.js'

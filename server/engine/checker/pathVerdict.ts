@@ -1,7 +1,6 @@
 /** Verdict on a liveness property, with its sentence. */
 
 import type { Protocol } from '../../../protocols/model/index.js'
-import { setNetwork } from '../../audits/advice/nextSteps.js'
 import { assumptionText } from '../../common/wire/assumptions.js'
 import type { PathDemand } from '../../common/wire/propertyKinds.js'
 import type { PropertyReport } from '../../common/wire/report.js'
@@ -12,6 +11,7 @@ import type { FairViolation, Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
 import { lassoTraceOf, trapTraceOf } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
+import { setNetwork } from './limits.js'
 import { luckText } from './luckText.js'
 import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
 

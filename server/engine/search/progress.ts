@@ -20,6 +20,8 @@ export interface Advisor {
   findGrowth(search: Search): Growing | undefined
   /** Measures the parts that multiply the states, if the last measurement is old enough. */
   measureIfDue(search: Search, growing: Growing | undefined): void
+  /** Advice for the report of a search that has ended. @param isLate is the time for measuring over? */
+  conclude(search: Search, isLate: () => boolean): Advisor['latest']
 }
 
 /** The counts of a search at rest. */
@@ -52,7 +54,7 @@ export class Progress {
 
   constructor(
     readonly progress: ((progress: CheckProgress) => void) | undefined,
-    readonly advisor: Advisor | undefined,
+    public advisor?: Advisor,
   ) {}
 
   /**

@@ -73,7 +73,7 @@ export class SearchRunner {
     readonly plan: Plan,
     readonly options: SearchOptions,
     readonly started: number,
-    advisor: Advisor | undefined,
+    readonly loadAdvisor: (() => Promise<Advisor>) | undefined,
     readonly runSlice: SliceRunner,
   ) {
     this.search = searchOf(model, options, plan)
@@ -87,7 +87,7 @@ export class SearchRunner {
     if (plan.couldJump && !plan.jumps) this.#longWaits = new LongWaits()
     if (plan.disk === 'at once') for (const _ of this.search.compact('asked'));
     this.checkpoint = options.checkpoint === undefined ? undefined : new Checkpoint(this.search, options)
-    this.progress = new Progress(options.progress, advisor)
+    this.progress = new Progress(options.progress)
   }
 
   /**
@@ -104,14 +104,14 @@ export class SearchRunner {
     forgotten: ForgottenOrders | undefined,
     datesMatter: boolean,
     started: number,
-    advisor?: Advisor,
+    loadAdvisor?: () => Promise<Advisor>,
     runSlice = unlimited,
   ): Promise<SearchRunner> {
     const searched = options.milestones ? withCodeOf(protocol, options.milestones) : protocol
     const model = pure(() => new Model(searched, undefined, forgotten))
     model.datesMatter = datesMatter
     const runner = await inTask(() =>
-      pure(() => new SearchRunner(model, planOf(model, options), options, started, advisor, runSlice)),
+      pure(() => new SearchRunner(model, planOf(model, options), options, started, loadAdvisor, runSlice)),
     )
     runner.#earlierSeconds = await runner.checkpoint?.load().catch((error) => {
       runner.close()
@@ -346,6 +346,7 @@ export class SearchRunner {
         throw error
       }
       if (options.untilViolation && search.isConsistent && this.#hasViolation) return 'cancelled'
+      this.progress.advisor ??= await this.loadAdvisor?.()
       const ended = search.isPaused ? 'paused' : await this.#betweenSlices()
       if (ended) return ended
     }

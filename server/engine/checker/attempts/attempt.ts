@@ -1,10 +1,10 @@
 /** An attempt is one search, as plain data. Rules propose attempts, and only the loop runs them. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import type { Vacuity } from '../../../audits/vacuity/vacuity.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import type { Orders } from '../../../features/cluster/checks/tasks.js'
 import { type OrderRead, TimedOut } from '../../confinement/index.js'
 import type { Heir, Search, SearchOptions, ShortHorizon } from '../../search/index.js'
+import type { Audit } from '../audit.js'
 import type { Evidence } from './evidence.js'
 import type { Thresholds } from './scheduler/thresholds.js'
 
@@ -21,8 +21,8 @@ export interface Attempt {
   /** The search adds to it. */
   readonly evidence: Evidence
   readonly thresholds: Thresholds
-  /** One for the whole check. */
-  readonly vacuity: Vacuity
+  /** The same for the whole check. */
+  readonly audits: readonly SearchingAudit[]
   /** Set if it belongs to a strategy. The attempts that follow it up share these turns. */
   readonly turns?: Allowance
   /** May it, or an attempt that it follows up, run the user's code in states that no run reaches? */
@@ -110,6 +110,17 @@ export type Rule = (
   secondsLeft: () => number | undefined,
   scheduler: Scheduling,
 ) => FollowUp | undefined
+
+/** An audit that may follow up the check with searches of its own. */
+export interface SearchingAudit extends Audit {
+  readonly rule?: Rule
+}
+
+/** For a rule that only explains verdicts: nobody reads the report of a check that looks for any violation. */
+export const forReader =
+  (rule: Rule): Rule =>
+  (attempt, ...rest) =>
+    attempt.options.untilViolation ? undefined : rule(attempt, ...rest)
 
 /** Proposes an attempt that never waits. */
 export function* propose(proposal: Proposal): Proposals {

@@ -1,10 +1,10 @@
-/** What follows each search on this machine: advice, liveness properties, the runs to show, and its report. */
+/** What follows each search in this process: advice, liveness properties, the runs to show, and its report. */
 
-import type { SizeAdvisor } from '../../../audits/advice/sizeAdvisor.js'
 import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
 import {
+  type Advisor,
   auditSearch,
   blindSpotsOf,
   type Ended,
@@ -14,6 +14,7 @@ import {
 } from '../../search/index.js'
 import { type Counters, clockOf, isLoosened } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
+import { examineWith } from '../audit.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
@@ -33,16 +34,12 @@ export async function concludeSearch(
   paths: PathJudging,
   ended: Ended | undefined,
   attempt: Attempt,
-  advisor: SizeAdvisor,
   speculate: SliceRunner,
 ) {
   const { search, options } = runner
   if (!ended) await inTask(() => pure(() => auditSearch(search)))
   const isUnseen = options.untilViolation || attempt.purpose === 'symmetryGain'
-  const advice =
-    isUnseen || runner.isSuperseded || attempt.turns
-      ? undefined
-      : await inTask(() => advisor.conclude(search, () => runner.isGraceOver))
+  const advice = isUnseen || runner.isSuperseded || attempt.turns ? undefined : await adviceOn(runner)
   const liveness = new Liveness(search)
   // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
@@ -57,19 +54,27 @@ export async function concludeSearch(
     ...advice,
     isDiskFull: search.store.files.folder.isFull,
   }
-  const found = paths.addEarlyVerdicts(await inTask(() => reportOf(search, liveness, runs, options, early, seconds)))
+  const finished = { search, options, ended: early, seconds }
+  const found = paths.addEarlyVerdicts(await inTask(() => reportOf(finished, liveness, runs, attempt.audits)))
   await gatherEvidence(attempt.evidence, runner, found, speculate)
   const { guess, gaps }: Partial<Counters> = attempt.protocol.growing ?? {}
   if (guess && !gaps?.hasCut && exhaustive(found).length > 0) guess.untaken ??= await untakenBranchIn(search)
   const hasOtherStates =
     options.messageSets || options.proofs || attempt.purpose === 'withoutBound' || search.schedule.stuck?.hasGoals
   if (!isUnseen && !hasOtherStates && !isLoosened(attempt.protocol))
-    await new Slices().run(attempt.vacuity.examine(search, found))
+    await new Slices().run(examineWith(attempt.audits, search, found))
   const bounded = hasMetAllBounds(search)
     ? await surveyed(found, runner)
     : await inTask(() => withStalls(found, search))
   const report = isUnseen ? bounded : noteUntested(bounded, await new Slices().run(blindSpotsOf(search, found)))
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
+}
+
+/** A search that has visited all states in its first slice has no advisor yet, and needs none. */
+async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undefined> {
+  const { search, progress } = runner
+  if (!search.done || search.cutByDepth || search.cutByInFlight) progress.advisor ??= await runner.loadAdvisor?.()
+  return inTask(() => progress.advisor?.conclude(search, () => runner.isGraceOver))
 }
 
 /** The survey heeds no limit and no signal: a `holds` must not stand without it, and it is short beside the search. */

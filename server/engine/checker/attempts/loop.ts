@@ -1,6 +1,6 @@
 /** The one loop that runs the attempts of a check. It gives each its options, time and signal, and keeps the checkpoint. */
 
-import { SizeAdvisor } from '../../../audits/advice/sizeAdvisor.js'
+import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { forgottenOf } from '../../../features/cluster/checks/checkpoint.js'
 import { checkOnCluster } from '../../../features/cluster/checks/clusterCheck.js'
@@ -237,7 +237,7 @@ export class AttemptLoop {
       return withPremises(report, attempt)
     }
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
-    const advisor = new SizeAdvisor(options.checkpoint === undefined && !attempt.turns, growing, open.scheduler)
+    const advisor = () => loadAdvisor(options.checkpoint === undefined && !attempt.turns, growing, open.scheduler)
     const runSlice = open.runnerFor(needsTimeout(attempt))
     const runner = await SearchRunner.begin(
       protocol,
@@ -271,7 +271,7 @@ export class AttemptLoop {
       }
       this.#progress.noteRest(attempt, runner.search)
       open.resumingSeconds = runner.resumingSeconds
-      const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, advisor, open.runnerFor(true))
+      const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, open.runnerFor(true))
       if (isFinished && runner.search.model.clock && runner.search.done) this.#keptCheckpoint ??= runner.checkpoint
       else if (isFinished) await runner.checkpoint?.remove()
       return report

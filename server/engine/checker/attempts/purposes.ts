@@ -3,8 +3,6 @@
  * result in the order of these lists, and each may propose more attempts, which have their own purposes.
  */
 
-import { tryAdvice } from '../../../audits/advice/trials.js'
-import { seekTraps } from '../../../audits/vacuity/traps.js'
 import { drawStarts } from '../../../strategies/hunts/drawStarts.js'
 import { heedRefusal, repeatInOneThread } from '../../../strategies/macroSteps/contender.js'
 import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
@@ -16,7 +14,7 @@ import { noteRefusal, sayWhy } from '../../../strategies/sayWhy.js'
 import { measureSymmetry } from '../../../strategies/symmetry/gain.js'
 import { allowAnySendOrder } from '../../../strategies/symmetry/sendOrder.js'
 import type { Heir } from '../../search/index.js'
-import type { Purpose, Rule, StrategyName } from './attempt.js'
+import { type FollowUp, forReader, type Purpose, type Rule, type StrategyName } from './attempt.js'
 import { lookBeyondBound } from './rules/beyondBound.js'
 import { seekErrorsBeyondGoals } from './rules/beyondGoals.js'
 import { dropPremise } from './rules/dropPremise.js'
@@ -25,10 +23,8 @@ import { drawFiner } from './rules/finerDraws.js'
 import { refineTick } from './rules/finerTicks.js'
 import { prepareForIncident } from './rules/incidents.js'
 import { roundLess } from './rules/lessRounding.js'
-import { judgeLivingKeys } from './rules/livingKeys.js'
 import { reuseIds } from './rules/reuseIds.js'
 import { showRunToError } from './rules/runToError.js'
-import { seekPremises } from './rules/seekPremises.js'
 import { liftBound } from './rules/withoutBound.js'
 
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */
@@ -36,6 +32,9 @@ const beside =
   (name: StrategyName): Rule =>
   (_attempt, _secondsLeft, scheduler) =>
     scheduler.enlist(name)
+
+const ofAudits = (...given: Parameters<Rule>): FollowUp[] =>
+  given[0].audits.flatMap(({ rule }) => rule?.(...given) ?? [])
 
 /** These decide a protocol in whole ticks of one length. */
 const inTicks: readonly Rule[] = [
@@ -60,14 +59,14 @@ const ofCheck: readonly Rule[] = [
   roundLess, // A run may exist only because drift was rounded: search with finer ticks.
   beside('variants'), // Their verdicts come from whole checks, so no finer tick has to confirm them.
   beside('rising'), // So do these.
-  sayWhy, // No search: say what has ruled out each stronger one.
-  showEveryFailure, // `everyFailure`: probe for the other places that throw, hang or break an invariant.
+  forReader(sayWhy), // No search: say what has ruled out each stronger one.
+  forReader(showEveryFailure), // `everyFailure`: probe for the other places that throw, hang or break an invariant.
   reuseIds, // A node makes ids without end: search with ids that come again.
   prepareForIncident, // A node has failed, say, which no search was prepared for: begin the check again.
 ]
 
 interface Traits {
-  readonly rules: readonly Rule[]
+  readonly rules: readonly (Rule | typeof ofAudits)[]
   /** The options that it inherits; see `search/optionTable.ts`. Default: all. */
   readonly inherits?: Heir
   /** The check can do without it, so it is dropped if the user's code does not end. Default: as the proposer. */
@@ -80,12 +79,9 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
       ...ofCheck,
       ignoreMessageBound, // A bound on the number of messages cuts a transition every time: begin again without it.
       seekErrorsBeyondGoals, // The check has ended at its last goal: search a little further for unhandled errors.
-      judgeLivingKeys, // `quiescent` holds, and keys expire: search again, and judge it while they are alive.
-      seekTraps, // A property holds, and its search could not tell whether time stops or runs rest: search all steps.
-      seekPremises, // A property holds, and no search has told whether its premise occurs: check that as a goal.
-      tryAdvice, // A limit has left a property unknown: walk to see what grows, and check smaller models.
+      ofAudits, // Settle what a `holds` has tested, and try the advice for an `unknown`.
       drawStarts, // The initial states are too many to list: hunt from some of them.
-      showRunToError, // A step has aborted the check: probe for the run that leads to it.
+      forReader(showRunToError), // A step has aborted the check: probe for the run that leads to it.
     ],
   },
   beyondGoals: { rules: [...ofCheck, ignoreMessageBound], inherits: 'beyondGoals', isSpeculative: true },

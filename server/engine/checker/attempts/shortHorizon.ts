@@ -8,13 +8,13 @@ import { clockOf } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { coarseClocksText } from '../sentences.js'
 
-const mostPlaces = 3
+const maxPlaces = 3
 /** A search with half the tick has ten to a hundred times as many states. From this size on, it seldom ends. */
 const manyStates = 100_000
 
 /** Says why the horizon is too short, as a clause. */
 export function shortHorizonText(protocol: Protocol, { subject, age, isCompared, stacks }: ShortHorizon): string {
-  const places = [...new Set(stacks.flatMap((stack) => placeOf(stack)?.text ?? []))].slice(0, mostPlaces)
+  const places = [...new Set(stacks.flatMap((stack) => placeOf(stack)?.text ?? []))].slice(0, maxPlaces)
   const use = isCompared ? `compares an age of ${number(age)} ms` : `computes with a time that is ${number(age)} ms old`
   const horizon = clockOf(protocol)!.timing.horizon!
   return `the horizon of ${number(horizon)} ms is too short: ${subject} ${use}${places.length > 0 ? ` (${places.join(', ')})` : ''}`

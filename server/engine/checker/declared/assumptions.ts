@@ -1,4 +1,4 @@
-/** Collects the assumptions of a verdict: those of the declared model, and those that a search adds. */
+/** What a protocol assumes by its declaration, before any search. */
 
 import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf, maxFailuresOf, mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
@@ -9,11 +9,7 @@ import type {
   AssumptionOf,
   ImpossibleFault,
 } from '../../../common/wire/assumptions.js'
-import { clockStart } from '../../../common/wire/text/times.js'
 import { eventText } from '../../../common/wire/text/values.js'
-import { pure, substitutionsOf } from '../../confinement/index.js'
-import { propertiesOf } from '../../properties/index.js'
-import type { Search } from '../../search/index.js'
 import {
   budgetedTimers,
   canOverlap,
@@ -72,36 +68,6 @@ export function assumptionsOf(
     yield* fairnessAssumptions(protocol)
   }
   return [...all()]
-}
-
-/** What a search has replaced, skipped or sampled. Its traces must have been made, because their steps count. */
-export function* searchAssumptions(search: Search): Iterable<Assumption> {
-  const { model, result, stepFacts, isRelative } = search
-  // Leave out an unfinished level: which of its steps were computed depends on threads and workers.
-  const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
-  const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
-  yield* substitutionsOf(model, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
-  if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
-  if (sendsBeforeCrashes(search)) yield { kind: 'certainStart' }
-  const { twice } = model.localStates.runs
-  if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
-  if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
-  if (model.clock && propertiesOf(model.protocol).some(([, { demand }]) => demand === 'possible'))
-    yield { kind: 'wholeTicks' }
-  if (model.values.forgotten?.trust?.isAssumed) yield { kind: 'pureCallbacks' }
-  if (model.callNumbers) yield { kind: 'reusedCalls' }
-  if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
-}
-
-/** Could a crash that comes earlier than the messages of a start make a difference? It breaks a connection, too. */
-function sendsBeforeCrashes({ model: { protocol, nodes }, successors }: Search): boolean {
-  const { faults, membership, network } = protocol
-  const mayVanish = (node: Model['nodes'][number]) =>
-    (node.mayCrash && !faults.crash?.midStep) ||
-    (faults.crash?.max && network.connections) ||
-    (membership?.leave?.max && mayHit(membership.leave.nodes, node))
-  if (!nodes.some(mayVanish) || network.loss === 'unbounded') return false
-  return pure(() => successors.initialise()).some(({ sent }, node) => sent.length > 0 && mayVanish(nodes[node]))
 }
 
 /** Budgets of timers. In a timed model a budget also hides all that other timers would do later. */

@@ -12,6 +12,7 @@ import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { hasTies } from '../../../engine/checker/attempts/evidence.js'
 import { noteUntested } from '../../../engine/checker/attempts/merge.js'
+import { type Audit, examineWith } from '../../../engine/checker/audit.js'
 import { hasMetAllBounds, withBounds } from '../../../engine/checker/bounds.js'
 import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
@@ -77,7 +78,7 @@ export async function checkOnCluster(
   options: CheckOptions,
   forgotten: ForgottenOrders | undefined,
   started: number,
-  { evidence, vacuity }: Pick<Attempt, 'evidence' | 'vacuity'>,
+  { evidence, audits }: Pick<Attempt, 'evidence' | 'audits'>,
   warnings: Set<string>,
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
@@ -109,9 +110,9 @@ export async function checkOnCluster(
   }
   const from = async (first: Checkpoint) => {
     const model = pure(() => new Model(protocol, undefined, forgotten))
-    const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started)
+    const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started, audits)
     const report = await check.report()
-    await new Slices().run(vacuity.examine(check.search, report))
+    await new Slices().run(examineWith(audits, check.search, report))
     evidence.borders.learn(model, check.borderFacts)
     evidence.hasTies ||= hasTies(model)
     evidence.isRounded ||= stepFactsOf(model).rounding !== undefined
@@ -168,6 +169,7 @@ class ClusterCheck {
     readonly model: Model,
     readonly options: CheckOptions,
     readonly started: number,
+    readonly audits: readonly Audit[],
   ) {
     const { complete = false } = options
     const search = pure(() => directSearch(model, optionsFor('cluster', options)))
@@ -398,7 +400,7 @@ class ClusterCheck {
       paths: undefined,
       growing: this.#progress.growing,
     }
-    const report = reportOf(search, new Liveness(search), this.#runs, options, ended, seconds)
+    const report = reportOf({ search, options, ended, seconds }, new Liveness(search), this.#runs, this.audits)
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
     const advised = { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
     const cuts = [search.border.cutFacts, ...levels.results.flat().flatMap((each) => each.cuts ?? [])]

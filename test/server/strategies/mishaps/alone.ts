@@ -1,6 +1,6 @@
 /** Runs a search for bugs as a check does, but alone, and without swallowing its errors. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { Vacuity } from '../../../../server/audits/vacuity/vacuity.js'
+import { auditsOf } from '../../../../server/audits/index.js'
 import { heedingInvariants } from '../../../../server/common/wire/invariant.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import type { Allowance } from '../../../../server/engine/checker/attempts/attempt.js'
@@ -46,7 +46,7 @@ export const searchAlone = (declared: Protocol, options: SearchOptions, work: nu
       options: { order: 'hunt', takesTurns: true, seconds: Number.POSITIVE_INFINITY, ...options },
       turns: new OneTurn(work),
       thresholds,
-      vacuity: new Vacuity(declared),
+      audits: auditsOf(declared, [], false),
       premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
       evidence: noEvidence(protocol),
     }),

@@ -29,9 +29,7 @@ const maxStates = 200_000
 const maxRunsPerProperty = 10
 
 export const showEveryFailure: Rule = (attempt) =>
-  attempt.options.everyFailure && !attempt.options.untilViolation
-    ? { onReport: (report) => addRuns(report, attempt) }
-    : undefined
+  attempt.options.everyFailure ? { onReport: (report) => addRuns(report, attempt) } : undefined
 
 function* addRuns(report: CheckReport, attempt: Attempt): Proposals {
   const names = propertiesOf(attempt.protocol).flatMap(([name, { kind, decidedBy }]) =>

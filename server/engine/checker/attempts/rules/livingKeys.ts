@@ -1,9 +1,9 @@
-import { ProtocolError } from '../../../../../protocols/model/index.js'
 import { isPlainQuiescent } from '../../../../../protocols/model/roles/serialProperty.js'
-import { propertiesOf, withLivingKeys } from '../../../properties/index.js'
-import { prepared, unprepared } from '../../../search/index.js'
-import { catchProtocolError, only, propose, type Rule, unlessTimedOut } from '../attempt.js'
-import { noEvidence } from '../evidence.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/index.js'
+import { unprepared } from '../../../search/index.js'
+import { type Attempt, only, type Proposals, type SearchingAudit } from '../attempt.js'
+import { checkVariant } from '../checkVariant.js'
 import { exhaustive, mergeVerdicts, noteUntested, shownByRun } from '../merge.js'
 
 /** Few enough to be cheap beside a check that needs its reductions. */
@@ -13,28 +13,38 @@ const minStates = 250_000
  * Reductions and the core keep only the states in which nothing can happen. So a plain search judges those in which
  * keys are still alive; see `properties/livingKeys.ts`.
  */
-export const judgeLivingKeys: Rule = ({ protocol: asked, declared, options, vacuity }) => ({
-  *onReport(report) {
-    const holding = exhaustive(report)
-    const names = propertiesOf(asked).flatMap(([name, each]) =>
-      isPlainQuiescent(each) && holding.includes(name) ? name : [],
-    )
-    if (names.length === 0 || !vacuity.hasExpiries) return report
-    const dependOnExpiry = new Set<string>()
-    const protocol = prepared(withLivingKeys(only(unprepared(asked), names), dependOnExpiry), declared, [])
-    const { signal, memory, states = Math.max(minStates, report.statistics.distinct + 1) } = options
-    const own = { signal, memory, states, only: undefined, reductions: 'none', storage: 'exact' } as const
-    const proposal = { purpose: 'variant', protocol, options: own, evidence: noEvidence(protocol) } as const
-    const found = yield* catchProtocolError(unlessTimedOut(propose(proposal)))
-    const properties = found && !(found instanceof ProtocolError) ? found.properties : {}
-    const shown = Object.entries(shownByRun({ ...report, properties })).filter(([name]) => names.includes(name))
-    const open = names.filter((name) => {
-      const { verdict = 'unknown' } = properties[name] ?? {}
-      return verdict === 'unknown' || (verdict === 'holds' && dependOnExpiry.has(name))
-    })
-    return noteUntested(
-      mergeVerdicts(report, Object.fromEntries(shown)),
-      open.map((name) => [name, [{ kind: 'openLivingKeys' }]]),
-    )
-  },
-})
+export function livingKeys(): SearchingAudit {
+  let hasExpiries = false
+  return {
+    examine({ model }) {
+      hasExpiries ||= hasSetExpiry(model)
+      return []
+    },
+    rule: (attempt) => ({
+      *onReport(report) {
+        return hasExpiries ? yield* judgeLivingKeys(attempt, report) : report
+      },
+    }),
+  }
+}
+
+function* judgeLivingKeys(attempt: Attempt, report: CheckReport): Proposals {
+  const holding = exhaustive(report)
+  const names = propertiesOf(attempt.protocol).flatMap(([name, each]) =>
+    isPlainQuiescent(each) && holding.includes(name) ? name : [],
+  )
+  if (names.length === 0) return report
+  const dependOnExpiry = new Set<string>()
+  const variant = withLivingKeys(only(unprepared(attempt.protocol), names), dependOnExpiry)
+  const { states = Math.max(minStates, report.statistics.distinct + 1) } = attempt.options
+  const { properties = {} } = (yield* checkVariant(attempt, variant, states, 'none')) ?? {}
+  const shown = Object.entries(shownByRun({ ...report, properties })).filter(([name]) => names.includes(name))
+  const open = names.filter((name) => {
+    const { verdict = 'unknown' } = properties[name] ?? {}
+    return verdict === 'unknown' || (verdict === 'holds' && dependOnExpiry.has(name))
+  })
+  return noteUntested(
+    mergeVerdicts(report, Object.fromEntries(shown)),
+    open.map((name) => [name, [{ kind: 'openLivingKeys' }]]),
+  )
+}

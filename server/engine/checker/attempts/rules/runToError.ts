@@ -13,7 +13,7 @@ const maxStates = 200_000
 export const showRunToError: Rule = (attempt) => ({
   *onError(error) {
     const isOfStep = error instanceof MachineError || isMarkedBug(error) || subjectOf(error).role !== undefined
-    if (isOfStep && !attempt.options.untilViolation) yield* catchProtocolError(seekRun(error as Error, attempt))
+    if (isOfStep) yield* catchProtocolError(seekRun(error as Error, attempt))
     throw error
   },
 })

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
 import type { Protocol } from '../../../../../protocols/model/index.js'
+import { auditsOf } from '../../../../../server/audits/index.js'
 import { reportOf } from '../../../../../server/engine/checker/report.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../../server/engine/search/assemble.js'
@@ -60,7 +61,9 @@ function report(search: Search, limits: Limits) {
   const minimiser = new Minimiser(search)
   for (const _ of minimiser.run());
   const ended = { search: undefined, paths: undefined }
-  const { properties, statistics, limits: cut } = reportOf(search, liveness, minimiser.runs, limits, ended, 1)
+  const finished = { search, options: limits, ended, seconds: 1 }
+  const audits = auditsOf(search.model.protocol, [], false)
+  const { properties, statistics, limits: cut } = reportOf(finished, liveness, minimiser.runs, audits)
   const { configurations: _, memoryBytes: __, ...counts } = statistics
   const told = Object.entries(properties).map(([name, { verdict, trace }]) =>
     // If several loops have stems of equal length, the trace shows any of them.

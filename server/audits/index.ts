@@ -1,0 +1,40 @@
+/** The list of audits; see `engine/checker/audit.ts`. */
+
+import type { Protocol } from '../../protocols/model/index.js'
+import type { SearchingAudit } from '../engine/checker/attempts/attempt.js'
+import { livingKeys } from '../engine/checker/attempts/rules/livingKeys.js'
+import type { Advisor } from '../engine/search/index.js'
+import { advice } from './advice/limitAdvice.js'
+import type { SizeAdvisor } from './advice/sizeAdvisor.js'
+import { assumptions } from './assumptions/searched.js'
+import { readCoverage } from './vacuity/searched.js'
+import { seekTraps } from './vacuity/traps.js'
+import { Vacuity } from './vacuity/vacuity.js'
+import { untestedByCheck } from './vacuity/withUntested.js'
+
+/**
+ * The audits of one check, in the order in which they add to its report.
+ *
+ * @param ofFeatures those that the features of this protocol bring along
+ * @param isRead will anybody read more than the verdicts?
+ */
+export const auditsOf = (
+  protocol: Protocol,
+  ofFeatures: readonly SearchingAudit[],
+  isRead: boolean,
+): SearchingAudit[] => [
+  { read: readCoverage },
+  assumptions,
+  ...ofFeatures,
+  livingKeys(),
+  { rule: seekTraps },
+  new Vacuity(protocol),
+  ...(isRead ? [untestedByCheck(protocol)] : []),
+  advice,
+]
+
+/** Only a search that is long or unfinished needs it. */
+export async function loadAdvisor(...settings: ConstructorParameters<typeof SizeAdvisor>): Promise<Advisor> {
+  const { SizeAdvisor } = await import('./advice/sizeAdvisor.js')
+  return new SizeAdvisor(...settings)
+}

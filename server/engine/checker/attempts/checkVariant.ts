@@ -1,0 +1,23 @@
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { prepared } from '../../search/index.js'
+import { type Attempt, catchProtocolError, type Proposals, propose, unlessTimedOut } from './attempt.js'
+import { noEvidence } from './evidence.js'
+
+/**
+ * One more check, for a question that the searches of an attempt have left open.
+ *
+ * @returns `undefined` if the user's code throws or does not end
+ */
+export function* checkVariant(
+  { declared, options: { signal, memory } }: Attempt,
+  variant: Protocol,
+  states: number,
+  reductions?: 'none',
+): Proposals<CheckReport | undefined> {
+  const protocol = prepared(variant, declared, [])
+  const options = { signal, memory, states, only: undefined, reductions, storage: 'exact' } as const
+  const proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol) } as const
+  const found = yield* catchProtocolError(unlessTimedOut(propose(proposal)))
+  return found instanceof ProtocolError ? undefined : found
+}

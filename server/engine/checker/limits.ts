@@ -1,0 +1,120 @@
+/** The limits that a search has met, and the sentences of the verdicts that they leave unknown. */
+
+import type { Hint } from '../../common/wire/hints.js'
+import { coveredText } from '../../common/wire/hunt.js'
+import type { LimitReport } from '../../common/wire/report.js'
+import { number, plural, rounded } from '../../common/wire/text/amounts.js'
+import type { KnownProperty } from '../properties/index.js'
+import {
+  type CheckOptions,
+  defaultMemory,
+  type Ended,
+  endlessSeconds,
+  type Search,
+  secondsOf,
+} from '../search/index.js'
+
+export function limitsMet(
+  search: Search,
+  options: CheckOptions,
+  ended: Ended | undefined,
+  isDiskFull = false,
+): LimitReport[] {
+  const met: LimitReport[] = []
+  const { counts } = search.result
+  const { depth, states, inFlight, memory = defaultMemory } = options
+  const seconds = secondsOf(search, options)
+  if (counts.cutByDepth) {
+    met.push({ limit: 'depth', value: depth, cut: counts.cutByDepth, advice: `Raise \`depth\` above ${depth}.` })
+  }
+  if (counts.cutByInFlight) {
+    const advice = `Raise \`inFlight\` above ${inFlight}, or bound the model with \`within\`.`
+    met.push({ limit: 'inFlight', value: inFlight, cut: counts.cutByInFlight, advice })
+  }
+  if (search.cutByStates) {
+    const advice = `Raise \`states\` above ${states}, or bound the model with \`within\`.`
+    met.push({ limit: 'states', value: states, cut: search.result.queue, advice })
+  }
+  const cut = search.result.queue
+  if (ended === 'seconds' || ended === 'endless') {
+    const value = ended === 'endless' ? endlessSeconds : seconds
+    met.push({ limit: 'seconds', value, cut, advice: `Raise \`seconds\` above ${value}.` })
+  }
+  // The core's memory is limited to the default, even if the option allows more.
+  const maxBytes = Math.min(memory, defaultMemory)
+  const raise = memory < defaultMemory ? `raise memory (bytes) above ${memory}, or ` : ''
+  if (ended === 'memory') {
+    const advice = `To go on, ${raise}bound the model with smaller budgets or \`within\`.`
+    met.push({ limit: 'memory', value: maxBytes, cut, advice })
+    if (isDiskFull)
+      met.push({
+        limit: 'disk',
+        cut,
+        advice: 'Make room in the folder for temporary files, or set TMPDIR to another one.',
+      })
+  }
+  if (ended === 'store') met.push({ limit: 'disk', cut, advice: 'Make room in the store, and run the check again.' })
+  if (search.storage) {
+    const asked = search.storage.exactUntil === undefined
+    const advice = asked
+      ? "Leave out storage: 'fingerprints' to store states exactly."
+      : `To store states exactly, ${raise}bound the model with smaller budgets or \`within\`.`
+    met.push({ limit: 'fingerprints', ...(!asked && { value: maxBytes }), cut: 0, advice })
+  }
+  if (ended === 'cancelled')
+    met.push({ limit: 'cancelled', cut, advice: 'Give the check more time to explore further.' })
+  return met
+}
+
+export const isLimitOfSize = ({ limit }: LimitReport): boolean =>
+  limit === 'states' || limit === 'seconds' || limit === 'memory'
+
+/** A network that is a set holds each message once, so sending again makes no new state. */
+export function setNetwork({ search: { model } }: { readonly search: Search }): Hint | undefined {
+  const { order, duplication } = model.protocol.network
+  const mayHelp = model.envelopes.all.length > 0 && order !== 'fifo' && duplication !== 'unbounded'
+  return mayHelp ? { kind: 'setNetwork' } : undefined
+}
+
+export function unknownText(search: Search, limits: readonly LimitReport[], { isGoal }: KnownProperty): string {
+  const found = isGoal ? 'No such state was found' : 'No violation was found'
+  if (search.schedule.hunt) {
+    return coveredText(isGoal === true, search.schedule.hunt, search.result.counts.distinct)
+  }
+  if (search.sampled) {
+    return `${found} on walks through ${number(search.result.counts.distinct)} different states. Random walks cannot prove that there is none.`
+  }
+  const [only] = limits
+  if (search.storage && search.done && limits.length === 1 && only.limit === 'fingerprints') {
+    const chance = rounded(search.storage.missProbability, 2)
+    return `${found} in ${plural(search.result.counts.distinct, 'state')}, and none was left. But the states were stored as fingerprints, so one may have been missed: the probability is ${chance}.`
+  }
+  const why = namesOf(limits)
+  return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but ${why}` : ' so far'}.`
+}
+
+/** For a liveness property whose paths were not judged in all states. @param judged number of the first states in which they were */
+export function unjudgedText({ result, storage }: Search, limits: readonly LimitReport[], judged: number): string {
+  const visited = plural(result.counts.distinct, 'state')
+  const extent =
+    judged > 0
+      ? `No violation was found in the first ${number(judged)} of ${visited}, and the others were not judged`
+      : `The search has found ${visited}, but has not judged the runs through them`
+  if (storage) return `${extent}. Liveness properties need states that are stored exactly.`
+  const why = namesOf(limits)
+  return `${extent}${why && `, because ${why}`}.`
+}
+
+/** Whoever has interrupted the check says so: the cell, or the command. */
+const namesOf = (limits: readonly LimitReport[]): string =>
+  limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(' and ')
+
+const limitNames: Record<Exclude<LimitReport['limit'], 'cancelled'>, string> = {
+  depth: 'the depth limit was reached',
+  states: 'the state limit was reached',
+  inFlight: 'the limit on messages in flight was reached',
+  seconds: 'the time limit was reached',
+  memory: 'the memory limit was reached',
+  disk: 'states could not be written to disk',
+  fingerprints: 'states were stored as fingerprints',
+}
