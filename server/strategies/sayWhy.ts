@@ -1,10 +1,10 @@
 /** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
 
 import { ProtocolError } from '../../protocols/model/index.js'
-import { isLimitOfSize } from '../audits/advice/nextSteps.js'
 import { type StrongerSearch, searchNames } from '../common/wire/obstacles.js'
 import type { CheckReport } from '../common/wire/report.js'
 import type { Attempt, Rule } from '../engine/checker/attempts/attempt.js'
+import { isLimitOfSize } from '../engine/checker/limits.js'
 import { TimedOut } from '../engine/confinement/index.js'
 import { declaredNames } from '../engine/properties/index.js'
 import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../engine/search/index.js'

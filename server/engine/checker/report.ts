@@ -1,7 +1,6 @@
 /** Writes the verdicts of one search. */
 import { assuming } from '../../common/wire/assumptions.js'
 import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/wire/report.js'
-import { number } from '../../common/wire/text/amounts.js'
 import { awaitedNames, isAlmostSure, isImplied, propertiesOf, propertyOf } from '../properties/index.js'
 import { type Liveness, mayPend, type Search, type ShownRun } from '../search/index.js'
 import { machinesOf } from '../traces/index.js'
