@@ -54,19 +54,16 @@ export type {
 export type { FaultBand } from './common/wire/simulation/spans.js'
 export type { Trace, TraceAction, TraceMessage, TraceStep } from './common/wire/trace/trace.js'
 export type { Untested } from './common/wire/untested.js'
-export {
-  type CheckOptions,
-  check,
-  type FrontierOptions,
-  frontier,
-  type UpTo,
-  withoutEffects,
-} from './engine/checker/index.js'
+export { type CheckOptions, check, withoutEffects } from './engine/checker/index.js'
 export { checkHistory, type HistoryEvent, type HistoryReport, type Operation } from './engine/history/index.js'
 export { type CoverOptions, cover } from './features/cover/coverToFiles.js'
 export { type DoubtOptions, doubt } from './features/doubt/index.js'
+export { frontier } from './features/frontier/frontier.js'
+export type { FrontierOptions, UpTo } from './features/frontier/options.js'
+export { conforms, type LogOptions } from './features/logs/conforms.js'
 export { type HistoryOptions, type HistoryVerdict, judgeHistory } from './features/logs/files/judgeHistory.js'
 export { type OpenOptions, openLog } from './features/logs/files/openLog.js'
+export type { GrowingLog, LogNews } from './features/logs/growing/followLog.js'
 export { type DriveOptions, drive } from './features/programs/index.js'
 /** Documents that the command line prints with `--json`. */
 export type { ProblemsDocument, RunDocument } from './frontends/terminal/result.js'
@@ -75,8 +72,8 @@ export { replaceModule } from './runtime/execution/modules/replaceModule.js'
 export { simulate, sweep, type Threads } from './runtime/execution/nodeSimulations.js'
 export { show } from './runtime/execution/show.js'
 export { type ExploreOptions, explore } from './tools/explorer/index.js'
-export type { GrowingLog, LoggedFact, LogNames, LogNews, LogReading } from './tools/replay/index.js'
-export { conforms, type LogOptions, type ReplayOptions, replay } from './tools/replay/index.js'
+export type { LoggedFact, LogNames, LogReading } from './tools/replay/index.js'
+export { type ReplayOptions, replay } from './tools/replay/index.js'
 export type { RecordedRun, Simulation, SweepOptions } from './tools/simulator/index.js'
 
 // Engine helpers that stay exported for compatibility. They are redeclared so that the deprecation warnings reach

@@ -3,10 +3,13 @@
  * service, a step is a span; the step that handles a message is a child of the step that sent it.
  */
 
-import { entryAttribute } from '../../features/logs/formats/otlpLog.js'
 import { appendTo } from '../wire/collections.js'
 import type { JsonValue, Trace } from '../wire/trace/trace.js'
 import { networkHost } from '../wire/trace/vectorClocks.js'
+
+/** Attribute that holds a step as JSON, in the format of `replay` and `conforms`. */
+export const entryAttribute = 'protocol.entry'
+
 import { recordedStart, recordedSteps } from './recorded.js'
 
 export interface OtlpTraces {

@@ -4,7 +4,6 @@ import { auditsOf } from '../../audits/index.js'
 import { printable } from '../../common/text/index.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import type { Cluster } from '../../features/cluster/checks/tasks.js'
 import { handlerAudit } from '../../features/handlers/audit.js'
 import { afterSerialOrders, withOwnSerialOrders } from '../../features/handlers/serial/report.js'
 import { holdingPatches, inTask, watchLateEvents } from '../confinement/index.js'
@@ -20,7 +19,7 @@ import {
 import { placed, refuseUnknownOrder } from '../semantics/index.js'
 import { type Attempt, only } from './attempts/attempt.js'
 import { noEvidence } from './attempts/evidence.js'
-import { AttemptLoop, type Helpers } from './attempts/loop.js'
+import { AttemptLoop, type Helpers, type RemoteSearch } from './attempts/loop.js'
 import { type Thresholds, thresholds } from './attempts/scheduler/thresholds.js'
 import { withBoundTexts } from './bounds.js'
 import { withWarnings } from './report.js'
@@ -41,7 +40,7 @@ export async function check<R extends Machines, P extends string>(
   return checkWith({}, protocol, options as CheckOptions<P>)
 }
 
-async function noMachines(): Promise<undefined> {
+async function noCluster(): Promise<undefined> {
   console.warn('Only notebooks can share a check with other machines, so this machine checks alone.')
 }
 
@@ -62,9 +61,9 @@ export async function checkWith<R extends Machines, P extends string>(
     )
   const callers = new Error().stack ?? ''
   // A check that restarts reuses its connection to the cluster.
-  let cluster: Cluster | undefined
-  let connecting: Promise<Cluster | undefined> | undefined
-  const machines = async () => (cluster = await (connecting ??= (helpers.machines ?? noMachines)()))
+  let cluster: RemoteSearch | undefined
+  let connecting: Promise<RemoteSearch | undefined> | undefined
+  const connect = async () => (cluster = await (connecting ??= (helpers.cluster ?? noCluster)()))
   const { warnings = new Set<string>(), untilViolation, isSpeculative } = helpers
   for (const warning of ignoredByCheck(given)) warnings.add(warning)
   let checked: CheckReport
@@ -73,7 +72,7 @@ export async function checkWith<R extends Machines, P extends string>(
       ...firstAttempt(declared, { ...options, untilViolation }, helpers.thresholds ?? thresholds),
       isSpeculative,
     }
-    const loop = new AttemptLoop({ ...helpers, machines, warnings })
+    const loop = new AttemptLoop({ ...helpers, cluster: connect, warnings })
     const run = async () => {
       const audits = auditsOf(declared, [handlerAudit(declared)], !untilViolation)
       const refuseLateEvents = watchLateEvents(declared)

@@ -1,15 +1,12 @@
-/** `check` and `frontier`: verdicts and their reasons. */
+/** `check`: verdicts and their reasons. */
 
-export { serveLevels } from '../../features/cluster/checks/partitionWorker.js'
-export type { Cluster, ResultOf, Store, Task, TaskProgress } from '../../features/cluster/checks/tasks.js'
-export { frontier } from '../../features/frontier/frontier.js'
-export type { FrontierOptions, UpTo } from '../../features/frontier/options.js'
 export { serveHunter } from '../../strategies/hunts/threads/serveHunter.js'
 export type { HunterPool } from '../../strategies/hunts/threads/together.js'
 export { globalScopes, isInspecting, placeholders } from '../code/standIns.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'
 export { refuseConnections } from '../semantics/index.js'
 export { withoutEffects } from './actors/withoutEffects.js'
+export type { RemoteSearch } from './attempts/loop.js'
 export { type CheckOptions, check, checkWith } from './check.js'
 export { actorAssumptions, assumptionsOf } from './declared/assumptions.js'
 export { protocolCard } from './declared/card.js'

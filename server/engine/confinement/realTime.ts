@@ -6,10 +6,11 @@ import { inTask } from './effects/microtasks.js'
 import { now, slice } from './timeouts.js'
 import { pure } from './values/purity.js'
 
-const later = setImmediate
+/** A module that is loaded on demand cannot keep the originals itself, because they may be replaced by then. */
+export const realTimers = { setImmediate, setTimeout }
 
 /** Lets the process handle other events, such as an abort. */
-export const pause = (): Promise<void> => new Promise((resolve) => void later(resolve))
+export const pause = (): Promise<void> => new Promise((resolve) => void realTimers.setImmediate(resolve))
 
 /** Runs one slice of work: with a time limit, or without. See `Speculation`. */
 export type SliceRunner = <T>(work: () => T) => T

@@ -1,8 +1,5 @@
 /** Searches of a protocol's state space. */
 
-export { Dictionary, OtherDerivations, type SharedAction } from '../../features/cluster/search/dictionary.js'
-export { ShardReader } from '../../features/cluster/search/outbox.js'
-export { Partition } from '../../features/cluster/search/partition.js'
 export { nodeWithDeadLetters } from '../../strategies/macroSteps/deadLetters.js'
 export {
   dropsOnlyDeadLetters,

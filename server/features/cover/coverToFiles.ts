@@ -1,5 +1,6 @@
 /** `cover`: finds a few short traces that take every transition of some machines, and saves them as files. */
 
+import { resolve } from 'node:path'
 import type { Machines, Protocol } from '../../../protocols/model/index.js'
 import { call, limit, listOf, nameOf, signal, text } from '../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
@@ -19,6 +20,7 @@ import { plural } from '../../common/wire/text/amounts.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { assumptionsOf, overall, refuseConnections } from '../../engine/checker/index.js'
 import { holdingPatches, inTask } from '../../engine/confinement/index.js'
+import type { Tool } from '../../runtime/execution/kernel/call.js'
 import { Covering, type Found, type Goal } from './index.js'
 import { type KeptTrace, readTraces, type Taken, takenAgain, textOf, titleOf, writeTrace } from './keptTraces.js'
 
@@ -196,4 +198,13 @@ function coverReport(
 function firstTaken({ steps }: Trace, fresh: readonly Goal[], areSeveral: boolean): string {
   const names = fresh.map(({ role, words }) => (areSeveral ? `${words} (${role})` : words)).join('; ')
   return `${plural(steps.length, 'step')}.${names && ` Takes ${names}.`}`
+}
+
+/** `cover` in a cell. */
+export const coverTool: Tool = {
+  async run(call, protocol: Protocol, options: CoverOptions = {}) {
+    call.admit(protocol)
+    const folder = options.folder && resolve(call.settings.folder, options.folder)
+    return call.showUnlessStopped(cover(protocol, { ...options, ...call.controls(options), ...(folder && { folder }) }))
+  },
 }

@@ -5,11 +5,12 @@ import type { DoubtReport, MutantReport, VariationReport } from '../../common/wi
 import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
 import { check } from '../../engine/checker/index.js'
 import { now } from '../../engine/confinement/index.js'
+import type { Tool } from '../../runtime/execution/kernel/call.js'
 import { Examiner, outOfTime, threadLost } from './examiner.js'
 import { Inquiry } from './inquiry.js'
 import { currentName } from './mutants/mutants.js'
 import { type DoubtOptions, doubtFields, planOf } from './options.js'
-import { type ExaminerPool, Team } from './threads.js'
+import { type ExaminerPool, serveExaminer, Team } from './threads.js'
 
 const progressIntervalMs = 250
 
@@ -28,7 +29,7 @@ export function doubt<R extends Machines, P extends string>(
 }
 
 /** Does the same as {@link doubt}. Without a pool, the threads share each search instead of the mutants. */
-export async function doubtWith(
+async function doubtWith(
   pool: ExaminerPool | undefined,
   protocol: Protocol,
   options: DoubtOptions,
@@ -138,4 +139,14 @@ function progressOf({ protocol, examiner, fates }: Inquiry, distinct: number, se
     statesPerSecond: distinct / seconds,
     stage: { doing: 'doubting', done: fates.size, total: mutants.length, survivors },
   }
+}
+
+/** `doubt` in a cell. */
+export const doubtTool: Tool = {
+  async run(call, protocol: Protocol, options: DoubtOptions = {}) {
+    call.admit(protocol)
+    const all = { ...options, ...call.searchOptions(options) }
+    return call.showUnlessStopped(doubtWith(call.workers.threads('doubt'), protocol, all))
+  },
+  serve: async (protocol) => serveExaminer(protocol),
 }

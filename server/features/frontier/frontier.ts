@@ -12,6 +12,7 @@ import { checkWith } from '../../engine/checker/check.js'
 import { withWarnings } from '../../engine/checker/report.js'
 import { now } from '../../engine/confinement/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
+import type { Tool } from '../../runtime/execution/kernel/call.js'
 import { Box, Known, type Point } from './box.js'
 import { frontierReport } from './frontierReport.js'
 import { type FrontierOptions, frontierFields } from './options.js'
@@ -188,4 +189,13 @@ class Exploration {
     const heedsInputs = decidedBy === 'deadlock' || demand !== undefined
     return this.#box.inputs.map((isInput) => isInput && heedsInputs)
   }
+}
+
+/** `frontier` in a cell. */
+export const frontierTool: Tool = {
+  async run(call, protocol: Protocol, options: FrontierOptions = {}) {
+    call.admit(protocol)
+    const found = await frontier(protocol, { ...options, ...call.searchOptions(options) })
+    return call.show(call.withMemoryAdvice(found, options.memory))
+  },
 }

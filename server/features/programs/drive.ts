@@ -14,6 +14,7 @@ import type { SimulationReport } from '../../common/wire/simulation/simulation.j
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { placed, refuseConnections } from '../../engine/semantics/index.js'
+import type { Tool } from '../../runtime/execution/kernel/call.js'
 import {
   type EmbeddingOptions,
   type Options,
@@ -172,4 +173,25 @@ async function judgeFollowing(
     if (demand) reasons.set(name, 'Not judged: the run ends with the trace.')
   }
   return answer
+}
+
+/** `drive` in a cell. */
+export const driveTool: Tool = {
+  async run(call, protocol: Protocol, options: DriveOptions) {
+    call.admit(protocol)
+    showCommands(options)
+    return call.show(await drive(protocol, { ...options, ...call.controls(options) }))
+  },
+}
+
+/** The program commands that have already been shown, with their arguments joined by NUL. */
+const shownCommands = new Set<string>()
+
+/** Shows each command once before it starts, so that the author knows which programs a notebook runs. */
+function showCommands({ program }: Partial<DriveOptions>): void {
+  for (const command of Object.values(program ?? {})) {
+    if (!Array.isArray(command) || shownCommands.has(command.join('\0'))) continue
+    shownCommands.add(command.join('\0'))
+    console.log(`Starts the program: ${command.join(' ')}`)
+  }
 }

@@ -3,12 +3,13 @@
  * such as an arriving message or a crash, are passed on to the program. Messages that the program prints enter the
  * network.
  */
+
 import { join } from 'node:path'
 import { isProgramOnly, nodesOf, orderOf, ProtocolError } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import { bytes, number, plural } from '../../common/wire/text/amounts.js'
 import { eventText } from '../../common/wire/text/values.js'
-import { holdingPatches, now, pure } from '../../engine/confinement/index.js'
+import { holdingPatches, now, pure, realTimers } from '../../engine/confinement/index.js'
 import { Directed, type Happening, type PacedRuns, type Run } from '../../tools/simulator/index.js'
 import { Bodies, bodyOf, messageOf } from './bodies.js'
 import { isWorkload, NeedsN0 } from './maelstrom.js'
@@ -30,10 +31,6 @@ const defaultMemoryBytes = 2 ** 31
 const measureIntervalMs = 1000
 /** Shortest time between two progress reports, in milliseconds. */
 const progressIntervalMs = 250
-
-// While a machine runs, `pure` makes timers throw. These are the originals.
-const later = setTimeout
-const soon = setImmediate
 
 /** Environment of a run. */
 export interface Place {
@@ -279,8 +276,8 @@ class DrivenRun {
     clearTimeout(this.#timer)
     const milliseconds = this.timeWaits && !isPausing ? 0 : next / 1000 - (now() - this.#started)
     // `setTimeout` waits at least a millisecond, so use `setImmediate` for an event that is already due.
-    if (milliseconds > 0) this.#timer = later(this.#catchUp, Math.min(milliseconds, progressIntervalMs))
-    else this.#isDue ||= Boolean(soon(this.#catchUp))
+    if (milliseconds > 0) this.#timer = realTimers.setTimeout(this.#catchUp, Math.min(milliseconds, progressIntervalMs))
+    else this.#isDue ||= Boolean(realTimers.setImmediate(this.#catchUp))
   }
 
   /** Forwards new events (deliveries, crashes, restarts, ...) from the simulated nodes to their programs. */

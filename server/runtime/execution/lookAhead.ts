@@ -6,6 +6,7 @@
 import { join } from 'node:path'
 import { type CellError, isNotice } from '../../common/wire/output.js'
 import type { CheckReport } from '../../common/wire/report.js'
+import { toolsWith } from '../../common/wire/tools.js'
 import { affectedCells } from '../language/affectedCells.js'
 import type { CellSource } from '../language/cell.js'
 import { factsOf } from '../language/cellFacts.js'
@@ -271,7 +272,7 @@ function checkedNames(cells: readonly LinkedCell[]): ReadonlySet<string> {
 }
 
 const runsWithoutSearch = (cell: LinkedCell): boolean =>
-  ['simulate', 'sweep', 'drive', 'conforms', 'scenario'].some((name) => factsOf(cell).names.includes(name))
+  [...toolsWith('noSearch'), 'scenario'].some((name) => factsOf(cell).names.includes(name))
 
 function mayHaveProtocol(cell: LinkedCell): boolean {
   const { names, imported } = factsOf(cell)

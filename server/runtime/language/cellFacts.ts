@@ -1,13 +1,15 @@
 /** Reads from a cell's syntax tree what it declares and calls. What it may change or touch is in `sideEffects`. */
+
 import ts from 'typescript'
 import type { CellFacts, CellVariable } from '../../common/wire/editor/cellFacts.js'
+import { toolsWith } from '../../common/wire/tools.js'
 import { type CellSource, parseCell } from './cells.js'
 import { listedBy, originalName, specifierOf } from './imports.js'
 import { scopeOf } from './scopes.js'
 import { bySyntax, calledName, nodesIn, unwrapped } from './syntax.js'
 
 /** Functions of the library that run a protocol and report on it. */
-export const runFunctions = ['check', 'doubt', 'frontier', 'conforms', 'replay', 'simulate', 'sweep', 'drive', 'cover']
+export const runFunctions = toolsWith('reports')
 
 /** @param cell is parsed, unless it has its tree */
 export const factsOf = (cell: CellSource | { readonly tree: ts.SourceFile }): CellFacts =>

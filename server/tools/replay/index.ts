@@ -1,8 +1,7 @@
 /** `replay` and `conforms`: is a written run, or the log of a system, a run of the protocol? */
 
-export type { GrowingLog, LogNews } from '../../features/logs/growing/followLog.js'
 export { violatedConsistency } from './consistency.js'
 export { type LoggedFact, type LogNames, type LogReading, UntranslatedEntry } from './logSteps.js'
-export type { LogOptions, ReplayOptions } from './options.js'
-export { conforms, replay } from './replayRun.js'
+export type { ReplayOptions } from './options.js'
+export { replay } from './replayRun.js'
 export { partOf, traceOf, traceSteps } from './runTrace.js'

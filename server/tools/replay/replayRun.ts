@@ -1,7 +1,4 @@
-/**
- * `replay` and `conforms`: is a written run, or the log of a system, a run of the protocol?
- * If not, where does it differ?
- */
+/** `replay`: is a written run a run of the protocol? If not, where does it differ? */
 
 import {
   type Machines,
@@ -11,7 +8,6 @@ import {
   type RunStepKind,
 } from '../../../protocols/model/index.js'
 import { printable } from '../../common/text/index.js'
-import type { SystemLog } from '../../common/wire/log.js'
 import type { CheckReport, PropertyReport, Verdict } from '../../common/wire/report.js'
 import { holdingPatches, inTask, now, pure } from '../../engine/confinement/index.js'
 import { Followed, type Following, hiddenStepsOf, refuseFaults, unnoticed } from '../../engine/following/index.js'
@@ -31,20 +27,12 @@ import {
   withIds,
   withTick,
 } from '../../engine/semantics/index.js'
-import { followLog, type GrowingLog } from '../../features/logs/growing/followLog.js'
-import { explains, taken, type Written } from './claims.js'
+import { taken, type Written } from './claims.js'
 import { consistencyVerdicts } from './consistency.js'
 import { furthestOf } from './furthest.js'
 import { operationsOfLog } from './loggedOperations.js'
-import {
-  contentOfList,
-  contentOfLog,
-  type LogContent,
-  type LoggedFact,
-  type LoggedStep,
-  type LogReading,
-} from './logSteps.js'
-import { type LogOptions, type ReplayOptions, validateReading, validateReplay } from './options.js'
+import { contentOfList, type LogContent, type LoggedStep } from './logSteps.js'
+import { type ReplayOptions, validateReplay } from './options.js'
 import { Precedence } from './precedence.js'
 import { otherViolationsOf, reportOf, violationsOf } from './report.js'
 import { verdictOf } from './runVerdict.js'
@@ -73,64 +61,10 @@ export async function replay<R extends Machines, P extends string>(
   return placing(task.protocol, new Error().stack ?? '', () => judged(whole)).then(printable)
 }
 
-/**
- * Checks whether the log of a real system is a behaviour of the protocol. If it is not, the report names the first
- * entry that the protocol does not allow, and what the protocol could have done there. Operations that the log records
- * are judged by the protocol's consistency models, such as `linearizable`.
- *
- * A log that grows is followed until it shows something wrong, or until the signal ends the reading.
- *
- * @param log result of `openLog`, or entries in the order in which they happened; an entry may leave out what the log
- *   does not say
- * @throws ProtocolError when an entry makes no sense, or a machine or a property is at fault
- * @example await conforms(raft, await openLog('run.jsonl'), { names: { nodes: { 'db-0': 'server1' } } })
- * @example await conforms(raft, [{ at: 'server1', state: 'candidate', context: { term: 1 } }])
- */
-export async function conforms<R extends Machines, P extends string>(
-  protocol: Protocol<R, P>,
-  log: readonly LoggedFact[] | SystemLog | GrowingLog,
-  options: LogOptions<NoInfer<P>, NoInfer<R>> = {},
-): Promise<CheckReport> {
-  validateReading(options as LogOptions)
-  const { hidden = unnoticed, expect = {}, signal, order = 'hosts' } = options
-  const callers = new Error().stack ?? ''
-  const given = protocol as unknown as Protocol
-  if ('type' in log && log.type === 'growingLog') {
-    const how = { hidden, ignoresCopies: true, states: options.states ?? defaultStates, reorders: order === 'hosts' }
-    const { progress = () => {}, signal = new AbortController().signal } = options
-    const reading = options as LogReading
-    const growing = { protocol: given, log, reading, how, expect, signal, progress }
-    return placing(given, callers, () => followLog(growing)).then(printable)
-  }
-  const reorders = 'type' in log && log.format !== 'itf' && order === 'hosts'
-  const count = 'type' in log ? log.entries.length : log.length
-  const states = options.states ?? Math.max(defaultStates, 20 * count)
-  const task: Task = {
-    // Hidden steps may make ids in a loop.
-    protocol: withIds('type' in log ? withTick(given, tickIn(log)) : given, hidden.length > 0 ? 'reused' : 'fresh'),
-    how: { hidden, ignoresCopies: true, states, reorders },
-    expect,
-    written: count,
-    contentOf: (model: Model) => ('type' in log ? contentOfLog(log, model, options as LogReading) : contentOfList(log)),
-    ...('type' in log ? { name: explains, file: log.file } : { name: taken }),
-    ...(signal && { signal }),
-  }
-  const report = await placing(task.protocol, callers, () => judged(task))
-  return printable(
-    'type' in log && log.warnings ? { ...report, warnings: [...log.warnings, ...(report.warnings ?? [])] } : report,
-  )
-}
-
-const defaultStates = 200_000
-
-/** Length of the ticks in an exported trace. A check may have found it with a finer tick than that of the protocol. */
-function tickIn({ entries }: SystemLog): number | undefined {
-  const milliseconds = entries.find(({ step }) => step?.tick === true)?.fields.milliseconds
-  return Number.isInteger(milliseconds) ? (milliseconds as number) : undefined
-}
+export const defaultStates = 200_000
 
 /** A run or log to follow, with its options. */
-interface Task extends Written {
+export interface Task extends Written {
   readonly protocol: Fitted
   /** Is this a second try, with another mode of ids? */
   readonly hasOtherIds?: boolean
@@ -145,7 +79,11 @@ interface Task extends Written {
  * Judges a run. Errors are reported at their place in the source.
  * @param callers stack of the call of `replay` or `conforms`
  */
-async function placing(protocol: Protocol, callers: string, judge: () => Promise<CheckReport>): Promise<CheckReport> {
+export async function placing(
+  protocol: Protocol,
+  callers: string,
+  judge: () => Promise<CheckReport>,
+): Promise<CheckReport> {
   try {
     return await holdingPatches(judge)
   } catch (error) {
@@ -179,7 +117,7 @@ async function modelFor(task: Task): Promise<Model> {
 }
 
 /** Like a check, begins again with a finer tick if a delay needs one. */
-async function judged(task: Task): Promise<CheckReport> {
+export async function judged(task: Task): Promise<CheckReport> {
   try {
     return await judgedWithTick(task)
   } catch (error) {

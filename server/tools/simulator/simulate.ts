@@ -73,10 +73,10 @@ export async function campaignOf<R extends Machines, P extends string>(
   const chosen = protocol as unknown as Protocol
   const merged = resolveOptions(chosen, options as unknown as Options)
   try {
-    const others = merged.cluster ? await machines?.() : undefined
+    const cluster = merged.cluster ? await machines?.() : undefined
     return await holdingPatches(async () => {
       const campaign = await inTask(
-        () => new Campaign(chosen, merged, { progress, threadPool: threadPool?.(), machines: others }),
+        () => new Campaign(chosen, merged, { progress, threadPool: threadPool?.(), cluster }),
       )
       const report = (await campaign.report(showsRun)) as unknown as Simulation<P>
       return { report, counted: campaign.counted }

@@ -1,11 +1,11 @@
 /** An attempt is one search, as plain data. Rules propose attempts, and only the loop runs them. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/wire/report.js'
-import type { Orders } from '../../../features/cluster/checks/tasks.js'
 import { type OrderRead, TimedOut } from '../../confinement/index.js'
 import type { Heir, Search, SearchOptions, ShortHorizon } from '../../search/index.js'
 import type { Audit } from '../audit.js'
 import type { Evidence } from './evidence.js'
+import type { Orders } from './orders.js'
 import type { Thresholds } from './scheduler/thresholds.js'
 
 /** Why an attempt is made; see `purposes.ts`. */

@@ -2,16 +2,22 @@
 
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
-import { forgottenOf } from '../../../features/cluster/checks/checkpoint.js'
-import { checkOnCluster } from '../../../features/cluster/checks/clusterCheck.js'
-import type { Cluster } from '../../../features/cluster/checks/tasks.js'
 import { type HunterPool, huntTogether } from '../../../strategies/hunts/threads/together.js'
-import { inTask, now, pure, type SliceRunner, Slices, Speculation } from '../../confinement/index.js'
+import {
+  type ForgottenOrders,
+  inTask,
+  now,
+  pure,
+  type SliceRunner,
+  Slices,
+  Speculation,
+} from '../../confinement/index.js'
 import { defaultMemory, graceAfter, optionsFor, planOf, type SearchOptions, SearchRunner } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
 import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
 import { concludeSearch, withPremises } from './conclusion.js'
 import { EarnedVerdicts } from './earned.js'
+import { forgottenOf } from './orders.js'
 import { PathJudging } from './pathJudging.js'
 import { JointProgress } from './progress.js'
 import { purposes } from './purposes.js'
@@ -20,14 +26,30 @@ import { Scheduler } from './scheduler/scheduler.js'
 import { takeTurns } from './scheduler/turns.js'
 import { growthOfTime } from './shortHorizon.js'
 
-/** Threads and machines that help with a check. */
+/** Searches on other computers. */
+export interface RemoteSearch {
+  /**
+   * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
+   * @param started moment at which the check began
+   * @throws OrderMatters or NewIncident if the check has to begin again
+   */
+  run(
+    attempt: Attempt,
+    forgotten: ForgottenOrders | undefined,
+    started: number,
+    warnings: Set<string>,
+  ): Promise<CheckReport>
+  close(): Promise<void>
+}
+
+/** Threads and computers that help with a check. */
 export interface Helpers {
   /** Receives a sentence for each piece of housekeeping that fails in any search of the check. */
   readonly warnings: Set<string>
   /** Other threads, which take part if the check is a hunt. */
   readonly hunters?: HunterPool
-  /** Connects to other machines, if the option `cluster` asks for them. @returns `undefined` if there can be none */
-  readonly machines: () => Promise<Cluster | undefined>
+  /** Connects to other computers, if the option `cluster` asks for them. @returns `undefined` if there can be none */
+  readonly cluster?: () => Promise<RemoteSearch | undefined>
 }
 
 /** Limits that the next check may get past with the same checkpoint. */
@@ -219,21 +241,21 @@ export class AttemptLoop {
 
   /** One search: on a cluster, with other hunters, or here. */
   async *#searchWith(open: OpenAttempt, attempt: Attempt, options: SearchOptions): Work {
-    const { hunters, machines, warnings } = this.helpers
+    const { hunters, warnings } = this.helpers
     const { protocol, premises } = attempt
     // Refuse what a cluster cannot do before connecting to it.
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
-    const cluster = options.cluster && (await machines())
+    const cluster = options.cluster && (await this.helpers.cluster?.())
     const isVerified = attempt.purpose === 'verification' || attempt.options.reductions === 'verify'
     if (hunters && options.order === 'hunt' && !isVerified && !options.takesTurns)
       return huntTogether(hunters, options, (own) =>
-        new AttemptLoop({ machines, warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
+        new AttemptLoop({ warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
       )
     // Good weather fills a collection in few orders, so ignoring them would cost more than it saves.
     const forgotten = options.countsMishaps ? undefined : forgottenOf(protocol, premises.ignoredOrders)
     const { started, followUps } = open
     if (cluster) {
-      const report = await checkOnCluster(cluster, protocol, options, forgotten, started, attempt, warnings)
+      const report = await cluster.run({ ...attempt, options }, forgotten, started, warnings)
       return withPremises(report, attempt)
     }
     const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)

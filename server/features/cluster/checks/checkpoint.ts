@@ -1,8 +1,8 @@
 /** The checkpoint of a check on many machines: the results that it has accepted. */
 
-import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { Orders } from '../../../engine/checker/attempts/orders.js'
 import { digestOf, portableDigestOf } from '../../../engine/code/digest.js'
-import { ForgottenOrders, OrderMatters } from '../../../engine/confinement/index.js'
 import {
   type CheckOptions,
   type ClusterOptions,
@@ -10,7 +10,7 @@ import {
   type Incident,
   optionsFor,
 } from '../../../engine/search/index.js'
-import type { LevelResult, Orders } from './tasks.js'
+import type { LevelResult } from './tasks.js'
 
 /** Raise it when checkpoints, shards or pages change their form, or when states move to other partitions. */
 export const storeVersion = 1
@@ -39,14 +39,6 @@ export function difference(saved: Checkpoint, identity: string, wanted: ClusterO
   return undefined
 }
 
-/** Applies what a checkpoint records about the order of Sets, Maps and keys to this check. */
-export function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
-  if (!forgotten) return
-  if (!orders) throw new OrderMatters()
-  if (orders.collections) forgotten.learn('collections')
-  forgotten.learn(orders.keys)
-}
-
 // What must be the same on all machines of a check, and in a check that goes on from its checkpoint.
 
 const partsOf = (protocol: Protocol, { complete = false, ...options }: CheckOptions): unknown[] => [
@@ -60,13 +52,3 @@ export const identityOf = (protocol: Protocol, options: CheckOptions): string =>
 /** Digest by which any build finds the checkpoint of a check in the store. */
 export const storedIdentityOf = (protocol: Protocol, options: CheckOptions): string =>
   portableDigestOf(partsOf(protocol, options))
-
-export const ordersOf = (forgotten: ForgottenOrders | undefined): Orders =>
-  forgotten && { collections: forgotten.areCollectionsMoving, keys: [...forgotten.moving].sort() }
-
-export function forgottenOf(protocol: Protocol, orders: Orders): ForgottenOrders | undefined {
-  if (!orders) return undefined
-  const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  adopt(orders, forgotten)
-  return forgotten
-}

@@ -1,12 +1,7 @@
 import { pure } from '../../../engine/confinement/index.js'
-import {
-  type Dictionary,
-  type DirectSearch,
-  type Finding,
-  Least,
-  pairIn,
-  ShardReader,
-} from '../../../engine/search/index.js'
+import { type DirectSearch, type Finding, Least, pairIn } from '../../../engine/search/index.js'
+import type { Dictionary } from '../search/dictionary.js'
+import { ShardReader } from '../search/outbox.js'
 import type { CheckFolder } from './checkFolder.js'
 import { type Levels, type PlacedFinding, raiseOrders } from './levels.js'
 import type { ChoiceResult, Question, SharedState } from './tasks.js'

@@ -7,16 +7,17 @@
 
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
-import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { hasTies } from '../../../engine/checker/attempts/evidence.js'
 import { noteUntested } from '../../../engine/checker/attempts/merge.js'
 import { type Audit, examineWith } from '../../../engine/checker/audit.js'
+import { adopt, ordersOf } from '../../../engine/checker/attempts/orders.js'
 import { hasMetAllBounds, withBounds } from '../../../engine/checker/bounds.js'
+import type { RemoteSearch } from '../../../engine/checker/index.js'
 import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
-import { type ForgottenOrders, now, OrderMatters, pure, Slices } from '../../../engine/confinement/index.js'
+import { now, OrderMatters, pure, Slices } from '../../../engine/confinement/index.js'
 import { awaitedNames } from '../../../engine/properties/index.js'
 import {
   assertPrepared,
@@ -25,7 +26,6 @@ import {
   blindSpotsOf,
   type CheckOptions,
   type ClusterOptions,
-  Dictionary,
   type DirectSearch,
   defaultMemory,
   directSearch,
@@ -37,7 +37,6 @@ import {
   Liveness,
   mostPartitions,
   NewIncident,
-  OtherDerivations,
   optionsFor,
   runThrough,
   type ShownRun,
@@ -45,13 +44,12 @@ import {
 } from '../../../engine/search/index.js'
 import { Model } from '../../../engine/semantics/index.js'
 import { Minimiser } from '../../../engine/traces/index.js'
+import { Dictionary, OtherDerivations } from '../search/dictionary.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
 import {
-  adopt,
   type Checkpoint,
   difference,
   identityOf,
-  ordersOf,
   StaleCheckpoint,
   storedIdentityOf,
   storeVersion,
@@ -66,20 +64,14 @@ import type { Cluster, LevelResult, PartitionTask, ResultOf, Task, TaskProgress 
 /** Interval at which progress is reported and the limits are checked, in milliseconds. */
 const intervalMs = 250
 
-/**
- * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
- * @param started moment at which the check began
- * @param warnings receives a sentence for each piece of housekeeping that fails
- * @throws OrderMatters or NewIncident if the check has to begin again
- */
-export async function checkOnCluster(
+export const searchOn = (cluster: Cluster): RemoteSearch => ({
+  run: (...args) => checkOnCluster(cluster, ...args),
+  close: () => cluster.close(),
+})
+
+async function checkOnCluster(
   cluster: Cluster,
-  protocol: Protocol,
-  options: CheckOptions,
-  forgotten: ForgottenOrders | undefined,
-  started: number,
-  { evidence, audits }: Pick<Attempt, 'evidence' | 'audits'>,
-  warnings: Set<string>,
+  ...[{ protocol, options, evidence, audits }, forgotten, started, warnings]: Parameters<RemoteSearch['run']>
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
   const { key } = cluster

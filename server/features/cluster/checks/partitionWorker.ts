@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { gapsOf } from '../../../audits/vacuity/exercised.js'
 import { only } from '../../../engine/checker/attempts/attempt.js'
+import { forgottenOf } from '../../../engine/checker/attempts/orders.js'
 import { NotPlainError, now, OrderMatters, pure, Slices } from '../../../engine/confinement/index.js'
 import {
   type CheckOptions,
@@ -12,12 +13,12 @@ import {
   isOutOfMemory,
   judgesSuccessors,
   optionsFor,
-  Partition,
   prepared,
 } from '../../../engine/search/index.js'
 import { Model, TickTooLong } from '../../../engine/semantics/index.js'
+import { Partition } from '../search/partition.js'
 import { CheckFolder } from './checkFolder.js'
-import { forgottenOf, identityOf } from './checkpoint.js'
+import { identityOf } from './checkpoint.js'
 import { judgingOf } from './judging.js'
 import type {
   Answer,

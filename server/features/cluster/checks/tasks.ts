@@ -1,7 +1,9 @@
 /** What the machine with the notebook and the workers of a check tell each other. */
 
+import type { Orders } from '../../../engine/checker/attempts/orders.js'
 import type { OrderMatters } from '../../../engine/confinement/index.js'
-import type { BorderFacts, Choice, Counts, CutFacts, Incident, SharedAction } from '../../../engine/search/index.js'
+import type { BorderFacts, Choice, Counts, CutFacts, Incident } from '../../../engine/search/index.js'
+import type { SharedAction } from '../search/dictionary.js'
 import type { Judging } from './judging.js'
 
 /** Files that all machines can read and write. Names are paths with `/`. */
@@ -29,9 +31,6 @@ export interface Cluster {
   /** Ends the check for the workers. */
   close(): Promise<void>
 }
-
-/** Orders of Sets, Maps and keys that a search ignores; see `ForgottenOrders`. `undefined` if it ignores none. */
-export type Orders = { readonly collections: boolean; readonly keys: readonly string[] } | undefined
 
 export interface Shard {
   readonly name: string

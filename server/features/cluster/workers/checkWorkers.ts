@@ -1,7 +1,7 @@
 /** The workers of a check, as the kernel sees them. A partition stays with its worker, which keeps it in memory. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cluster, ResultOf, Store, Task, TaskProgress } from '../../../engine/checker/index.js'
-import type { ThreadStart } from '../../../runtime/execution/kernel/thread.js'
+import type { ThreadStart } from '../../../runtime/execution/kernel/workers.js'
+import type { Cluster, ResultOf, Store, Task, TaskProgress } from '../checks/tasks.js'
 import type { Coordinator, KnownWorker } from './clusterPackage.js'
 import { connectorTo } from './connector.js'
 import { packed, unpacked } from './sentWork.js'

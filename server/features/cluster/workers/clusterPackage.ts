@@ -7,9 +7,9 @@ import { join } from 'node:path'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
-import type { Store } from '../../../engine/checker/index.js'
 import { importerIn } from '../../../runtime/execution/bundles.js'
 import { addCommand } from '../../../runtime/language/project/packageManager.js'
+import type { Store } from '../checks/tasks.js'
 
 export type { Store }
 

@@ -1,8 +1,9 @@
 /** Connects a kernel to the workers. */
+import { ProtocolError } from '../../../../protocols/model/index.js'
 import { printable } from '../../../common/wire/text/printable.js'
 import { type Coordinator, clusterPackage } from './clusterPackage.js'
 import { buildOf, packed, type SentWork } from './sentWork.js'
-import { assertRedisAddress, settings } from './settings.js'
+import { settings } from './settings.js'
 
 export interface Connector {
   /** Prints a problem below the cell, once. */
@@ -29,5 +30,30 @@ export async function connectorTo(address: string, folder: string, consequence: 
     warn,
     connect: async (work, leaseSeconds) =>
       coordinate({ address, key: settings.key, build, warn, leaseSeconds, payload: await packed(work) }),
+  }
+}
+
+/** @throws ProtocolError whose message leaves the address out, because it may contain a password */
+export function assertRedisAddress(address: string): void {
+  const isSocket = /^\/[^/]/.test(address)
+  if (isSocket || isRedisUrl(address.includes('://') ? address : address.replace(/^(\/\/)?/, 'redis://'))) return
+  throw new ProtocolError(
+    'PROTOCOL_NOTEBOOK_REDIS (in VS Code: protocolNotebook.redis) is not a valid address. Write redis://:PASSWORD@HOST:PORT, or rediss:// for TLS, and percent-encode the password as encodeURIComponent does: %2F for /, %25 for %, %23 for #, %3F for ?.',
+  )
+}
+
+function isRedisUrl(text: string): boolean {
+  try {
+    const { protocol, username, password, pathname, searchParams, hash } = new URL(text)
+    // Throws for a % that starts no escape.
+    decodeURIComponent(`${username}:${password}`)
+    // Detect an unescaped `?` in the password: redis://user:12?34@host parses as host "user", with the `@` in the
+    // query.
+    const hasLateHost = [...searchParams].some(
+      ([name, value]) => !['username', 'password'].includes(name) && `${name}${value}`.includes('@'),
+    )
+    return /^rediss?:$/.test(protocol) && /^\/?(\d+\/?)?$/.test(pathname) && !hash && !hasLateHost
+  } catch {
+    return false
   }
 }

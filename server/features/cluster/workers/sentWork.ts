@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { deserialize, serialize } from 'node:v8'
 import { deflate, inflate } from 'node:zlib'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
-import type { ThreadStart } from '../../../runtime/execution/kernel/thread.js'
+import type { ThreadStart } from '../../../runtime/execution/kernel/workers.js'
 import type { Result } from '../../../tools/simulator/index.js'
 
 /** The first run of a simulation, with the hash of its events. A worker must reproduce it to take part. */

@@ -5,10 +5,9 @@ import { inspect } from 'node:util'
 import { readText } from '../../../../notebooks/format/encoding.js'
 import { checkBytes } from '../../../common/exchange/logs/limits.js'
 import type { SystemLog } from '../../../common/wire/log.js'
-import { isObject } from '../../../common/wire/text/values.js'
-import type { GrowingLog } from '../../../tools/replay/index.js'
 import { GrowingEntries } from '../formats/growingEntries.js'
 import { readLog } from '../formats/readLog.js'
+import type { GrowingLog } from '../growing/followLog.js'
 import { growingLines } from './growingFile.js'
 
 /** Options of `openLog`. */
@@ -89,7 +88,3 @@ function growingLog(path: string): GrowingLog {
 
 /** Largest number of lines that are judged together. */
 const maxBatchLines = 500
-
-/** True for the result of `openLog`. */
-export const isLog = (value: unknown): value is SystemLog =>
-  isObject(value) && value.type === 'log' && value.version === 1

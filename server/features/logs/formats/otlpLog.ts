@@ -8,14 +8,12 @@ import { checkEntries } from '../../../common/exchange/logs/limits.js'
 import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
 import { entryOfOperation, operationEventIn } from '../../../common/exchange/logs/operations.js'
 import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
+import { entryAttribute } from '../../../common/exchange/otlp.js'
 import type { LogEntry, OperationEvent } from '../../../common/wire/log.js'
 import { isObject } from '../../../common/wire/text/values.js'
 import type { JsonValue } from '../../../common/wire/trace/trace.js'
 import { causalOrder } from './order.js'
 import { anyValue, attributesOf, type Fields, numberOf, textOf } from './otlpValues.js'
-
-/** Attribute that holds a step as JSON, in the format of `replay` and `conforms`. */
-export const entryAttribute = 'protocol.entry'
 
 interface Recorded {
   readonly place: string

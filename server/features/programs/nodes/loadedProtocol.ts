@@ -8,7 +8,6 @@ import { basename, dirname, resolve } from 'node:path'
 import { readText } from '../../../../notebooks/format/index.js'
 import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
 import { listed } from '../../../common/wire/text/amounts.js'
-import { type CellFunctions, cellFunctions } from '../../../common/wire/tools.js'
 import { answerTo } from '../../../runtime/execution/compile/answers.js'
 import { cellsOfFile } from '../../../runtime/execution/compile/importedNotebook.js'
 import { librariesWith } from '../../../runtime/execution/kernel/libraries.js'
@@ -131,8 +130,7 @@ function modulesFor(path: string, used: Set<Protocol> | undefined): Modules {
     if (subject !== blank && isProtocol(subject)) used?.add(subject)
     return blank
   }
-  const functions = Object.fromEntries(cellFunctions.map((name) => [name, record]))
-  const libraries = new Map(librariesWith(functions as unknown as CellFunctions))
+  const libraries = new Map(librariesWith((_, subject) => record(subject), record))
   libraries.set('protocol-notebook', { ...libraries.get('protocol-notebook'), plot: blank })
   const sources = localSources(async (question) => {
     const isOwnCell = 'source' in question && question.source.startsWith(`${path}#`)

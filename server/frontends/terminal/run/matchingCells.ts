@@ -3,6 +3,7 @@
 import ts from 'typescript'
 import { callsAny } from '../../../common/wire/editor/cellFacts.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
+import { toolsWith } from '../../../common/wire/tools.js'
 import { factsOf, importsRuns, runFunctions } from '../../../runtime/language/cellFacts.js'
 import { Bindings, baseOf, constantValue } from '../../../runtime/language/sideEffects/bindings.js'
 import { assignsMember, isLibrary } from '../../../runtime/language/sideEffects/effects.js'
@@ -67,7 +68,7 @@ function matching(file: string, cells: readonly FileCell[], wanted: string, part
 /** Does a cell have a call or an option that may write files? */
 function leavesFiles(tree: ts.SourceFile): boolean {
   const facts = factsOf({ tree })
-  return callsAny(facts, 'drive', 'cover') || facts.names.includes('checkpoint')
+  return callsAny(facts, ...toolsWith('hasEffects')) || facts.names.includes('checkpoint')
 }
 
 /** True if a call may run a protocol whose name differs from the one in `declaration`. */

@@ -1,11 +1,12 @@
 /** Finds the cells that may run again by themselves after an edit, if the author has asked for that. */
 
 import { callsAny } from '../../../common/wire/editor/cellFacts.js'
+import { toolsWith } from '../../../common/wire/tools.js'
 import { factsOf } from '../../language/cellFacts.js'
 import type { LinkedCell } from '../../language/cells.js'
 
 /** Calls that start programs, write files or send requests. Half-typed arguments could do harm there. */
-const effects = ['drive', 'cover', 'fetch']
+const effects = [...toolsWith('hasEffects'), 'fetch']
 const effectModules = /^(?:node:)?(?:fs|child_process|cluster|net|tls|dgram|http[s2]?)(?:\/|$)/
 
 /**

@@ -1,12 +1,9 @@
 /** Evaluates the cells of one notebook, and answers questions about what they have shown. */
+
 import { createPool } from '../../../common/threads/pool.js'
 import { OpenRequests } from '../../../common/wire/openRequests.js'
 import type { CellOutput } from '../../../common/wire/output.js'
-import { type CellFunctions, cellFunctions } from '../../../common/wire/tools.js'
 import { inTask } from '../../../engine/confinement/index.js'
-import { checkWorkers } from '../../../features/cluster/workers/checkWorkers.js'
-import { simulationWorkers } from '../../../features/cluster/workers/simulationWorkers.js'
-import { threadPoolOf } from '../../../tools/simulator/index.js'
 import { cellSpecifier } from '../compile/cellSpecifier.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'
@@ -14,15 +11,18 @@ import { isXStateBundled } from '../modules/projectXState.js'
 import { localSources, type Sources } from '../modules/sources.js'
 import { cellName, type NotebookLayout } from '../placeNames.js'
 import { xstateVersion } from '../xstateVersion.js'
-import { CellRun, Interrupted, type RunSink } from './cellRun.js'
+import { Interrupted, type RunSettings, type RunSink } from './call.js'
+import { CellRun } from './cellRun.js'
 import { outputsOfError } from './display.js'
 import { type Expression, Inspections } from './inspections.js'
 import type { Answer, CompiledCell, FromKernel, Outcome, ReadFile, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
 import { cellErrorOf, SourceError, setLayout } from './stacks.js'
 import { CellStream, type StreamSink } from './streams.js'
-import { type EvaluatedCell, otherValues, type ThreadStart, unreadableValues } from './thread.js'
+import { otherValues, unreadableValues } from './thread.js'
+import { loadCluster, loadToolsIn } from './tools.js'
 import { Walks } from './walks.js'
+import type { EvaluatedCell, ThreadStart } from './workers.js'
 
 /** Estimated memory of one helper thread whose tables are full. */
 const threadBytes = 400 * 2 ** 20
@@ -66,13 +66,9 @@ export class CellServer {
     this.#folder = folder
     this.#memoryBytes = Math.floor(memoryLimitBytes * tableShare)
     this.#send = send
-    const quiet = librariesWith(this.#cellFunctions((run) => run.quiet))
-    this.#modules = new Modules(
-      folder,
-      librariesWith(this.#cellFunctions()),
-      quiet,
-      localSources(this.#ask, this.#record),
-    )
+    const loud = this.#libraries((run) => run)
+    const quiet = this.#libraries((run) => run.quiet)
+    this.#modules = new Modules(folder, loud, quiet, localSources(this.#ask, this.#record))
   }
 
   /** True while a cell or a call such as `check` runs. */
@@ -129,6 +125,7 @@ export class CellServer {
     let showsError = true
     this.#isEvaluating = true
     try {
+      await loadToolsIn(cell.code)
       const exports = await this.#modules.evaluateCell(cell, this.#exportsOf, run, files)
       for (const value of Object.values(exports)) this.#walks.remember(value)
       run.showDeclared(declaredLast.map((name) => exports[name]))
@@ -171,7 +168,7 @@ export class CellServer {
     await Promise.all(calls.map(([ended]) => ended))
   }
 
-  /** Begins a run. From now on, printed text and the calls of {@link cellFunctions} belong to it. */
+  /** Begins a run. From now on, printed text and the calls of tools belong to it. */
   #begin(cell: CompiledCell, trial: Trial | undefined): CellRun {
     const { id } = cell
     const label = cellName(this.#layout, id)
@@ -186,36 +183,36 @@ export class CellServer {
         this.#walks.remember(value)
       },
     }
-    const start = (call: number, point?: number): ThreadStart => ({
-      ...this.#threadStart({ cell, answers: run.answers }, call, point),
-      identity: run.identities[call]?.(),
-    })
     let hasWarned = false
-    const sentStart = (call: number, point?: number): ThreadStart => ({
-      ...start(call, point),
-      sent: { xstate: { version: xstateVersion, isBundled: isXStateBundled } },
-    })
-    const threads = (what: 'simulation' | 'hunt' | 'doubt', call: number, point?: number) => ({
-      file: process.argv[1],
-      data: () => start(call, point),
-      maxThreads: Math.max(1, Math.floor(this.#memoryBytes / threadBytes)),
-      maxLoadMs: 30_000,
-      onFailure: ({ message }: Error) => {
-        if (hasWarned || ![otherValues, unreadableValues].includes(message)) return
-        hasWarned = true
-        console.warn(`The ${what} runs in one thread. ${message}`)
-      },
-    })
+    const workers: RunSettings['workers'] = (call, identity) => {
+      const start = (point?: number): ThreadStart => ({
+        ...this.#threadStart({ cell, answers: run.answers }, call, point),
+        identity: identity(),
+      })
+      const sent = { xstate: { version: xstateVersion, isBundled: isXStateBundled } }
+      return {
+        cluster: async (point) =>
+          (await loadCluster?.())?.access(this.#folder, label, () => ({ ...start(point), sent })),
+        threads: (what, point) =>
+          createPool({
+            file: process.argv[1],
+            data: () => start(point),
+            maxThreads: Math.max(1, Math.floor(this.#memoryBytes / threadBytes)),
+            maxLoadMs: 30_000,
+            onFailure: ({ message }) => {
+              if (hasWarned || ![otherValues, unreadableValues].includes(message)) return
+              hasWarned = true
+              console.warn(`The ${what} runs in one thread. ${message}`)
+            },
+          }),
+      }
+    }
     const run: CellRun = new CellRun(sink, {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
       trial,
       variables: () => [...this.#cells.values()].map(({ exports }) => exports).reverse(),
-      threadPool: (call, point) => threadPoolOf(createPool(threads('simulation', call, point))),
-      machines: (call, point) => simulationWorkers(this.#folder, label, () => sentStart(call, point)),
-      cluster: (call) => checkWorkers(this.#folder, label, sentStart(call)),
-      examiners: (call) => createPool(threads('doubt', call)),
-      hunters: (call) => createPool(threads('hunt', call)),
+      workers,
     })
     const printed: StreamSink = {
       print: (stream, text) => this.#send({ type: 'output', cell: id, output: { type: 'stream', stream, text } }),
@@ -227,26 +224,24 @@ export class CellServer {
     return run
   }
 
-  /**
-   * `check`, `simulate` and the other cell functions, forwarded to the latest run. That run may have ended, because a
-   * cell's timers can still call them.
-   */
-  #cellFunctions(of: (run: CellRun) => CellFunctions = (run) => run): CellFunctions {
-    const functionOf = (name: keyof CellFunctions) => {
-      return (...args: never[]) => {
-        if (!this.#run)
-          throw new Error(
-            `${name}() was called after its cell had ended. Let the cell wait for its work with \`await\`.`,
-          )
-        return of(this.#run)[name](...args)
-      }
+  /** Libraries whose tools belong to the latest run. That may have ended, because a cell's timers can still call them. */
+  #libraries(of: (run: CellRun) => CellRun): ReadonlyMap<string, Exports> {
+    const runFor = (name: string): CellRun => {
+      if (this.#run) return of(this.#run)
+      throw new Error(`${name}() was called after its cell had ended. Let the cell wait for its work with \`await\`.`)
     }
-    return Object.fromEntries(cellFunctions.map((name) => [name, functionOf(name)])) as unknown as CellFunctions
+    return librariesWith(
+      (name, ...args) => runFor(name).call(name, ...args),
+      (value) => runFor('show').show(value),
+    )
   }
 
   /** Asks the parent process to resolve or compile an import, because the kernel has no compiler. */
-  readonly #ask: Sources['ask'] = (question) =>
-    this.#sources.ask((request) => this.#send({ type: 'source', request, question }))
+  readonly #ask: Sources['ask'] = async (question) => {
+    const answer = await this.#sources.ask((request) => this.#send({ type: 'source', request, question }))
+    if ('code' in answer) await loadToolsIn(answer.code)
+    return answer
+  }
 
   readonly #exportsOf = (specifier: string): Exports | undefined => this.#cells.get(specifier)?.exports
 

@@ -1,9 +1,11 @@
 /** Makes the output that shows a value below its cell. */
+
 import { types } from 'node:util'
 import { isProtocol } from '../../../../protocols/model/index.js'
 import { logReportOf } from '../../../common/exchange/logs/logTrace.js'
 import { isPlot } from '../../../common/plots/index.js'
 import { textOfReport } from '../../../common/text/index.js'
+import type { SystemLog } from '../../../common/wire/log.js'
 import {
   type CellOutput,
   type OutputKind,
@@ -11,10 +13,10 @@ import {
   type ReportOutput,
   type Reports,
 } from '../../../common/wire/output.js'
+import { isObject } from '../../../common/wire/text/values.js'
 import type { ValueOutput } from '../../../common/wire/value/display.js'
 import { protocolCard } from '../../../engine/checker/index.js'
 import { runTo } from '../../../engine/traces/index.js'
-import { isLog } from '../../../features/logs/files/openLog.js'
 import { fieldOf, typeOf } from '../values/summary.js'
 import { type Variables, valueOutputOf } from '../values/valueOutput.js'
 import { cellErrorOf } from './stacks.js'
@@ -59,3 +61,6 @@ export function isReport(value: unknown): value is Report {
   const type = typeOf(value)
   return typeof type === 'string' && Object.hasOwn(outputKinds, type) && outputKinds[type as OutputKind].isResult
 }
+
+/** True for the result of `openLog`. */
+const isLog = (value: unknown): value is SystemLog => isObject(value) && value.type === 'log' && value.version === 1

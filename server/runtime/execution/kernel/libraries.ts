@@ -8,15 +8,18 @@ import * as guards from 'xstate/guards'
 import * as library from '../../../../protocols/library/index.js'
 import * as model from '../../../../protocols/model/index.js'
 import { plot } from '../../../common/plots/index.js'
-import type { CellFunctions } from '../../../common/wire/tools.js'
+import { type ToolName, toolNames } from '../../../common/wire/tools.js'
 import { withoutEffects } from '../../../engine/checker/index.js'
 import { checkHistory } from '../../../engine/history/index.js'
 import { assertExpected } from '../assertExpected.js'
 import type { Exports } from '../modules/packages.js'
 import { replaceModule } from '../modules/replaceModule.js'
 
-/** @returns the modules by their specifiers */
-export function librariesWith(functions: CellFunctions): ReadonlyMap<string, Exports> {
+/** @param call does the work of every tool @returns the modules by their specifiers */
+export function librariesWith(
+  call: (name: ToolName, ...args: never[]) => unknown,
+  show: (value: unknown) => unknown = () => {},
+): ReadonlyMap<string, Exports> {
   const libraries: { readonly [specifier: string]: Exports } = {
     'protocol-notebook': {
       ...library,
@@ -26,7 +29,8 @@ export function librariesWith(functions: CellFunctions): ReadonlyMap<string, Exp
       plot,
       replaceModule,
       withoutEffects,
-      ...functions,
+      ...Object.fromEntries(toolNames.map((name) => [name, (...args: never[]) => call(name, ...args)])),
+      show,
     },
     xstate,
     'xstate/actions': actions,

@@ -3,6 +3,7 @@
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
 import { traitsOf } from '../../../common/wire/globals.js'
+import { toolsWith } from '../../../common/wire/tools.js'
 import { type LinkedCell, tooDeep } from '../cells.js'
 import { listedBy, originalName, specifierOf } from '../imports.js'
 import { calledName, isCallee, nodesIn } from '../syntax.js'
@@ -41,10 +42,8 @@ const writingWord =
 
 /** Property names that imply an untracked dependency, on whatever object they are accessed. */
 const reachingMembers = new Map<string, Unknown>([
-  ['drive', 'programs'],
-  ['cover', 'programs'],
-  ['openLog', 'files'],
-  ['judgeHistory', 'files'],
+  ...toolsWith('hasEffects').map((name) => [name, 'programs'] as const),
+  ...toolsWith('readsFiles').map((name) => [name, 'files'] as const),
   ['require', 'files'],
   ['getBuiltinModule', 'files'],
   ['loadEnvFile', 'files'],

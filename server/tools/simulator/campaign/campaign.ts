@@ -33,7 +33,7 @@ const maxPerPiece = 64
 export interface Embedding {
   readonly progress: ((progress: SimulationProgress) => void) | undefined
   readonly threadPool: ThreadPool | undefined
-  readonly machines: OtherMachines | undefined
+  readonly cluster: OtherMachines | undefined
 }
 
 export class Campaign {
@@ -114,7 +114,7 @@ export class Campaign {
       this.#isOver = true
       signal?.removeEventListener('abort', stop)
       this.embedding.threadPool?.end()
-      this.embedding.machines?.end()
+      this.embedding.cluster?.end()
     }
   }
 
@@ -142,7 +142,7 @@ export class Campaign {
       })
       this.#dispatcher = dispatcher
       if (from === 1) {
-        this.embedding.machines?.start(first, (runner) => this.#join(runner))
+        this.embedding.cluster?.start(first, (runner) => this.#join(runner))
         const ready = this.#startThreads(first)
         // If the number of threads is given, wait until they are ready.
         if (this.options.threads !== undefined) await Promise.race([ready, stopped])

@@ -5,7 +5,7 @@ import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol, send, synchronous } from '../../../../protocols/model/index.js'
 import { reportText } from '../../../../server/common/text/index.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
-import { frontier } from '../../../../server/engine/checker/index.js'
+import { frontier } from '../../../../server/features/frontier/frontier.js'
 
 const client = createMachine({
   initial: 'idle',

@@ -1,19 +1,16 @@
 /** The workers of a check in this process, with a store in a folder. Only the queue between them is left out. */
+
 import assert from 'node:assert/strict'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
-import {
-  type CheckOptions,
-  type Cluster,
-  checkWith,
-  type Store,
-  serveLevels,
-  type Task,
-} from '../../../../server/engine/checker/index.js'
+import { type CheckOptions, checkWith } from '../../../../server/engine/checker/index.js'
 import { Random } from '../../../../server/engine/search/index.js'
+import { searchOn } from '../../../../server/features/cluster/checks/clusterCheck.js'
+import { serveLevels } from '../../../../server/features/cluster/checks/partitionWorker.js'
+import type { Cluster, Store, Task } from '../../../../server/features/cluster/checks/tasks.js'
 import { openStore } from '../../../../server/features/cluster/workers/store.js'
 
 interface Conduct {
@@ -62,7 +59,7 @@ export class NearMachines {
         return random.below(8) === 0 ? undefined : performOn(random.below(2), task)
       },
     }
-    return checkWith({ machines: async () => cluster }, protocol as Protocol, { cluster: true, ...options })
+    return checkWith({ cluster: async () => searchOn(cluster) }, protocol as Protocol, { cluster: true, ...options })
   }
 
   remove(): void {

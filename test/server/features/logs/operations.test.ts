@@ -4,9 +4,9 @@ import { test } from 'node:test'
 import { setup } from 'xstate'
 import { kvMap } from '../../../../protocols/library/index.js'
 import { protocol } from '../../../../protocols/model/index.js'
+import { conforms } from '../../../../server/features/logs/conforms.js'
 import { readLog } from '../../../../server/features/logs/formats/readLog.js'
 import { answersFit, explains } from '../../../../server/tools/replay/claims.js'
-import { conforms } from '../../../../server/tools/replay/replayRun.js'
 import { client, server } from '../../../models/retry.js'
 
 const idle = setup({}).createMachine({})

@@ -5,10 +5,11 @@ import { oneOf, type Protocol, protocol } from '../../../../protocols/model/inde
 import { jsonlOf } from '../../../../server/common/exchange/recorded.js'
 import { exploringCell, regressionCell } from '../../../../server/common/exchange/regression.js'
 import { check } from '../../../../server/engine/checker/index.js'
+import { conforms } from '../../../../server/features/logs/conforms.js'
 import { readLog } from '../../../../server/features/logs/formats/readLog.js'
 import { walkOf } from '../../../../server/tools/explorer/explore.js'
 import { Walk } from '../../../../server/tools/explorer/walk.js'
-import { conforms, replay } from '../../../../server/tools/replay/index.js'
+import { replay } from '../../../../server/tools/replay/index.js'
 import { longTest, test } from '../../../effort.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types

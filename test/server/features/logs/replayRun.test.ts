@@ -3,8 +3,9 @@ import { test } from 'node:test'
 import { setup } from 'xstate'
 import { type Message, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
+import { conforms } from '../../../../server/features/logs/conforms.js'
 import { taken } from '../../../../server/tools/replay/claims.js'
-import { conforms, replay } from '../../../../server/tools/replay/replayRun.js'
+import { replay } from '../../../../server/tools/replay/replayRun.js'
 import { client, server } from '../../../models/retry.js'
 
 const request = protocol({

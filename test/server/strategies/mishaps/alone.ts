@@ -39,7 +39,7 @@ class OneTurn implements Allowance {
 
 export const searchAlone = (declared: Protocol, options: SearchOptions, work: number): Promise<CheckReport> =>
   withIncidents(declared, (protocol) =>
-    new AttemptLoop({ warnings: new Set(), machines: async () => undefined }).run({
+    new AttemptLoop({ warnings: new Set() }).run({
       purpose: 'sharedHunt',
       declared,
       protocol,

@@ -1,7 +1,7 @@
-import { forgottenOf, ordersOf } from '../../../../features/cluster/checks/checkpoint.js'
 import { OrderMatters } from '../../../confinement/index.js'
 import { CopiesMatter, DatesMatter } from '../../../search/index.js'
 import type { Rule } from '../attempt.js'
+import { forgottenOf, ordersOf } from '../orders.js'
 
 /** A search ignores the date, and the order of Sets, Maps and keys. It begins again when one of them turns out to matter. */
 export const dropPremise: Rule = () => ({

@@ -2,15 +2,17 @@
  * Models where the APIs of the library and of XState accept and return names of nodes and roles, which TypeScript sees
  * as ordinary strings.
  */
+
 import ts from 'typescript'
 import { propertyKinds } from '../../../../../protocols/model/properties.js'
+import { toolsWith } from '../../../../common/wire/tools.js'
 import { calledName, plainName, valueNode } from '../../syntax.js'
 import type { Follower } from '../reading/follow.js'
 import { Flow } from './flow.js'
 import { Shape } from './shape.js'
 
 /** Functions whose arguments are options. */
-const takesOptions = /^(?:protocol|check|frontier|simulate|sweep|scenario|drive|explore|replay|conforms|cover)$/
+const takesOptions = ['protocol', 'scenario', ...toolsWith('namesRoles')]
 /** Options whose keys are roles or nodes. */
 const byRole = /^(?:nodes|inputs|capacity|program)$/
 /** Options whose values are roles or nodes. */
@@ -86,7 +88,7 @@ export class KitFlow {
     const [name, text] = [imported?.name ?? calledName(call), expression.getText()]
     if (imported && !isOurs) return
     if (name === 'createMachine' || (isOurs && name === 'setup')) this.#readMachine(given[0], true)
-    else if (isOurs ? takesOptions.test(name) : name === 'with' && given.length === 1) {
+    else if (isOurs ? takesOptions.includes(name) : name === 'with' && given.length === 1) {
       for (const each of given) this.#readOptions(each, true)
       for (const key of ['nodes', 'inputs', 'capacity']) this.target.join(flow.of(call).member(key).keys)
     } else if (isOurs || /^(?!Object\.)\w+\.(?:assign|raise)$/.test(text)) this.#readAction(name, given)

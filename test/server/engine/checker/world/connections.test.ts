@@ -13,9 +13,10 @@ import {
 import { jsonlOf } from '../../../../../server/common/exchange/recorded.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
+import { conforms } from '../../../../../server/features/logs/conforms.js'
 import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 import { tlaOf } from '../../../../../server/features/tla/index.js'
-import { conforms, replay } from '../../../../../server/tools/replay/index.js'
+import { replay } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 import { agree } from '../../../../oracles/reference/agreement.js'
 

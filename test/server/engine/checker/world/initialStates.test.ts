@@ -10,8 +10,9 @@ import {
   protocol,
 } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
+import { conforms } from '../../../../../server/features/logs/conforms.js'
 import { Walk } from '../../../../../server/tools/explorer/walk.js'
-import { conforms, replay as replayRun } from '../../../../../server/tools/replay/index.js'
+import { replay as replayRun } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../../effort.js'
 import { changRoberts } from '../../../../models/changRoberts.js'

@@ -5,8 +5,9 @@ import { assign, createMachine, setup } from 'xstate'
 import { type Message, protocol, type RunStep, reply, send, synchronous } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
+import { conforms } from '../../../../../server/features/logs/conforms.js'
 import { tlaOf } from '../../../../../server/features/tla/index.js'
-import { conforms, replay } from '../../../../../server/tools/replay/index.js'
+import { replay } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 
 /** Refutes an accusation with a new incarnation, and counts from 1 again after a restart. */

@@ -16,10 +16,11 @@ import { check } from '../../../../../server/engine/checker/index.js'
 import { NewIncident } from '../../../../../server/engine/search/index.js'
 import { generateId } from '../../../../../server/engine/semantics/ids/formats.js'
 import { cover } from '../../../../../server/features/cover/coverToFiles.js'
+import { conforms } from '../../../../../server/features/logs/conforms.js'
 import { tlaOf } from '../../../../../server/features/tla/index.js'
 import { withRepeatableIds } from '../../../../../server/runtime/execution/modules/packages.js'
 import { walkOf } from '../../../../../server/tools/explorer/explore.js'
-import { conforms, replay } from '../../../../../server/tools/replay/index.js'
+import { replay } from '../../../../../server/tools/replay/index.js'
 import { longTest, test } from '../../../../effort.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: these machines are written as in a cell without types

@@ -1,5 +1,7 @@
 /** What a rewording gets and returns, and how it reads the code around an error. */
+
 import ts from 'typescript'
+import { toolsWith } from '../../../../../common/wire/tools.js'
 import { calledName, isLiteralFunction } from '../../../syntax.js'
 import type { Types } from '../../../types/types.js'
 
@@ -21,11 +23,11 @@ export interface Found {
 /** A reworded message. `at` is the code to underline, if it differs from what TypeScript underlines. */
 export type Worded = { readonly message: string; readonly at?: ts.Node | undefined } | undefined
 
-const libraryCalls =
-  /^(?:setup|createMachine|createStateConfig|protocol|with|check|doubt|frontier|simulate|scenario|sweep|explore|replay|cover|drive)$/
+const builders = ['setup', 'createMachine', 'createStateConfig', 'protocol', 'with', 'scenario']
+const libraryCalls = [...builders, ...toolsWith('reworded')]
 
 export const isCallOfLibrary = (node: ts.Node): node is ts.CallExpression =>
-  ts.isCallExpression(node) && libraryCalls.test(calledName(node)) && !isWithOfArray(node)
+  ts.isCallExpression(node) && libraryCalls.includes(calledName(node)) && !isWithOfArray(node)
 
 const isWithOfArray = (call: ts.CallExpression): boolean => calledName(call) === 'with' && call.arguments.length === 2
 

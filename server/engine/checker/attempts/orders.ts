@@ -1,0 +1,24 @@
+/** The orders that a search ignores, as plain data that can pass to another attempt or computer. */
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { ForgottenOrders, OrderMatters } from '../../confinement/index.js'
+
+/** Orders of Sets, Maps and keys that a search ignores; see `ForgottenOrders`. `undefined` if it ignores none. */
+export type Orders = { readonly collections: boolean; readonly keys: readonly string[] } | undefined
+
+export const ordersOf = (forgotten: ForgottenOrders | undefined): Orders =>
+  forgotten && { collections: forgotten.areCollectionsMoving, keys: [...forgotten.moving].sort() }
+
+export function forgottenOf(protocol: Protocol, orders: Orders): ForgottenOrders | undefined {
+  if (!orders) return undefined
+  const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
+  adopt(orders, forgotten)
+  return forgotten
+}
+
+/** Applies what an earlier search has learnt about the order of Sets, Maps and keys to this check. */
+export function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
+  if (!forgotten) return
+  if (!orders) throw new OrderMatters()
+  if (orders.collections) forgotten.learn('collections')
+  forgotten.learn(orders.keys)
+}

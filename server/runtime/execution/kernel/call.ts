@@ -1,0 +1,123 @@
+/** A tool, and what a cell gives to each call of it. */
+import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
+import type { Handler } from '../../../common/threads/channel.js'
+import type { CellOutput } from '../../../common/wire/output.js'
+import type { Progress } from '../../../common/wire/progress.js'
+import type { CheckProgress, CheckReport } from '../../../common/wire/report.js'
+import type { ToolName } from '../../../common/wire/tools.js'
+import type { Walk } from '../../../tools/explorer/index.js'
+import type { Exports } from '../modules/packages.js'
+import type { Report } from './display.js'
+import type { Trial } from './kernelMessages.js'
+import type { Workers } from './workers.js'
+
+/** What a function such as `check` does in a notebook. Its name and traits are in `common/wire/tools.ts`. */
+export interface Tool {
+  /** @param args those that the cell has passed */
+  run(call: Call, ...args: never[]): Promise<unknown>
+  /** Does the tasks that `run` gives to a thread of its {@link Workers}. */
+  serve?(protocol: Protocol, options: never, point?: number): Promise<Handler<never, object>>
+}
+
+/** Receives the outputs of a run. */
+export interface RunSink {
+  /** Called with the subject of each report: a protocol, unless the author made a mistake. */
+  subject(value: unknown): void
+  /** Called when an `explore` session begins. @returns the session's id */
+  walk(walk: Walk): string
+  output(output: CellOutput): void
+  progress(progress: Progress): void
+  /** Called when a call begins. @param ended resolves when it has ended, in whatever way */
+  called(ended: Promise<void>): void
+}
+
+export interface RunSettings {
+  /** Folder of the notebook. */
+  readonly folder: string
+  /** Limit for the tables of a check, in bytes. */
+  readonly memoryBytes: number
+  /** Returns the variables of the cells that have run, the latest cell first. */
+  readonly variables: () => readonly Exports[]
+  /** Limits for the short checks that run while the user types. */
+  readonly trial: Trial | undefined
+  /** @param call index among the cell's calls @param identity returns the digest of its arguments */
+  readonly workers: (call: number, identity: () => string | undefined) => Workers
+}
+
+/** Thrown in a cell that is interrupted. */
+export class Interrupted extends Error {
+  override readonly name = 'Interrupted'
+  constructor() {
+    super('The cell was interrupted before its end.')
+  }
+}
+
+/** The options by which a caller follows and stops a tool. */
+interface Controls<Now> {
+  readonly signal?: AbortSignal
+  readonly progress?: (now: Now) => void
+}
+
+export class Call {
+  constructor(
+    readonly name: ToolName,
+    readonly sink: RunSink,
+    readonly settings: RunSettings,
+    readonly workers: Workers,
+    /** Aborts when the cell is interrupted. */
+    readonly signal: AbortSignal,
+    /** Shows a report, and fails the cell if the report is not as expected. */
+    readonly show: <T extends Report>(report: T) => T,
+  ) {}
+
+  /** Makes the protocol the subject of the call. @throws if the call must not begin */
+  admit(protocol: Protocol): void {
+    const { name } = this
+    if (this.signal.aborted) throw new Interrupted()
+    this.sink.subject(protocol)
+    if (!isProtocol(protocol)) throw new TypeError(`${name}() takes a protocol: await ${name}(protocol({ ... })).`)
+    // Check-as-you-type runs only checks: other calls cannot be cut short, or need the user.
+    if (this.settings.trial && name !== 'check') throw new Interrupted()
+  }
+
+  /** Shows the report of work that throws when it is stopped. */
+  async showUnlessStopped<T extends Report>(work: Promise<T>): Promise<T> {
+    try {
+      return this.show(await work)
+    } catch (error) {
+      throw this.signal.aborted ? new Interrupted() : error
+    }
+  }
+
+  /** Options that interrupt a tool together with its cell, and report its progress. */
+  controls<Now extends Progress>({ signal, progress }: Controls<Now> = {}, end?: AbortSignal): Required<Controls<Now>> {
+    return {
+      signal: AbortSignal.any([this.signal, signal, end].filter((each) => !!each)),
+      progress: (now) => {
+        this.sink.progress(now)
+        progress?.(now)
+      },
+    }
+  }
+
+  /** The {@link controls}, and a limit that keeps a search within the kernel's memory. */
+  searchOptions(options: Controls<CheckProgress> & { readonly memory?: number }): Required<typeof options> {
+    const { trial, memoryBytes } = this.settings
+    // During check-as-you-type, the work after the search may take no longer than the search itself.
+    const end = trial && AbortSignal.timeout(Math.ceil(2 * trial.milliseconds))
+    return { memory: Math.min(options.memory ?? memoryBytes, memoryBytes), ...this.controls(options, end) }
+  }
+
+  /** Replaces a report's advice if the check hit the kernel's memory limit rather than its own option `memory`. */
+  withMemoryAdvice<T extends Pick<CheckReport, 'limits'>>(report: T, asked = Number.POSITIVE_INFINITY): T {
+    const limits = report.limits.map((limit) =>
+      (limit.limit === 'memory' || limit.limit === 'fingerprints') && (limit.value ?? asked) < asked
+        ? {
+            ...limit,
+            advice: 'Raise the memory limit of the kernel, or bound the model with smaller budgets or `within`.',
+          }
+        : limit,
+    )
+    return { ...report, limits }
+  }
+}

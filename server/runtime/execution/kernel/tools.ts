@@ -1,0 +1,96 @@
+/** The tools of the core, and the loading of those that features add. */
+import { isProtocol, type Protocol, type SimulationOptions } from '../../../../protocols/model/index.js'
+import { type ToolName, toolNames } from '../../../common/wire/tools.js'
+import { type CheckOptions, checkWith, serveHunter } from '../../../engine/checker/index.js'
+import { inTask } from '../../../engine/confinement/index.js'
+import { kernelFeatures } from '../../../features/index.js'
+import { type ExploreOptions, walkOf } from '../../../tools/explorer/index.js'
+import { replay } from '../../../tools/replay/index.js'
+import {
+  type EmbeddingOptions,
+  pointOf,
+  resolveOptions,
+  type SweepOptions,
+  serveRunner,
+  simulate,
+  sweep,
+  threadPoolOf,
+} from '../../../tools/simulator/index.js'
+import type { Call, Tool } from './call.js'
+import type { Trial } from './kernelMessages.js'
+
+export const loadCluster = kernelFeatures.cluster
+
+/** The tools that are loaded. */
+export const tools: { [Name in ToolName]?: Tool } = {
+  check: {
+    async run(call, protocol: Protocol, options: CheckOptions = {}) {
+      call.admit(protocol)
+      const { settings, workers } = call
+      const found = await checkWith(
+        { hunters: workers.threads('hunt'), cluster: async () => (await workers.cluster())?.forCheck() },
+        protocol,
+        { ...(settings.trial ? tried(options, settings.trial) : options), ...call.searchOptions(options) },
+      )
+      return call.show(call.withMemoryAdvice(found, options.memory))
+    },
+    serve: async (protocol, options: CheckOptions) =>
+      options.cluster && loadCluster ? (await loadCluster()).serve(protocol, options) : serveHunter(protocol, options),
+  },
+  simulate: {
+    async run(call, protocol: Protocol, options: SimulationOptions & EmbeddingOptions = {}) {
+      // Check-as-you-type runs no simulation, but underlines an invalid option.
+      if (call.settings.trial && isProtocol(protocol)) resolveOptions(protocol, options)
+      call.admit(protocol)
+      return call.show(await simulate(protocol, { ...options, ...embeddingOf(call), ...call.controls(options) }))
+    },
+    serve: async (protocol, options: SimulationOptions) => serveRunner(protocol, options),
+  },
+  sweep: {
+    async run(call, protocol: Protocol, options: SweepOptions & EmbeddingOptions) {
+      call.admit(protocol)
+      return call.show(await sweep(protocol, { ...options, ...embeddingOf(call), ...call.controls(options) }))
+    },
+    async serve(protocol, options: SweepOptions, point: number) {
+      const wanted = pointOf(protocol, options, point)
+      return serveRunner(wanted.protocol, wanted.options)
+    },
+  },
+  explore: {
+    async run(call, protocol: Protocol, options: ExploreOptions = {}) {
+      call.admit(protocol)
+      const walk = await walkOf(protocol, { ...options, signal: call.controls(options).signal })
+      return call.show(await inTask(() => walk.exploration(call.sink.walk(walk))))
+    },
+  },
+  replay: {
+    run(call, ...args: Parameters<typeof replay>) {
+      call.sink.subject(args[0])
+      return call.showUnlessStopped(replay(...args))
+    },
+  },
+}
+
+export async function loadTool(name: ToolName): Promise<Tool> {
+  tools[name] ??= await kernelFeatures.tools[name]?.()
+  return tools[name]!
+}
+
+/**
+ * Loads the tools that some code mentions, before it runs. A call that had to wait for its tool would lose its stack,
+ * and so an error in its options would have no place.
+ */
+export async function loadToolsIn(code: string): Promise<void> {
+  for (const name of toolNames) if (!tools[name] && new RegExp(`\\b${name}\\b`).test(code)) await loadTool(name)
+}
+
+const embeddingOf = ({ workers }: Call): EmbeddingOptions => ({
+  threadPool: (point) => threadPoolOf(workers.threads('simulation', point)),
+  machines: async (point) => (await workers.cluster(point))?.forSimulation(),
+})
+
+/** Options for check-as-you-type: a short time, one thread, no cluster, no checkpoint and no second search. */
+function tried({ checkpoint: _, reductions, ...options }: CheckOptions, { milliseconds }: Trial): CheckOptions {
+  const seconds = Math.min(options.seconds ?? Number.POSITIVE_INFINITY, milliseconds / 1000)
+  return { ...options, seconds, threads: 1, cluster: false, ...(typeof reductions === 'object' && { reductions }) }
+}
