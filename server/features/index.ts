@@ -1,4 +1,4 @@
-/** The list of features. Each is loaded on demand, and a bundle contains only the tables that it uses. */
+/** What the features add to a kernel, which loads each on demand. Their commands are listed in `commands.ts`. */
 import type { ToolName } from '../common/wire/tools.js'
 import type { Tool } from '../runtime/execution/kernel/call.js'
 import type { ClusterFeature } from '../runtime/execution/kernel/workers.js'

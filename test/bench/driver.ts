@@ -5,7 +5,7 @@
  * the processor time.
  */
 import { constant, programOnly, protocol, seconds } from '../../protocols/model/index.js'
-import { drive } from '../../server/features/programs/index.js'
+import { drive } from '../../server/features/programs/drive.js'
 
 /** Duration of a measurement, in seconds. */
 const length = 5

@@ -77,7 +77,7 @@ export {
   endlessSeconds,
   explorationFields,
   graceAfter,
-  mostPartitions,
+  maxPartitions,
   type Reductions,
   secondsOf,
 } from './options.js'

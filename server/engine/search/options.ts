@@ -44,7 +44,7 @@ export interface ClusterOptions {
 }
 
 /** Largest number of partitions of a check on many machines. */
-export const mostPartitions = 256
+export const maxPartitions = 256
 
 /** Limits, order, storage and expected verdicts of a check. */
 export interface CheckOptions<P extends string = string, State = unknown> extends Limits {
@@ -197,8 +197,8 @@ const milestones: Shape<NonNullable<CheckOptions['milestones']>> = (value, path,
 
 const cluster = object<ClusterOptions>({
   partitions: that(
-    `a whole number from 1 to ${mostPartitions}`,
-    (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= mostPartitions,
+    `a whole number from 1 to ${maxPartitions}`,
+    (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= maxPartitions,
   ),
   folder: that(
     'a name of letters, digits, - and _',

@@ -21,7 +21,8 @@ import type { Trace } from '../../common/wire/trace/trace.js'
 import { assumptionsOf, overall, refuseConnections } from '../../engine/checker/index.js'
 import { holdingPatches, inTask } from '../../engine/confinement/index.js'
 import type { Tool } from '../../runtime/execution/kernel/call.js'
-import { Covering, type Found, type Goal } from './index.js'
+import { Covering, type Found } from './covering.js'
+import type { Goal } from './goals.js'
 import { type KeptTrace, readTraces, type Taken, takenAgain, textOf, titleOf, writeTrace } from './keptTraces.js'
 
 /** Options of `cover`. */
@@ -68,7 +69,11 @@ async function coverOf(chosen: Protocol, options: CoverOptions): Promise<CheckRe
   refuseConnections(chosen, 'cover')
   const names = { known: Object.keys(chosen.nodes), lack: 'is not a role' }
   validateOptions<CoverOptions>(`The traces of "${chosen.name}"`, options, {
-    ...{ roles: listOf(nameOf(names)), folder: text, states: limit, signal, progress: call },
+    roles: listOf(nameOf(names)),
+    folder: text,
+    states: limit,
+    signal,
+    progress: call,
   })
   const started = Date.now()
   const { roles = names.known, folder, states = defaultStates, signal: stop, progress } = options
@@ -141,16 +146,32 @@ function soughtBy({ search, neverTaken, errors }: Found, states: number): Sought
     : []
   const { distinct, generated, depth, outside, localSteps, configurations } = search.result.counts
   const statistics = {
-    ...{ distinct, generated, depth, outside, localSteps, configurations },
-    ...{ seconds: 0, memoryBytes: search.bytes, missProbability: 0, complete: limits.length === 0 },
+    distinct,
+    generated,
+    depth,
+    outside,
+    localSteps,
+    configurations,
+    seconds: 0,
+    memoryBytes: search.bytes,
+    missProbability: 0,
+    complete: limits.length === 0,
   }
   return { statistics, limits, neverTaken, errors }
 }
 
 /** Statistics if nothing had to be searched. */
 const nothing: CheckStatistics = {
-  ...{ distinct: 1, generated: 1, depth: 1, outside: 0, localSteps: 0, configurations: 1 },
-  ...{ seconds: 0, memoryBytes: 0, missProbability: 0, complete: false },
+  distinct: 1,
+  generated: 1,
+  depth: 1,
+  outside: 0,
+  localSteps: 0,
+  configurations: 1,
+  seconds: 0,
+  memoryBytes: 0,
+  missProbability: 0,
+  complete: false,
 }
 
 /**

@@ -20,7 +20,7 @@ import type { CoveringSearch, Goal, Occurrence } from './goals.js'
 import { type Guards, twinStep } from './guards.js'
 
 /** Largest number of steps that are tried for one goal. */
-const mostSteps = 100_000
+const maxSteps = 100_000
 
 /**
  * Kinds of actions explored after node and twin diverge. A trace needs no further faults from there on, but losses are
@@ -90,7 +90,7 @@ export class Twins {
   /**
    * The shortest run from a step that exercises a goal to a message that reveals it.
    *
-   * @returns that step and the following ones; `undefined` if no revealing message is found within {@link mostSteps}
+   * @returns that step and the following ones; `undefined` if no revealing message is found within {@link maxSteps}
    */
   *telling(goal: Goal): Generator<void, readonly CodedStep[] | undefined> {
     const { steps } = this.search
@@ -120,7 +120,7 @@ export class Twins {
       for (const place of places) {
         const told = this.#expand(place, add)
         if (told) return told
-        if (this.#tried - first > mostSteps) return undefined
+        if (this.#tried - first > maxSteps) return undefined
         yield
       }
       places = reached

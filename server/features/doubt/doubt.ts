@@ -135,7 +135,12 @@ function progressOf({ protocol, examiner, fates }: Inquiry, distinct: number, se
     .filter(([, { outcome }]) => ranks[outcome] <= ranks.survived)
     .map(([index]) => mutants[index].name)
   return {
-    ...{ protocol: protocol.name, distinct, generated: distinct, depth: 0, queue: 0, memoryBytes: 0 },
+    protocol: protocol.name,
+    distinct,
+    generated: distinct,
+    depth: 0,
+    queue: 0,
+    memoryBytes: 0,
     statesPerSecond: distinct / seconds,
     stage: { doing: 'doubting', done: fates.size, total: mutants.length, survivors },
   }

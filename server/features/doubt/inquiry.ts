@@ -13,7 +13,7 @@ import { allows, declaresFaults } from './variations.js'
 type Fate = Pick<MutantReport, 'outcome' | 'text' | 'property' | 'raise'>
 
 /** Number of the latest killing runs that are tried on a mutant before it is searched. */
-const mostRuns = 12
+const maxRuns = 12
 /** Walks may find new states ever more rarely, so a limit on states alone might not end a hunt. */
 const huntSeconds = 30
 /** Share of the limit on states for a hunt, whose states cost more than those of a search. */
@@ -133,7 +133,7 @@ export class Inquiry {
   async #search(examine: Examine, machines: number, states: number, variation?: number): Promise<Result> {
     const runs = getOrMake(this.#runs, variation, () => [])
     const options = { ...(variation === undefined ? this.options : this.#withoutGoals), states }
-    const result = await examine({ machines, variation, runs: runs.slice(0, mostRuns), options })
+    const result = await examine({ machines, variation, runs: runs.slice(0, maxRuns), options })
     if (result.run && !result.needsMessages) runs.unshift(result.run)
     return result
   }

@@ -24,7 +24,7 @@ type Kind =
 /** Default largest budget of each fault that the protocol declares. */
 const defaultMost = 2
 /** Largest number of points in a box. A larger box is taken for a mistake. */
-const mostPoints = 1000
+const maxPoints = 1000
 
 export class Box {
   readonly #kinds: readonly Kind[]
@@ -54,9 +54,9 @@ export class Box {
     this.#kinds = entries.map(([kind]) => kind)
     this.#corner = entries.map(([, most]) => most)
     for (const kind of this.#kinds) this.#validate(kind)
-    if (this.size > mostPoints) {
+    if (this.size > maxPoints) {
       throw new ProtocolError(
-        `frontier's upTo has ${number(this.size)} combinations of budgets, but at most ${number(mostPoints)} can be checked. Lower a budget, or leave one out.`,
+        `frontier's upTo has ${number(this.size)} combinations of budgets, but at most ${number(maxPoints)} can be checked. Lower a budget, or leave one out.`,
       )
     }
   }

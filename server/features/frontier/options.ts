@@ -12,7 +12,11 @@ const budgets = (protocol: Protocol): Fields<UpTo> => {
   const amount = whole(0)
   const inputs = Object.values(protocol.inputs).flatMap((each) => (each ?? []).map(({ event }) => event.type))
   return {
-    ...{ crash: amount, loss: amount, duplication: amount, partition: amount, byzantine: amount },
+    crash: amount,
+    loss: amount,
+    duplication: amount,
+    partition: amount,
+    byzantine: amount,
     timers: byName(timerNames(protocol), amount),
     inputs: byName(
       { known: Object.keys(protocol.nodes), lack: 'is not a role' },

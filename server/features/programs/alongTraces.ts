@@ -89,7 +89,12 @@ export async function drivenAlong(
       const following = new Following(whole(trace, program), visible, duration)
       const report = (run: Run) => progress?.(all.paced.progress(run))
       const place: Place = {
-        ...{ keeper, folder: join(folder, `run${index + 1}`), commands, signal, progress: report, pace: following },
+        keeper,
+        folder: join(folder, `run${index + 1}`),
+        commands,
+        signal,
+        progress: report,
+        pace: following,
       }
       const { run } = await drivenRun(paced, visible, index + 1, place)
       answers.set(name, await judged(run, [name, trace], following, comparison))
@@ -185,7 +190,9 @@ function withAnswers(report: SimulationReport, answers: ReadonlyMap<string, Answ
   return {
     ...report,
     // Metrics are meaningless for a run whose steps are dictated.
-    ...{ metrics: {}, histograms: [], coverage: { ...report.coverage, roles: [] } },
+    metrics: {},
+    histograms: [],
+    coverage: { ...report.coverage, roles: [] },
     world: [`along ${plural(traces, 'trace')} of the model`],
     asExpected: properties.every(([, { asExpected }]) => asExpected),
     properties: Object.fromEntries(properties),

@@ -70,7 +70,13 @@ const unjudged = (
   expected: Judgement | undefined,
   isAlarm: boolean,
 ): SimulatedProperty => ({
-  ...{ kind, judgement: 'not judged', text, seeds: [], count: 0, causes: [], compared: 0 },
+  kind,
+  judgement: 'not judged',
+  text,
+  seeds: [],
+  count: 0,
+  causes: [],
+  compared: 0,
   ...(expected && { expected }),
   asExpected: expected === undefined ? !isAlarm : expected === 'not judged',
 })

@@ -137,6 +137,10 @@ function stepOfEnd(
     text: isCall
       ? `${node} calls ${text} (${called})`
       : `${node}'s ${text} returns ${resultText(operation, result)} (${answered})`,
-    ...{ nodes: {}, changes: {}, sent: [], observed: [], transitions: [] },
+    nodes: {},
+    changes: {},
+    sent: [],
+    observed: [],
+    transitions: [],
   }
 }

@@ -1,4 +1,4 @@
-/** `replay` and `conforms`: is a written run, or the log of a system, a run of the protocol? */
+/** `replay`: are some given steps a run of the protocol? */
 
 export { violatedConsistency } from './consistency.js'
 export { type LoggedFact, type LogNames, type LogReading, UntranslatedEntry } from './logSteps.js'

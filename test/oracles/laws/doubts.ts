@@ -1,6 +1,6 @@
 /** The shortcuts of `doubt` change no outcome, and its mutants change no later check. */
 import assert from 'node:assert/strict'
-import { doubt } from '../../../server/features/doubt/index.js'
+import { doubt } from '../../../server/features/doubt/doubt.js'
 import { Mutator } from '../../../server/features/doubt/mutants/mutator.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { protocolOf } from './random/protocols.js'

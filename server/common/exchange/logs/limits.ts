@@ -13,8 +13,8 @@ const memoryPerEntry = 1500
  */
 export const memoryPerByteOfStates = 30
 /** Maximum nesting depth of an entry or a document, so that recursion over it cannot overflow the stack. */
-export const mostLevels = 500
-export const tooDeep = `this value is nested more than ${mostLevels} levels deep. Leave out its inner parts.`
+export const maxLevels = 500
+export const tooDeep = `this value is nested more than ${maxLevels} levels deep. Leave out its inner parts.`
 
 const memoryLimit = (): number => getHeapStatistics().heap_size_limit
 
@@ -45,7 +45,7 @@ const megabytes = (size: number): string => `${number(Math.ceil(size / 2 ** 20))
 
 /** @throws LogError if a value is nested too deeply */
 export function checkLevels(value: unknown, file: string, place: string): void {
-  if (isDeeper(value, mostLevels)) throw new LogError(file, place, tooDeep)
+  if (isDeeper(value, maxLevels)) throw new LogError(file, place, tooDeep)
 }
 
 function isDeeper(value: unknown, levels: number): boolean {

@@ -1,4 +1,4 @@
-/** The checkpoint of a check on many machines: the results that it has accepted. */
+/** The checkpoint of a check on many computers: the results that it has accepted. */
 
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Orders } from '../../../engine/checker/attempts/orders.js'
@@ -39,7 +39,7 @@ export function difference(saved: Checkpoint, identity: string, wanted: ClusterO
   return undefined
 }
 
-// What must be the same on all machines of a check, and in a check that goes on from its checkpoint.
+// What must be the same on all computers of a check, and in a check that goes on from its checkpoint.
 
 const partsOf = (protocol: Protocol, { complete = false, ...options }: CheckOptions): unknown[] => [
   ...decidingParts(protocol),

@@ -10,8 +10,8 @@ import type { ChoiceResult, Question, SharedState } from './tasks.js'
 type Chain = (readonly SharedState[])[]
 
 /**
- * Chooses the states of the runs to findings as one machine does (`RunChooser`). Level by level, each partition names
- * its best candidates, so that no machine needs the states of another one.
+ * Chooses the states of the runs to findings as one computer does (`RunChooser`). Level by level, each partition names
+ * its best candidates, so that no computer needs the states of another one.
  *
  * @param ask lets all partitions answer questions about a level; `undefined` if the check is stopped
  * @returns the chains by property, for those that were completed

@@ -1,5 +1,5 @@
 /**
- * A breadth-first check on many machines. This machine gives out one task for each partition and level, and writes a
+ * A breadth-first check on many computers. This computer gives out one task for each partition and level, and writes a
  * checkpoint when all tasks of a level are done. Only the results that it has accepted count, so a task may be done
  * twice. It replays all derivations of the dictionary, so that its model knows which transitions were taken, and
  * whether the order of Sets, Maps and keys matters.
@@ -11,8 +11,8 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { hasTies } from '../../../engine/checker/attempts/evidence.js'
 import { noteUntested } from '../../../engine/checker/attempts/merge.js'
-import { type Audit, examineWith } from '../../../engine/checker/audit.js'
 import { adopt, ordersOf } from '../../../engine/checker/attempts/orders.js'
+import { type Audit, examineWith } from '../../../engine/checker/audit.js'
 import { hasMetAllBounds, withBounds } from '../../../engine/checker/bounds.js'
 import type { RemoteSearch } from '../../../engine/checker/index.js'
 import { reportOf } from '../../../engine/checker/report.js'
@@ -35,7 +35,7 @@ import {
   isOneOf,
   isUnlimited,
   Liveness,
-  mostPartitions,
+  maxPartitions,
   NewIncident,
   optionsFor,
   runThrough,
@@ -130,7 +130,7 @@ class ClusterCheck {
   readonly #progress: ClusterProgress
   /** Number of local steps before the first level, and after each level whose pages were read. */
   readonly #localSteps: number[]
-  /** Workers for the partitions that no other machine takes. */
+  /** Workers for the partitions that no other computer takes. */
   readonly #own: PartitionWorker[] = []
   /** Stops the search. Its reason is the limit that was met. */
   readonly #stop = new AbortController()
@@ -227,7 +227,7 @@ class ClusterCheck {
       if (end) return end
       // After a machine has failed, the check ends with the next level, so a checkpoint would be useless.
       if (levels.count > 0 && !levels.hasFault) await this.#save()
-      this.#partitions ||= Math.min(mostPartitions, (await this.#unlessStopped(() => this.cluster.threads())) || 1)
+      this.#partitions ||= Math.min(maxPartitions, (await this.#unlessStopped(() => this.cluster.threads())) || 1)
       const results = await this.#unlessStopped(() => this.#nextLevel()).catch((error) => {
         if (!(error instanceof Unstored)) throw error
         this.folder.warn('States could not be written', error.message)
@@ -315,7 +315,14 @@ class ClusterCheck {
     const { orders, incidents } = this.checkpoint
     const { decided } = levels
     return Array.from({ length: partitions }, (_, partition) => ({
-      ...{ search: this.#id, identity, folder: this.folder.name, orders, incidents, partition, partitions, decided },
+      search: this.#id,
+      identity,
+      folder: this.folder.name,
+      orders,
+      incidents,
+      partition,
+      partitions,
+      decided,
       parcels: Array.from({ length: last - 1 }, (_, before) => levels.parcels(before + 1, partition)),
     }))
   }

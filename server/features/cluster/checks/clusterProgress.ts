@@ -8,7 +8,7 @@ import type { Model } from '../../../engine/semantics/index.js'
 import type { Levels } from './levels.js'
 import type { TaskProgress } from './tasks.js'
 
-/** Progress of a check on many machines: that of the completed levels, and of the tasks that are under way. */
+/** Progress of a check on many computers: that of the completed levels, and of the tasks that are under way. */
 export class ClusterProgress {
   /** Progress of the current level's tasks, by partition. */
   readonly tasks = new Map<number, TaskProgress>()
@@ -41,7 +41,10 @@ export class ClusterProgress {
     const statesPerSecond = Math.round(((distinct - this.#given) / (now() - this.#startedAt)) * 1000)
     const estimate = growing ? undefined : estimateOf([0, ...levelEnds], distinct, statesPerSecond)
     return {
-      ...{ protocol: model.protocol.name, distinct, statesPerSecond, memoryBytes: bytes },
+      protocol: model.protocol.name,
+      distinct,
+      statesPerSecond,
+      memoryBytes: bytes,
       generated: counts.generated + sum('generated'),
       depth: levels.count + 1,
       queue: sum('distinct') - sum('expanded'),

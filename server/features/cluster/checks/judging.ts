@@ -1,4 +1,4 @@
-/** What the properties have met in a partition. The machine with the notebook judges few states, and needs it for its notes. */
+/** What the properties have met in a partition. The computer with the notebook judges few states, and needs it for its notes. */
 import { hasInstantSteps, type Search } from '../../../engine/search/index.js'
 
 export interface Judging {

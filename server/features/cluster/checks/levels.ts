@@ -1,7 +1,7 @@
 /**
- * The completed levels of a check on many machines, and the results derived from them. A single-machine search judges a
+ * The completed levels of a check on many computers, and the results derived from them. A single-computer search judges a
  * state when it expands the parent; a partition judges it a level later, on receiving it. So one level of a
- * single-machine search corresponds to expanding a level here and receiving the next one.
+ * single-computer search corresponds to expanding a level here and receiving the next one.
  */
 import { sumOf } from '../../../common/wire/collections.js'
 import { OrderMatters } from '../../../engine/confinement/index.js'
@@ -12,7 +12,7 @@ import type { LevelFinding, LevelResult, Parcel, SavedLevel, Stage } from './tas
 export interface PlacedFinding extends LevelFinding {
   readonly level: number
   readonly partition: number
-  /** Level during whose expansion a single-machine search would make the finding. */
+  /** Level during whose expansion a single-computer search would make the finding. */
   readonly foundIn: number
 }
 
@@ -97,7 +97,7 @@ export class Levels {
    * Has the search ended with the last level?
    *
    * @returns `undefined` if it has not
-   * @throws OrderMatters or ProtocolError, if a single-machine search would throw it before all properties are decided
+   * @throws OrderMatters or ProtocolError, if a single-computer search would throw it before all properties are decided
    */
   end(): End | undefined {
     const level = this.count
@@ -113,7 +113,7 @@ export class Levels {
   }
 
   /**
-   * The counts that a single-machine search would report. An incomplete search counts whole levels only.
+   * The counts that a single-computer search would report. An incomplete search counts whole levels only.
    *
    * @param end `undefined` if the search has not ended
    */
@@ -129,7 +129,10 @@ export class Levels {
       return sum
     }
     const counts = {
-      ...{ ...initial, distinct, depth: levelEnds.length, localSteps },
+      ...initial,
+      distinct,
+      depth: levelEnds.length,
+      localSteps,
       generated: initial.generated + expanded('generated'),
       outside: initial.outside + expanded('outside'),
       cutByDepth: expanded('cutByDepth'),
@@ -167,7 +170,7 @@ export function raiseOrders(stages: readonly Pick<Stage, 'orderMatters'>[]): voi
   for (const { orderMatters } of stages) if (orderMatters) throw new OrderMatters(orderMatters.moved, orderMatters.read)
 }
 
-/** Throws the error whose message sorts first, as a single-machine search does. */
+/** Throws the error whose message sorts first, as a single-computer search does. */
 function raiseFault(stages: readonly Stage[]): void {
   const [least] = stages.flatMap(({ fault }) => fault ?? []).sort((a, b) => (a.message < b.message ? -1 : 1))
   if (least) throw errorOf(least)

@@ -94,7 +94,9 @@ export class PartitionWorker {
     if (result.isFull) return result
     const said = ({ receiving, expanding, outside }: SavedLevel | LevelResult) =>
       [receiving, ...(expands ? [expanding] : [])].map(({ findings, fault, orderMatters }) => ({
-        ...{ fault, orderMatters, outside: expands && outside },
+        fault,
+        orderMatters,
+        outside: expands && outside,
         findings: findings.map(({ property, position, last }) => [property, position, last]),
       }))
     // If all saved states satisfy `within`, and it excludes as many successors as before, it excludes the same ones.
@@ -160,7 +162,10 @@ class LevelWork {
     if (goesOn && !isFull && part.search.isConsistent && !part.search.stopped && !expanding.fault)
       await new Slices().run(part.search.border.survey(part.search, part.model.protocol.within !== undefined))
     return {
-      ...{ receiving, expanding, isFull, ...sent },
+      receiving,
+      expanding,
+      isFull,
+      ...sent,
       distinct: part.search.states.size - part.levelStart,
       configurations: part.search.configurations.size,
       bytes: part.search.bytes,
@@ -185,7 +190,8 @@ class LevelWork {
       return nothing
     }
     const findings = part.search.findings.slice(known).map(({ property, state, last }) => ({
-      ...{ property, position: part.positionOf(state) },
+      property,
+      position: part.positionOf(state),
       ...(last && { last: part.dictionary.sharedAction(last) }),
     }))
     const [fault] = part.faults.splice(0)
@@ -327,9 +333,9 @@ async function receiveShards(
 }
 
 /**
- * The side of a worker in a check on many machines.
+ * The side of a worker in a check on many computers.
  *
- * @param whole protocol as the cells of the notebook make it on this machine
+ * @param whole protocol as the cells of the notebook make it on this computer
  * @returns a function that does a task of one partition. It fails if the protocol is another one than that of the task.
  */
 export function serveLevels(
@@ -347,7 +353,7 @@ export function serveLevels(
       )
     }
     if (!worker || incidentsOf(worker.protocol).join() !== task.incidents.join()) {
-      // The signal of the check belongs to the machine with the notebook.
+      // The signal of the check belongs to the computer with the notebook.
       worker = new PartitionWorker(prepared(protocol, whole, task.incidents), { ...options, signal: undefined }, store)
     }
     return worker.perform(task, progress)

@@ -1,4 +1,4 @@
-/** What the machine with the notebook and the workers of a check tell each other. */
+/** What the computer with the notebook and the workers of a check tell each other. */
 
 import type { Orders } from '../../../engine/checker/attempts/orders.js'
 import type { OrderMatters } from '../../../engine/confinement/index.js'
@@ -6,7 +6,7 @@ import type { BorderFacts, Choice, Counts, CutFacts, Incident } from '../../../e
 import type { SharedAction } from '../search/dictionary.js'
 import type { Judging } from './judging.js'
 
-/** Files that all machines can read and write. Names are paths with `/`. */
+/** Files that all computers can read and write. Names are paths with `/`. */
 export interface Store {
   /** Writes a file. Readers see all of it or nothing. */
   put(name: string, bytes: Uint8Array): Promise<void>
@@ -17,16 +17,16 @@ export interface Store {
   remove(names: readonly string[]): Promise<void>
 }
 
-/** Other machines that share a check. */
+/** Other computers that share a check. */
 export interface Cluster {
   readonly store: Store
   /** Shared secret that signs the checkpoint. */
   readonly key?: string | undefined
-  /** Number of available workers; 0 while waiting for the first, `undefined` if this machine must do the tasks. */
+  /** Number of available workers; 0 while waiting for the first, `undefined` if this computer must do the tasks. */
   readonly workers: number | undefined
   /** Number of the workers' threads. It waits a while for the first worker. */
   threads(): Promise<number>
-  /** Lets a worker do a task. @returns `undefined` if none can, so that this machine has to */
+  /** Lets a worker do a task. @returns `undefined` if none can, so that this computer has to */
   perform<T extends Task>(task: T, progress: (now: TaskProgress) => void): Promise<ResultOf<T> | undefined>
   /** Ends the check for the workers. */
   close(): Promise<void>

@@ -1,6 +1,6 @@
 /**
- * The dictionary of a check on many machines. Each model numbers local states, messages and mailboxes in the order in
- * which it meets them. So shards name contents by *entries*: numbers that are the same on every machine.
+ * The dictionary of a check on many computers. Each model numbers local states, messages and mailboxes in the order in
+ * which it meets them. So shards name contents by *entries*: numbers that are the same on every computer.
  *
  * The dictionary begins with the initial states. In each level, each partition adds a *page* with the contents that
  * were new to it. Several entries may mean the same. A page is a sequence of:
@@ -39,7 +39,7 @@ export interface PagePlace {
   readonly shift: number
 }
 
-/** An action in numbers that are the same on every machine: kind, entry or operand, time of the message, operand. */
+/** An action in numbers that are the same on every computer: kind, entry or operand, time of the message, operand. */
 export type SharedAction = readonly [number, number, number, number]
 
 /** A successor, and the action that leads to it. */
@@ -55,7 +55,7 @@ export class OtherDerivations extends ProtocolError {}
 export class Dictionary {
   /** For each entry, the index of the state component that it is a value of; {@link count} for a message. */
   readonly components: number[] = []
-  /** For each dictionary entry, the id that this machine's model has for its content. */
+  /** For each dictionary entry, the id that this computer's model has for its content. */
   readonly meanings: number[] = []
   /** Number of components of a state. */
   readonly count: number
@@ -65,7 +65,7 @@ export class Dictionary {
   /** First entry of each content, by component and by the model's number. */
   readonly #entries: Map<number, number>[]
   readonly #successors: Successors
-  /** The initial states, in numbers that are the same on every machine. */
+  /** The initial states, in numbers that are the same on every computer. */
   readonly initial: readonly unknown[]
 
   /** @param search has the initial states, and no others */
@@ -138,7 +138,7 @@ export class Dictionary {
   /** @param action action of a state whose components have entries */
   sharedAction({ kind, a, b }: CodedAction): SharedAction {
     if (!isAboutMessage(kind)) return [kind, a, 0, b]
-    // A message's position in its mailbox is the same on every machine only for FIFO, so it is otherwise dropped.
+    // A message's position in its mailbox is the same on every computer only for FIFO, so it is otherwise dropped.
     return [
       kind,
       ...this.sharedEnvelope(a)!,
@@ -263,8 +263,8 @@ export class Dictionary {
 export const entryAt = ({ first, shift }: PagePlace, number: number): number =>
   number < first ? number : number + shift
 
-// Hashes of contents, which are the same on every machine. They choose the partition of a state, and show if two
-// machines compute different steps. They never decide whether two states are equal, so a collision does no harm.
+// Hashes of contents, which are the same on every computer. They choose the partition of a state, and show if two
+// computers compute different steps. They never decide whether two states are equal, so a collision does no harm.
 
 /** Hash of a component's value; 0 for observers and mailboxes. @param value the model's number of the value */
 export function componentHash(model: Model, component: number, value: number): number {

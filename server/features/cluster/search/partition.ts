@@ -1,5 +1,5 @@
 /**
- * One partition of a breadth-first search on many machines. Its table has the states that belong to the partition, and
+ * One partition of a breadth-first search on many computers. Its table has the states that belong to the partition, and
  * the initial states. In each level it receives shards, adds and judges the states that are new, and expands them. All
  * successors go into shards, also those of the same partition, so that the shards are enough to build the table again.
  */

@@ -1,5 +1,5 @@
 /**
- * The package `protocol-notebook-cluster`, which has the queue between machines. It is installed separately, because
+ * The package `protocol-notebook-cluster`, which has the queue between computers. It is installed separately, because
  * few users need it.
  */
 import { createRequire } from 'node:module'
@@ -34,7 +34,7 @@ interface QueueOptions {
   readonly address: string
   /** Shared secret that signs tasks and results. */
   readonly key: string | undefined
-  /** Only machines with the same build and key work together. */
+  /** Only computers with the same build and key work together. */
   readonly build: string
   warn(problem: string): void
 }
@@ -50,7 +50,7 @@ export interface CoordinatorOptions extends QueueOptions {
 export interface Coordinator {
   /** Workers that are connected, or were a moment ago. */
   workers(): KnownWorker[]
-  /** True if tasks fail at once: no worker has been seen for a long time, or Redis refuses this machine. */
+  /** True if tasks fail at once: no worker has been seen for a long time, or Redis refuses this computer. */
   isAlone(): boolean
   /** @returns the result; the promise is rejected if no worker does the task */
   ask(task: Task): Promise<Uint8Array>

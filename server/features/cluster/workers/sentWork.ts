@@ -36,7 +36,7 @@ export function packed(value: object): Promise<Uint8Array> {
 
 export const unpacked = async (bytes: Uint8Array): Promise<object> => deserialize(await decompress(bytes))
 
-/** Hash of the kernel's code. Only machines with the same build work together. */
+/** Hash of the kernel's code. Only computers with the same build work together. */
 export const buildOf = (kernelPath: string): string =>
   createHash('sha256')
     .update(readFileSync(bundleOf(kernelPath)))

@@ -1,4 +1,4 @@
-/** The store of a check on many machines: a folder that all of them have, or a bucket of an S3-compatible server. */
+/** The store of a check on many computers: a folder that all of them have, or a bucket of an S3-compatible server. */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs/promises'
 import { dirname, isAbsolute, join } from 'node:path'

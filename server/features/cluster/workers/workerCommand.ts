@@ -1,4 +1,4 @@
-/** `protocol-notebook worker`: works for simulations and checks on other machines. */
+/** `protocol-notebook worker`: works for simulations and checks on other computers. */
 
 import os from 'node:os'
 import type { Channel } from '../../../common/threads/channel.js'
@@ -44,7 +44,11 @@ export async function runWorker(
     if (store) await openStore(store, process.cwd())
     const warn = (problem: string) => say(`warning: ${problem}`)
     await work({
-      ...{ address, key, threads, warn, signal },
+      address,
+      key,
+      threads,
+      warn,
+      signal,
       build: buildOf(kernelPath),
       join: (payload, ended) => taskHandler(kernelPath, payload, ended),
       ready(queue) {

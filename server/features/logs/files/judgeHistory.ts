@@ -107,12 +107,24 @@ export async function judgeHistory(file: string, options: HistoryOptions): Promi
   const { expect: expected } = options
   const asExpected = verdict === (expected ?? 'holds')
   return printable<HistoryVerdict>({
-    ...{ type: 'check', version: 1, protocol: name },
+    type: 'check',
+    version: 1,
+    protocol: name,
     ...assuming([{ kind: 'setting', text: `the model ${options.model}` }]),
-    ...{ verdict, asExpected, text, limits: [], vacuity: unknownVacuity },
+    verdict,
+    asExpected,
+    text,
+    limits: [],
+    vacuity: unknownVacuity,
     properties: { [property]: { ...found, text, asExpected, ...(expected && { expected }) } },
     statistics: {
-      ...{ distinct: 0, generated: 0, depth: 0, outside: 0, missProbability: 0, localSteps: 0, configurations: 0 },
+      distinct: 0,
+      generated: 0,
+      depth: 0,
+      outside: 0,
+      missProbability: 0,
+      localSteps: 0,
+      configurations: 0,
       seconds: (performance.now() - started) / 1000,
       memoryBytes: process.memoryUsage().heapUsed,
       complete: false,

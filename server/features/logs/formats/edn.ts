@@ -3,7 +3,7 @@
  * `0xff`, `#'var`, `#:namespace{}`, and in old versions `#<Object text>`.
  */
 
-import { mostLevels, tooDeep } from '../../../common/exchange/logs/limits.js'
+import { maxLevels, tooDeep } from '../../../common/exchange/logs/limits.js'
 import { isObject } from '../../../common/wire/text/values.js'
 
 /** Finds the next token or comment. Of a string, it finds the opening quote. */
@@ -41,7 +41,7 @@ class Reader {
 
   /** The next token after comments and discarded values. */
   #next(depth: number): string {
-    if (depth > mostLevels) throw new RangeError(tooDeep)
+    if (depth > maxLevels) throw new RangeError(tooDeep)
     for (;;) {
       tokenPattern.lastIndex = this.#at
       const token = tokenPattern.exec(this.text)?.[0]

@@ -79,7 +79,10 @@ export function otlpEntriesIn(documents: readonly OtlpDocument[], file: string, 
     const described = { text: name, fields, causes: remoteCauses, ...time }
     if (isObject(words) && usesWords(words)) return { place, ...readWords(words as Attributes), ...described }
     const span = {
-      ...{ host, place, attributes, hasFailed },
+      host,
+      place,
+      attributes,
+      hasFailed,
       ...(time.time !== undefined && { start: time.time }),
       ...(end !== undefined && { end: millisecondsAt(end) }),
     }

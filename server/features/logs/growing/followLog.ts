@@ -15,7 +15,7 @@ import { contentOfLog, type LoggedStep, type LogReading } from '../../../tools/r
 import { reportOf } from '../../../tools/replay/report.js'
 import { allEntries } from '../../../tools/replay/runVerdict.js'
 import { GrowingOperations } from './growingOperations.js'
-import { type GrowingOptions, GrowingRun, mostKept } from './growingRun.js'
+import { type GrowingOptions, GrowingRun, maxKept } from './growingRun.js'
 
 // A live log: a file that a system is still writing.
 
@@ -194,7 +194,7 @@ class FollowedRun {
   #isRefused(): boolean {
     const { how } = this.task
     if (this.#stuckSince === undefined) return false
-    return !how.reorders || this.#run.waiting >= mostKept || now() - this.#stuckSince >= reorderWindowMs
+    return !how.reorders || this.#run.waiting >= maxKept || now() - this.#stuckSince >= reorderWindowMs
   }
 
   #areExpected(): boolean {

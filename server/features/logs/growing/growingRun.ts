@@ -49,9 +49,9 @@ export interface GrowingOptions extends Omit<Following, 'hidden'> {
 }
 
 /** Number of recent entries that are kept, and thus how many positions too late an entry may be logged. */
-export const mostKept = 1000
+export const maxKept = 1000
 /** Window sizes to try in turn: how many already matched entries a search for another order may rearrange. */
-const reaches = [0, 16, 128, mostKept]
+const reaches = [0, 16, 128, maxKept]
 /** If several runs still match after this many entries, the first is taken to be the real one. */
 const maxOpen = 500
 /** Largest number of possible runs that are compared. */
@@ -79,7 +79,7 @@ export class GrowingRun {
   count = 0
 
   /** Number of local states at which `#renew` next rebuilds the model's tables. */
-  #mostLocals: number
+  #maxLocals: number
 
   constructor(
     model: Model,
@@ -88,7 +88,7 @@ export class GrowingRun {
   ) {
     this.#states = pure(() => new StateSpace(model))
     this.#ends = this.#states.initial
-    this.#mostLocals = this.#leastLocals
+    this.#maxLocals = this.#leastLocals
     this.#how = this.#following()
     this.#paths = this.#newPaths()
   }
@@ -120,7 +120,7 @@ export class GrowingRun {
     }
     this.#notePartitions(entries)
     this.#pending = [...this.#pending, ...entries]
-    if (this.model.localStates.all.length > this.#mostLocals) await this.#renew()
+    if (this.model.localStates.all.length > this.#maxLocals) await this.#renew()
     while (this.#pending.length > 0) {
       const runs = this.#followed(this.#pending, this.#middle())
       await inSlices(runs.follow(this.#pending.length), signal)
@@ -187,12 +187,12 @@ export class GrowingRun {
     const adopted = pure(() => starts.map((state) => adoptedState(old, state, this.#states)))
     const runs = this.#followed(entries, { ...this.#middle(), starts: adopted })
     await inSlices(runs.follow(entries.length), undefined)
-    this.#mostLocals = Math.max(this.#leastLocals, 2 * this.model.localStates.all.length)
+    this.#maxLocals = Math.max(this.#leastLocals, 2 * this.model.localStates.all.length)
     if (runs.count < entries.length) {
       // Some value of the protocol cannot be copied to the fresh model, so keep the old model for good.
       this.#states = old
       this.#paths = oldPaths
-      this.#mostLocals = Number.POSITIVE_INFINITY
+      this.#maxLocals = Number.POSITIVE_INFINITY
       return
     }
     this.#stretches = [{ entries, starts: adopted, runs }]
@@ -237,7 +237,7 @@ export class GrowingRun {
     this.#ends = [...new Set(stretch.runs.ends)]
     this.count += stretch.entries.length
     let kept = sumOf(this.#stretches, ({ entries }) => entries.length)
-    while (this.#open > 0 && kept - this.#stretches[0].entries.length >= mostKept) {
+    while (this.#open > 0 && kept - this.#stretches[0].entries.length >= maxKept) {
       const [oldest] = this.#stretches.splice(0, 1)
       kept -= oldest.entries.length
       this.#earlier += oldest.runs.run().steps.length

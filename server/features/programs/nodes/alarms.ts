@@ -2,7 +2,7 @@
 import type { JsonValue } from '../../../common/wire/trace/trace.js'
 import { now } from '../../../engine/confinement/index.js'
 import type { Alarm } from '../../../engine/semantics/index.js'
-import type { Body } from '../index.js'
+import type { Body } from '../processes/lines.js'
 
 type Ring = (alarm: Alarm) => void
 

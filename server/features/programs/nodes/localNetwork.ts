@@ -5,7 +5,10 @@ import { join } from 'node:path'
 import { type NodeOfRole, nodesOf, orderOf, type Protocol } from '../../../../protocols/model/index.js'
 import type { JsonValue } from '../../../common/wire/trace/trace.js'
 import { mayHit, Topology } from '../../../engine/semantics/index.js'
-import { type Body, type Command, type Keeper, Program } from '../index.js'
+import type { Keeper } from '../processes/keeper.js'
+import type { Command } from '../processes/launch.js'
+import type { Body } from '../processes/lines.js'
+import { Program } from '../processes/program.js'
 import { maxWaiting } from './loopback.js'
 
 export interface LocalNetworkOptions {

@@ -15,7 +15,8 @@ import {
   RunningNode,
   Successors,
 } from '../../../engine/semantics/index.js'
-import { type Body, plainBody } from '../index.js'
+import { plainBody } from '../bodies.js'
+import type { Body } from '../processes/lines.js'
 import { type Alarms, DriverAlarms, OwnAlarms, type Span } from './alarms.js'
 import { DiskFile } from './diskFile.js'
 import { outside, snapshotAnswer, snapshotRequest, type WireMessage } from './messages.js'
@@ -197,7 +198,9 @@ export class MachineProgram {
   #tellState(client: string, { msg_id }: Body): void {
     const { own, snapshot, alarms } = this.#node as RunningNode
     const body = {
-      ...{ type: snapshotAnswer, value: toJson(snapshot?.value), context: toJson(snapshot?.context) },
+      type: snapshotAnswer,
+      value: toJson(snapshot?.value),
+      context: toJson(snapshot?.context),
       timers: alarms.map(({ name }) => name),
       ...(msg_id !== undefined && { in_reply_to: msg_id }),
     }

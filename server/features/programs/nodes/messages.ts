@@ -1,6 +1,7 @@
 /** Messages between programs: one JSON object in each line, as nodes for Maelstrom read and print them. */
 import { shortened } from '../../../common/wire/text/amounts.js'
-import { type Body, jsonText, parseJson, readLines } from '../index.js'
+import { jsonText, parseJson } from '../processes/exactJson.js'
+import { type Body, readLines } from '../processes/lines.js'
 
 export interface WireMessage {
   readonly src: string

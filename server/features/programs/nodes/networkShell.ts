@@ -8,7 +8,10 @@ import { nearest } from '../../../../protocols/model/validation/nearest.js'
 import { listed } from '../../../common/wire/text/amounts.js'
 import { eventText, stateText, valueText } from '../../../common/wire/text/values.js'
 import type { JsonValue } from '../../../common/wire/trace/trace.js'
-import { type Body, type Command, jsonText, Keeper } from '../index.js'
+import { jsonText } from '../processes/exactJson.js'
+import { Keeper } from '../processes/keeper.js'
+import type { Command } from '../processes/launch.js'
+import type { Body } from '../processes/lines.js'
 import type { EndCode } from './commandEnd.js'
 import { LocalNetwork, type Presence } from './localNetwork.js'
 import { LoopbackServer } from './loopback.js'
@@ -56,7 +59,9 @@ export class NetworkShell {
       (text) => prompt.say(text),
     )
     this.#network = new LocalNetwork(protocol, {
-      ...{ commandOf, folder, keeper: this.#keeper },
+      commandOf,
+      folder,
+      keeper: this.#keeper,
       answer: (from, to, body) => this.#answer(from, to, body),
       said: (id, line) => {
         this.#said.set(id, line)

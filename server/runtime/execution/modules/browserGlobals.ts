@@ -56,8 +56,16 @@ function Audio(): object {
 
 const href = 'https://localhost/'
 const location = createPart('location', {
-  ...{ href, origin: 'https://localhost', protocol: 'https:', host: 'localhost', hostname: 'localhost', port: '' },
-  ...{ pathname: '/', search: '', hash: '', toString: () => href },
+  href,
+  origin: 'https://localhost',
+  protocol: 'https:',
+  host: 'localhost',
+  hostname: 'localhost',
+  port: '',
+  pathname: '/',
+  search: '',
+  hash: '',
+  toString: () => href,
   ...ignoring('assign replace reload'),
 })
 
@@ -83,7 +91,12 @@ const globals: Record<string, unknown> = {
   matchMedia: (media: string) => ({ media, matches: false, ...events }),
   document: createPart('document', {
     ...events,
-    ...{ location, title: '', cookie: '', referrer: '', hidden: false, visibilityState: 'visible' },
+    location,
+    title: '',
+    cookie: '',
+    referrer: '',
+    hidden: false,
+    visibilityState: 'visible',
     body: createElement('document.body'),
     documentElement: createElement('document.documentElement'),
   }),
@@ -92,7 +105,11 @@ globals.window = createPart('window', {
   ...globals,
   ...events,
   ...ignoring('scrollTo'),
-  ...{ innerWidth: 1024, innerHeight: 768, devicePixelRatio: 1, scrollX: 0, scrollY: 0 },
+  innerWidth: 1024,
+  innerHeight: 768,
+  devicePixelRatio: 1,
+  scrollX: 0,
+  scrollY: 0,
 })
 
 export const isMissingBrowserGlobal = (name: string): boolean => Object.hasOwn(globals, name) && !isProvided(name)

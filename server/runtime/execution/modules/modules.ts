@@ -319,7 +319,10 @@ export class Modules {
     const folder = dirname(path)
     const load = (modules: Modules, specifier: string) => modules.#load(specifier, path, () => {}, file)
     const names = {
-      ...{ exports: module.exports, module, __filename: path, __dirname: folder },
+      exports: module.exports,
+      module,
+      __filename: path,
+      __dirname: folder,
       __meta: { url: pathToFileURL(path).href, filename: path, dirname: folder, env, glob },
       __twin: registerInstrumented(fileAddress(path)),
       __attempt: (specifier: string, call: () => unknown) =>
@@ -398,7 +401,11 @@ function glob(): never {
 /** `import.meta.env` as in a production build of Vite. Files such as `.env` are not read. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => /^(?:VITE|PUBLIC)_/.test(name))),
-  ...{ MODE: 'production', PROD: true, DEV: false, SSR: false, BASE_URL: '/' },
+  MODE: 'production',
+  PROD: true,
+  DEV: false,
+  SSR: false,
+  BASE_URL: '/',
 }
 
 /**

@@ -32,7 +32,7 @@ export const localSources = (ask: Sources['ask'], record?: Map<string, Answer>):
 
 /**
  * Gets the code of modules from the kernel's recorded answers.
- * @param packages folder with the packages, if the record was made on another machine
+ * @param packages folder with the packages, if the record was made on another computer
  */
 export const recordedSources = (record: Recorded, packages: string | undefined): Sources => ({
   async ask(question) {

@@ -28,10 +28,10 @@ export interface ThreadPool {
   end(): void
 }
 
-/** Other machines that share the work. They come and go at any time. */
+/** Other computers that share the work. They come and go at any time. */
 export interface OtherMachines {
   /**
-   * @param first result of the first run, which each machine repeats. A machine with another result takes no part.
+   * @param first result of the first run, which each computer repeats. One with another result takes no part.
    * @param join called for each runner that becomes ready
    */
   start(first: Result, join: (runner: Runner) => void): void
@@ -87,7 +87,7 @@ export class LocalRunner implements Runner {
   }
 }
 
-// A runner in another thread or on another machine.
+// A runner in another thread or on another computer.
 
 type PackedResult = Omit<Result, 'histograms'> & { readonly histograms: readonly PackedHistogram[] }
 

@@ -18,9 +18,9 @@ import {
   send,
   sync,
 } from '../../../../protocols/model/index.js'
-import type { Body } from '../../../../server/features/programs/index.js'
 import { MachineProgram } from '../../../../server/features/programs/nodes/machineProgram.js'
 import type { WireMessage } from '../../../../server/features/programs/nodes/messages.js'
+import type { Body } from '../../../../server/features/programs/processes/lines.js'
 import { store } from '../programs/programs.js'
 
 /** A machine that has got its `init`, with everything that it has sent since. */

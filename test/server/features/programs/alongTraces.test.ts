@@ -1,7 +1,7 @@
 /** Programs that are tested with traces of their model: which transitions do they not follow? */
 import assert from 'node:assert/strict'
 import { cover } from '../../../../server/features/cover/coverToFiles.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { replay } from '../../../../server/tools/replay/index.js'
 import { longTest, test } from '../../../effort.js'
 import { node, register1, store } from './programs.js'

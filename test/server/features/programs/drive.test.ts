@@ -14,7 +14,7 @@ import {
   workload,
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { longTest, test } from '../../../effort.js'
 import { node, register1, store } from './programs.js'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { maelstrom } from '../../../../protocols/library/index.js'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { effort } from '../../../effort.js'
 import { nodeFor, type Workload } from './plantedMistakes.js'
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { maelstrom } from '../../../../protocols/library/index.js'
 import { constant, type Protocol } from '../../../../protocols/model/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { longTest, test } from '../../../effort.js'
 
 const examples = join(fileURLToPath(new URL('../../../../..', import.meta.url)), 'docs/examples/maelstrom')

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { maelstrom } from '../../../../protocols/library/index.js'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { lineOf, messageIn } from '../../../../server/features/programs/processes/lines.js'
 import { longTest, test } from '../../../effort.js'
 import { nodeFor } from './plantedMistakes.js'

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { createMachine } from 'xstate'
 import { protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { longTest, test } from '../../../effort.js'
 import { timeless } from './programs.js'
 

@@ -8,7 +8,7 @@ import type { TestContext } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { scenario } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { longTest, test } from '../../../effort.js'
 import { node, silent, store } from './programs.js'
 
@@ -145,7 +145,7 @@ longTest('programs end with the process that started them', async (context) => {
   const file = fileFor(context)
   const urlOf = (module: string) => JSON.stringify(new URL(module, import.meta.url))
   const code = `
-    import { drive } from ${urlOf('../../../../server/features/programs/index.js')}
+    import { drive } from ${urlOf('../../../../server/features/programs/drive.js')}
     import { silent, store } from ${urlOf('./programs.js')}
     await drive(store, { program: { server: silent(${JSON.stringify(file)}) }, duration: 600_000 })`
   const parent = spawn(process.execPath, ['--input-type=module', '-e', code], { stdio: 'ignore' })

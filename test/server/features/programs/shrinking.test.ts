@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, setup } from 'xstate'
 import { exponential, type Message, protocol, reply, scenario, send } from '../../../../protocols/model/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { longTest, test } from '../../../effort.js'
 import { timeless } from './programs.js'
 

@@ -1,7 +1,7 @@
 /** Each workload catches nodes with one planted mistake. */
 import assert from 'node:assert/strict'
 import { maelstrom } from '../../../../protocols/library/index.js'
-import { drive } from '../../../../server/features/programs/index.js'
+import { drive } from '../../../../server/features/programs/drive.js'
 import { longTest, scaledTest } from '../../../effort.js'
 import { driven } from './drivenWorkload.js'
 import { nodeFor, type Workload } from './plantedMistakes.js'

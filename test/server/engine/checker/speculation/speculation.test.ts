@@ -9,7 +9,7 @@ import type { StrongerSearch } from '../../../../../server/common/wire/obstacles
 import type { CheckReport } from '../../../../../server/common/wire/report.js'
 import { type CheckOptions, check } from '../../../../../server/engine/checker/index.js'
 import { now } from '../../../../../server/engine/confinement/index.js'
-import { doubt } from '../../../../../server/features/doubt/index.js'
+import { doubt } from '../../../../../server/features/doubt/doubt.js'
 import { longTest, test } from '../../../../effort.js'
 import { checkAt } from '../withThresholds.js'
 import {
