@@ -1,6 +1,7 @@
 /** The public API: everything that notebooks and Node programs import from `protocol-notebook`. */
 import './runtime/execution/nodeOnly.js'
 import './runtime/execution/xstateVersion.js'
+import './features/handlers/index.js'
 import {
   type Measured as InternalMeasured,
   type NodeOfRole as InternalNodeOfRole,

@@ -1,6 +1,5 @@
 /** After a limit, long walks name what grows, and short checks try smaller models. No verdict rests on them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { serialNameIn } from '../../../protocols/model/roles/serialProperty.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import type { Hint } from '../../common/wire/hints.js'
@@ -14,7 +13,7 @@ import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
 import { isHarmless, walk } from '../../engine/checker/attempts/walk.js'
 import { isLimitOfSize, setNetwork } from '../../engine/checker/limits.js'
 import { now } from '../../engine/confinement/index.js'
-import { declaredNames } from '../../engine/properties/index.js'
+import { baselineOf, declaredNames } from '../../engine/properties/index.js'
 import type { LongWalks } from '../../engine/search/growth/longWalks.js'
 import { graceAfter, prepared, type Search, workOf } from '../../engine/search/index.js'
 import { withGrowth } from './nextSteps.js'
@@ -31,7 +30,7 @@ export const tryAdvice: Rule = (attempt, secondsLeft) => {
   const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
   const isSample = order !== 'breadth-first' && order !== 'depth-first'
   // Given steps and serial orders belong to the protocol as it is.
-  if (attempt.isSpeculative || isSample || from || serialNameIn(attempt.declared)) return undefined
+  if (attempt.isSpeculative || isSample || from || baselineOf(attempt.declared.properties)) return undefined
   const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
   const trials = new Trials(attempt)
   return {

@@ -4,8 +4,7 @@ import { valueText } from '../../common/wire/text/values.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import type { Model } from '../../engine/semantics/index.js'
-import { mayWriteKey } from '../../features/handlers/ran/writes.js'
-import { firstStatesOf, isAlarm, type Key, keysReadBy, raised, valueAt } from './keys.js'
+import { firstStatesOf, isAlarm, type Key, keysReadBy, mayWriteKey, raised, valueAt } from './keys.js'
 import type { Premise } from './premises.js'
 
 /** The members of a node's view, or of the state, that may change although no context does. */

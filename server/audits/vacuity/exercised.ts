@@ -1,7 +1,6 @@
 /** Number of local steps in which a search took each transition. */
 
 import type { AnyStateMachine, EventObject } from 'xstate'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { sumOf } from '../../common/wire/collections.js'
 import { type CheckReport, type ExercisedRole, unknownVacuity } from '../../common/wire/report.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
@@ -17,6 +16,7 @@ import {
   transitionId,
   transitionText,
 } from '../../engine/semantics/index.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 
 /**
  * Exercised transitions by role. The remembered local steps are counted once, after the search, so that
@@ -52,7 +52,7 @@ export function exercisedBy({ model, storage, reductions }: Search): ExercisedRo
 }
 
 const declaredIn = (machine: AnyStateMachine | undefined): AnyTransition[] =>
-  machine && !asyncTraitsOf(machine)?.internalKeys ? stateNodes(machine.root).flatMap(transitionsOf) : []
+  machine && !kindOf(machine).hidesTransitions ? stateNodes(machine.root).flatMap(transitionsOf) : []
 
 /** Key of a local state without the time left on its timers and without its unsynced writes. */
 function localKey({ localStates, clock, values, protocol }: Model): (local: number) => number | string {

@@ -8,12 +8,12 @@ import { unlessThrown } from '../../common/wire/errors.js'
 import { valueText } from '../../common/wire/text/values.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
 import { nodesIn } from '../../engine/code/functions.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { stringOf } from '../../engine/code/syntax.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { functionsReachedBy, type Model } from '../../engine/semantics/index.js'
-import { mayWriteKey, writesIn } from '../../features/handlers/ran/writes.js'
-import { firstStatesOf, keysReadBy, raised, valueAt, withRaised } from './keys.js'
+import { firstStatesOf, keysReadBy, mayWriteKey, raised, valueAt, withRaised } from './keys.js'
 import type { Premise } from './premises.js'
 import { sampleStates } from './watchReads.js'
 
@@ -92,7 +92,7 @@ const emptyKeysOf = (property: KnownProperty, model: Model): Ingredient[] =>
     // Roles may divide the work of one machine between them.
     const alike = model.nodes.filter((node) => model.protocol.nodes[node.role].machine === machine)
     if (path[0] === 'tables' || alike.some(({ role }) => occursIn(model, { role, isIn }))) return []
-    if (!mayWriteKey(machine, path[0]) || writesIn(model).isWrittenOnError({ role, path })) return []
+    if (!mayWriteKey(machine, path[0]) || kindOf(machine).isWrittenOnError?.(model.protocol, { role, path })) return []
     const addTo = (node: Node) => (isIn(node) ? {} : { context: withRaised(node.context, path) as object })
     return { role, text: `${name} changes`, absence: { kind: 'unchangedKey', name }, isIn, addTo }
   })

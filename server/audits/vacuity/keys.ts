@@ -1,11 +1,16 @@
 /** The parts of contexts that a safety property reads, and which some code has to change if it is to be tested. */
+
+import type { AnyStateMachine } from 'xstate'
 import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
+import { nodesIn } from '../../engine/code/functions.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { isPlainObject } from '../../engine/code/objects.js'
-import { pure, tryBriefly } from '../../engine/confinement/index.js'
-import { heldKeysOf, type KnownProperty } from '../../engine/properties/index.js'
-import { type Model, membersReadBy } from '../../engine/semantics/index.js'
+import { type AnyNode, descendantsOf, memberOf, nameOf, targetsOf } from '../../engine/code/syntax.js'
+import { actionsOf, pure, tryBriefly } from '../../engine/confinement/index.js'
+import { baselineOf, type KnownProperty } from '../../engine/properties/index.js'
+import { functionsReachedBy, type Model, membersReadBy } from '../../engine/semantics/index.js'
 import { functionsOf } from '../../engine/traces/index.js'
 
 export interface Key {
@@ -18,9 +23,10 @@ export const valueAt = (context: unknown, path: readonly string[]): unknown =>
   path.reduce((owner, key) => Object(owner)[key], context)
 
 export function keysReadBy(property: KnownProperty, model: Model): { keys: Key[]; members: ReadonlySet<string> } {
-  if (serialOf(property)) {
+  const baseline = baselineOf([property])
+  if (baseline) {
     const roles = Object.entries(model.protocol.nodes)
-    const keys = roles.flatMap(([role, { machine }]) => heldKeysOf(machine).map((key) => ({ role, path: [key] })))
+    const keys = roles.flatMap(([role, { machine }]) => baseline.keysOf(machine).map((key) => ({ role, path: [key] })))
     return { keys, members: new Set() }
   }
   const isSafety = !property.demand && !property.isGoal && functionsOf(property).length > 0
@@ -79,4 +85,17 @@ export function isAlarm({ role, path }: Key, property: KnownProperty, model: Mod
     )
   }
   return holdsWith(1) === false && holdsWith(model.nodes.length) === false
+}
+
+export const assignedIn = (nodes: readonly AnyNode[]): string[] =>
+  nodes.flatMap(targetsOf).flatMap((target) => descendantsOf(target).flatMap((node) => memberOf(node) || []))
+
+/** Does an action of a machine name a key as one that it writes? A ready-made store may write all of its keys. */
+export function mayWriteKey(machine: AnyStateMachine, key: string): boolean {
+  if (kindOf(machine).hidesTransitions) return true
+  const actions = [...actionsOf(machine), ...Object.values(machine.implementations.actions)]
+  if (actions.some((action) => key in Object(Object(action).assignment))) return true
+  const nodes = functionsReachedBy(actions).flatMap((each) => nodesIn(each))
+  const fields = nodes.flatMap((node) => (node.type === 'ObjectExpression' ? node.properties.map(nameOf) : []))
+  return [...fields, ...assignedIn(nodes)].includes(key)
 }

@@ -5,10 +5,10 @@
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { type Assumption, withAssumptions } from '../../common/wire/assumptions.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { isFunction, nodesIn } from '../../engine/code/functions.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { stringOf } from '../../engine/code/syntax.js'
 import { actionsOf, stateNodes } from '../../engine/confinement/index.js'
 import { visitReached } from '../../engine/semantics/index.js'
@@ -48,7 +48,7 @@ export function withMissingInputs({ nodes, inputs }: Protocol, report: CheckRepo
 
 /** A service does not count, because nobody needs all of its methods. */
 const handles = (machine: AnyStateMachine, type: string): boolean =>
-  !asyncTraitsOf(machine) && stateNodes(machine.root).some(({ transitions }) => transitions.has(type))
+  !kindOf(machine).isGenerated && stateNodes(machine.root).some(({ transitions }) => transitions.has(type))
 
 const none = (role: string, type: string): Assumption => ({
   kind: 'inputs',

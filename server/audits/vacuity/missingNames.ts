@@ -1,10 +1,10 @@
 /** The first question of the tick: does a property read something that no run has, and no code provides? */
 import type { AnyStateMachine } from 'xstate'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { type AnyFunction, nodesIn } from '../../engine/code/functions.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { type AnyNode, memberOf, nameOf, stringOf } from '../../engine/code/syntax.js'
 import { decidersOf } from '../../engine/confinement/index.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
@@ -99,7 +99,9 @@ export class MissingNames {
   /** A guard such as `context.retries > 0` is never true. An optional field is tested by itself, or against a literal. */
   #comparedByMachines(): Untested[] {
     const { protocol, localStates, envelopes, inputs } = this.model
-    const machines = Object.values(protocol.nodes).flatMap(({ machine }) => (asyncTraitsOf(machine) ? [] : machine))
+    const machines = Object.values(protocol.nodes).flatMap(({ machine }) =>
+      kindOf(machine).isGenerated ? [] : machine,
+    )
     const nodes = machines.flatMap((machine) => [...decidersOf(machine, () => false)]).flatMap((each) => nodesIn(each))
     return nodes.flatMap(operandsCompared).flatMap((node): Untested | [] => {
       const [owner, key] = node.type === 'MemberExpression' ? [nameOf(node.object), memberOf(node)] : []

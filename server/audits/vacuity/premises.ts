@@ -8,10 +8,11 @@ import { groupBy, sumOf } from '../../common/wire/collections.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { pure, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
-import { excusesIn, isOwedAtStart, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
+import { isOwedAtStart, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { copyOf, isViolation, Views } from '../../engine/semantics/index.js'
 import { antecedentOf, type Instrumented, instrumentedOf, type ValueReporter } from '../../engine/traces/index.js'
+import { excusesIn } from '../../features/handlers/serial/serial.js'
 
 export interface Premise {
   readonly text: string

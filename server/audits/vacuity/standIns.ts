@@ -6,6 +6,7 @@ import type { Assumption } from '../../common/wire/assumptions.js'
 import { rowOf } from '../../common/wire/caveats.js'
 import { sumOf } from '../../common/wire/collections.js'
 import type { Untested } from '../../common/wire/untested.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { lossIn } from '../../engine/confinement/index.js'
 import type { Model } from '../../engine/semantics/index.js'
 
@@ -13,8 +14,8 @@ import type { Model } from '../../engine/semantics/index.js'
 export function untestedByAssumptions({ nodes }: Protocol, all: readonly Assumption[]): Untested[] {
   const roles: Record<string, 'handler' | 'service'> = {}
   for (const [role, { machine }] of Object.entries(nodes)) {
-    const traits = asyncTraitsOf(machine)
-    if (traits) roles[role] = traits.handler ? 'handler' : 'service'
+    const kind = kindOf(machine)
+    if (kind.isGenerated) roles[role] = kind.isReplayed ? 'handler' : 'service'
   }
   return all.flatMap((each) => rowOf(each).implies?.(each, { all, roles }) ?? [])
 }

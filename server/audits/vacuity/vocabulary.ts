@@ -1,7 +1,7 @@
 /** The keys and texts that the runs of a protocol have, or that its code could give them. */
 import { types } from 'node:util'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { isFunction, nodesIn } from '../../engine/code/functions.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { isObject } from '../../engine/code/objects.js'
 import { assignedBy, memberOf, nameOf, stringOf } from '../../engine/code/syntax.js'
 import { actionsOf, stateNodes } from '../../engine/confinement/index.js'
@@ -81,7 +81,7 @@ function wordsOfCode({ protocol: { nodes, inputs, faults }, localStates }: Model
   const words = new Words()
   const roots = Object.values(nodes).map(({ machine, input, actors, effects }) => {
     const invoked = stateNodes(machine.root).map(({ config }) => config.invoke)
-    const own = [actionsOf(machine), machine.implementations, machine.config.context, asyncTraitsOf(machine)]
+    const own = [actionsOf(machine), machine.implementations, machine.config.context, kindOf(machine).source]
     return [own, invoked, input, actors, effects]
   })
   const events = Object.values(inputs).flatMap((all) => all.map(({ when: _, ...input }) => input))

@@ -5,9 +5,9 @@ import { printable } from '../../common/text/index.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { handlerAudit } from '../../features/handlers/audit.js'
-import { afterSerialOrders, withOwnSerialOrders } from '../../features/handlers/serial/report.js'
 import { holdingPatches, inTask, watchLateEvents } from '../confinement/index.js'
 import { fromFields, startingFrom } from '../following/index.js'
+import { baselineOf } from '../properties/index.js'
 import {
   type CheckOptions,
   checkFields,
@@ -52,7 +52,8 @@ export async function checkWith<R extends Machines, P extends string>(
   protocol: Protocol<R, P>,
   given: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
-  const declared = withOwnSerialOrders(protocol as unknown as Protocol)
+  const original = protocol as unknown as Protocol
+  const declared = baselineOf(original.properties)?.renewed(original) ?? original
   const options = forCheck(given)
   validateOptions<CheckOptions>(`The check of "${protocol.name}"`, options, { ...checkFields(declared), ...fromFields })
   if (options.milestones && options.order !== 'hunt')
@@ -76,10 +77,12 @@ export async function checkWith<R extends Machines, P extends string>(
     const run = async () => {
       const audits = auditsOf(declared, [handlerAudit(declared)], !untilViolation)
       const refuseLateEvents = watchLateEvents(declared)
-      let report = await afterSerialOrders(asked.protocol, asked.options, async (changes) => {
+      const search = async (changes?: SearchOptions) => {
         const first = { ...asked, audits, options: { ...asked.options, ...changes } }
         return loop.run(options.from ? await inTask(() => withFrom(first)) : first)
-      })
+      }
+      const baseline = baselineOf(asked.protocol.properties)
+      let report = await (baseline ? baseline.check(asked.protocol, asked.options, search) : search())
       await refuseLateEvents()
       if (!untilViolation) for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
       return report

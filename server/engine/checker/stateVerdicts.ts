@@ -1,6 +1,5 @@
 /** Verdicts on the properties that are about all states of the machines: `noDeadEnd` and `noUnreachableState`. */
 import type { DeadEndOptions, StateOptions } from '../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { isListed, stateEntry } from '../../../protocols/model/roles/stateEntries.js'
 import { untestedFields } from '../../common/wire/caveats.js'
 import { invariant } from '../../common/wire/invariant.js'
@@ -85,8 +84,8 @@ function transitionsText(transitions: readonly AnyTransition[]): string {
 /** @param unknown as for {@link deadEndVerdict} */
 export function unreachableVerdict(search: Search, { except = [] }: StateOptions, unknown: string | undefined): Judged {
   const { model } = search
-  const gaps = model.nodes.flatMap(({ role, stepper: { machine } }, node) => {
-    if (asyncTraitsOf(machine) || model.nodes.findIndex((each) => each.role === role) < node) return []
+  const gaps = model.nodes.flatMap(({ role, kind, stepper: { machine } }, node) => {
+    if (kind.isGenerated || model.nodes.findIndex((each) => each.role === role) < node) return []
     const unentered = unenteredIn(model, machine.root)
     const isAsked = ({ state }: { state: AnyStateNode }) => !isListed(except, role, pathOf(state))
     const bypassed = bypassedIn(machine.root, unentered).map((state) => ({ node, state }))

@@ -8,11 +8,12 @@ import { builtinModules, createRequire } from 'node:module'
 import { types } from 'node:util'
 import * as xstate from 'xstate'
 import { originOf } from '../../../protocols/model/actions/action.js'
-import { asyncTraitsOf, borrowsFrom } from '../../../protocols/model/roles/asyncRoles.js'
+import { borrowsFrom } from '../../../protocols/model/roles/asyncRoles.js'
 import { isTemporalValue } from '../../../protocols/model/temporal.js'
 import { type AnyFunction, isFunction, isNative, scanReferences } from './functions.js'
 import { addedGlobalsOf, hiddenPartsOf, patchesOfBuiltIns } from './hiddenParts.js'
 import { closureOf, isOurBundle, privateFieldsOf } from './inspector.js'
+import { kindOf } from './nodeKind.js'
 import {
   argumentsOfBuiltIn,
   isActorLogic,
@@ -167,7 +168,7 @@ function asInSlot(value: unknown): unknown {
 /** A database or a stand-in for its client. These lead to thousands of functions of packages. */
 const isOfDriver = (value: object): boolean =>
   (!types.isProxy(value) && (borrowsFrom in value || (Object.hasOwn(value, 'modules') && 'methods' in value))) ||
-  (isMachine(value) && asyncTraitsOf(value)?.service?.modules !== undefined)
+  (isMachine(value) && kindOf(value).isOpaque === true)
 
 /** A getter may throw, as those of Node's classes do when they are read from the prototype. */
 function valueOrErrorText(owner: object, key: string): unknown {

@@ -14,7 +14,7 @@ import { fromJson, toJson } from '../../common/wire/text/json.js'
 import { nodeOf } from '../../common/wire/text/steps.js'
 import { isObject, valueText } from '../../common/wire/text/values.js'
 import { chosenIn, type Model, type Step } from '../semantics/index.js'
-import { memoryIn, traitsAt } from '../traces/index.js'
+import { narratorOf } from '../traces/index.js'
 
 /** Kind of a step; `undefined` if the step names only a node. */
 export const kindOf = (step: RunStep): RunStepKind | undefined => runStepKinds.find((kind) => kind in step)
@@ -75,13 +75,11 @@ export function fitsMessage(step: RunStep, from: string, message: { readonly typ
 
 /** Is a node in the state that a step describes? @param local id of its local state */
 export function fitsState({ state: asked, context: keys }: SeenAfterwards, model: Model, local: number): boolean {
-  const { node, snapshot, context } = model.localStates.all[local]
+  const { snapshot, context } = model.localStates.all[local]
   // Traces show a node that is down or absent in the state `{}`.
   if (asked !== undefined && !matchesState(asked, snapshot?.value ?? {})) return false
   if (keys === undefined || fitsValue(keys, context)) return true
-  // An exported trace has a store's locks and transactions in words, and the memory of a handler by its variables.
-  const memory = memoryIn(model, local)
-  const shown = memory ? { memory: fromJson(memory.now) } : traitsAt(model, node)?.store?.show?.(context as never)
+  const shown = narratorOf(model).reworded?.(model, local)
   return shown !== undefined && fitsValue(keys, { ...context, ...shown })
 }
 

@@ -3,14 +3,14 @@ import type { RunStep } from '../../../protocols/model/index.js'
 import { clockStart } from '../../common/wire/text/times.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { chosenIn, type Model } from '../semantics/index.js'
-import { shownState } from '../traces/index.js'
+import { narratorOf } from '../traces/index.js'
 import { fitsState } from './fits.js'
 import { keyOf } from './likeTrace.js'
 
 export function narrowStartsToTraces(model: Model, traces: readonly Pick<Trace, 'initial'>[]): void {
   model.starts.fits = (node, step) => {
     const { id } = model.nodes[node]
-    const key = keyOf(shownState(model, step.next), step.choices && chosenIn(step))
+    const key = keyOf(narratorOf(model).state(model, step.next), step.choices && chosenIn(step))
     const time = model.localStates.table.timeOf(step.next)
     return traces.some(({ initial: { nodes, chosen, clocks } }) => {
       const hasSameClock = clocks?.[id] === undefined || clockStart + clocks[id] === time

@@ -1,14 +1,6 @@
 /** Judges states, steps and histories by the properties of a protocol. */
 
-export { heldKeysOf } from '../../features/handlers/serial/outcome.js'
-export { maxSerialStates, searchSerially } from '../../features/handlers/serial/search.js'
-export {
-  apartFromExpiries,
-  excusesIn,
-  expiryText,
-  learnSerialOrders,
-  whyNotSerial,
-} from '../../features/handlers/serial/serial.js'
+export { baselineOf } from './baseline.js'
 export {
   awaitedNames,
   declaredNames,

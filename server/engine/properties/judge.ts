@@ -6,7 +6,6 @@
 import type { Action, ProtocolError } from '../../../protocols/model/index.js'
 import { propertyError } from '../../../protocols/model/refusal.js'
 import { truthOf } from '../../../protocols/model/results.js'
-import { ensureSerialOrders } from '../../features/handlers/serial/serial.js'
 import { evaluate } from '../confinement/index.js'
 import { grown, mixPair } from '../interning/index.js'
 import {
@@ -23,6 +22,7 @@ import {
   type VectorPair,
   Views,
 } from '../semantics/index.js'
+import { baselineOf } from './baseline.js'
 import { awaitedNames } from './implied.js'
 import { propertiesOf } from './known.js'
 import { hasWrongValues } from './livingKeys.js'
@@ -67,7 +67,7 @@ export class Judge {
     readonly model: Model,
     views = new Views(model),
   ) {
-    ensureSerialOrders(model.protocol)
+    baselineOf(model.protocol.properties)?.prepare(model.protocol)
     this.#views = views
     const { within } = model.protocol
     const { ofStates, steps, stuck, refinements, observed } = this.#all

@@ -1,6 +1,5 @@
 /** The ends of the runs, before the keys that are still alive expire. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import {
   ActionKind,
@@ -22,7 +21,7 @@ const maxStates = 50_000
 export function hasOnlyExpiries(model: Model, configuration: Int32Array): boolean {
   const areExpiries = model.nodes.flatMap((_, node) =>
     model.localStates.all[configuration[node]].timers.map(
-      ({ event }) => event.type === 'expiry' && hasLifetimes(model, node),
+      ({ event }) => event.type === model.nodes[node].kind.expiryEvent,
     ),
   )
   return areExpiries.length > 0 && !areExpiries.includes(false)
@@ -40,8 +39,7 @@ export function awaitsOnlyExpiries(successors: Successors): boolean {
   return successors.expand({ successor: (kind) => ofTime.includes(kind) || isFault(kind) })
 }
 
-export const hasLifetimes = ({ protocol, nodes }: Model, node: number): boolean =>
-  asyncTraitsOf(protocol.nodes[nodes[node].role].machine)?.store?.hasLifetimes ?? false
+export const hasLifetimes = ({ nodes }: Model, node: number): boolean => nodes[node].kind.expiryEvent !== undefined
 
 export const hasSetExpiry = (model: Model): boolean =>
   model.nodes.some((_, node) => hasLifetimes(model, node)) &&

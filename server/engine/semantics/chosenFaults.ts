@@ -1,5 +1,4 @@
 /** A handler's failed call and a queue's duplicate are faults, but no actions of their own: they are outcomes of steps. */
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { actorOf, type CodedAction } from './actions.js'
 import { outcomeIn } from './choices/operands.js'
 import type { Step } from './locals/steps.js'
@@ -10,9 +9,9 @@ export function choosesFault(model: Model, before: Int32Array, action: CodedActi
   // The first outcome has no fault.
   if (!step || outcomeIn(action.b) === 0) return false
   const node = actorOf(model, action.kind, action.a)
-  const isFaultOfStore = asyncTraitsOf(model.protocol.nodes[model.nodes[node].role].machine)?.store?.isFault
+  const { isFault } = model.nodes[node].kind
   const { timers, context } = model.localStates.all[step.next]
-  if (isFaultOfStore) return isFaultOfStore(model.localStates.all[before[node]].context as never, context as never)
+  if (isFault) return isFault(model.localStates.all[before[node]].context as never, context as never)
   return step.timers.put.some(({ place, from }) => from < 0 && timers[place].name === 'callFailure')
 }
 

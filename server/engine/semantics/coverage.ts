@@ -1,11 +1,11 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
 
 import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import type { VacuityReport } from '../../common/wire/report.js'
 import { actorTrigger, transitionText as describe, siteText } from '../../common/wire/text/transitions.js'
 import type { TransitionId } from '../../common/wire/trace/trace.js'
+import { kindOf } from '../code/nodeKind.js'
 import { type AnyStateNode, type AnyTransition, stateNodes, transitionsOf } from '../confinement/effects/stateNodes.js'
 import type { Substitutions } from '../confinement/substitutions.js'
 import { actorsBeyondBound, childNameOf } from './actors/tree.js'
@@ -164,7 +164,7 @@ export class Coverage {
 
   delivered(type: string, role: string, handled: boolean): void {
     // A service needs this method only if a connection can hold something.
-    const isOptional = type === 'disconnected' && asyncTraitsOf(this.#machines.get(role)!) !== undefined
+    const isOptional = type === 'disconnected' && kindOf(this.#machines.get(role)!).isGenerated
     this.#delivered.set(type, handled || isOptional || (this.#delivered.get(type) ?? false))
     getOrMake(this.#received, role, () => new Set()).add(type)
   }
@@ -238,7 +238,7 @@ export class Coverage {
 
 /** The transitions that the author answers for. Nobody needs every command of a ready-made store. */
 const transitionsIn = (machine: AnyStateMachine): AnyTransition[] =>
-  asyncTraitsOf(machine)?.internalKeys ? [] : stateNodes(machine.root).flatMap(transitionsOf)
+  kindOf(machine).hidesTransitions ? [] : stateNodes(machine.root).flatMap(transitionsOf)
 
 /** Types of the events for which machines have transitions, without wildcards and XState's own events. */
 function awaitedBy(machines: readonly AnyStateMachine[]): string[] {

@@ -1,17 +1,5 @@
 /** Meaning of protocols: which steps are possible, and where they lead. Checks, simulations, walks and logs use it. */
 
-// It installs the runtime of `fromAsync` and `service`.
-import '../../features/handlers/replay/runtime.js'
-
-export {
-  type ColumnFault,
-  columnFaults,
-  columnUsesOf,
-  keyOfUse,
-  type PlacedUse,
-} from '../../features/handlers/replay/columns.js'
-export { shownMemoryOf, stacksOf } from '../../features/handlers/replay/inspection.js'
-export { furthest, judgeReach, type Reach, reachOf } from '../../features/handlers/replay/reach.js'
 export { visitReached, withCodeOf } from '../code/graph/graph.js'
 export { entriesIn, itemsIn } from '../code/items.js'
 export { functionsReachedBy, membersReadBy } from '../confinement/outside/memberReads.js'

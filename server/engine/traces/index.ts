@@ -1,6 +1,5 @@
 /** Turns a finding of a search into a trace with an explanation. */
 
-export { memoryIn, shownState, traitsAt } from '../../features/handlers/traces/awaits.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
 export {
@@ -15,6 +14,7 @@ export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
 export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
 export { attachRun, failureIn, runTo } from './failure.js'
+export { narratorOf } from './narrator.js'
 export { lanesOf, machinesOf, outlineOf } from './outline.js'
 export { Pictures } from './pictures.js'
 export { withDeadlineReason } from './reason/reason.js'

@@ -2,13 +2,13 @@
 
 import type { AnyStateMachine } from 'xstate'
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { combinedLabel, expressionLabel } from '../../common/wire/chart/labels.js'
 import { stateOrderOf } from '../../common/wire/chart/stateColours.js'
 import type { StateOutline } from '../../common/wire/outline.js'
 import { valueText } from '../../common/wire/text/values.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { isFunction, sourceOf, syntaxOf } from '../code/functions.js'
+import { kindOf } from '../code/nodeKind.js'
 import { memoize, writtenText } from '../code/syntax.js'
 import { type AnyStateNode, transitionsOf } from '../confinement/index.js'
 import { type Fitted, guardText, operatorOf, transitionParts } from '../semantics/index.js'
@@ -56,7 +56,7 @@ function guardLabel(guard: unknown): string {
 function outline(node: AnyStateNode): StateOutline {
   const { initial, target, entry, exit } = node.config as Config
   // The actions and guards of handlers and services are the library's, and say nothing about the author's code.
-  const showsCode = !asyncTraitsOf(node.machine)
+  const showsCode = !kindOf(node.machine).isGenerated
   const first = node.type === 'history' ? target : ((initial as { target?: unknown } | undefined)?.target ?? initial)
   const invokes = node.invoke.map(({ src }) =>
     typeof src === 'string' && !src.startsWith('xstate.invoke.') ? src : 'an actor',
@@ -104,9 +104,9 @@ export const lanesOf = memoize(
 /** A machine without states and transitions, which only holds a place, counts as a service without methods. */
 function servicesOf(protocol: Pick<Fitted, 'nodes'>): Pick<Trace, 'services'> {
   const all = nodesOf(protocol).map(({ id, role }) => ({ id, machine: protocol.nodes[role].machine }))
-  const others = all.filter(({ machine }) => !asyncTraitsOf(machine)?.handler)
+  const others = all.filter(({ machine }) => !kindOf(machine).isReplayed)
   const isService = (machine: AnyStateMachine) =>
-    asyncTraitsOf(machine)?.service || machine.events.length + Object.keys(machine.states).length === 0
+    kindOf(machine).methods || machine.events.length + Object.keys(machine.states).length === 0
   const fits = others.length < all.length && others.every(({ machine }) => isService(machine))
   return fits ? { services: others.map(({ id }) => id) } : {}
 }

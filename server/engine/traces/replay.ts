@@ -9,10 +9,9 @@ import { toJson } from '../../common/wire/text/json.js'
 import { chosenText, copyStays, stepText } from '../../common/wire/text/steps.js'
 import { eventText, valueText } from '../../common/wire/text/values.js'
 import { nodeAction } from '../../common/wire/trace/actions.js'
-import { shownChoices } from '../../common/wire/trace/awaits.js'
+import { awaitsText, shownChoices } from '../../common/wire/trace/awaits.js'
 import { changesBetween } from '../../common/wire/trace/changes.js'
 import type { Trace, TraceStep, WatcherState } from '../../common/wire/trace/trace.js'
-import { Awaits, awaitsText, shownChanges, shownSessions, shownState } from '../../features/handlers/traces/awaits.js'
 import { pure } from '../confinement/index.js'
 import { areEqual } from '../interning/index.js'
 import {
@@ -59,6 +58,7 @@ import { type OrderTrials, tryOrders } from './explain/orderTrials.js'
 import type { Replayed } from './explain/replayed.js'
 import { failureIn, located } from './failure.js'
 import { MessagesInFlight, payloadOf } from './messagesInFlight.js'
+import { type Annotations, type Annotator, type Narrator, narratorOf } from './narrator.js'
 import { lanesOf } from './outline.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
@@ -238,7 +238,8 @@ export class Replay implements Replayed {
   /** The index of each node's input; `undefined` if the trace need not say in which initial state it begins. */
   #inputs: readonly number[] | undefined
   #steps: number
-  readonly #awaits: Awaits
+  readonly #narrator: Narrator
+  readonly #annotator: Annotator | undefined
   /** The most recent failure of each node, by node index. Lazy, because finding its place may be slow. */
   readonly #failures: ((() => Failure) | undefined)[]
 
@@ -254,7 +255,8 @@ export class Replay implements Replayed {
     this.actions = [...(earlier?.actions ?? [])]
     this.coded = [...(earlier?.coded ?? [])]
     this.messages = new MessagesInFlight(search.model, earlier?.messages)
-    this.#awaits = new Awaits(search.model, earlier ? earlier.#awaits : undefined)
+    this.#narrator = narratorOf(search.model)
+    this.#annotator = earlier ? earlier.#annotator?.fork(search.model) : this.#narrator.annotator?.(search.model)
     this.views = earlier?.views ?? new Views(search.model)
     this.pictures = new Pictures(search.model.protocol, earlier?.pictures)
     this.#steps = earlier ? earlier.#steps : 0
@@ -266,7 +268,7 @@ export class Replay implements Replayed {
    * explains the violation of other properties.
    */
   told(replayed: Trace): Trace {
-    const steps = replayed.steps.map((step) => this.#awaits.requests.updated(step))
+    const steps = replayed.steps.map((step) => this.#annotator?.updated(step) ?? step)
     const trace = withStuckMessages({ ...replayed, steps }, this)
     const { locals, network } = this.states[this.states.length - 1]
     const mayHaveFailed = trace.purpose === 'violation' && this.#failures.length > 0
@@ -320,9 +322,11 @@ export class Replay implements Replayed {
     this.states.push(first)
     const watcher = this.#watcher(first)
     return {
-      nodes: Object.fromEntries(nodes.map(({ id }, node) => [id, shownState(this.model, first.locals[node])])),
+      nodes: Object.fromEntries(
+        nodes.map(({ id }, node) => [id, this.#narrator.state(this.model, first.locals[node])]),
+      ),
       ...start,
-      ...this.#awaits.follow(undefined, first.locals, start.sent),
+      ...this.#annotator?.start(first.locals, start.sent),
       ...clocksIn(this.model, first),
       ...(watcher && { watcher }),
       ...this.pictures.next(this.views, first),
@@ -417,25 +421,23 @@ export class Replay implements Replayed {
     )
     const turnsClock = changed.some((node) => clockChange(model, was[node], became[node]).length > 0)
     const given = localEventOf(model, coded, was)
-    this.#awaits.requests.follow(action, given?.event, lost, { was, became, step })
-    const ended = { ...this.#awaits.of(action, given?.event), ...this.#awaits.failed(given, was, became) }
-    const { sent: linked, ...calls } = { ...ended, ...this.#awaits.follow(was, became, sent) }
+    const annotations = this.#annotator?.step({ action, given, step, was, became, changed, sent, lost })
+    const { sent: linked, sessions, ...calls }: Annotations = annotations ?? { sent }
     const chosen = step?.choices && chosenIn(step)
     const byId = <T>(of: (node: number) => T) =>
       Object.fromEntries(changed.map((node) => [model.nodes[node].id, of(node)]))
     const changesOf = (node: number) => [
-      ...shownChanges(model, was[node], became[node]),
+      ...this.#narrator.changes(model, was[node], became[node]),
       ...(coded.kind === ActionKind.tick ? [] : clockChange(model, was[node], became[node])),
     ]
     return {
       action,
       text: `${text}${chosenText(shownChoices(chosen, calls))}${lostText(lost)}${awaitsText(calls)}`,
       ...calls,
-      ...this.#awaits.overlapping(given, was, became),
       ...(chosen && { chosen }),
-      nodes: byId((node) => shownState(model, became[node])),
+      nodes: byId((node) => this.#narrator.state(model, became[node])),
       changes: byId(changesOf),
-      ...shownSessions(model, changed, became),
+      ...(sessions && { sessions }),
       sent: linked,
       ...(lost.length > 0 && { lost: lost.map(({ id }) => id) }),
       observed: step?.observed.map(toJson) ?? [],

@@ -5,7 +5,6 @@ import { clockStart, timeText } from '../../common/wire/text/times.js'
 import { valueText } from '../../common/wire/text/values.js'
 import { isAboutFailure } from '../../common/wire/trace/awaits.js'
 import type { Change, Clocks, Trace } from '../../common/wire/trace/trace.js'
-import { traitsAt } from '../../features/handlers/traces/awaits.js'
 import type { Model, StateVectors } from '../semantics/index.js'
 import { actingNode } from './explain/happensBefore.js'
 
@@ -67,8 +66,8 @@ type Chosen = Trace['initial']['chosen']
  */
 export function startText(model: Model, choices: readonly number[], chosen: Chosen): string {
   // The step in which a call fails says so itself.
-  const own = model.nodes.flatMap(({ id }, node) => {
-    const shown = chosen?.[id]?.filter((choice) => !(traitsAt(model, node)?.handler && isAboutFailure(choice)))
+  const own = model.nodes.flatMap(({ id, kind }) => {
+    const shown = chosen?.[id]?.filter((choice) => !(kind.isReplayed && isAboutFailure(choice)))
     return shown?.length ? [[id, shown] as const] : []
   })
   const text = inputsText(model, choices, Object.fromEntries(own))

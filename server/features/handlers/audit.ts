@@ -2,9 +2,10 @@
 
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Audit, FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
-import { columnFaults, columnUsesOf, judgeReach, reachOf } from '../../engine/semantics/index.js'
 import { placeIn } from '../../engine/traces/index.js'
 import { FunctionRuns } from './ran/functionRuns.js'
+import { columnFaults, columnUsesOf } from './replay/columns.js'
+import { judgeReach, reachOf } from './replay/reach.js'
 
 export function handlerAudit(protocol: Protocol): Audit {
   const runs = new FunctionRuns()

@@ -2,7 +2,6 @@
  * Full comparison of local steps with their renamings. It produces the message that explains a difference.
  * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
  */
-import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { errorMessage } from '../../common/wire/errors.js'
 import { fullEventText, stateText, valueText } from '../../common/wire/text/values.js'
 import { walk } from '../../engine/code/walk.js'
@@ -258,7 +257,7 @@ export class ComparedSteps {
     )
     messages.push(...heldIn(timers).map(({ event, to }) => `${fullEventText(event)} to ${to}`))
     // The context of an async function is our record of its calls, which means nothing to its author.
-    const values = asyncTraitsOf(nodes[node].stepper.machine) ? '' : ` ${valueText(context)}`
+    const values = nodes[node].kind.isGenerated ? '' : ` ${valueText(context)}`
     const state = next === before ? 'nothing changes' : `${stateText(snapshot?.value ?? 'down')}${values}`
     const sends = messages.length ? `, sends ${messages.join(', ')}` : ''
     const observed = observations ? this.model.observations.at(observations).events.map(fullEventText) : []

@@ -4,6 +4,7 @@
  * a stalled writer finds its slot free again. The fix here: after each put, see that the slot is still after the flush.
  */
 // `fromAsync` needs the engine as soon as it is called.
+import '../../../server/features/handlers/index.js'
 import '../../../server/engine/semantics/index.js'
 import { fromAsync, service } from '../../../protocols/library/index.js'
 import { protocol } from '../../../protocols/model/index.js'

@@ -1,4 +1,5 @@
 /** The real clients and ORMs of test/support/clients, which are installed at their first use. */
+import '../../../server/features/handlers/index.js'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'

@@ -1,4 +1,5 @@
 /** What the traps for handlers share. */
+import '../../../server/features/handlers/index.js'
 import type { AnyStateMachine } from 'xstate'
 import { fromAsync, type HandlerOptions } from '../../../protocols/library/index.js'
 import type { State, Trap } from '../../trap.js'

@@ -67,3 +67,14 @@ export function failedCallText({ call, timedOut, effect }: FailedCall): string {
   if (effect === 'none') return l10n.t('{0}; it arrives, but changes nothing', failure)
   return l10n.t(effect === 'never' ? '{0}, without effect' : '{0}, and may still take effect', failure)
 }
+
+/** Such as `; run #1 awaits db.save (billing.ts:6)`. */
+export function awaitsText({ awaits, awaited }: Pick<TraceStep, 'awaits' | 'awaited'>): string {
+  const lineOf = (each: TraceAwait) => (each.place ? ` (${awaitLine(each)})` : '')
+  if (!awaits) return awaited ? `, for run #${awaited.run}${lineOf(awaited)}` : ''
+  const texts = awaits.map((each, index) => {
+    const lead = each.run === awaits[index - 1]?.run ? ',' : `; run #${each.run} awaits`
+    return `${lead} ${each.call}${lineOf(each)}`
+  })
+  return texts.join('')
+}

@@ -233,6 +233,8 @@ export interface TraceStep {
   readonly failedCalls?: readonly FailedCall[]
   /** The runs that a handler has under way after its step. Only set if it has several, before or after. */
   readonly runs?: readonly number[]
+  /** The calls that wait at each service that the step changes. Only set if some wait there, before or after. */
+  readonly waitingCalls?: { readonly [id: NodeId]: readonly { readonly from: NodeId; readonly type: string }[] }
   /** The sessions of each database that the step changes. */
   readonly sessions?: { readonly [id: NodeId]: readonly TraceSession[] }
   /** For a call of a service that changes nothing: the keys of its context whose simple values decide the answer. */

@@ -1,7 +1,7 @@
 /** What a protocol assumes by its declaration, before any search. */
 
 import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf, maxFailuresOf, mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
+import { maxFailuresOf, mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
 import type {
   ActorBehaviour,
   ActorOutcome,
@@ -25,6 +25,7 @@ import {
 import { knownActors } from '../actors/knownActors.js'
 import { fairnessAssumptions } from '../fairnessText.js'
 import { impossibleFaults } from './impossibleFaults.js'
+import { kindOf } from '../../code/nodeKind.js'
 
 /** Can a fault happen? True unless it is known to be impossible. */
 type Can = (fault: ImpossibleFault['fault']) => boolean
@@ -157,7 +158,7 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: b
   for (const [role, { durable, machine }] of Object.entries(nodes)) {
     const mayCrash = nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node))
     if (!durable?.length || !mayCrash) continue
-    yield asyncTraitsOf(machine)?.store ? { kind: 'durableStore', role } : { kind: 'durable', role, keys: durable }
+    yield kindOf(machine).isReadyMade ? { kind: 'durableStore', role } : { kind: 'durable', role, keys: durable }
   }
 }
 

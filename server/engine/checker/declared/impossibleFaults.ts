@@ -7,9 +7,9 @@ import {
   type PartitionShape,
   type Protocol,
 } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { ImpossibleFault } from '../../../common/wire/assumptions.js'
 import { connectedPairs, mayHit, Topology } from '../../semantics/index.js'
+import { kindOf } from '../../code/nodeKind.js'
 
 type Fault = ImpossibleFault['fault'] | keyof Faults
 
@@ -78,8 +78,7 @@ function reasonsIn(protocol: Protocol): Reasons {
     (durableKeys.length === 0 && 'no node with this storage may crash') ||
     (durableKeys.every((count) => count === 0) && 'the nodes with this storage that may crash have no durable keys')
   const onlyServices =
-    !crash?.midStep &&
-    among(storage?.nodes, crashing).every(({ role }) => asyncTraitsOf(protocol.nodes[role].machine)?.service)
+    !crash?.midStep && among(storage?.nodes, crashing).every(({ role }) => kindOf(protocol.nodes[role].machine).methods)
   return {
     loss: noLink,
     duplication: noLink,

@@ -1,6 +1,13 @@
 /** The packages of database clients and ORMs, which are too large to read function by function. */
 import { types } from 'node:util'
 import { borrowsFrom } from '../../../../protocols/model/roles/asyncRoles.js'
+import {
+  clientClasses,
+  orms,
+  partsOfOrms,
+  proxiedClient,
+  standInsByPackage,
+} from '../../../../protocols/model/roles/clientPackages.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { type AnyFunction, isFunction, isNative, referencesOf, sourceOf } from '../functions.js'
 import { internalsOf, privateFieldsOf } from '../inspector.js'
@@ -8,13 +15,6 @@ import { walk } from '../walk.js'
 import { channelKindOf } from './channels.js'
 import { constructorsOf, contentsOf, hidesState, isWalked } from './contents.js'
 import { isDescribed, makerOf } from './makers.js'
-
-/** The function of `protocol-notebook/drivers` that stands in for each package; `undefined` if there is none. */
-export const standInsByPackage = new Map<string, 'postgres' | 'redis' | undefined>([
-  ...['pg', 'pg-pool', 'postgres', '@prisma/client'].map((name) => [name, 'postgres'] as const),
-  ...['ioredis', 'redis', '@redis/client'].map((name) => [name, 'redis'] as const),
-  ...['mongodb', 'mongoose', 'mysql', 'mysql2'].map((name) => [name, undefined] as const),
-])
 
 const classesOf = (value: object): AnyFunction[] =>
   isFunction(value) ? [value] : Object.hasOwn(value, 'constructor') ? [] : constructorsOf(Object.getPrototypeOf(value))
@@ -37,9 +37,9 @@ export const clientPackageOf = (value: object): string | undefined =>
 /** The package of a client or a pool that has no stand-in behind it. */
 export function realClientPackageOf(value: object): string | undefined {
   if (standInPackageOf(value)) return undefined
-  // protocols/drivers makes the engine of Prisma an accessor.
-  if (isPrismaClient(value)) return Object.getOwnPropertyDescriptor(value, '_engine')?.value && '@prisma/client'
-  const names = isFunction(value) ? /^sql$/ : /^(PG|Mongoose|Commander)$|(Pool|(?<!Prisma)Client|Connection)$/
+  if (isProxiedClient(value))
+    return Object.getOwnPropertyDescriptor(value, proxiedClient.connection)?.value && proxiedClient.package
+  const names = isFunction(value) ? /^sql$/ : clientClasses
   const isClient = classesOf(value).some((each) => names.test(Object.getOwnPropertyDescriptor(each, 'name')?.value))
   // protocols/drivers replaces the pool of Knex, unless a test runner has loaded it.
   const isPoolOfKnex = isClient && classesOf(value).some((each) => makerOf(each).name === 'tarn')
@@ -52,11 +52,7 @@ const standInPackageOf = (value: object): string | undefined =>
 const isSubclass = (code: object): boolean =>
   isFunction(code) && borrowsFrom in code && !Object.hasOwn(code, borrowsFrom)
 
-const isPrismaClient = (value: object): boolean => Object.hasOwn(value, '_engineConfig')
-
-/** These reach their database only through a driver, and keep nothing in themselves that a query depends on. */
-const orms = /^(drizzle-orm|kysely|knex)$/
-const ormsWithPrisma = /^(drizzle-orm|kysely|knex|@prisma\/(client|client-runtime-utils|adapter-pg))$/
+const isProxiedClient = (value: object): boolean => Object.hasOwn(value, proxiedClient.key)
 
 /** An ORM's object or function, as a whole. */
 export interface OrmPart {
@@ -97,7 +93,7 @@ export class OrmParts {
     if (!isWalked(part) || types.isPromise(part)) return { inner: [], held: [] }
     const madeBy = (makers: RegExp): AnyFunction[] =>
       classesOf(part).filter((each) => makers.test(this.#packageOf(each)))
-    const isOfOrm = madeBy(ormsWithPrisma).length > 0
+    const isOfOrm = madeBy(partsOfOrms).length > 0
     const isData = !isFunction(part) && madeBy(/^host$/).length === classesOf(part).length
     if (channelKindOf(part) || realClientPackageOf(part) || !(isOfOrm || isData)) return { inner: [], held: [part] }
     const inner = contentsOf(part)
@@ -109,15 +105,15 @@ export class OrmParts {
   }
 
   #ormOf(value: object): string | undefined {
-    if (!types.isProxy(value) && !isPrismaClient(value))
+    if (!types.isProxy(value) && !isProxiedClient(value))
       return classesOf(value)
         .map((each) => this.#packageOf(each))
         .find((name) => orms.test(name))
-    // A client of Prisma is a Proxy, and an extended one inherits from it.
+    // An extended client inherits from the Proxy.
     let client: object | null = value
-    while (client && (types.isProxy(client) || !isPrismaClient(client)))
+    while (client && (types.isProxy(client) || !isProxiedClient(client)))
       client = types.isProxy(client) ? (internalsOf(client)[1] as object) : Object.getPrototypeOf(client)
-    return client && !realClientPackageOf(client) ? '@prisma/client' : undefined
+    return client && !realClientPackageOf(client) ? proxiedClient.package : undefined
   }
 
   /** The name of a package, or the kind of another maker. */

@@ -2,10 +2,10 @@
 import { types } from 'node:util'
 import { givenTo } from '../../../../protocols/model/actions/action.js'
 import { isProtocol } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { type AnyFunction, isFunction, isNative, type Reference, referencesOf } from '../functions.js'
 import { type Closure, internalsOf, isOurBundle, privateFieldsOf, scopeWith } from '../inspector.js'
 import { itemsHeldBy } from '../items.js'
+import { kindOf } from '../nodeKind.js'
 import { isMachine, isObject, isOfXState, ownKeysOf, xstateMembers } from '../objects.js'
 import { isTrapped, untrapped } from '../readOnly.js'
 import { capturesThis, ThisOf } from './arrows.js'
@@ -123,12 +123,8 @@ function edgesOf(value: object): Edge[] {
   // No step calls any of these three.
   if (isProtocol(value)) return membersOf({ ...value, with: undefined, picture: undefined, prefix: undefined })
   if (isMachine(value)) {
-    // The library has written all of their steps.
-    const { handler, store } = asyncTraitsOf(value) ?? {}
-    if (!handler && !store) return edgesTo('member', [value.config, value.implementations])
-    // The client of a driver leads to a whole database, but to no code of the user.
-    const services = Object.values(handler?.services ?? {}).filter(({ modules }) => !modules)
-    return edgesTo('member', [value.config.context, handler && { ...handler, services }])
+    const { userCode } = kindOf(value)
+    return edgesTo('member', userCode ? [value.config.context, ...userCode] : [value.config, value.implementations])
   }
   if (isOfNode(value)) return []
   const prototype = Object.getPrototypeOf(value)

@@ -25,7 +25,7 @@ function claimNode(): Sources | undefined {
   if (!(clockOfNode in globalThis)) return undefined
   const node = running.sources
   // A replay would read items that were written after the first run.
-  if (!node || node.options.isReplayed) {
+  if (!node || node.options.isGenerated) {
     const message = 'Only the XState machine of a node may use browser storage, in a check or a simulation.'
     throw refusal(new Error(`${message} Keep the value in a context or a service.`))
   }

@@ -1,7 +1,7 @@
 /** Events that a machine sends from the callback of a promise, when its step is over. No run of a model has them. */
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { kindOf } from '../../code/nodeKind.js'
 import { pause } from '../realTime.js'
 import { guard } from '../values/purity.js'
 
@@ -12,7 +12,7 @@ const refusals = new WeakMap<AnyStateMachine, Error>()
 export function noteIfLate({ type }: EventObject, protocol: Protocol | undefined, role: string | undefined): boolean {
   if (!guard.isInCallback || !protocol || role === undefined) return false
   const { machine } = protocol.nodes[role]
-  if (asyncTraitsOf(machine)) return false
+  if (kindOf(machine).isGenerated) return false
   if (refusals.has(machine)) return true
   const error = new ProtocolError(
     `${role} sends "${type}" after its step is over, from \`then\` or after an \`await\`, and a check cannot wait for that. ` +

@@ -2,12 +2,12 @@
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import { type Machines, type Protocol, ProtocolError, type Role } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { Assumption } from '../../../common/wire/assumptions.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { withStackOf } from '../../../common/wire/errors.js'
 import { type AnyFunction, isFunction, nodesIn } from '../../code/functions.js'
 import { parentsIn } from '../../code/graph/summary.js'
+import { kindOf } from '../../code/nodeKind.js'
 import { isBuiltIn, isCollection, itemsOf, propertyOf } from '../../code/objects.js'
 import { sinceLastCheck } from '../../code/perCheck.js'
 import { isTrapped } from '../../code/readOnly.js'
@@ -17,7 +17,6 @@ import { isChildOfNode } from '../effects/realActors.js'
 import { consultedBy, decidersOf, startersOf } from '../effects/sharedState.js'
 import { withPatches } from '../patches.js'
 import { isActor, uniquesIn } from '../values/instances/opaque.js'
-import type { Outsider } from '../values/sources.js'
 import { type Changed, OutsideState } from './outsideState.js'
 import { ClientSearch, realClientError } from './realClients.js'
 
@@ -113,12 +112,14 @@ const searchedProperties = sinceLastCheck(() => new WeakSet<object>())
  * @throws ImpureError if a step of the machine would use a real client
  */
 export function refuseClients(machine: AnyStateMachine, role: Pick<Role, 'effects'>, data: object): void {
-  const traits = asyncTraitsOf(machine)
+  const { isGenerated, isReadyMade } = kindOf(machine)
   // Nothing is skipped in a handler or a service, so it must not even hold one. `WatchedCode` searches its functions.
   const held =
-    traits && !traits.store && new ClientSearch().find(uniquesIn(data), { origin: { variable: Object.keys(data)[0] } })
+    isGenerated &&
+    !isReadyMade &&
+    new ClientSearch().find(uniquesIn(data), { origin: { variable: Object.keys(data)[0] } })
   if (held) throw realClientError(held, 'Model that system with service() or a ready-made store.')
-  if (traits) return
+  if (isGenerated) return
   const ofMachine = getOrMake(searched(), machine, () => new Map<object | undefined, MachineClients>())
   const clients = getOrMake(ofMachine, role.effects, () => new MachineClients(machine, role))
   for (const [name, value] of Object.entries(data)) clients.refuseIn(value, name)
@@ -154,7 +155,7 @@ interface Outside {
  */
 export function watchMachines(protocol: Protocol): () => Outside {
   const roles = Object.entries((protocol as Protocol<Machines>).nodes).filter(
-    ([, role]) => !asyncTraitsOf(role.machine),
+    ([, role]) => !kindOf(role.machine).isGenerated,
   )
   const watched = withPatches(() => roles.map(([role, options]) => ({ role, state: stateOutside(options) })))
   return () => {
@@ -171,19 +172,7 @@ export function watchMachines(protocol: Protocol): () => Outside {
   }
 }
 
-const codeOf = (role: Role): AnyFunction[] => [...runBy(role.machine, role), ...startersOf(role.machine, true)]
-
-/** All code of a protocol that must not use the memory of a handler. */
-export function outsidersOf({ nodes, properties, within, initially }: Protocol): Outsider[] {
-  const outsider = (name: string, ...functions: unknown[]): Outsider => ({ name, functions })
-  const ofRoles = Object.entries<Role>(nodes).flatMap(([name, role]): Outsider | [] => {
-    const { handler, methods, store } = asyncTraitsOf(role.machine) ?? {}
-    if (handler) return { ...outsider(name, ...handler.functions), onlyIgnored: handler.ignore }
-    return store ? [] : outsider(name, ...(methods ?? codeOf(role)))
-  })
-  const ofProperties = Object.entries(properties).map(([name, each]) => outsider(`the property "${name}"`, each))
-  return [...ofProperties, outsider('`within`', within), outsider('`initially`', initially), ...ofRoles]
-}
+export const codeOf = (role: Role): AnyFunction[] => [...runBy(role.machine, role), ...startersOf(role.machine, true)]
 
 function stateOutside(role: Role): OutsideState {
   const { machine, input } = role

@@ -16,7 +16,7 @@ export function createCount(file: string): Count {
     if (!node && running.property !== undefined)
       refuseStep(new ImpureError(`it uses "${name}", which each node counts on its own. Read the ids in a context.`))
     // A replay would count again.
-    if (!node || node.options.isReplayed) return undefined
+    if (!node || node.options.isGenerated) return undefined
     const key = `$counter ${file} ${name}`
     // Registering a prefix makes the node store its counters in its state.
     node.names.prefixes.add(key)

@@ -88,7 +88,7 @@ function countFixedDraw(): void {
 function insteadOfRandom({ options }: Sources): string {
   const forDelay = 'for a delay, write `delays: { name: randomDelay(() => uniform(150, 300)) }` in `setup`. Otherwise '
   return (
-    `${options.isReplayed ? '' : forDelay}use \`choose(...)\` or \`toss(p)\`; the checker tries every outcome. ` +
+    `${options.isGenerated ? '' : forDelay}use \`choose(...)\` or \`toss(p)\`; the checker tries every outcome. ` +
     "Or write beside the machine which numbers it gets: `random: [0, 0.99]`, or `random: 'distinct'` if it makes ids " +
     'of them.'
   )

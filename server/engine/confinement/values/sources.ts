@@ -1,16 +1,7 @@
-import type { Role } from '../../../../protocols/model/index.js'
+import type { Protocol, Role } from '../../../../protocols/model/index.js'
 import type { IdFormat } from '../../../common/wire/idFormat.js'
 import type { Items } from '../effects/storedItems.js'
 import type { Substitutions } from '../substitutions.js'
-
-/** Code of a protocol that is no part of a handler's node. */
-export interface Outsider {
-  /** Such as `the property "fresh"`. */
-  readonly name: string
-  readonly functions: readonly unknown[]
-  /** Set for another handler. It has its own memory, but the variables that it ignores are really changed. */
-  readonly onlyIgnored?: readonly string[]
-}
 
 export interface SourceOptions extends Pick<Role, 'now' | 'random' | 'runs'> {
   /** May a handler reuse the number of an answered call? Not with duplicates, or if the model frees numbers itself. */
@@ -19,9 +10,9 @@ export interface SourceOptions extends Pick<Role, 'now' | 'random' | 'runs'> {
   readonly connected?: readonly string[]
   /** True if the protocol's timing bounds how late a timer fires. */
   readonly isTimed?: boolean
-  /** True for the machine of an `async` function or a service. */
-  readonly isReplayed?: boolean
-  readonly outsiders?: () => readonly Outsider[]
+  /** As in its `NodeKind`. */
+  readonly isGenerated?: boolean
+  readonly protocol?: Protocol
 }
 
 /** What a machine gets when it asks for the time, a random number or an id. */

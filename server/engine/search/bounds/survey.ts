@@ -3,7 +3,6 @@
  * which step it has dropped, so this looks at the stored states after they are expanded. It seeks one step inside the
  * bound for each transition that was tried, and expands only the nodes that can take a missing one.
  */
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { BoundReport } from '../../../common/wire/bounds.js'
 import { getOrMake, groupBy } from '../../../common/wire/collections.js'
 import type { ReductionReport } from '../../../common/wire/report.js'
@@ -187,16 +186,15 @@ export class Survey {
 
   #namesOf(step: Step): Names {
     const { nodes, localStates, envelopes } = this.search.model
-    const { role, stepper } = nodes[localStates.all[step.next].node]
+    const { role, kind } = nodes[localStates.all[step.next].node]
     const known = getOrMake(this.#names, role, () => new Map<Step['effects'], Names>())
     return getOrMake(known, step.effects, () => {
       // The transitions of an async function are ours. Its steps differ in their calls, and in how many they make.
-      const isAsync = asyncTraitsOf(stepper.machine)?.internalKeys !== undefined
-      const transitions = (isAsync ? [] : step.transitions).map(
+      const transitions = (kind.hidesTransitions ? [] : step.transitions).map(
         (each) => `${role}: ${branchText({ ...transitionId(each), words: transitionText(each) })}`,
       )
       const sent = [...groupBy(step.sent, (envelope) => envelopes.all[envelope].sent.type)].map(
-        ([type, { length }]) => `${role}: sending ${isAsync && length > 1 ? `${length} × ` : ''}${type}`,
+        ([type, { length }]) => `${role}: sending ${kind.hidesTransitions && length > 1 ? `${length} × ` : ''}${type}`,
       )
       return { transitions, all: [...transitions, ...sent] }
     })

@@ -5,10 +5,10 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { DatesMatter } from '../../../strategies/rising/invariance.js'
 import type { ShortHorizon } from '../../../strategies/rising/shortHorizon.js'
 import { portableDigestOf } from '../../code/digest.js'
+import { kindOf } from '../../code/nodeKind.js'
 import { inTask, OrderMatters, type OrderRead, pure } from '../../confinement/index.js'
 import { haveMadeIds, prefixOf } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
@@ -157,7 +157,7 @@ export class Checkpoint {
   #noteOutdated(error: unknown): boolean {
     if (!(error instanceof OtherSteps)) return false
     const { nodes, protocol } = this.search.model
-    const hasStore = Object.values(protocol.nodes).some(({ machine }) => asyncTraitsOf(machine)?.store)
+    const hasStore = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).isReadyMade)
     if (this.hasNumberedIds && haveMadeIds(nodes)) {
       this.outdatedBy = 'ids'
       // That release reused ids, so the file may fit a search that does.

@@ -3,7 +3,6 @@
  * increases. This is a guess, but an infinite model shows such a value soon.
  */
 
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import type { Growing } from '../../../common/wire/estimate.js'
 import { isOpaque } from '../../../common/wire/text/instances.js'
@@ -145,8 +144,8 @@ export class Growth {
 
   /** The history of a handler's run grows with each `await`, but `maxAwaits` bounds it. */
   #isHistory({ site }: Growing): boolean {
-    const { stepper } = this.model.nodes.find(({ role }) => role === site!.role)!
-    return site!.path === 'runs[].history' && asyncTraitsOf(stepper.machine)?.handler !== undefined
+    const { kind } = this.model.nodes.find(({ role }) => role === site!.role)!
+    return site!.path === 'runs[].history' && kind.isReplayed === true
   }
 
   /** Is each age a state of its own? */

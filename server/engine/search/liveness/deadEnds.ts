@@ -1,6 +1,5 @@
 /** Judges `noDeadEnd`: looks for a trap in each state of each node's machine. */
 import type { DeadEndOptions } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { isListed } from '../../../../protocols/model/roles/stateEntries.js'
 import { type AnyStateNode, stateNodes } from '../../confinement/index.js'
 import {
@@ -43,8 +42,8 @@ export function* findDeadEnds(
 ): Generator<void, DeadEnds> {
   const ends: DeadEnds = { found: [], undecided: [] }
   const graph = new FaultlessGraph(search, size)
-  for (const [node, { role, stepper }] of search.model.nodes.entries()) {
-    if (asyncTraitsOf(stepper.machine)) continue
+  for (const [node, { role, kind, stepper }] of search.model.nodes.entries()) {
+    if (kind.isGenerated) continue
     const { root } = stepper.machine
     const all = stateNodes(root)
     const reported = ends.found.flatMap((each) => (search.model.nodes[each.node].role === role ? each.state : []))

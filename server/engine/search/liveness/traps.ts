@@ -1,5 +1,5 @@
 /** Judges `alwaysPossible`. A trap is a state from which no steps without faults lead to the goal. */
-import { asyncTraitsOf, maxFailuresOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { maxFailuresOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import {
   ActionKind,
   actorOf,
@@ -145,8 +145,7 @@ export class FaultlessGraph extends StateGraph {
     const { model, successors } = this.search
     const node = actorOf(model, action.kind, action.a)
     const role = model.protocol.nodes[model.nodes[node].role]
-    const isFaultOfStore = asyncTraitsOf(role.machine)?.store?.isFault
-    if (!maxFailuresOf(role) && !isFaultOfStore) return false
+    if (!maxFailuresOf(role) && !model.nodes[node].kind.isFault) return false
     this.search.load(state)
     const before = successors.configuration.slice()
     const step = findStep(successors, action, (found) => found)

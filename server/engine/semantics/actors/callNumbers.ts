@@ -4,9 +4,9 @@
  * never changed while it is carried, so fairness can follow a message as usual.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { copiedKeys } from '../../code/copiedKeys.js'
+import { kindOf } from '../../code/nodeKind.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { componentBit } from '../../interning/tupleTree.js'
 import { MovableNumbers } from '../displacement/movableNumbers.js'
@@ -19,11 +19,7 @@ import { type Floors, treeOf } from './tree.js'
 export function carriersOf({ nodes, properties, within, inputs, faults }: Protocol): Set<string> | undefined {
   // A Byzantine node may answer with any number.
   if (faults.byzantine) return undefined
-  const roles = Object.values(nodes).map((role) => {
-    const traits = asyncTraitsOf(role.machine)
-    // The methods of a service do not see the request.
-    return traits ? traits.handler?.functions : role
-  })
+  const roles = Object.values(nodes).map((role) => kindOf(role.machine).eventReaders ?? role)
   return copiedKeys([roles, properties, within, inputs], [callsKey, '$answers'])
 }
 

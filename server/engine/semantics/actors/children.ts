@@ -6,9 +6,9 @@
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { NodeId } from '../../../../protocols/model/index.js'
 import { bug } from '../../../../protocols/model/refusal.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { withStackOf } from '../../../common/wire/errors.js'
 import { number } from '../../../common/wire/text/amounts.js'
+import { kindOf } from '../../code/nodeKind.js'
 import { stateNodes } from '../../confinement/effects/stateNodes.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import { running } from '../../confinement/values/running.js'
@@ -189,7 +189,7 @@ export class Children {
 
   /** Not a handler, which gets only copies of data. That saves searching its long histories in each step. */
   get mayHoldRefs(): boolean {
-    return !asyncTraitsOf(this.host.machine)?.handler
+    return !kindOf(this.host.machine).isReplayed
   }
 
   /** Replaces the refs in a stored value with live actors. */

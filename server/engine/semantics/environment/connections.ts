@@ -5,7 +5,8 @@
  * Messages behind it belong to the next connection. They wait, unless connections overlap: see connectionQueue.ts.
  */
 import { nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf, mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
+import { mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
+import { kindOf } from '../../code/nodeKind.js'
 import { noticeIndex } from './connectionQueue.js'
 import type { Envelopes } from './network.js'
 import { mayHit, Topology } from './topology.js'
@@ -52,7 +53,7 @@ export function connectedPeers(protocol: Protocol): ReadonlySet<number>[] {
  */
 export function canOverlap(protocol: Protocol): (a: number, b: number) => boolean {
   const peers = connectedPeers(protocol)
-  const isService = nodesOf(protocol).map(({ role }) => asyncTraitsOf(protocol.nodes[role].machine)?.service)
+  const isService = nodesOf(protocol).map(({ role }) => kindOf(protocol.nodes[role].machine).methods)
   return (a, b) => peers[a].has(b) && !isService[a] && !isService[b]
 }
 

@@ -62,7 +62,7 @@ export class NodeSources implements Sources {
   }
 
   clonesAgain(object: object): boolean {
-    if (this.options.isReplayed || !this.options.aliases?.areSeparate(object)) return false
+    if (this.options.isGenerated || !this.options.aliases?.areSeparate(object)) return false
     this.substitutions.note({ kind: 'separateClones' })
     return true
   }

@@ -95,7 +95,7 @@ export class IdentityChecks {
    */
   isSameWithCopies(before: number, event: EventObject, step: Step): boolean | undefined {
     const { node, context } = this.table.all[before]
-    if (this.table.nodes[node].traits) return undefined
+    if (this.table.nodes[node].kind.isGenerated) return undefined
     this.#isFlat = this.table.allowsTransients(node) && isFlat(context) && isFlat(event)
     if (this.#isFlat) return undefined
     const identities = this.#byNode[node]
@@ -176,7 +176,7 @@ export class IdentityChecks {
    * @throws MachineError if the start depends on object identity
    */
   ofStart(node: number, durable: object | undefined, step: Step, run: (durable: object) => Step): void {
-    if (this.table.nodes[node].traits) return
+    if (this.table.nodes[node].kind.isGenerated) return
     const identities = this.#byNode[node]
     const found = durable ?? nothing
     if (!identities.note(found, nothing, heldBy(this.table.all[step.next]))) return

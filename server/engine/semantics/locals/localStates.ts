@@ -179,8 +179,8 @@ export class LocalStates {
     const step = unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, mostOutcomes)
     const before = make === this.#maker.initial ? undefined : this.all[local]
     const node = before?.node ?? local
-    const { traits } = this.nodes[node]
-    if (traits && !traits.store && !this.codePaths) {
+    const { kind } = this.nodes[node]
+    if (kind.isGenerated && !kind.isReadyMade && !this.codePaths) {
       const repeat = (outcome: Step) => this.#again(node, outcome, () => make.call(this.#maker, local, cause))
       this.asyncSteps.push({ node, before, cause, step, repeat })
     }

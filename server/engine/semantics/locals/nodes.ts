@@ -9,9 +9,10 @@ import {
   nodesOf,
   type Protocol,
 } from '../../../../protocols/model/index.js'
-import { type AsyncTraits, asyncTraitsOf, mayCall } from '../../../../protocols/model/roles/asyncRoles.js'
+import { mayCall } from '../../../../protocols/model/roles/asyncRoles.js'
+import { kindOf, type NodeKind } from '../../code/nodeKind.js'
 import { EffectRules, modeOf, rulesOf } from '../../confinement/effects/effectRules.js'
-import { outsidersOf, refuseClientsOfProperties } from '../../confinement/outside/machines.js'
+import { refuseClientsOfProperties } from '../../confinement/outside/machines.js'
 import { Aliases } from '../../confinement/values/identity/aliases.js'
 import { type Constants, constantsOf } from '../../confinement/values/identity/constants.js'
 import { InPlace } from '../../confinement/values/inPlace/inPlace.js'
@@ -50,8 +51,7 @@ export interface Node {
   /** True if the waiting messages of a step may leave for their receivers in any order. */
   readonly sendsInAnyOrder: boolean
   readonly mayCrash: boolean
-  /** Set for a handler or a service. */
-  readonly traits: AsyncTraits | undefined
+  readonly kind: NodeKind
   /** True if no call is answered after a crash of this node, so that the numbers of its calls can start over. */
   readonly forgetsCalls: boolean
   /** True if the protocol lets the node join and leave. */
@@ -117,8 +117,8 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   )
   const midStep = midStepOf(protocol)
   const connected = connectedPeers(protocol)
-  const traitsOf = ({ role }: { role: string }) => asyncTraitsOf(protocol.nodes[role].machine)
-  const endsCalls = (callee: { role: string }) => traitsOf(callee)?.service?.methods.includes('disconnected')
+  const kinds = all.map(({ role }) => kindOf(protocol.nodes[role].machine))
+  const endsCalls = (callee: number) => kinds[callee].methods?.includes('disconnected')
   return all.map((node, index) => {
     const { id, role } = node
     const peers = byRole[role].filter((peer) => peer !== id)
@@ -134,8 +134,8 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       syncedKeys: isSynced ? durable : undefined,
       connected: [...connected[index]].map((peer) => ids[peer]),
       isTimed: protocol.timing.kind !== 'asynchronous',
-      isReplayed: asyncTraitsOf(protocol.nodes[role].machine) !== undefined,
-      outsiders: () => outsidersOf(protocol),
+      isGenerated: kinds[index].isGenerated,
+      protocol,
       idMode: idModeOf(protocol),
     }
     return {
@@ -154,11 +154,11 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       breaksOff: mayHit(midStep.nodes, node),
       sendsInAnyOrder: midStep.inAnyOrder === true,
       mayCrash: Boolean(crash?.max) && mayHit(crash?.nodes, node),
-      traits: traitsOf(node),
+      kind: kinds[index],
       forgetsCalls:
-        traitsOf(node)?.handler !== undefined &&
+        kinds[index].isReplayed === true &&
         all.every(
-          (callee, at) => !mayCall(protocol.nodes, node, callee) || (connected[index].has(at) && endsCalls(callee)),
+          (callee, at) => !mayCall(protocol.nodes, node, callee) || (connected[index].has(at) && endsCalls(at)),
         ),
       isMobile: membership !== undefined,
       isLate: mayHit(membership?.absent ?? [], node),

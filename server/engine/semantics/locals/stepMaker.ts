@@ -283,7 +283,7 @@ export class StepMaker {
   }
 
   #reaction(local: number, event: EventObject, source: Source): Step {
-    if (this.nodes[this.all[local].node].traits) return this.#computeOnCopies(local, event, source)
+    if (this.nodes[this.all[local].node].kind.isGenerated) return this.#computeOnCopies(local, event, source)
     const step = this.#compute(local, event, source)
     this.#identities.ofStep(local, event, source, step)
     return step
@@ -292,7 +292,7 @@ export class StepMaker {
   /** Step of a handler or a service. A ready-made store has no hidden state, so its steps run only once. */
   #computeOnCopies(local: number, event: EventObject, source: Source): Step {
     const compute = () => this.#identities.skipIn(() => this.#compute(local, event, source))
-    return this.nodes[this.all[local].node].traits?.store && this.runs.repeats ? this.runs.once(compute) : compute()
+    return this.nodes[this.all[local].node].kind.isReadyMade && this.runs.repeats ? this.runs.once(compute) : compute()
   }
 
   #ignore(local: number): Step {
@@ -328,7 +328,7 @@ export class StepMaker {
 
   #taken(node: number, where: () => StepPlace, run: () => Step): Step {
     const { replays } = workDone
-    const hasReplayed = this.nodes[node].traits?.handler && (() => workDone.replays !== replays)
+    const hasReplayed = this.nodes[node].kind.isReplayed ? () => workDone.replays !== replays : undefined
     try {
       const step = this.runs.step(run, where, hasReplayed)
       this.coverage.took(step.transitions)

@@ -2,7 +2,8 @@
  * Jumps over idle time. Where a tick is the only action, and only counts timers down, one step takes all ticks until the
  * first timer may fire. docs/internals/meaning.md says why no verdict changes.
  */
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+
+import { kindOf } from '../../code/nodeKind.js'
 import type { Model } from '../model.js'
 import { knownDelays } from './defaultTick.js'
 
@@ -21,7 +22,7 @@ export const worthJumping = {
 export function mayJump({ protocol, clock, times }: Pick<Model, 'protocol' | 'clock' | 'times'>): boolean {
   if (!clock || times) return false
   return (
-    Object.values(protocol.nodes).some(({ machine }) => asyncTraitsOf(machine)) ||
+    Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).isGenerated) ||
     knownDelays(protocol).some((delay) => delay >= worthJumping.delay * clock.tick)
   )
 }

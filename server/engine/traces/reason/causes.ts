@@ -6,13 +6,12 @@
  */
 
 import type { EventObject } from 'xstate'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { messagesOf } from '../../../common/wire/trace/actions.js'
 import { keyOfChange } from '../../../common/wire/trace/changes.js'
 import { fieldsIn } from '../../../common/wire/trace/fields.js'
 import type { Change, NodeState, Trace, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
-import { traitsAt } from '../../../features/handlers/traces/awaits.js'
+import { kindOf } from '../../code/nodeKind.js'
 import { tryBriefly } from '../../confinement/index.js'
 import { localEventOf } from '../../semantics/index.js'
 import { apart } from './deciding.js'
@@ -126,7 +125,7 @@ class Slice {
     if (this.#lasting.has(change)) return true
     const { role } = nodes.find((node) => node.id === id)!
     // No message shows what the runs of a handler tell each other.
-    if (key === 'memory' && asyncTraitsOf(this.story.replayed.model.protocol.nodes[role].machine)?.handler) return true
+    if (key === 'memory' && kindOf(this.story.replayed.model.protocol.nodes[role].machine).isReplayed) return true
     const [first, now] = [initial, step].map((each) => keyOf(Object(each.nodes[id].context)[key]))
     return first !== now && nodes.some((node) => node.role === role && this.keys.get(node.id)!.has(key))
   }
@@ -138,13 +137,11 @@ class Slice {
     const local = taken && states[index].locals[taken.node]
     if (local === undefined || model.localStates.all[local].chart?.status !== 'active') return
     const { node, event } = taken!
-    const { id } = model.nodes[node]
+    const { id, kind } = model.nodes[node]
     const message = 'message' in step.action ? messagesOf(trace).get(step.action.message) : undefined
-    const traits = traitsAt(model, node)
-    const isHandler = traits?.handler
-    if (message && (isHandler || hasChildMachine(step.nodes[id]))) this.#addAllFields(message)
+    if (message && (kind.isReplayed || hasChildMachine(step.nodes[id]))) this.#addAllFields(message)
     // A handler keeps its state in its history, which the messages of the trace repeat.
-    if (isHandler) return
+    if (kind.isReplayed) return
     const live = this.#live.get(id)!
     const fieldsOfType = (type: string) =>
       step.sent.flatMap((each) => (each.type === type ? [...(this.fields.get(each.id) ?? [])] : []))
@@ -155,7 +152,7 @@ class Slice {
       const read = step.taken?.some(({ on }) => on === 'always') ? trials.keysReadByAlways() : undefined
       for (const key of changed) if (key && read?.has(key)) this.keys.get(id)!.add(key)
       for (const key of Object.keys(model.localStates.all[local].context)) {
-        if ((live.has(key) && !changed.includes(key)) || traits?.internalKeys?.includes(key)) continue
+        if ((live.has(key) && !changed.includes(key)) || kind.hiddenKeys?.includes(key)) continue
         if (this.#others.ofKey(index, node, key).some((value) => trials.turnsWithKey(key, value))) {
           live.add(key)
           this.keys.get(id)!.add(key)
@@ -166,7 +163,7 @@ class Slice {
         if (values.length === 0 || values.some((value) => trials.turnsWithField(path, value)))
           this.#addField(message!, path)
       }
-      if (changed.length === 0 && traits?.service && !traits.store) this.#addRead(step, local, event, fieldsOfType)
+      if (changed.length === 0 && kind.methods && !kind.isReadyMade) this.#addRead(step, local, event, fieldsOfType)
     }
     const hasEnded = unlessThrown(() =>
       tryBriefly(() => {

@@ -8,12 +8,11 @@ import { failedCallText } from '../../../common/wire/trace/awaits.js'
 import { payloadLabels } from '../../../common/wire/trace/notes/payloads.js'
 import { sentencesOf } from '../../../common/wire/trace/reason.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
-import { traitsAt } from '../../../features/handlers/traces/awaits.js'
-import { waitSentences } from '../../../features/handlers/traces/clients.js'
 import { pure } from '../../confinement/index.js'
-import { hasOnlyExpiries, type KnownProperty, whyNotSerial } from '../../properties/index.js'
+import { baselineOf, hasOnlyExpiries, type KnownProperty } from '../../properties/index.js'
 import { Causality, type Seen, watchObject } from '../../semantics/index.js'
 import { decidedIn, instanceIn } from '../explain/instance.js'
+import { narratorOf } from '../narrator.js'
 import { withCauses } from './causes.js'
 import { clausesOf } from './clauses.js'
 import { apart, type Predicate } from './deciding.js'
@@ -74,12 +73,10 @@ function stuckText(trace: Trace): string | undefined {
   return `${what} cannot reach ${to}, which is ${stuck === 'down' ? 'down' : 'cut off'}.`
 }
 
-/** Sentences about the runs that wait for a pool or a client in the last state. */
+/** Sentences about what waits inside the nodes in the last state. */
 function waitsText({ model, states }: Story['replayed']): string {
   const { locals } = states.at(-1)!
-  const ofNode = ({ id }: { id: string }, node: number): string[] =>
-    traitsAt(model, node)?.handler ? waitSentences(id, Object(model.localStates.all[locals[node]].context)) : []
-  return joined(...model.nodes.flatMap(ofNode))
+  return joined(...model.nodes.flatMap((_, node) => narratorOf(model).waits?.(model, locals[node]) ?? []))
 }
 
 /** A sentence about the last call in the cone that takes effect although it fails. */
@@ -151,7 +148,8 @@ function derived(story: Story, property: KnownProperty, repeated: string): Told 
   if (property.judges !== 'states' || Boolean(property.predicate(states[last] as never)) !== property.decisive) {
     return undefined
   }
-  if ('serial' in property && property.serial) return { text: whyNotSerial(property.serial, states[last]), facts: [] }
+  const baseline = baselineOf([property])
+  if (baseline) return { text: baseline.explain(property, states[last]), facts: [] }
   return said(story.why(property.predicate, last), property.kind === 'quiescent' ? stuck : '')
 }
 

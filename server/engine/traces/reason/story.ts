@@ -2,7 +2,6 @@
 import { capital } from '../../../common/wire/text/amounts.js'
 import { valueIn } from '../../../common/wire/trace/explanation.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
-import { traitsAt } from '../../../features/handlers/traces/awaits.js'
 import type { TraceObservation } from '../../properties/index.js'
 import { Views } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
@@ -70,7 +69,7 @@ export class Story {
   /** Are there only handlers and their services, and is no run under way in the last state? */
   get haveRunsEnded(): boolean {
     const { model } = this.replayed
-    const handlers = model.nodes.filter((_, node) => traitsAt(model, node)?.handler).map(({ id }) => id)
+    const handlers = model.nodes.filter(({ kind }) => kind.isReplayed).map(({ id }) => id)
     const state = this.states[this.last]
     const isAtRest = (place: NodePlace) => {
       const { up, status, value } = nodeIn(state, place)

@@ -4,7 +4,6 @@
  */
 
 import { types } from 'node:util'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import {
   type AnyFunction,
@@ -15,6 +14,7 @@ import {
   syntaxOf,
 } from '../../../engine/code/functions.js'
 import { closureOf, scopeWith } from '../../../engine/code/inspector.js'
+import { kindOf } from '../../../engine/code/nodeKind.js'
 import { exportOf, isActorLogic, isMachine, isModule } from '../../../engine/code/objects.js'
 import { positionIn, type ScriptPosition } from '../../../engine/code/scripts.js'
 import { type AnyNode, descendantsOf, type FunctionNode, memberOf, targetsOf } from '../../../engine/code/syntax.js'
@@ -90,8 +90,8 @@ export class CodeGraph {
       const { guards, actions, delays, actors } = value.implementations
       this.copied.add(value)
       for (const entry of Object.entries({ guards, actions, delays, actors, config: value.config })) add(...entry)
-      // A trace replays the handler of the traits, so a copy needs its own.
-      add('traits', asyncTraitsOf(value), this.parts.get(value.config))
+      // A trace replays the function in the source, so a copy needs its own.
+      add('traits', kindOf(value).source, this.parts.get(value.config))
       return
     }
     if (isFunction(value) && !this.#readFunction(value, part, add)) return

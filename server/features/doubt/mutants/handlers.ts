@@ -1,6 +1,6 @@
 /** Mutants of async handlers, and of the stores that they call. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { kindOf } from '../../../engine/code/nodeKind.js'
 import { exportOf } from '../../../engine/code/objects.js'
 import { positionIn } from '../../../engine/code/scripts.js'
 import {
@@ -47,9 +47,10 @@ const weakerLevels = [
 /** For each row store, a mutant for each isolation level that the author's code names. */
 export function isolationMutantsOf({ nodes }: Protocol, graph: CodeGraph): IsolationMutant[] {
   return Object.entries(nodes).flatMap(([role, { machine }]) => {
-    const weaken = asyncTraitsOf(machine)?.weaken
+    const weaken = kindOf(machine).source?.weaken
     if (!weaken) return []
-    const codes = Object.values(nodes).flatMap((each) => graph.codeIn(asyncTraitsOf(each.machine)?.handler))
+    const kinds = Object.values(nodes).map((each) => kindOf(each.machine))
+    const codes = kinds.flatMap(({ isReplayed, source }) => (isReplayed ? graph.codeIn(source) : []))
     return weakerLevels.flatMap(([level, weaker]) => {
       const [written] = codes.flatMap(({ value, node: root }) =>
         descendantsOf(root).flatMap((node) => (stringOf(node) === level ? positionIn(value, node) : [])),

@@ -1,8 +1,8 @@
 /** Lists the mutants of a protocol, in the same order in every thread. */
 
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { countIn } from '../../../common/wire/collections.js'
+import { kindOf } from '../../../engine/code/nodeKind.js'
 import { isMachine } from '../../../engine/code/objects.js'
 import { placeOf } from '../../../engine/traces/index.js'
 import { quoted } from '../code/copy.js'
@@ -33,7 +33,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
   const declared = () => placeOf(protocol.declaredAt)
   const siteOf = new Map<Code, string>()
   for (const [machine, part] of graph.parts) {
-    if (!isMachine(machine) || asyncTraitsOf(machine)) continue
+    if (!isMachine(machine) || kindOf(machine).isGenerated) continue
     const [role, ...below] = part.path
     const actor = below.findLast((key) => !/^(src|invoke|\d+)$/.test(key))?.replace('$', '')
     const { effects = {} } = protocol.nodes[role]
@@ -74,7 +74,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
   for (const [value, { code, path }] of graph.parts) {
     if (!code?.position) continue
     const { name } = value as { name: string }
-    if (asyncTraitsOf(protocol.nodes[path[0]].machine)) {
+    if (kindOf(protocol.nodes[path[0]].machine).isGenerated) {
       const owner = name || 'handler'
       all.push(...awaitedCallsIn(code, path[0], owner), ...comparisonsIn(code, path, owner))
       continue
@@ -85,7 +85,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
   }
   for (const [role, { machine, durable = [] }] of Object.entries(protocol.nodes)) {
     // The author has not chosen what a service or a handler keeps by default.
-    if (String(durable) === String(asyncTraitsOf(machine)?.durable)) continue
+    if (String(durable) === String(kindOf(machine).source?.durable)) continue
     for (const key of durable) {
       const place = () =>
         literals.find(positionsIn(machine), [role, 'durable'], (text) => text.includes(key))?.place ?? declared()

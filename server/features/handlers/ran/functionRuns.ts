@@ -44,7 +44,7 @@ export class FunctionRuns {
     const model = this.#model
     const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
     if (!model || holding.length === 0) return report
-    const { code, isNeededFor } = writesIn(model)
+    const { code, isNeededFor } = writesIn(model.protocol)
     const statements = await statementsOf(new Set([...code.values()].flat()), distinctRepeats(this.#steps))
     const handlers = Object.values(protocol.nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
     // Nobody needs every method, and a helper that is never called shows where it would be.

@@ -1,26 +1,14 @@
-/** Which code may write what a property reads. Names decide this, so it may take a tick, and never gives a verdict. */
-import type { AnyStateMachine } from 'xstate'
+/** Which code may write what a property reads. Names decide this, so it may remove a check mark, and never gives a verdict. */
+
+import type { Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
-import type { Key } from '../../../audits/vacuity/keys.js'
+import { assignedIn, type Key } from '../../../audits/vacuity/keys.js'
 import { type AnyFunction, nodesIn, wordsIn } from '../../../engine/code/functions.js'
-import { type AnyNode, descendantsOf, memberOf, nameOf, targetsOf } from '../../../engine/code/syntax.js'
+import { type AnyNode, descendantsOf } from '../../../engine/code/syntax.js'
 import { actionsOf } from '../../../engine/confinement/index.js'
-import { functionsReachedBy, type Model } from '../../../engine/semantics/index.js'
+import { functionsReachedBy } from '../../../engine/semantics/index.js'
 import { catchesIn, isInside } from './errorHandling.js'
 import type { Statement } from './statements.js'
-
-const assignedIn = (nodes: readonly AnyNode[]): string[] =>
-  nodes.flatMap(targetsOf).flatMap((target) => descendantsOf(target).flatMap((node) => memberOf(node) || []))
-
-/** Does an action of a machine name a key as one that it writes? A ready-made store may write all of its keys. */
-export function mayWriteKey(machine: AnyStateMachine, key: string): boolean {
-  if (asyncTraitsOf(machine)?.internalKeys) return true
-  const actions = [...actionsOf(machine), ...Object.values(machine.implementations.actions)]
-  if (actions.some((action) => key in Object(Object(action).assignment))) return true
-  const nodes = functionsReachedBy(actions).flatMap((each) => nodesIn(each))
-  const fields = nodes.flatMap((node) => (node.type === 'ObjectExpression' ? node.properties.map(nameOf) : []))
-  return [...fields, ...assignedIn(nodes)].includes(key)
-}
 
 /** In SQL, in ORMs, and in the commands of Redis and of queues. */
 const writing = /^(insert|update|upsert|merge|create|save|put|remove|[hmsz]?(del|set|add|rem|incr|decr)|[lr]?push)/i
@@ -28,8 +16,8 @@ const writing = /^(insert|update|upsert|merge|create|save|put|remove|[hmsz]?(del
 /** `order_items`, `orderItems` and `OrderItem` are one table. */
 const tableName = (word: string): string => word.toLowerCase().replace(/_|s$/g, '')
 
-/** What the handlers and services of a model may write. */
-export function writesIn({ protocol: { nodes } }: Model) {
+/** What the handlers and services of a protocol may write. */
+export function writesIn({ nodes }: Protocol) {
   const code = new Map<string, readonly AnyFunction[]>()
   for (const [role, { machine }] of Object.entries(nodes)) {
     const traits = asyncTraitsOf(machine)

@@ -130,7 +130,7 @@ class Step {
     }
     const runAgain = () => unlessThrown(() => new Process(handler, process.longerLog, node).run(load))
     const advanced = watched.runWithMemory(work, runAgain)
-    watched.memory.refuseOutsiders(changed, () => sourcesOfNode()?.options.outsiders?.() ?? [])
+    watched.memory.refuseOutsiders(changed, sourcesOfNode()?.options.protocol)
     return advanced
   }
 

@@ -1,4 +1,7 @@
 /** The variables and objects outside of a handler that its runs change. Between steps, they are as the user has left them. */
+
+import type { Protocol, Role } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { SavedMemory } from '../../../../protocols/model/roles/asyncRuntime.js'
 import { isFunction } from '../../../engine/code/functions.js'
 import { areSame } from '../../../engine/code/graph/contents.js'
@@ -6,9 +9,9 @@ import { graphOfCheck } from '../../../engine/code/graph/graph.js'
 import { pointingTo } from '../../../engine/code/graph/summary.js'
 import { closureOf, scopeWith } from '../../../engine/code/inspector.js'
 import { type Cell, isClosed, openSlots } from '../../../engine/confinement/outside/cells.js'
+import { codeOf } from '../../../engine/confinement/outside/machines.js'
 import { type Differences, OutsideState } from '../../../engine/confinement/outside/outsideState.js'
 import { ImpureError } from '../../../engine/confinement/values/purity.js'
-import type { Outsider } from '../../../engine/confinement/values/sources.js'
 import { MemoryCodec } from './savedMemory.js'
 
 export class Memory {
@@ -47,9 +50,9 @@ export class Memory {
    * Other code would only ever see the first value, and its author would take that for the truth.
    * @throws ImpureError if an outsider can reach one of the cells, which must have their first contents again
    */
-  refuseOutsiders(changed: readonly Cell[], outsiders: () => readonly Outsider[]): void {
+  refuseOutsiders(changed: readonly Cell[], protocol: Protocol | undefined): void {
     const cells = changed.filter((cell) => !this.#private.has(cell))
-    for (const { name, functions, onlyIgnored } of cells.length > 0 ? outsiders() : []) {
+    for (const { name, functions, onlyIgnored } of protocol && cells.length > 0 ? outsidersOf(protocol) : []) {
       const concerned = cells.filter(({ origin }) => !onlyIgnored || onlyIgnored.includes(origin.variable))
       const cell = concerned.length > 0 && findReached(concerned, functions)
       if (!cell) continue
@@ -86,4 +89,25 @@ function findReached(cells: readonly Cell[], functions: readonly unknown[]): Cel
     cell.set(cell.first)
     return isSeen
   })
+}
+
+/** Code of a protocol that is no part of a handler's node. */
+interface Outsider {
+  /** Such as `the property "fresh"`. */
+  readonly name: string
+  readonly functions: readonly unknown[]
+  /** Set for another handler. It has its own memory, but the variables that it ignores are really changed. */
+  readonly onlyIgnored?: readonly string[]
+}
+
+/** All code of a protocol that must not use the memory of a handler. */
+function outsidersOf({ nodes, properties, within, initially }: Protocol): Outsider[] {
+  const outsider = (name: string, ...functions: unknown[]): Outsider => ({ name, functions })
+  const ofRoles = Object.entries<Role>(nodes).flatMap(([name, role]): Outsider | [] => {
+    const { handler, methods, store } = asyncTraitsOf(role.machine) ?? {}
+    if (handler) return { ...outsider(name, ...handler.functions), onlyIgnored: handler.ignore }
+    return store ? [] : outsider(name, ...(methods ?? codeOf(role)))
+  })
+  const ofProperties = Object.entries(properties).map(([name, each]) => outsider(`the property "${name}"`, each))
+  return [...ofProperties, outsider('`within`', within), outsider('`initially`', initially), ...ofRoles]
 }

@@ -1,23 +1,28 @@
 /** A check of `asIfSerial` begins with the search of the serial orders, which its predicate compares with. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { serialNameIn, serialOf, serialProperty } from '../../../../protocols/model/roles/serialProperty.js'
+import { serialOf, serialProperty } from '../../../../protocols/model/roles/serialProperty.js'
 import { withRecords } from '../../../../protocols/model/roles/serialRuns.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { plural } from '../../../common/wire/text/amounts.js'
 import { mergeVerdicts } from '../../../engine/checker/attempts/merge.js'
 import { now, Slices } from '../../../engine/confinement/index.js'
-import {
-  apartFromExpiries,
-  expiryText,
-  learnSerialOrders,
-  maxSerialStates,
-  searchSerially,
-} from '../../../engine/properties/index.js'
+import type { Baseline, BaselineLimits } from '../../../engine/properties/baseline.js'
 import { progressIntervalMs, type SearchOptions } from '../../../engine/search/index.js'
+import { heldKeysOf } from './outcome.js'
+import { maxSerialStates, searchSerially } from './search.js'
+import { apartFromExpiries, ensureSerialOrders, expiryText, learnSerialOrders, whyNotSerial } from './serial.js'
+
+export const serialOrders: Baseline = {
+  isUsedBy: (property) => serialOf(property) !== undefined,
+  renewed: withOwnSerialOrders,
+  check: afterSerialOrders,
+  prepare: ensureSerialOrders,
+  keysOf: heldKeysOf,
+  explain: (property, state) => whyNotSerial(serialOf(property)!, state),
+}
 
 /** Each check has its own serial orders, because the user's constants may have changed, or a mutant may be checked. */
-export function withOwnSerialOrders(protocol: Protocol): Protocol {
-  if (serialNameIn(protocol) === undefined) return protocol
+function withOwnSerialOrders(protocol: Protocol): Protocol {
   const properties = Object.entries<object>(protocol.properties).map(([name, property]) => {
     if (!serialOf(property)) return [name, property]
     const descriptors = {
@@ -30,12 +35,11 @@ export function withOwnSerialOrders(protocol: Protocol): Protocol {
 }
 
 /** @param search checks the protocol, with these changes to its options */
-export async function afterSerialOrders(
+async function afterSerialOrders(
   protocol: Protocol,
-  { signal, progress, seconds = Number.POSITIVE_INFINITY, states: maxStates = maxSerialStates }: SearchOptions,
-  search: (changes?: SearchOptions) => Promise<CheckReport>,
+  { signal, progress, seconds = Number.POSITIVE_INFINITY, states: maxStates = maxSerialStates }: BaselineLimits,
+  search: (changes: SearchOptions) => Promise<CheckReport>,
 ): Promise<CheckReport> {
-  if (serialNameIn(protocol) === undefined) return search()
   const started = now()
   const spentSeconds = () => (now() - started) / 1000
   let [isOver, states] = [false, 0]
@@ -55,7 +59,7 @@ export async function afterSerialOrders(
       report.properties[name].trace?.reason?.includes(expiryText),
     )
     if (expiring.length === 0) return report
-    // A race that needs no expiry says more. Other threads and machines would not know of the leniency.
+    // A race that needs no expiry says more. Other threads and computers would not know of the leniency.
     const changes = { spentSeconds: spentSeconds(), checkpoint: undefined, cluster: undefined, threads: 1 }
     const { properties } = await apartFromExpiries(protocol, () => search(changes))
     const plainer = expiring.filter((name) => properties[name].trace).map((name) => [name, properties[name]])

@@ -3,9 +3,8 @@
 import { type AsyncTraits, asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { Recording } from '../../../../protocols/model/roles/asyncRuntime.js'
 import { getOrMake } from '../../../common/wire/collections.js'
-import { toJson } from '../../../common/wire/text/json.js'
+import { fromJson, toJson } from '../../../common/wire/text/json.js'
 import { eventText, valueText } from '../../../common/wire/text/values.js'
-import { awaitLine } from '../../../common/wire/trace/awaits.js'
 import { nodeChanges } from '../../../common/wire/trace/changes.js'
 import type {
   Change,
@@ -16,9 +15,11 @@ import type {
   TraceStep,
 } from '../../../common/wire/trace/trace.js'
 import { positionIn, stackAt } from '../../../engine/code/scripts.js'
-import { type LocalEvent, type Model, nodeStateOf, shownMemoryOf, stacksOf } from '../../../engine/semantics/index.js'
+import { type LocalEvent, type Model, nodeStateOf } from '../../../engine/semantics/index.js'
+import type { Annotations, Annotator, NarratedStep, Narrator } from '../../../engine/traces/narrator.js'
 import { placeOf } from '../../../engine/traces/sourcePlaces.js'
-import { shownClients } from './clients.js'
+import { shownMemoryOf, stacksOf } from '../replay/inspection.js'
+import { shownClients, waitSentences } from './clients.js'
 import { Requests } from './failedCalls.js'
 
 type Run = Recording & {
@@ -26,33 +27,74 @@ type Run = Recording & {
   readonly open: readonly { readonly at: number; readonly $call?: number }[]
 }
 
-export const traitsAt = ({ nodes, protocol }: Model, node: number): AsyncTraits | undefined =>
+const traitsAt = ({ nodes, protocol }: Model, node: number): AsyncTraits | undefined =>
   asyncTraitsOf(protocol.nodes[nodes[node].role].machine)
 
+export const narrator: Narrator = {
+  state: shownState,
+  changes: shownChanges,
+  // An exported trace has a store's locks and transactions in words, and the memory of a handler by its variables.
+  reworded(model, local) {
+    const { node, context } = model.localStates.all[local]
+    const memory = memoryIn(model, local)
+    return memory ? { memory: fromJson(memory.now) } : traitsAt(model, node)?.store?.show?.(context as never)
+  },
+  waits(model, local) {
+    const { node, context } = model.localStates.all[local]
+    return traitsAt(model, node)?.handler ? waitSentences(model.nodes[node].id, Object(context)) : []
+  },
+  annotator: (model) => new Awaits(model),
+}
+
 /** Follows each call of a handler through a trace, from its `await` to its request, its reply and its timer. */
-export class Awaits {
+class Awaits implements Annotator {
   /** By the id of a message, by the number of a call, and by the index in a run's history. */
   readonly #known: Map<string, TraceAwait>
-  readonly requests: Requests
+  readonly #requests: Requests
 
   constructor(
     readonly model: Model,
     earlier?: Awaits,
   ) {
     this.#known = new Map(earlier ? earlier.#known : [])
-    this.requests = new Requests(model, earlier?.requests)
+    this.#requests = new Requests(model, earlier ? earlier.#requests : undefined)
+  }
+
+  start(configuration: Int32Array, sent: readonly TraceMessage[]): Pick<TraceStep, 'sent' | 'awaits'> {
+    return this.#follow(undefined, configuration, sent)
+  }
+
+  step(step: NarratedStep): Annotations {
+    const { action, given, was, became, changed, sent, lost } = step
+    this.#requests.follow(action, given?.event, lost, step)
+    return {
+      ...this.#of(action, given?.event),
+      ...this.#failed(given, was, became),
+      ...this.#follow(was, became, sent),
+      ...this.#overlapping(given, was, became),
+      ...shownSessions(this.model, changed, became),
+      ...waitingAfter(this.model, step),
+    }
+  }
+
+  updated(step: TraceStep): TraceStep {
+    return this.#requests.updated(step)
+  }
+
+  fork(model: Model): Awaits {
+    return new Awaits(model, this)
   }
 
   /** The call or sleep that an action is about. @param event what the acting node gets */
-  of(action: TraceAction, event: unknown): Pick<TraceStep, 'awaited'> {
+  #of(action: TraceAction, event: unknown): Pick<TraceStep, 'awaited'> {
     const { $run, at } = Object(event)
     const timer = action.type === 'timer' ? `${action.node} run ${$run} at ${at}` : ''
     const awaited = this.#known.get('message' in action ? action.message : timer)
     return awaited ? { awaited } : {}
   }
 
-  /** The calls that a timer or a broken connection ends. Call it before {@link follow}. */
-  failed(taken: LocalEvent | undefined, was: Int32Array, became: Int32Array): Pick<TraceStep, 'failedCalls'> {
+  /** The calls that a timer or a broken connection ends. Call it before `#follow`. */
+  #failed(taken: LocalEvent | undefined, was: Int32Array, became: Int32Array): Pick<TraceStep, 'failedCalls'> {
     if (!taken || '$answers' in taken.event || !traitsAt(this.model, taken.node)?.handler) return {}
     const { id: node } = this.model.nodes[taken.node]
     const after = this.#runsIn(became[taken.node])
@@ -61,7 +103,7 @@ export class Awaits {
         const [entry, call] = [history[at], this.#known.get(`${node} run ${id} at ${at}`)]
         const isOpen = after.some((run) => run.id === id && run.open.some((each) => each.at === at))
         if (isOpen || !call || !('method' in entry)) return []
-        return this.requests.failure(call, entry.method, entry.args, taken.event.type === 'callTimeout')
+        return this.#requests.failure(call, entry.method, entry.args, taken.event.type === 'callTimeout')
       }),
     )
     return failedCalls.length > 0 ? { failedCalls } : {}
@@ -71,7 +113,7 @@ export class Awaits {
    * Records the calls and sleeps that begin between two configurations, and links the messages to their calls.
    * @param was `undefined` at the start
    */
-  follow(
+  #follow(
     was: Int32Array | undefined,
     became: Int32Array,
     messages: readonly TraceMessage[],
@@ -83,7 +125,7 @@ export class Awaits {
       const key = $answers === undefined ? `${from} call ${$call ?? unnumbered(type, args)}` : `${to} call ${$answers}`
       const awaited = this.#known.get(key)
       if (awaited) this.#known.set(id, awaited)
-      if (awaited && $answers === undefined) this.requests.add(message, awaited)
+      if (awaited && $answers === undefined) this.#requests.add(message, awaited)
       if (!awaited) return message
       const statement = $answers === undefined && this.#storeAt(to)?.statement?.(type, args ?? [])
       return { ...message, awaited, ...(statement && { statement }) }
@@ -121,7 +163,7 @@ export class Awaits {
   }
 
   /** A run that waits for a promise of another makes no call by which a trace could know of it. */
-  overlapping(taken: LocalEvent | undefined, was: Int32Array, became: Int32Array): Pick<TraceStep, 'runs'> {
+  #overlapping(taken: LocalEvent | undefined, was: Int32Array, became: Int32Array): Pick<TraceStep, 'runs'> {
     if (!taken || !traitsAt(this.model, taken.node)?.handler) return {}
     const [before, runs] = [was, became].map((locals) => this.#runsIn(locals[taken.node]).map(({ id }) => id))
     return Math.max(before.length, runs.length) > 1 ? { runs } : {}
@@ -141,7 +183,7 @@ export class Awaits {
 const unnumbered = (method: string, args: unknown = []): string => `${method} ${valueText(args)}`
 
 /** A local state without the bookkeeping of handlers and services, which repeats the messages of the trace. */
-export function shownState(model: Model, local: number): NodeState {
+function shownState(model: Model, local: number): NodeState {
   const state = nodeStateOf(model.localStates.all[local])
   const traits = traitsAt(model, model.localStates.all[local].node)
   if (!traits) return state
@@ -156,7 +198,7 @@ export function shownState(model: Model, local: number): NodeState {
 const memories = new WeakMap<object, ReturnType<typeof shownMemoryOf>>()
 
 /** What a trace shows of the memory of a handler. */
-export function memoryIn(model: Model, local: number): ReturnType<typeof shownMemoryOf> {
+function memoryIn(model: Model, local: number): ReturnType<typeof shownMemoryOf> {
   const { node, context } = model.localStates.all[local]
   const handler = traitsAt(model, node)?.handler
   if (!handler || !Object(context).memory) return undefined
@@ -165,7 +207,7 @@ export function memoryIn(model: Model, local: number): ReturnType<typeof shownMe
 }
 
 /** The sessions of the databases among some nodes. */
-export function shownSessions(model: Model, nodes: readonly number[], locals: Int32Array): Pick<TraceStep, 'sessions'> {
+function shownSessions(model: Model, nodes: readonly number[], locals: Int32Array): Pick<TraceStep, 'sessions'> {
   const entries = nodes.flatMap((node) => {
     const { up, context } = model.localStates.all[locals[node]]
     const sessionsIn = traitsAt(model, node)?.store?.sessions
@@ -178,30 +220,30 @@ export function shownSessions(model: Model, nodes: readonly number[], locals: In
   return entries.length > 0 ? { sessions: Object.fromEntries(entries) } : {}
 }
 
+const waitingIn = (model: Model, local: number): readonly { readonly from?: string; readonly type: string }[] =>
+  Object(model.localStates.all[local].context).waitingCalls ?? []
+
+function waitingAfter(model: Model, { changed, was, became }: NarratedStep): Pick<TraceStep, 'waitingCalls'> {
+  const entries = changed.flatMap((node) => {
+    const [before, after] = [was, became].map((locals) => waitingIn(model, locals[node]))
+    if (!traitsAt(model, node)?.service || before.length + after.length === 0) return []
+    return [[model.nodes[node].id, after.flatMap(({ from, type }) => (from ? { from, type } : []))] as const]
+  })
+  return entries.length > 0 ? { waitingCalls: Object.fromEntries(entries) } : {}
+}
+
 /** The changes between two local states. Calls that begin or cease to wait at a service are written as calls. */
-export function shownChanges(model: Model, was: number, became: number): Change[] {
+function shownChanges(model: Model, was: number, became: number): Change[] {
   // A variable that a state does not show has its first value.
   const first = { ...memoryIn(model, was)?.first, ...memoryIn(model, became)?.first }
   const [before, after] = [was, became].map((local): NodeState => {
-    const { node, context } = model.localStates.all[local]
+    const { node } = model.localStates.all[local]
     const state = shownState(model, local)
     if (Object.keys(first).length > 0)
       return { ...state, context: { ...Object(state.context), memory: { ...first, ...memoryIn(model, local)?.now } } }
     if (!traitsAt(model, node)?.service) return state
-    const calls: readonly { readonly from?: string }[] = Object(context).waitingCalls ?? []
-    const waiting = calls.map(({ from = 'outside', ...call }) => `${from}'s ${eventText(call)}`)
+    const waiting = waitingIn(model, local).map(({ from = 'outside', ...call }) => `${from}'s ${eventText(call)}`)
     return { ...state, context: { ...Object(state.context), 'waiting calls': waiting.join(', ') || 'none' } }
   })
   return nodeChanges(before, after)
-}
-
-/** Such as `; run #1 awaits db.save (billing.ts:6)`. */
-export function awaitsText({ awaits, awaited }: Pick<TraceStep, 'awaits' | 'awaited'>): string {
-  const lineOf = (each: TraceAwait) => (each.place ? ` (${awaitLine(each)})` : '')
-  if (!awaits) return awaited ? `, for run #${awaited.run}${lineOf(awaited)}` : ''
-  const texts = awaits.map((each, index) => {
-    const lead = each.run === awaits[index - 1]?.run ? ',' : `; run #${each.run} awaits`
-    return `${lead} ${each.call}${lineOf(each)}`
-  })
-  return texts.join('')
 }

@@ -2,7 +2,8 @@
 import { toJson } from '../../../common/wire/text/json.js'
 import { eventText } from '../../../common/wire/text/values.js'
 import type { FailedCall, TraceAction, TraceAwait, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
-import { type Model, nodeStateOf, type Step } from '../../../engine/semantics/index.js'
+import { type Model, nodeStateOf } from '../../../engine/semantics/index.js'
+import type { NarratedStep } from '../../../engine/traces/narrator.js'
 
 /** `waiting`: it has arrived, and its method waits for a condition. */
 type Fate = 'in flight' | 'waiting' | 'done' | 'lost'
@@ -12,13 +13,6 @@ interface Request {
   readonly fate: Fate
   /** Has a step in which its method ran done more than answer? */
   readonly hasEffect: boolean
-}
-
-/** A step of a node, with the local states before and after it. */
-interface Taken {
-  readonly was: Int32Array
-  readonly became: Int32Array
-  readonly step: Step | undefined
 }
 
 /** The call that each report is about, which the report itself does not carry. */
@@ -42,7 +36,7 @@ export class Requests {
    * @param event what the acting node gets
    * @param lost the messages that broken connections lose
    */
-  follow(action: TraceAction, event: unknown, lost: readonly TraceMessage[], taken: Taken): void {
+  follow(action: TraceAction, event: unknown, lost: readonly TraceMessage[], taken: NarratedStep): void {
     const locals = taken.became
     for (const [call, { message, fate, hasEffect }] of this.#all) {
       const set = (next: Fate) =>
@@ -94,7 +88,7 @@ export class Requests {
   }
 
   /** Does a step of the receiver change its state, emit an event, or send more than one reply? */
-  #acts({ to }: TraceMessage, { was, became, step }: Taken): boolean {
+  #acts({ to }: TraceMessage, { was, became, step }: NarratedStep): boolean {
     const { nodes, localStates } = this.model
     const node = nodes.findIndex(({ id }) => id === to)
     const [before, after] = [was, became].map((locals) => {

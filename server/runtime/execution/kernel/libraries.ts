@@ -1,5 +1,6 @@
 /** Modules that cells import from the kernel itself: `protocol-notebook` and XState. */
 
+import '../../../features/handlers/index.js'
 import * as xstate from 'xstate'
 import * as actions from 'xstate/actions'
 import * as actors from 'xstate/actors'

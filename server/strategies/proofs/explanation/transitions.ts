@@ -1,6 +1,5 @@
 /** Finds the transitions that a fact is about. The tables keep none, so a few of their steps are taken again. */
 
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { groupBy } from '../../../common/wire/collections.js'
 import type { ProofFact, ProofReason } from '../../../common/wire/proof.js'
 import { branchText } from '../../../common/wire/text/transitions.js'
@@ -24,7 +23,7 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
   successors.initialise([...successors.starts][0])
   for (const node of fact.kind === 'budget' ? [] : words.nodesOf(fact.of)) {
     // The transitions of an async function are ours, not the user's.
-    if (asyncTraitsOf(words.model.nodes[node].stepper.machine)?.internalKeys) break
+    if (words.model.nodes[node].kind.hidesTransitions) break
     for (const edge of sample(words, node, edgesOf(words, fact, node)))
       for (const transition of retake(words, successors, node, edge)) found.add(transition)
     if (found.size > 0) break

@@ -8,7 +8,6 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/wire/simulation/simulation.js'
 import { now, pure } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
-import { columnFaults, judgeReach } from '../../../engine/semantics/index.js'
 import { OptionError } from '../optionError.js'
 import { reportOf } from '../report.js'
 import { toMillis } from '../run/time.js'
@@ -69,12 +68,10 @@ export class Campaign {
     this.#guidance = guided ? new Guidance(protocol, options) : undefined
   }
 
-  /** Names handlers that may not have tested what their author meant. */
-  #judgeHandlers(): void {
-    const { columns, early, reach, warnings } = this.#tally
-    const faults = columnFaults([...columns.values()], this.#work.setting.protocol)
-    if (early === 0) for (const message of judgeReach(reach)) warnings.add(message)
-    for (const { message } of faults) warnings.add(message)
+  #audit(): void {
+    const { notes, early, warnings } = this.#tally
+    for (const [audit, all] of notes)
+      for (const warning of audit.warningsOf(all, this.#work.setting.protocol, early === 0)) warnings.add(warning)
   }
 
   /** Makes all runs, and the report. @param showsRun false if only the totals are of interest */
@@ -92,7 +89,7 @@ export class Campaign {
     signal?.addEventListener('abort', stop)
     try {
       await this.#all(stopped)
-      this.#judgeHandlers()
+      this.#audit()
       const seconds = (now() - this.#started) / 1000
       const first = this.#work.first as RunRecord
       const failing = this.#tally.violations[0]?.plan

@@ -1,10 +1,10 @@
 /** Coverage of all runs together. Runs are added in their order. */
 
-import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { sumOf } from '../../../common/wire/collections.js'
 import type { CoverageReport, Covered } from '../../../common/wire/simulation/campaign.js'
 import { branchText } from '../../../common/wire/text/transitions.js'
 import { stateText } from '../../../common/wire/text/values.js'
+import { kindOf } from '../../../engine/code/nodeKind.js'
 import { type AnyStateNode, stateNodes, transitionsOf } from '../../../engine/confinement/index.js'
 import { imul, mix, NumberSet, textHashes } from '../../../engine/interning/index.js'
 import {
@@ -167,7 +167,7 @@ export class RunCoverage {
         if (node !== stepper.machine.root && node.type !== 'history') {
           this.#stateNumbers.set(node, numberIn(states, `${role}: ${node.path.join('.')}`))
         }
-        if (asyncTraitsOf(stepper.machine)?.internalKeys) continue
+        if (kindOf(stepper.machine).hidesTransitions) continue
         for (const transition of transitionsOf(node)) {
           const text = branchText({ ...transitionId(transition), words: transitionText(transition) })
           this.#transitionNumbers.set(transition, numberIn(transitions, `${role}: ${text}`))

@@ -4,12 +4,12 @@ import type { Assumption } from '../../../common/wire/assumptions.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { formsOf, metricOf, unitOfNumber } from '../../../common/wire/simulation/metrics.js'
 import type { Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
-import { furthest, keyOfUse, type PlacedUse, type Reach } from '../../../engine/semantics/index.js'
 import { latenciesOf, withoutPartialCounts } from '../metrics/operations.js'
 import { Effects } from '../record/effects.js'
 import { Merged } from '../record/record.js'
 import { toMillis } from '../run/time.js'
 import type { Setting } from '../setting.js'
+import { type RunAudit, runAudits } from './runAudit.js'
 import type { Result, Shrinking } from './work.js'
 
 /** Maximum number of runs that are listed. */
@@ -55,8 +55,7 @@ export class Tally {
   readonly warnings = new Set<string>()
   /** By their JSON. */
   readonly standIns = new Map<string, Assumption>()
-  reach: Reach = {}
-  readonly columns = new Map<string, PlacedUse>()
+  readonly notes = new Map<RunAudit, unknown>()
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
 
@@ -75,20 +74,12 @@ export class Tally {
     return Object.fromEntries(all.filter(([name]) => latency || formsOf(metricOf(name).metric).of !== 'latency'))
   }
 
-  add({
-    plan,
-    summary,
-    measured,
-    histograms,
-    warnings = [],
-    standIns = [],
-    reach = {},
-    columns = [],
-    effects = [],
-  }: Result): void {
+  add({ plan, summary, measured, histograms, warnings = [], standIns = [], notes = [], effects = [] }: Result): void {
     this.effects.addRun(effects)
-    for (const use of columns) getOrMake(this.columns, keyOfUse(use), () => use)
-    this.reach = furthest(this.reach, reach)
+    for (const [at, audit] of runAudits.entries()) {
+      const earlier = this.notes.get(audit)
+      if (notes[at]) this.notes.set(audit, earlier ? audit.merge(earlier, notes[at]) : notes[at])
+    }
     for (const each of standIns) this.standIns.set(JSON.stringify(each), each)
     for (const warning of warnings) this.warnings.add(warning)
     this.count++

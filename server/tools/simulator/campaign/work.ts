@@ -5,14 +5,7 @@ import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
 import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
 import type { RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { substitutionsOf } from '../../../engine/confinement/index.js'
-import {
-  columnUsesOf,
-  MachineError,
-  type PlacedUse,
-  type Reach,
-  reachOf,
-  skippedWarnings,
-} from '../../../engine/semantics/index.js'
+import { MachineError, skippedWarnings } from '../../../engine/semantics/index.js'
 import { attachRun } from '../../../engine/traces/index.js'
 import type { HdrHistogram } from '../metrics/histogram.js'
 import { closeUpOf, traceOfRun } from '../record/closeUp.js'
@@ -23,6 +16,7 @@ import { type Options, Setting } from '../setting.js'
 import { Effort } from '../shrinking/effort.js'
 import { type Recorded, type SmallTrace, shrunk } from '../shrinking/shrinking.js'
 import { type Fresh, RunCoverage } from './coverage.js'
+import { runAudits } from './runAudit.js'
 
 /** Plan of one run. */
 export interface Plan {
@@ -47,10 +41,8 @@ export interface Result {
   readonly warnings?: readonly string[]
   /** Likewise for what has stood in for the application around the machines. */
   readonly standIns?: readonly Assumption[]
-  /** Likewise for how far the runs of handlers have got. */
-  readonly reach?: Reach
-  /** Likewise for how the columns of stores are used. */
-  readonly columns?: readonly PlacedUse[]
+  /** Likewise for the notes of each of the `runAudits`. */
+  readonly notes?: readonly unknown[]
 }
 
 /** A violation that is to be shrunk. */
@@ -198,8 +190,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     warnings: [...skippedWarnings(model.nodes), ...run.ledger.warnings],
     effects: [...run.effects.all],
     standIns: substitutionsOf(model).filter(isStandIn),
-    reach: reachOf(model.nodes),
-    columns: columnUsesOf(model.nodes),
+    notes: runAudits.map((audit) => audit.notesOf(model)),
     histograms: run.meter?.histograms ?? [],
     fresh: coverage.taken(),
   }

@@ -7,7 +7,7 @@ import { fromJson } from '../../../common/wire/text/json.js'
 import { actionName } from '../../../common/wire/trace/actions.js'
 import type { NodeState, TraceStep } from '../../../common/wire/trace/trace.js'
 import { keyOf } from '../../../engine/following/index.js'
-import { shownState } from '../../../engine/traces/index.js'
+import { narratorOf } from '../../../engine/traces/index.js'
 import type { Choices } from '../chance/choices.js'
 import type { Traffic } from './traffic.js'
 import type { FaultableWorld, OpenWorld } from './world.js'
@@ -112,7 +112,7 @@ export class Directed {
 
   /** Has a local state the value and the context that a trace shows? */
   looksLike(local: number, shown: NodeState | undefined): boolean {
-    const { value, context } = shownState(this.run.memory.model, local)
+    const { value, context } = narratorOf(this.run.memory.model).state(this.run.memory.model, local)
     return keyOf(value, context) === keyOf(shown?.value, shown?.context)
   }
 

@@ -53,7 +53,7 @@ export const handlers = {
   },
   errorHandlingIsNeeded: {
     file: 'server/audits/vacuity/ingredients.ts',
-    replace: ' || writesIn(model).isWrittenOnError({ role, path })',
+    replace: ' || kindOf(machine).isWrittenOnError?.(model.protocol, { role, path })',
     by: '',
     trap: 'test/server/audits/vacuity/ran.test.ts',
     test: 'an unused `catch` keeps the tick although the property reads what it writes',
@@ -80,7 +80,7 @@ export const handlers = {
     test: 'saved memory keeps aliases, cycles, orders, classes and settled promises',
   },
   propertyReadsMemory: {
-    file: 'server/engine/confinement/outside/machines.ts',
+    file: 'server/features/handlers/replay/memory.ts',
     replace: 'return [...ofProperties, ',
     by: 'return [',
     trap: 'test/protocols/library/async/memory.test.ts',

@@ -1,4 +1,5 @@
 /** Random handlers as the role p, and their service as the role q. */
+import '../../../../server/features/handlers/index.js'
 import { fromAsync, type HandlerOptions, service } from '../../../../protocols/library/index.js'
 import type { Role } from '../../../../protocols/model/index.js'
 import type { AnyView } from '../../reference/view.js'

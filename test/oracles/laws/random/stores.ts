@@ -1,4 +1,5 @@
 /** Ready-made stores as the role q, each with a handler as the role p. */
+import '../../../../server/features/handlers/index.js'
 import {
   fromAsync,
   type HandlerOptions,

@@ -1,4 +1,5 @@
 /** The searches of one check lend each other the replays of handlers. */
+import '../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { fromAsync, service } from '../../../../protocols/library/index.js'
@@ -7,7 +8,7 @@ import { workDone } from '../../../../server/common/wire/workDone.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { holdingPatches, now, substitutionsOf } from '../../../../server/engine/confinement/index.js'
 import { SearchRunner } from '../../../../server/engine/search/index.js'
-import { reachOf } from '../../../../server/engine/semantics/index.js'
+import { reachOf } from '../../../../server/features/handlers/replay/reach.js'
 
 const counter = service({ n: 0 }, { read: (state) => state.n, write: (state, n: number) => void (state.n = n) })
 

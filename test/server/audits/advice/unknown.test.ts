@@ -1,4 +1,5 @@
 /** However a check ends as `unknown`, it says so in three short lines, and its next step leads to a verdict. */
+import '../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine, raise, setup } from 'xstate'

@@ -1,4 +1,5 @@
 /** What the model of a machine, its actors and its values leaves out. */
+import '../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { memoize, once } from 'es-toolkit'
 import { assign, createMachine, fromPromise } from 'xstate'

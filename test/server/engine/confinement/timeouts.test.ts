@@ -1,3 +1,4 @@
+import '../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sharedEngine } from '../../../../protocols/drivers/sharedEngine.js'

@@ -19,7 +19,7 @@ export const isRequest = ({ from, awaited }: TraceMessage): boolean => from === 
 /** In the order of their arrivals. Each copy of a request is a call of its own. */
 export function callsOf(trace: Trace): Call[] {
   const calls: Call[] = []
-  const waiting = new Map<NodeId, string>()
+  const waiting = new Map<NodeId, IsWaiting | undefined>()
   let open: Call[] = []
   for (const [index, step] of trace.steps.entries()) {
     const { action, changes, sent } = step
@@ -29,25 +29,33 @@ export function callsOf(trace: Trace): Call[] {
       calls.push(call)
       open.push(call)
     }
-    for (const [node, changed] of Object.entries(changes)) {
-      const change = changed.find(({ path }) => path === 'context.waiting calls')
-      if (change) waiting.set(node, String(change.after))
-    }
+    for (const node of Object.keys(changes)) waiting.set(node, waitingAfter(step, node) ?? waiting.get(node))
     const replies = new Set(sent)
     for (const call of open) {
-      const { from, to, type, event } = call.request
+      const { from, to, event } = call.request
       const { $call } = Object(event)
       const reply = $call && [...replies].find((each) => each.to === from && Object(each.event).$answers === $call)
       const isCut = isDown(step, to) || (request?.type === 'disconnected' && request.from === from && request.to === to)
       if (reply) {
         replies.delete(reply)
         Object.assign(call, { ends: index + 1, reply })
-      } else if (isCut || !waiting.get(to)?.includes(`${from}'s ${type}`))
+      } else if (isCut || !waiting.get(to)?.(call.request))
         Object.assign(call, { ends: index + 1 }, (isCut || $call) && { isDropped: true })
     }
     open = open.filter(({ ends }) => ends === undefined)
   }
   return calls
+}
+
+type IsWaiting = (request: TraceMessage) => boolean
+
+/** @returns `undefined` if the same calls wait as before */
+function waitingAfter({ waitingCalls, changes }: TraceStep, node: NodeId): IsWaiting | undefined {
+  const calls = waitingCalls?.[node]
+  if (calls) return ({ from, type }) => calls.some((call) => call.from === from && call.type === type)
+  // A trace that 0.5.0 or earlier has stored has only this text.
+  const change = changes[node].find(({ path }) => path === 'context.waiting calls')
+  return change && (({ from, type }) => String(change.after).includes(`${from}'s ${type}`))
 }
 
 const isDown = ({ nodes }: TraceStep, node: NodeId): boolean => nodes[node]?.up === false

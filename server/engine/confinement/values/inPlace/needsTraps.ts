@@ -2,13 +2,13 @@
 
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
-import { asyncTraitsOf } from '../../../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../../../common/wire/collections.js'
 import { builtinName, exportedName, isHarmlessInNode, isOfAssertions } from '../../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
 import { visitReached } from '../../../code/graph/graph.js'
 import { type Maker, makerOf } from '../../../code/graph/makers.js'
 import type { Vertex } from '../../../code/graph/vertex.js'
+import { kindOf } from '../../../code/nodeKind.js'
 import { isMachine, isOfXState } from '../../../code/objects.js'
 import { isCheckRunning, perCheck } from '../../../code/perCheck.js'
 import { untrapped } from '../../../code/readOnly.js'
@@ -39,9 +39,9 @@ function mayHideWrites(roots: readonly unknown[], machines = new Set<object>()):
   const unread = visitReached(roots, (reached) => {
     const { value } = reached
     if (machines.has(value)) return 'skip'
-    const isAsync = !types.isProxy(value) && isMachine(value) && asyncTraitsOf(value)
-    isFound = isAsync ? mayStoreWriter(value, machines.add(value)) : !isHarmless(reached)
-    return isFound ? 'stop' : isAsync ? 'skip' : undefined
+    const isGenerated = !types.isProxy(value) && isMachine(value) && kindOf(value).isGenerated
+    isFound = isGenerated ? mayStoreWriter(value, machines.add(value)) : !isHarmless(reached)
+    return isFound ? 'stop' : isGenerated ? 'skip' : undefined
   })
   return isFound || unread.length > 0
 }

@@ -1,4 +1,5 @@
 /** A search that nobody has asked for is dropped if the author's code throws, or does not end. */
+import '../../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'

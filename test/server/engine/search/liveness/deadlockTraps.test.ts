@@ -1,4 +1,5 @@
 /** Traps for what counts as progress, and as a way out. */
+import '../../../../../server/features/handlers/index.js'
 import { assign, fromCallback, fromObservable } from 'xstate'
 import { fromAsync, service } from '../../../../../protocols/library/index.js'
 import { synchronous } from '../../../../../protocols/model/index.js'

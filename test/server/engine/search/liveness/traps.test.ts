@@ -1,3 +1,4 @@
+import '../../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { assign, createMachine } from 'xstate'

@@ -1,4 +1,5 @@
 /** A check names the part of a protocol that may grow for ever, but not a part that stops growing. */
+import '../../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { assign, setup } from 'xstate'
 import { fromAsync, service } from '../../../../../protocols/library/index.js'

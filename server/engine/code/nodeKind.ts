@@ -1,0 +1,50 @@
+/** What the engines need to know about a machine that the library has generated, such as that of an async function. */
+import type { AnyStateMachine } from 'xstate'
+import type { Protocol } from '../../../protocols/model/index.js'
+
+export interface NodeKind {
+  /** The library has written its states and actions. They skip no effect, and give the user's code only copies. */
+  readonly isGenerated?: boolean
+  /** Its steps run none of the user's code. */
+  readonly isReadyMade?: boolean
+  /** Its context records the runs of a function, which each step replays. */
+  readonly isReplayed?: boolean
+  /** Its transitions mean nothing to the user, so reports and coverage skip them. */
+  readonly hidesTransitions?: boolean
+  /** Keys of the context that only the library reads. */
+  readonly hiddenKeys?: readonly string[]
+  /** Set if it only answers calls, which it keeps by the name of the caller. */
+  readonly methods?: readonly string[]
+  /** The event of the timers that only delete keys of its `values`. */
+  readonly expiryEvent?: string
+  /** What the machine was generated from. It is a part of the config. */
+  readonly source?: {
+    /** The default of the role's `durable`. */
+    readonly durable: readonly string[]
+    /** Generates the same machine, with the next weaker isolation in place of this one. */
+    readonly weaken?: (level: 'serializable' | 'repeatable read') => AnyStateMachine
+  }
+  /** The values that lead to the user's code, beside the context. Default: the config and the implementations. */
+  readonly userCode?: readonly unknown[]
+  /** The user's code that sees whole events. Default: all of it. */
+  readonly eventReaders?: readonly unknown[]
+  /** It leads to too many functions of packages for a digest to read. */
+  readonly isOpaque?: boolean
+  /** Has a step between two contexts chosen a fault, such as a duplicate? */
+  isFault?(before: never, after: never): boolean
+  /** May the code that handles errors write this part of a context? */
+  isWrittenOnError?(protocol: Protocol, key: { readonly role: string; readonly path: readonly string[] }): boolean
+}
+
+/** A feature adds the function that recognises its machines. */
+export const nodeKinds: ((machine: AnyStateMachine) => NodeKind | undefined)[] = []
+
+const plainMachine: NodeKind = {}
+
+export function kindOf(machine: AnyStateMachine): NodeKind {
+  for (const recognise of nodeKinds) {
+    const kind = recognise(machine)
+    if (kind) return kind
+  }
+  return plainMachine
+}

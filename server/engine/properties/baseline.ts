@@ -1,0 +1,36 @@
+/** A property may compare a state with the results of another search, its baseline. A predicate cannot search. */
+import type { AnyStateMachine } from 'xstate'
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
+
+export interface BaselineLimits {
+  readonly states?: number
+  readonly seconds?: number
+  readonly signal?: AbortSignal
+  readonly progress?: (progress: CheckProgress) => void
+}
+
+export interface Baseline {
+  isUsedBy(property: object): boolean
+  /** A copy of the protocol that knows no baseline of an earlier check. */
+  renewed(protocol: Protocol): Protocol
+  /** Searches the baseline, and then calls `search`, with changes to the options of the check. */
+  check(
+    protocol: Protocol,
+    limits: BaselineLimits,
+    search: (changes: object) => Promise<CheckReport>,
+  ): Promise<CheckReport>
+  /** Searches the baseline at once, unless a check has done so. */
+  prepare(protocol: Protocol): void
+  /** The keys of a context that are compared. */
+  keysOf(machine: AnyStateMachine): string[]
+  /** Why a state violates the property, in whole sentences. */
+  explain(property: object, state: object): string
+}
+
+/** A feature adds its own. */
+export const baselines: Baseline[] = []
+
+/** @param properties a list, or by their names */
+export const baselineOf = (properties: object): Baseline | undefined =>
+  baselines.find(({ isUsedBy }) => Object.values(properties).some(isUsedBy))

@@ -1,0 +1,47 @@
+/**
+ * Installs handlers and services in the engines. Whoever offers `fromAsync` imports this file, which cannot wait for a
+ * check: the API is synchronous, and a replay needs the built-ins as they are before any patch.
+ */
+import './replay/runtime.js'
+import { type AsyncTraits, asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import { getOrMake } from '../../common/wire/collections.js'
+import { type NodeKind, nodeKinds } from '../../engine/code/nodeKind.js'
+import { baselines } from '../../engine/properties/baseline.js'
+import { narrators } from '../../engine/traces/narrator.js'
+import { runAudits } from '../../tools/simulator/campaign/runAudit.js'
+import { writesIn } from './ran/writes.js'
+import { simulatedHandlers } from './runAudit.js'
+import { serialOrders } from './serial/report.js'
+import { narrator } from './traces/awaits.js'
+
+function describe(traits: AsyncTraits): NodeKind {
+  const { handler, service, store, internalKeys } = traits
+  // The client of a driver leads to a whole database, but to no code of the user.
+  const services = Object.values(handler?.services ?? {}).filter(({ modules }) => !modules)
+  return {
+    isGenerated: true,
+    isReadyMade: store !== undefined,
+    isReplayed: handler !== undefined,
+    hidesTransitions: internalKeys !== undefined,
+    hiddenKeys: internalKeys,
+    methods: service?.methods,
+    expiryEvent: store?.hasLifetimes && 'expiry',
+    source: traits,
+    userCode: handler ? [{ ...handler, services }] : store && [],
+    // The methods of a service do not see the request.
+    eventReaders: handler?.functions ?? [],
+    isOpaque: service?.modules !== undefined,
+    isFault: store?.isFault,
+    isWrittenOnError: (protocol, key) => writesIn(protocol).isWrittenOnError(key),
+  }
+}
+
+const kinds = new WeakMap<AsyncTraits, NodeKind>()
+
+nodeKinds.push((machine) => {
+  const traits = asyncTraitsOf(machine)
+  return traits && getOrMake(kinds, traits, () => describe(traits))
+})
+narrators.push((model) => (model.nodes.some(({ kind }) => kind.isGenerated) ? narrator : undefined))
+baselines.push(serialOrders)
+runAudits.push(simulatedHandlers)
