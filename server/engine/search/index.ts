@@ -1,26 +1,5 @@
 /** Searches of a protocol's state space. */
 
-export { nodeWithDeadLetters } from '../../strategies/macroSteps/deadLetters.js'
-export {
-  dropsOnlyDeadLetters,
-  fitsMacroSteps,
-  mayIgnoreDeadLetters,
-  obstacleToMacroSteps,
-  obstacleToPaths,
-} from '../../strategies/macroSteps/scope.js'
-export { MacroStepsRefused, MacroTask } from '../../strategies/macroSteps/task.js'
-export { workOf } from '../../strategies/messageSets/passes.js'
-export { CopiesMatter, SetTask } from '../../strategies/messageSets/task.js'
-export { refusePartialOrder } from '../../strategies/partialOrder/persistentSets.js'
-export { BoundFailure } from '../../strategies/proofs/replay.js'
-export { obstacleToProofs } from '../../strategies/proofs/scope.js'
-export { ProofTask } from '../../strategies/proofs/task.js'
-export { Climb, hasCounters, type RisingCounters } from '../../strategies/rising/climb.js'
-export { Grain, readsOnTicksOnly } from '../../strategies/rising/grain.js'
-export { DatesMatter, GrowingRefused } from '../../strategies/rising/invariance.js'
-export type { ShortHorizon } from '../../strategies/rising/shortHorizon.js'
-export { untakenBranchIn } from '../../strategies/rising/untakenBranch.js'
-export { factorial, severalOf } from '../../strategies/symmetry/symmetricNodes.js'
 export type { Finding } from '../properties/index.js'
 export { type DirectSearch, directSearch } from './assemble.js'
 export { auditSearch } from './audit.js'
@@ -81,16 +60,24 @@ export {
   type Reductions,
   secondsOf,
 } from './options.js'
-export { type Heir, isUnlimited, optionNamesFor, optionsFor } from './optionTable.js'
-export type { Counts, RecordedEdges, ShownRun } from './parts.js'
+export { type Heir, isUnlimited, optionForAllStates, optionNamesFor, optionsFor } from './optionTable.js'
+export { type Counts, type RecordedEdges, type ShownRun, workOf } from './parts.js'
 export { isOfPathsIn, mayPend, planOf, type SearchOptions } from './plan.js'
 export { type Advisor, establishedByDraws, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'
 export { Random } from './random.js'
-export { mayReorderSends, ReductionRefused, SavesTooLittle, SendOrderMatters } from './reductions/refusal.js'
+export {
+  DatesMatter,
+  mayReorderSends,
+  ReductionRefused,
+  SavesTooLittle,
+  SendOrderMatters,
+  type ShortHorizon,
+} from './reductions/refusal.js'
+export { refusePartialOrder, severalOf } from './reductions/scope.js'
 export { SearchRunner } from './runner.js'
 export type { Search, SearchResult } from './search.js'
 export { shorterLists } from './shorterLists.js'
-export { networkGrows, networksPerConfiguration } from './signs.js'
+export { networkGrows, networksPerConfiguration, nodeWithDeadLetters } from './signs.js'
 export { stepFactsOf } from './stepFacts.js'
 export { collectGarbage, TableStore } from './storage/tableStore.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from './storage/temporaryFiles.js'

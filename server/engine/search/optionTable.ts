@@ -53,9 +53,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   untilViolation: ['proofs', 'messageSets', 'lessRounding', 'sharedHunt', 'macroSteps'],
   askedFor: ['lessRounding'],
   isDirect: [],
-  messageSets: [],
-  proofs: [],
-  macroSteps: [],
+  task: [],
   takesTurns: [],
   countsMishaps: [],
   spentSeconds: [],
@@ -71,3 +69,11 @@ export const optionsFor = (use: Use, options: SearchOptions): SearchOptions =>
 /** Is the search unlimited, both by its options and by `within`? */
 export const isUnlimited = ({ model }: Search, options: SearchOptions): boolean =>
   !model.protocol.within && optionNamesFor('limit').every((name) => options[name] === undefined)
+
+/** The option that asks for a search of all states, so that no other search may take its place. */
+export function optionForAllStates({ reductions, checkpoint, storage, cluster }: SearchOptions): string | undefined {
+  if (reductions === 'none' || reductions === 'verify') return `reductions: '${reductions}'`
+  if (storage === 'fingerprints') return `storage: '${storage}'`
+  if (checkpoint !== undefined) return 'checkpoint'
+  return cluster ? 'cluster' : undefined
+}

@@ -215,3 +215,7 @@ export interface Counts {
   readonly configurations: number
   readonly localSteps: number
 }
+
+/** Estimated cost of a search, in successors. Unlike its time, this is the same on every computer. */
+export const workOf = ({ generated, localSteps }: Pick<Counts, 'generated' | 'localSteps'>): number =>
+  generated + 100 * localSteps

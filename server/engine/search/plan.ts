@@ -2,16 +2,14 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
-import type { MacroTask } from '../../strategies/macroSteps/task.js'
-import type { SetTask } from '../../strategies/messageSets/task.js'
-import type { ProofTask } from '../../strategies/proofs/task.js'
-import { SymmetricNodes } from '../../strategies/symmetry/symmetricNodes.js'
+import { sumOf } from '../../common/wire/collections.js'
 import { propertiesOf, propertyOf, seesLivingKeys } from '../properties/index.js'
 import { type Model, mayJump, prefixOf } from '../semantics/index.js'
 import { incidentsOf } from './incidents.js'
 import type { SearchOrder } from './limits.js'
 import type { CheckOptions, Reductions } from './options.js'
 import { ReductionRefused } from './reductions/refusal.js'
+import { symmetricRoles } from './reductions/scope.js'
 
 export interface Plan {
   /** The store and the expander: those of the WebAssembly core, or those in TypeScript. */
@@ -29,25 +27,28 @@ export interface Plan {
   readonly jumps: boolean
   /** Would it, after the incident `longWait`? */
   readonly couldJump: boolean
-  /** See {@link SearchOptions.messageSets}. Such a search has its own store, expander and schedule. */
-  readonly messageSets?: SetTask
-  /** See {@link SearchOptions.proofs}. */
-  readonly proofs?: ProofTask
-  /** See {@link SearchOptions.macroSteps}. */
-  readonly macroSteps?: MacroTask
+}
+
+/** What a strategy shares with a search of its own. It outlives a restart of that search, which pauses by its work. */
+export interface SearchTask {
+  /** May the search move its states to disk when memory is full? */
+  readonly mayUseDisk?: boolean
+  /** May it restart the check in order to reuse the numbers of calls? */
+  readonly mayReuseCalls?: boolean
+  /** Does it compute local states that no run reaches? */
+  readonly overapproximates?: boolean
+  /** Properties that it has given up. Its report says nothing reliable about them. */
+  readonly abandoned?: ReadonlySet<string>
+  /** Does a search for proofs get most of its turns at present? */
+  readonly isProving?: boolean
 }
 
 /** Options of one search of a check. */
 export interface SearchOptions extends CheckOptions {
   /** Forces the TypeScript engine instead of the WebAssembly core. */
   readonly isDirect?: boolean
-  /** Keeps only the largest sets of messages for each configuration, in place of all networks. */
-  readonly messageSets?: SetTask
-  /** Decides properties from the tables of single nodes, and visits no states. */
-  readonly proofs?: ProofTask
-  /** Searches in macro steps. With a liveness property, they only drop dead messages. */
-  readonly macroSteps?: MacroTask
-  /** Makes a hunt pause by its work, so that it can take turns with another search. */
+  readonly task?: SearchTask
+  /** Pauses a hunt after a budget of steps, so that it can take turns with another search. */
   readonly takesTurns?: true
   /** Makes a hunt search all runs with few mishaps, in place of random ones. */
   readonly countsMishaps?: true
@@ -140,7 +141,7 @@ const mostSymmetric = 15
 
 /** @throws ProtocolError with the reason if no search can do what the options ask for */
 export function planOf(model: Model, options: SearchOptions): Plan {
-  const { order = 'breadth-first', storage, checkpoint, reductions } = options
+  const { order = 'breadth-first', storage, checkpoint, reductions, task } = options
   const { symmetry, partialOrder = false } = typeof reductions === 'object' ? reductions : {}
   const liveness = livenessIn(model)
   const has: Record<Feature, unknown> = {
@@ -201,6 +202,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     !propertiesOf(model.protocol).some(([, { judges }]) => judges === 'steps')
   // The core does not jump, and is faster without a long wait. Walks and hunts do not use it.
   const jumps = couldJump && (Boolean(has.hunt) || incidentsOf(model.protocol).includes('longWait'))
+  const countOf = (role: string) => model.nodes.filter((node) => node.role === role).length
   const isDirect =
     options.isDirect ||
     jumps ||
@@ -213,22 +215,19 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     (has.checkpoint && (has.when || has.capacity)) ||
     // Only the direct expander compares conditions under renamings.
     (symmetry && has.when) ||
-    (symmetry && new SymmetricNodes(model, symmetry).classes.flat().length > mostSymmetric)
+    (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > mostSymmetric)
   // Good weather knows messages by their contents.
   const needsRealStates =
     options.countsMishaps || (options.takesTurns && has.liveness && model.protocol.growing?.apart === undefined)
   return {
     ...{ order, jumps, couldJump, partialOrder, symmetry: symmetry || undefined },
-    ...(options.messageSets && { messageSets: options.messageSets }),
-    ...(options.proofs && { proofs: options.proofs }),
-    ...(options.macroSteps && { macroSteps: options.macroSteps }),
     // A scope of mishaps, a symmetry and `from` are about all initial states.
     drawsStarts: Boolean(has.hunt) && !options.countsMishaps && !symmetry && !has.from,
     engine: isDirect ? 'direct' : 'core',
     // A check with a checkpoint ends when memory is full, so that it can continue with more memory and stay exact.
     disk: has.fingerprints
       ? 'at once'
-      : storage === 'exact' || has.checkpoint || has.hunt || options.proofs || options.macroSteps
+      : storage === 'exact' || has.checkpoint || has.hunt || (task && !task.mayUseDisk)
         ? 'never'
         : 'when full',
     // Walks and hunts need no finite state space, so they keep absolute times and assume nothing about them.

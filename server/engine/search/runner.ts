@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckProgress } from '../../common/wire/report.js'
-import { NextRound } from '../../strategies/macroSteps/task.js'
+import { searches } from '../../strategies/searches.js'
 import {
   type ForgottenOrders,
   inTask,
@@ -19,7 +19,7 @@ import {
   unlimited,
 } from '../confinement/index.js'
 import { Model, withCodeOf } from '../semantics/index.js'
-import { searchOf } from './assemble.js'
+import { type Extension, searchOf } from './assemble.js'
 import { CallLoops } from './callLoops.js'
 import { Checkpoint } from './checkpoint/checkpoint.js'
 import { isOutOfMemory } from './core/coreMemory.js'
@@ -30,7 +30,7 @@ import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, worth
 import { isUnlimited } from './optionTable.js'
 import { type Plan, planOf, type SearchOptions } from './plan.js'
 import { type Advisor, Progress } from './progress.js'
-import { ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
+import { NextRound, ReductionRefused, SavesTooLittle } from './reductions/refusal.js'
 import type { Search } from './search.js'
 import { collectGarbage } from './storage/tableStore.js'
 
@@ -71,18 +71,16 @@ export class SearchRunner {
   private constructor(
     model: Model,
     readonly plan: Plan,
+    readonly extensions: Extension[],
     readonly options: SearchOptions,
     readonly started: number,
     readonly loadAdvisor: (() => Promise<Advisor>) | undefined,
     readonly runSlice: SliceRunner,
   ) {
-    this.search = searchOf(model, options, plan)
+    this.search = this.#searchOf(model)
+    const { task, askedFor } = options
     const mayReuseCalls =
-      !this.search.sampled &&
-      !plan.partialOrder &&
-      !plan.messageSets &&
-      !plan.macroSteps &&
-      !options.askedFor?.partialOrder
+      !this.search.sampled && !plan.partialOrder && !askedFor?.partialOrder && (!task || task.mayReuseCalls)
     if (mayReuseCalls && !model.callNumbers) this.#callLoops = new CallLoops()
     if (plan.couldJump && !plan.jumps) this.#longWaits = new LongWaits()
     if (plan.disk === 'at once') for (const _ of this.search.compact('asked'));
@@ -110,8 +108,10 @@ export class SearchRunner {
     const searched = options.milestones ? withCodeOf(protocol, options.milestones) : protocol
     const model = pure(() => new Model(searched, undefined, forgotten))
     model.datesMatter = datesMatter
+    const plan = await inTask(() => pure(() => planOf(model, options)))
+    const extensions = await Promise.all(searches.flatMap((row) => (row.isNeeded(plan, options) ? row.load() : [])))
     const runner = await inTask(() =>
-      pure(() => new SearchRunner(model, planOf(model, options), options, started, loadAdvisor, runSlice)),
+      pure(() => new SearchRunner(model, plan, extensions, options, started, loadAdvisor, runSlice)),
     )
     runner.#earlierSeconds = await runner.checkpoint?.load().catch((error) => {
       runner.close()
@@ -266,11 +266,13 @@ export class SearchRunner {
     return ended
   }
 
+  #searchOf(model: Model): Search {
+    return searchOf(model, this.options, this.plan, this.extensions)
+  }
+
   #startOver(): void {
     this.close()
-    this.search = pure(() =>
-      searchOf(new Model(this.search.model.protocol, this.search.model), this.options, this.plan),
-    )
+    this.search = pure(() => this.#searchOf(new Model(this.search.model.protocol, this.search.model)))
   }
 
   #replaceCheckpoint({ file, orderRead, shortHorizon, outdatedBy }: Checkpoint): void {
@@ -292,7 +294,7 @@ export class SearchRunner {
     const ended = await this.#explore()
     if (ended === 'next round') {
       this.close()
-      this.search = await inTask(() => pure(() => searchOf(this.search.model, this.options, this.plan)))
+      this.search = await inTask(() => pure(() => this.#searchOf(this.search.model)))
       return this.#exploreAll(pauseAbove)
     }
     if (ended !== 'exhausted') return ended
@@ -369,7 +371,7 @@ export class SearchRunner {
     if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
     // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.
     if (signal?.aborted && (isConsistent || !(checkpoint || search.findings.length))) return 'cancelled'
-    const isProving = options.messageSets?.isProving
+    const isProving = options.task?.isProving
     await inTask(() => progress.report(search, isProving ? () => ({ doing: 'proving' }) : undefined))
     return undefined
   }

@@ -1,7 +1,7 @@
-/** Signs in a search of all states that message sets would do better. */
-import { countIn, sumOf } from '../../common/wire/collections.js'
+/** Signs in a search of all states that messages make it large or endless. */
+import { countIn, groupBy, sumOf } from '../../common/wire/collections.js'
 import { areEqual, mix } from '../interning/index.js'
-import type { Model, VectorPair } from '../semantics/index.js'
+import { isDownForGood, type Model, type VectorPair } from '../semantics/index.js'
 import type { Search } from './search.js'
 import { envelopesIn, pairOf } from './vectorPairs.js'
 
@@ -83,4 +83,30 @@ export function networksPerConfiguration(search: Search): number {
   const seen = new Map<string, number>()
   const pairs = sumOf(sample, (state) => countIn(seen, pairOf(search, state).configuration.join()) - 1)
   return 1 + (2 * pairs * size) / sample.size ** 2
+}
+
+/** So many equal dead letters are taken for a retry without end. They are sought in so many of the latest states. */
+const pile = { letters: 8, states: 200 }
+
+/** The id of a node at which dead letters pile up, if there is one. */
+export function nodeWithDeadLetters(search: Search): string | undefined {
+  const { model, states } = search
+  if (model.protocol.faults.crash?.restart !== false || !search.store.isIndexed) return undefined
+  const hasPile = (mailbox: number) => {
+    const equals = groupBy(envelopesIn(model, mailbox), (envelope) => model.envelopes.all[envelope].content)
+    return [...equals.values()].some(({ length }) => length >= pile.letters)
+  }
+  // Whole levels do not depend on threads, but their order does.
+  const start = search.levelEnds.findLast((end) => end <= states.size - pile.states) ?? 0
+  const piled = new Set<number>()
+  const seen = new Set<number>()
+  for (let state = start; state < states.size; state++) {
+    const { configuration, network } = pairOf(search, state)
+    for (const [node, mailbox] of network.entries()) {
+      if (seen.has(mailbox) || !isDownForGood(model, configuration[node])) continue
+      seen.add(mailbox)
+      if (hasPile(mailbox)) piled.add(node)
+    }
+  }
+  return model.nodes.find((_, node) => piled.has(node))?.id
 }

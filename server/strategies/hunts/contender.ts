@@ -27,13 +27,6 @@ import {
 /** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
 const mostMemory = 2 ** 27
 
-export function isHuntRuledOut({ options, turns }: Attempt): boolean {
-  const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
-  const wantsAllStates =
-    reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
-  return order !== 'breadth-first' || Boolean(wantsAllStates || turns)
-}
-
 export class Hunts implements Contender {
   growing: Growing | undefined
   /** A hunt ends at its first violation. Then the next one looks for the other properties. */

@@ -1,14 +1,7 @@
 /** A search in macro steps, beside a search of all states that is large. */
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import {
-  type Attempt,
-  only,
-  type Proposal,
-  type Proposals,
-  propose,
-  type Rule,
-} from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
@@ -16,30 +9,12 @@ import type { Standing } from '../../engine/checker/attempts/scheduler/standing.
 import type { Contender, Known } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { isOwnFailure, Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
-import {
-  defaultMemory,
-  fitsMacroSteps,
-  isOfPathsIn,
-  MacroStepsRefused,
-  MacroTask,
-  obstacleToPaths,
-  ReductionRefused,
-  type SearchOptions,
-  severalOf,
-} from '../../engine/search/index.js'
+import { defaultMemory, isOfPathsIn, ReductionRefused, severalOf } from '../../engine/search/index.js'
 import { inputsOf, type Model } from '../../engine/semantics/index.js'
-import { optionForAllStates } from '../messageSets/scope.js'
-import { renamingsOf, symmetryCandidates } from '../reductions/choose.js'
+import { renamingsOf, symmetryCandidates } from '../symmetry/candidates.js'
 import { withVerdictsOf } from '../variants/verdicts.js'
-
-export function obstacleInOptions(options: SearchOptions): string | undefined {
-  const { order = 'breadth-first', complete, depth } = options
-  const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
-  if (option) return `\`${option}\` asks for all states`
-  if (depth !== undefined || options.inFlight !== undefined)
-    return 'a limit on the depth or on messages asks about single steps'
-  return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
-}
+import { fitsMacroSteps, obstacleToPaths } from './scope.js'
+import { MacroStepsRefused, MacroTask } from './task.js'
 
 /** The sets of roles whose nodes may be interchangeable, the best first. The last is empty. */
 function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt): (readonly string[])[] {
@@ -58,28 +33,6 @@ function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed =
   const named = assumed.filter(({ kind }) => kind === 'impossibleFault')
   return withAssumptions({ ...report, impossibleFaults }, named)
 }
-
-/** Which run a search in macro steps finds depends on its threads. So it is repeated in one, as far as its last finding. */
-export const repeatInOneThread: Rule = ({ protocol, options: { threads, memory, reductions } }, secondsLeft) => ({
-  *onReport(report) {
-    const sought = Object.keys(shownByRun(report))
-    if (sought.length === 0 || threads === 1 || secondsLeft() === 0) return report
-    const options = { macroSteps: new MacroTask(false, sought), threads: 1, memory, reductions }
-    const again = yield* propose({ purpose: 'macroSteps', options, evidence: noEvidence(protocol), turns: undefined })
-    return mergeVerdicts(report, shownByRun(again))
-  },
-})
-
-/** A function may read the messages at any time, also while paths are judged or the report is written. */
-export const heedRefusal: Rule = ({ options: { macroSteps } }) => ({
-  onError(error) {
-    throw macroSteps!.refusal ?? error
-  },
-  amend(report) {
-    if (macroSteps!.refusal) throw macroSteps!.refusal
-    return report
-  },
-})
 
 export class MacroSteps implements Contender {
   readonly #symmetries: (readonly string[])[]
@@ -164,7 +117,7 @@ export class MacroSteps implements Contender {
   #begin(names: readonly string[]): Turns {
     const [symmetry] = this.#symmetries
     const options = {
-      macroSteps: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
+      task: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
       ...(this.concern === 'liveness' && { threads: 1 }),

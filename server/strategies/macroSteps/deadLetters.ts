@@ -2,12 +2,11 @@
  * A **dead letter** is a message to a node that has crashed for good. That it is dead needs no assumption, and it has no
  * deadline. So a search can drop it without rounds, and with a timing.
  */
-import { groupBy } from '../../common/wire/collections.js'
 import type { Finding } from '../../engine/properties/index.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
 import type { RealPath, Reduction, ShownRun, StoredPath } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
-import { envelopesIn, pairOf, pathTo } from '../../engine/search/vectorPairs.js'
+import { pathTo } from '../../engine/search/vectorPairs.js'
 import {
   copyInto,
   copyOf,
@@ -19,32 +18,6 @@ import {
 import { RealPaths } from './realPaths.js'
 import { noRealRun } from './round.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
-
-/** So many equal dead letters are taken for a retry without end. They are sought in so many of the latest states. */
-const pile = { letters: 8, states: 200 }
-
-/** The id of a node at which dead letters pile up, if there is one. */
-export function nodeWithDeadLetters(search: Search): string | undefined {
-  const { model, states } = search
-  if (model.protocol.faults.crash?.restart !== false || !search.store.isIndexed) return undefined
-  const hasPile = (mailbox: number) => {
-    const equals = groupBy(envelopesIn(model, mailbox), (envelope) => model.envelopes.all[envelope].content)
-    return [...equals.values()].some(({ length }) => length >= pile.letters)
-  }
-  // Whole levels do not depend on threads, but their order does.
-  const start = search.levelEnds.findLast((end) => end <= states.size - pile.states) ?? 0
-  const piled = new Set<number>()
-  const seen = new Set<number>()
-  for (let state = start; state < states.size; state++) {
-    const { configuration, network } = pairOf(search, state)
-    for (const [node, mailbox] of network.entries()) {
-      if (seen.has(mailbox) || !isDownForGood(model, configuration[node])) continue
-      seen.add(mailbox)
-      if (hasPile(mailbox)) piled.add(node)
-    }
-  }
-  return model.nodes.find((_, node) => piled.has(node))?.id
-}
 
 export class DeadLetters implements Reduction {
   readonly report = { macroSteps: { rounds: 1 } }

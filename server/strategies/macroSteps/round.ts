@@ -6,12 +6,13 @@ import type { ReductionReport } from '../../common/wire/report.js'
 import type { Finding } from '../../engine/properties/index.js'
 import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
 import type { Reduction, ShownRun } from '../../engine/search/parts.js'
+import { NextRound } from '../../engine/search/reductions/refusal.js'
 import type { Search } from '../../engine/search/search.js'
 import type { VectorPair } from '../../engine/semantics/index.js'
 import type { Assumed, Knowledge } from './knowledge.js'
 import { Scout } from './scout.js'
 import { Staleness } from './staleness.js'
-import { MacroStepsRefused, type MacroTask, NextRound } from './task.js'
+import { MacroStepsRefused, type MacroTask } from './task.js'
 
 /** A round that has to be repeated goes on to `factor` times its states, and at least to `min`, to learn more. */
 const learning = { min: 20_000, factor: 3 }

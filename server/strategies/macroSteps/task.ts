@@ -1,5 +1,8 @@
-/** What a check and its search in macro steps tell each other. It outlives a restart of the search. */
-export class MacroTask {
+import type { SearchTask } from '../../engine/search/plan.js'
+
+/** Asks for a search in macro steps. With a liveness property, they only drop dead messages. */
+export class MacroTask implements SearchTask {
+  readonly mayUseDisk = false
   /** Work of all rounds so far; see `workOf`. It changes only between levels, so it does not depend on threads. */
   work = 0
   /** Set when a function has read the messages of a state that lacks some. No result of the search counts then. */
@@ -25,6 +28,3 @@ export class MacroStepsRefused extends Error {
     super(`Macro steps are not used${property === undefined ? '' : ` for "${property}"`}: ${why}.`)
   }
 }
-
-/** Makes a search in macro steps begin again, with all that it has learnt. */
-export class NextRound extends Error {}

@@ -10,20 +10,11 @@ import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.
 import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.js'
 import { pure, TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
-import { BoundFailure, defaultMemory, MessageBound, SetTask, workOf } from '../../engine/search/index.js'
-import { noteBeyondProofs } from '../proofs/contender.js'
-import { obstacleToSets, optionForAllStates, scopeOf } from './scope.js'
-
-export function areSetsRuledOut(attempt: Attempt): boolean {
-  const obstacle = obstacleToSets(attempt.protocol, attempt.options)
-  if (obstacle) noteForBoth(attempt, obstacleText(obstacle))
-  return obstacle !== undefined
-}
-
-/** Proofs are tried only beside message sets. */
-function noteForBoth({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
-  for (const search of ['messageSets', 'proofs'] as const) evidence.obstacles.note(search, reason, names)
-}
+import { defaultMemory, MessageBound, optionForAllStates, workOf } from '../../engine/search/index.js'
+import { noteBeyondProofs } from '../proofs/scope.js'
+import { BoundFailure } from '../proofs/work.js'
+import { noteForBoth, scopeOf } from './scope.js'
+import { SetTask } from './task.js'
 
 export class MessageSets implements Contender {
   readonly #task: SetTask
@@ -90,7 +81,7 @@ export class MessageSets implements Contender {
       ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
     }
     const symmetry = typeof reductions === 'object' && reductions.symmetry
-    const options = { memory: memory / 2, reductions: { symmetry }, messageSets: this.#task }
+    const options = { memory: memory / 2, reductions: { symmetry }, task: this.#task }
     return new Turns(attempt, { purpose: 'messageSets', protocol, options }, (error) => {
       if (error instanceof BoundFailure) throw error.cause
       // A machine may fail on a duplicate that the declared network does not have.

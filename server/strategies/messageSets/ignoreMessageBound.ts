@@ -8,18 +8,13 @@ import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposals, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { hasManyNodes } from '../../engine/checker/attempts/scheduler/standing.js'
 import { alwaysCutsText } from '../../engine/checker/bounds.js'
 import { withWarnings } from '../../engine/checker/report.js'
 import { moreMessagesText } from '../../engine/checker/sentences.js'
-import {
-  incidentsOf,
-  MessageBound,
-  obstacleToProofs,
-  prepared,
-  unprepared,
-  withoutCount,
-} from '../../engine/search/index.js'
-import { hasManyNodes, obstacleToSets } from './scope.js'
+import { incidentsOf, MessageBound, prepared, unprepared, withoutCount } from '../../engine/search/index.js'
+import { obstacleToProofs } from '../proofs/scope.js'
+import { obstacleToSets } from './scope.js'
 
 /**
  * Default limits on the states, which may be endless without the bound. A proof decides many such models with many

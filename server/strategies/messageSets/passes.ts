@@ -1,12 +1,8 @@
-import type { Counts, Schedule } from '../../engine/search/parts.js'
+import { type Schedule, workOf } from '../../engine/search/parts.js'
 import type { SetExpander } from './setExpander.js'
 
 /** Number of states that are expanded before the clock is read again. */
 const stride = 16
-
-/** Estimated cost of a search, in successors. Unlike its time, this is the same on every machine. */
-export const workOf = ({ generated, localSteps }: Pick<Counts, 'generated' | 'localSteps'>): number =>
-  generated + 100 * localSteps
 
 /**
  * Expands message sets breadth-first, taking messages for dead until a step shows otherwise. When no state is left, it

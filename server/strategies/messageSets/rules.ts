@@ -6,6 +6,7 @@ import { alsoHoldsText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { isImplied, propertiesOf } from '../../engine/properties/index.js'
 import { obstacleToSets, scopeOf } from './scope.js'
+import { CopiesMatter } from './task.js'
 
 /** Says of each property that holds under a bound on messages what is known without that bound. */
 export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
@@ -37,4 +38,9 @@ export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
       [...bounded].map(([notTried, names]) => ({ kind: 'messageBound', properties: names, notTried })),
     )
   },
+})
+
+/** The search has noted in its task which copies to count from now on. */
+export const countCopies: Rule = () => ({
+  retry: (error, searched) => (error instanceof CopiesMatter ? searched : undefined),
 })

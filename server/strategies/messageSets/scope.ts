@@ -1,6 +1,7 @@
 /** Which checks and properties a search of message sets can decide. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { AnyMessagesObstacle } from '../../common/wire/assumptions.js'
+import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { type CheckOptions, mayPend } from '../../engine/search/index.js'
 import { callCarriersOf, Model } from '../../engine/semantics/index.js'
@@ -16,14 +17,6 @@ export function obstacleToSets(protocol: Protocol, options: CheckOptions): AnyMe
   return options.inFlight === undefined ? undefined : 'inFlight'
 }
 
-/** The option that asks for a search of all states, so that no other search may take its place. */
-export function optionForAllStates({ reductions, checkpoint, storage, cluster }: CheckOptions): string | undefined {
-  if (reductions === 'none' || reductions === 'verify') return `reductions: '${reductions}'`
-  if (storage === 'fingerprints') return `storage: '${storage}'`
-  if (checkpoint !== undefined) return 'checkpoint'
-  return cluster ? 'cluster' : undefined
-}
-
 /** The properties that a finite run decides, whatever is still in flight. */
 export function scopeOf(protocol: Protocol): string[] {
   const model = new Model(protocol)
@@ -32,5 +25,7 @@ export function scopeOf(protocol: Protocol): string[] {
   )
 }
 
-/** The states of message sets grow exponentially with the nodes of a role, while the tables of proofs do not. */
-export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > 3)
+/** Proofs are tried only beside message sets. */
+export function noteForBoth({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
+  for (const search of ['messageSets', 'proofs'] as const) evidence.obstacles.note(search, reason, names)
+}

@@ -1,16 +1,17 @@
 import type { Protocol } from '../../../protocols/model/index.js'
+import type { SearchTask } from '../../engine/search/plan.js'
 
-/** What a check and its search of message sets tell each other. It outlives a restart of the search. */
-export class SetTask {
+/** Asks for a search that keeps only the largest sets of messages for each configuration, in place of all networks. */
+export class SetTask implements SearchTask {
+  readonly mayUseDisk = true
+  readonly overapproximates = true
   /** Types of the messages that a delivery uses up. All others may arrive any number of times. */
   readonly counted = new Set<string>()
-  /** Properties that the search has given up. Its report says nothing reliable about them. */
   readonly abandoned = new Set<string>()
   /** Has `within` excluded a configuration that it might admit with other messages in flight? */
   hasDoubtfulCuts = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0
-  /** Does a search for proofs get most of the turns at present? */
   isProving = false
 
   /** @param within the declared bound */

@@ -19,14 +19,11 @@
  * action that has to come before this conflict joins the set, and all is followed again.
  */
 
-import type { Faults } from '../../../protocols/model/index.js'
-import { ReductionRefused } from '../../engine/search/reductions/refusal.js'
+import { refusePartialOrder } from '../../engine/search/reductions/scope.js'
 import { ActionKind, type Model, mayHit, slot } from '../../engine/semantics/index.js'
 import { LocalActions } from './localActions.js'
 import { type Event, type NodeAction, Reach, type Region } from './reach.js'
 
-/** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
-const mostNodes = 31
 /**
  * Limits on {@link Reach.effort}: `once` for one attempt; for all together, `first` plus `more` for each state in which
  * a set was taken. So a protocol without independent steps costs little.
@@ -144,30 +141,6 @@ export class PersistentSets {
   #effortLeft(taken: number): number {
     return (mostEffort.first + mostEffort.more * taken) * this.#scale - this.#effort
   }
-}
-
-/** Why a fault rules out the reduction; `false` if persistent sets allow for it. */
-const refusedFaults: Record<keyof Faults, string | false> = {
-  crash: false,
-  partition: false,
-  storage: false,
-  clockSkew: false,
-  byzantine: 'byzantine nodes may send at any time and to anyone, so no node is independent.',
-}
-
-export function refusePartialOrder({ protocol, clock, nodes, mailboxes }: Model): void {
-  const refuse = (why: string): never => {
-    throw new ReductionRefused('partialOrder', why)
-  }
-  if (clock) refuse('in a protocol with timing, a tick of the clock depends on every node and every message.')
-  for (const [fault, why] of Object.entries(refusedFaults))
-    if (why && protocol.faults[fault as keyof Faults]) refuse(why)
-  if (protocol.faults.crash?.losesMessages && protocol.faults.crash.max !== 0)
-    refuse('with `faults.crash.losesMessages`, it matters whether a message is sent before its receiver restarts.')
-  if (protocol.membership) refuse('nodes join and leave, and share the limits on that.')
-  if (mailboxes.marksArrivals)
-    refuse("with `duplication: 'unbounded'`, a deadlock or a fair path depends on the order of sending and delivering.")
-  if (nodes.length > mostNodes) refuse(`it works with at most ${mostNodes} nodes.`)
 }
 
 // Finds persistent sets in a fifo network without following other nodes. If a message is ready on each link to a node,

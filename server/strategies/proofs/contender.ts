@@ -1,19 +1,16 @@
 /** A search for proofs, beside message sets that do not end soon. Either may be endless where the other is not. */
-import type { Protocol } from '../../../protocols/model/index.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
-import { type Obstacles, unfinished } from '../../engine/checker/attempts/obstacles.js'
+import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import type { Contender, Known } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { isOwnFailure, Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
-import { obstacleToProofs, ProofTask, type SetTask } from '../../engine/search/index.js'
-
-/** The work up to which proofs get most of the turns. Once the sets count copies, a proof is unlikely. */
-export const advanceOfProofs = ({ options, thresholds }: Attempt): number =>
-  options.messageSets!.counted.size > 0 ? 0 : 10_000 * thresholds.portion
+import type { SetTask } from '../messageSets/task.js'
+import { advanceOfProofs, obstacleToProofs } from './scope.js'
+import { ProofTask } from './task.js'
 
 export class Proofs implements Contender {
   readonly #sets: SetTask
@@ -23,7 +20,7 @@ export class Proofs implements Contender {
 
   constructor(readonly attempt: Attempt) {
     const { protocol, options } = attempt
-    this.#sets = options.messageSets!
+    this.#sets = options.task as SetTask
     this.#task = new ProofTask(this.#sets.within)
     this.#provable = Object.keys(protocol.properties).filter((name) => !obstacleToProofs(only(protocol, [name])))
   }
@@ -67,17 +64,10 @@ export class Proofs implements Contender {
   #begin(names: readonly string[]): Turns {
     const { attempt } = this
     const protocol = only(attempt.protocol, names)
-    return new Turns(attempt, { purpose: 'proofs', protocol, options: { proofs: this.#task } }, (error) => {
+    return new Turns(attempt, { purpose: 'proofs', protocol, options: { task: this.#task } }, (error) => {
       if (error instanceof TimedOut) attempt.evidence.obstacles.note('proofs', error.message)
       return isOwnFailure(error)
     })
-  }
-}
-
-export function noteBeyondProofs(protocol: Protocol, obstacles: Obstacles): void {
-  for (const name of Object.keys(protocol.properties)) {
-    const obstacle = obstacleToProofs(only(protocol, [name]))
-    if (obstacle) obstacles.note('proofs', obstacle, [name])
   }
 }
 

@@ -7,6 +7,7 @@ import { realRun, type Stage, type StagedPath, statesAlong } from '../messageSet
 import type { TableRun } from './circles.js'
 import { originalOf } from './goals/lastSteps.js'
 import { isMessage, type Signal, type Tables } from './tables/tables.js'
+import { BoundFailure } from './work.js'
 
 /** An edge in the terms of the semantics. */
 export interface PlannedStep {
@@ -34,9 +35,6 @@ export function realStates(search: Search, tables: Tables, run: TableRun): Vecto
   const path = pathOf(search, moves, tables, run)
   return path ? statesAlong(search, moves, path) : []
 }
-
-/** Its `cause` ends the check. Other errors of a search for proofs may come from steps that no run takes. */
-export class BoundFailure extends Error {}
 
 /** @throws BoundFailure if the declared model takes the run, and `within` fails in it */
 export function replayFailure(search: Search, tables: Tables, run: TableRun): void {

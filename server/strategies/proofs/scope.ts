@@ -1,7 +1,10 @@
 import type { Protocol } from '../../../protocols/model/index.js'
+import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import type { Obstacles } from '../../engine/checker/attempts/obstacles.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { incidentsOf } from '../../engine/search/incidents.js'
 import { prefixOf } from '../../engine/semantics/index.js'
+import type { SetTask } from '../messageSets/task.js'
 
 /**
  * Why a protocol is left to the other searches, although message sets apply to it. What shows only while code runs is
@@ -20,4 +23,15 @@ export function obstacleToProofs(protocol: Protocol): string | undefined {
   // With these, an action can change more than its own node's table shows.
   if (network.connections) return 'the network has connections'
   return faults.byzantine && membership ? 'the protocol has both byzantine nodes and `membership`' : undefined
+}
+
+/** The work up to which proofs get most of the turns. Once the sets count copies, a proof is unlikely. */
+export const advanceOfProofs = ({ options, thresholds }: Attempt): number =>
+  (options.task as SetTask).counted.size > 0 ? 0 : 10_000 * thresholds.portion
+
+export function noteBeyondProofs(protocol: Protocol, obstacles: Obstacles): void {
+  for (const name of Object.keys(protocol.properties)) {
+    const obstacle = obstacleToProofs(only(protocol, [name]))
+    if (obstacle) obstacles.note('proofs', obstacle, [name])
+  }
 }

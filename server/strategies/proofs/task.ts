@@ -1,9 +1,12 @@
 import type { Protocol } from '../../../protocols/model/index.js'
+import type { SearchTask } from '../../engine/search/plan.js'
 import type { Proof } from './proof.js'
 import { Meter, type NoProof } from './work.js'
 
-/** What a check and its search for proofs tell each other. It outlives a restart of the search. */
-export class ProofTask {
+/** Asks for a search that decides properties from the tables of single nodes, and visits no states. */
+export class ProofTask implements SearchTask {
+  readonly mayReuseCalls = true
+  readonly overapproximates = true
   readonly meter = new Meter()
   /** The checked proofs, by property. */
   readonly proofs = new Map<string, Proof>()

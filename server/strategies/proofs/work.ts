@@ -24,3 +24,6 @@ export class Meter {
 
 /** Leaves a property to the other searches; all properties, if the tables are not complete yet. */
 export class NoProof extends Error {}
+
+/** Its `cause` ends the check. Other errors of a search for proofs may come from steps that no run takes. */
+export class BoundFailure extends Error {}

@@ -15,19 +15,16 @@ import { TimedOut } from '../../engine/confinement/index.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import {
   type CheckOptions,
-  factorial,
   ReductionRefused,
   type Reductions,
   SavesTooLittle,
   type Search,
   severalOf,
 } from '../../engine/search/index.js'
+import { renamingsOf } from '../symmetry/candidates.js'
 
 /** State limits of trial searches: with partial-order reduction (`ordered`), and with symmetry (`probe`). */
 const maxTrialStates = { ordered: 10_000, probe: 500 }
-
-/** Beyond this, a single step or predicate may have to be compared under so many renamings that no turn ends. */
-const maxRenamings = 5040
 
 /** Largest number of renamings that are tried if the author has not asked for reductions. */
 const maxUnaskedRenamings = 24
@@ -185,17 +182,6 @@ class ReductionChoice implements FollowUp {
   #search(options: CheckOptions): Reduced {
     return tryReductions({ purpose: 'reduction', options }, this.refused)
   }
-}
-
-export const renamingsOf = ({ nodes }: Protocol, roles: readonly string[]): number =>
-  roles.reduce((product, role) => product * factorial(nodes[role].count ?? 1), 1)
-
-/** The sets of roles whose nodes may be interchangeable, those with the most renamings first. */
-export function symmetryCandidates(protocol: Protocol): (readonly string[])[] {
-  const several = severalOf(protocol)
-  return [several, ...(several.length > 1 ? several.map((role) => [role]) : [])]
-    .filter((roles) => renamingsOf(protocol, roles) <= maxRenamings)
-    .sort((one, other) => renamingsOf(protocol, other) - renamingsOf(protocol, one))
 }
 
 const isCutByStates = (report: CheckReport | undefined): boolean =>

@@ -4,6 +4,7 @@
  * counter has risen most often. The result is a guess, which only decides what a check tries.
  */
 import { getOrMake } from '../../common/wire/collections.js'
+import { workOf } from '../../engine/search/parts.js'
 import { Random } from '../../engine/search/random.js'
 import { envelopesIn } from '../../engine/search/vectorPairs.js'
 import {
@@ -15,7 +16,6 @@ import {
   type VectorPair,
   Views,
 } from '../../engine/semantics/index.js'
-import { workOf } from '../messageSets/passes.js'
 import { largestByKey, visitNumbers } from './numbersByKey.js'
 
 /** A counter has no end if one run raises it this many more times than there are nodes, which it might only count. */

@@ -14,12 +14,9 @@ import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
-import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import { awaitedNames } from '../../engine/properties/index.js'
 import {
-  Climb,
   defaultMemory,
-  GrowingRefused,
-  hasCounters,
   incidentsOf,
   isOfPathsIn,
   NewIncident,
@@ -31,22 +28,13 @@ import {
   workOf,
 } from '../../engine/search/index.js'
 import { type Counters, Model } from '../../engine/semantics/index.js'
-import { optionForAllStates } from '../messageSets/scope.js'
 import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../variants/verdicts.js'
+import { Climb, hasCounters } from './climb.js'
 import { Guesses } from './guesses.js'
+import { GrowingRefused } from './invariance.js'
 
 /** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */
 const farApart = 8
-
-export function isRisingRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
-  const { order = 'breadth-first', complete, depth, inFlight } = options
-  const isLimited = depth !== undefined || inFlight !== undefined
-  const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete
-  if (turns || isLimited || wantsThisSearch || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
-  const readsClocks = 'skew' in protocol.timing && protocol.timing.skew !== undefined
-  if (readsClocks) evidence.obstacles.note('growing', 'machines read clocks')
-  return readsClocks
-}
 
 export class Rising implements Contender {
   readonly turns: Turns[] = []

@@ -1,7 +1,9 @@
 /** The settings of `growing` that a check tries for counters which it has seen rising, one after the other. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { type GrowingRefused, mayIgnoreDeadLetters, type RisingCounters } from '../../engine/search/index.js'
 import type { Counters } from '../../engine/semantics/index.js'
+import { mayIgnoreDeadLetters } from '../macroSteps/scope.js'
+import type { RisingCounters } from './climb.js'
+import type { GrowingRefused } from './invariance.js'
 
 /** Gaps from this width on count as one. It doubles whenever a narrower one has left something open. */
 const widths = { first: 4, last: 32 }

@@ -3,6 +3,7 @@ import { listed } from '../../common/wire/text/amounts.js'
 import { eventText, stateText } from '../../common/wire/text/values.js'
 import { clockReads, Speculation, TimedOut } from '../../engine/confinement/index.js'
 import { PairMemo } from '../../engine/interning/index.js'
+import { DatesMatter } from '../../engine/search/reductions/refusal.js'
 import {
   beyondContext,
   type Cause,
@@ -20,15 +21,7 @@ import {
 import { largestByKey } from './numbersByKey.js'
 import { Occasions } from './occasions.js'
 import { OtherNumbers } from './otherNumbers.js'
-import { dependenceOnAge, type ShortHorizon, type Trial } from './shortHorizon.js'
-
-/** Thrown if a machine or property depends on absolute time: it does more than add, subtract and compare times. */
-export class DatesMatter extends Error {
-  /** @param shortHorizon given if the date does not matter, but an age beyond the horizon does */
-  constructor(readonly shortHorizon?: ShortHorizon) {
-    super()
-  }
-}
+import { dependenceOnAge, type Trial } from './shortHorizon.js'
 
 /** Thrown if a machine or property does more with growing numbers than to raise and compare them. */
 export class GrowingRefused extends ProtocolError {

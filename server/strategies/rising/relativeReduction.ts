@@ -1,3 +1,4 @@
+import type { Extension } from '../../engine/search/assemble.js'
 import type { Reduction } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import type { NormalForms } from '../../engine/search/storage/normalForms.js'
@@ -15,12 +16,19 @@ import {
 import { inBatches } from './batches.js'
 import { Invariance } from './invariance.js'
 
+export const relativeNumbers: Extension = {
+  extend: ({ model }) => ({
+    relative: model.relative,
+    reductions: ({ search, store }) => (store.normal ? [new RelativeReduction(search, store.normal)] : []),
+  }),
+}
+
 /**
  * For machines that read clocks, or have numbers that only grow. The store merges states that differ only in absolute
  * time, or by the same amount in all these numbers, so that there are finitely many. The stored states are real ones.
  * This reduction has {@link Invariance} test that the difference does not matter.
  */
-export class RelativeReduction implements Reduction, SuccessorSink {
+class RelativeReduction implements Reduction, SuccessorSink {
   readonly shiftsNumbers = true
   /** The expanded state, for comparing observers. */
   readonly #before: VectorPair

@@ -1,19 +1,7 @@
 /** Finds out how code depends on the age of a time beyond the `horizon`, so that a report can say what to change. */
 import { numbersIn } from '../../engine/code/digest.js'
+import type { ShortHorizon } from '../../engine/search/reductions/refusal.js'
 import { type Displacement, type Model, MovableNumbers } from '../../engine/semantics/index.js'
-
-/** Plain JSON, because a checkpoint holds it. */
-export interface ShortHorizon {
-  /** Names the step or the property, as the subject of a sentence. */
-  readonly subject: string
-  /** The age that the code compares, or else that of the time with which it computes. In milliseconds. */
-  readonly age: number
-  readonly isCompared: boolean
-  /** Where the code uses the old time as a number. */
-  readonly stacks: readonly string[]
-  /** Number of states that the search had found. */
-  readonly states: number
-}
 
 /** Code of the author in one situation, which can run again with other times. */
 export interface Trial {

@@ -7,13 +7,9 @@ import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import type { Contender, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
-import { defaultMemory, severalOf, workOf } from '../../engine/search/index.js'
-import { ofRoom, renamingsOf, symmetryCandidates, whyNone } from '../reductions/choose.js'
-
-export function isSymmetryRuledOut({ protocol, options }: Attempt): boolean {
-  const isFree = options.reductions === undefined && !options.cluster && !options.complete && !options.untilViolation
-  return !isFree || severalOf(protocol).length === 0 || whyNone(protocol, options) !== undefined
-}
+import { defaultMemory, workOf } from '../../engine/search/index.js'
+import { ofRoom } from '../reductions/choose.js'
+import { renamingsOf, symmetryCandidates } from './candidates.js'
 
 export class Symmetry implements Contender {
   /** Sets of roles that may be symmetric and have not been refused, the most promising first. */

@@ -1,14 +1,11 @@
 /** Nodes that can be exchanged with each other: the nodes of each symmetric role. */
-import type { Faults, Protocol } from '../../../protocols/model/index.js'
 import { groupBy } from '../../common/wire/collections.js'
-import { ReductionRefused } from '../../engine/search/reductions/refusal.js'
+import { symmetricRoles } from '../../engine/search/reductions/scope.js'
 import type { Model } from '../../engine/semantics/index.js'
+import { factorial } from './candidates.js'
 
 /** Renaming of the nodes: for each node, the number of the node to which it is renamed. */
 export type Permutation = readonly number[]
-
-/** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
-const mostNodes = 31
 
 export class SymmetricNodes {
   /** Nodes of each symmetric role, in increasing order. */
@@ -27,27 +24,13 @@ export class SymmetricNodes {
   readonly size: number
   readonly #exchanges: (Permutation | undefined)[] = []
 
-  /**
-   * @param wanted names of the symmetric roles; `true` for all roles with several nodes
-   * @throws ReductionRefused if the protocol's faults name single nodes of a role, if no wanted role has several nodes,
-   * or if there are too many nodes
-   */
+  /** @param wanted see {@link symmetricRoles} */
   constructor(
     readonly model: Model,
     wanted: true | readonly string[],
   ) {
-    const all = [...new Set(model.nodes.map(({ role }) => role))]
-    const members = (role: string) => model.nodes.flatMap((node, number) => (node.role === role ? [number] : []))
-    for (const role of wanted === true ? [] : wanted) {
-      if (!all.includes(role)) refuse(`there is no role "${role}"; the roles are ${all.join(', ')}.`)
-      if (members(role).length < 2) refuse(`the role "${role}" has only one node.`)
-    }
-    this.roles = (wanted === true ? all : all.filter((role) => wanted.includes(role))).filter(
-      (role) => members(role).length > 1,
-    )
-    if (this.roles.length === 0) refuse('no role has more than one node.')
-    if (model.nodes.length > mostNodes) refuse(`it works with at most ${mostNodes} nodes.`)
-    this.classes = this.roles.map(members)
+    this.roles = symmetricRoles(model, wanted)
+    this.classes = this.roles.map((role) => model.nodes.flatMap((node, number) => (node.role === role ? [number] : [])))
     this.size = this.classes.reduce((product, { length }) => product * factorial(length), 1)
     this.classOf = model.nodes.map((_, node) => this.classes.findIndex((nodes) => nodes.includes(node)))
     this.generators = this.classes.flatMap((nodes) =>
@@ -57,7 +40,6 @@ export class SymmetricNodes {
       const exchange = this.exchange(nodes[0], nodes[1])
       return nodes.length > 2 ? [exchange, this.#turn(nodes)] : [exchange]
     })
-    this.#refuseUnknown()
   }
 
   /** Permutation that exchanges two nodes. */
@@ -94,41 +76,10 @@ export class SymmetricNodes {
     for (const [place, node] of nodes.entries()) to[node] = nodes[(place + 1) % nodes.length]
     return to
   }
-
-  #refuseUnknown(): void {
-    const { faults, network, membership } = this.model.protocol
-    const ids = this.classes.flat().map((node) => this.model.nodes[node].id)
-    const refuseNamed = (option: string, names: readonly unknown[] = []) => {
-      const named = names.find((name) => ids.includes(name as never))
-      if (named) refuse(`${option} names ${named}, so it differs from the others of its role.`)
-    }
-    const { crash, partition, storage, clockSkew, byzantine } = faults
-    // A fault belongs here only if a renaming covers all that it stores about nodes.
-    const renamed = { crash, partition, storage, clockSkew, byzantine } satisfies Record<keyof Faults, unknown>
-    const groups = { faults: renamed, membership: { join: membership?.join, leave: membership?.leave } }
-    for (const [group, options] of Object.entries(groups)) {
-      for (const [name, option] of Object.entries<{ nodes?: readonly string[] } | undefined>(options))
-        refuseNamed(`${group}.${name}.nodes`, option?.nodes)
-    }
-    const linked = network.links?.flatMap(({ from, to }) => [from, to])
-    refuseNamed('network.connections.between', network.connections?.between?.flat())
-    refuseNamed('network.connections.overlap', [network.connections?.overlap].flat())
-    refuseNamed('network.links', linked)
-  }
 }
 
 /** Nodes that a permutation renames. */
 export const moved = (to: Permutation): number[] => to.flatMap((other, node) => (other === node ? [] : [node]))
-
-function refuse(why: string): never {
-  throw new ReductionRefused('symmetry', why)
-}
-
-export const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))
-
-/** Roles with several nodes. */
-export const severalOf = ({ nodes }: Protocol): string[] =>
-  Object.entries(nodes).flatMap(([role, { count = 1 }]) => (count > 1 ? [role] : []))
 
 // Enumerates permutations of the nodes up to the order inside given sets of nodes. The nodes of one set may be
 // exchanged without effect, so that one order of them is enough.

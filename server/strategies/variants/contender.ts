@@ -11,21 +11,10 @@ import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
 import { withoutText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
-import { defaultMemory, incidentsOf, prepared, unprepared, workOf } from '../../engine/search/index.js'
+import { defaultMemory, prepared, unprepared, workOf } from '../../engine/search/index.js'
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
-import { optionForAllStates } from '../messageSets/scope.js'
-import { loosened, mayHaveVariants, type Variant, variantsOf } from './variants.js'
+import { loosened, type Variant, variantsOf } from './variants.js'
 import { type Checked, inPlaceOfSearch, isFinal, verdictsOf, withVerdictsOf } from './verdicts.js'
-
-export function areVariantsRuledOut({ protocol, options, turns }: Attempt): boolean {
-  const { order = 'breadth-first', complete, untilViolation, depth, inFlight } = options
-  // A limit on the depth or on messages asks about the runs of this very model.
-  const isLimited = depth !== undefined || inFlight !== undefined
-  const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete || untilViolation
-  // The searches with and without reused ids confirm each other's verdicts.
-  const isAboutIds = incidentsOf(protocol).some((incident) => incident === 'manyIds' || incident === 'freshIds')
-  return Boolean(turns || isLimited || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
-}
 
 /** The check of a variant, once it has begun. */
 interface Begun extends Variant {

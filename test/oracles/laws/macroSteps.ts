@@ -4,7 +4,11 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { only } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, OrderMatters, pure } from '../../../server/engine/confinement/index.js'
 import { fairnessFor, propertiesOf, propertyOf } from '../../../server/engine/properties/index.js'
-import { dropsOnlyDeadLetters, fitsMacroSteps, obstacleToMacroSteps } from '../../../server/engine/search/index.js'
+import {
+  dropsOnlyDeadLetters,
+  fitsMacroSteps,
+  obstacleToMacroSteps,
+} from '../../../server/strategies/macroSteps/scope.js'
 import { compareMacroSteps } from '../../server/strategies/reductions/macroSearches.js'
 import { comparePaths } from '../../server/strategies/reductions/pathSearches.js'
 import { livenessSpec, protocolSpec } from './random/drawProtocols.js'

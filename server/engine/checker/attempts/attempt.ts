@@ -65,8 +65,13 @@ export interface Probe {
  *   `seconds` a little.
  * - `suspend`, in a pause, to suspend all attempts that share these turns. Their proposer gets `undefined`, and
  *   continues them by yielding the same proposal again.
+ * - `load`, to wait for code that is imported on demand.
  */
-export type Request = Proposal | { readonly probe: Probe; readonly hasGrace?: true } | { readonly suspend: Allowance }
+export type Request =
+  | Proposal
+  | { readonly probe: Probe; readonly hasGrace?: true }
+  | { readonly suspend: Allowance }
+  | { readonly load: () => Promise<void> }
 
 export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckReport | undefined>
 
@@ -86,22 +91,11 @@ export interface FollowUp {
   onReport?(report: CheckReport): Proposals
 }
 
-export type StrategyName =
-  | 'messageSets'
-  | 'proofs'
-  | 'macroSteps'
-  | 'deadMessages'
-  | 'symmetry'
-  | 'rising'
-  | 'mishaps'
-  | 'hunt'
-  | 'variants'
-
 /** The scheduler of an attempt, as rules see it. */
 export interface Scheduling {
   /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
   readonly isLeftToOthers: boolean
-  enlist(name: StrategyName): FollowUp | undefined
+  enlist(name: string): FollowUp | undefined
 }
 
 /** @returns `undefined` if the rule does not apply to the attempt */

@@ -3,16 +3,8 @@
 import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
-import {
-  type Advisor,
-  auditSearch,
-  blindSpotsOf,
-  type Ended,
-  Liveness,
-  type SearchRunner,
-  untakenBranchIn,
-} from '../../search/index.js'
-import { type Counters, clockOf, isLoosened } from '../../semantics/index.js'
+import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
+import { clockOf, isLoosened } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
@@ -21,7 +13,7 @@ import { shownRuns } from '../shownRuns.js'
 import { withStalls } from '../stalls.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
-import { exhaustive, noteUntested } from './merge.js'
+import { noteUntested } from './merge.js'
 import type { PathJudging } from './pathJudging.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
@@ -57,10 +49,8 @@ export async function concludeSearch(
   const finished = { search, options, ended: early, seconds }
   const found = paths.addEarlyVerdicts(await inTask(() => reportOf(finished, liveness, runs, attempt.audits)))
   await gatherEvidence(attempt.evidence, runner, found, speculate)
-  const { guess, gaps }: Partial<Counters> = attempt.protocol.growing ?? {}
-  if (guess && !gaps?.hasCut && exhaustive(found).length > 0) guess.untaken ??= await untakenBranchIn(search)
   const hasOtherStates =
-    options.messageSets || options.proofs || attempt.purpose === 'withoutBound' || search.schedule.stuck?.hasGoals
+    options.task?.overapproximates || attempt.purpose === 'withoutBound' || search.schedule.stuck?.hasGoals
   if (!isUnseen && !hasOtherStates && !isLoosened(attempt.protocol))
     await new Slices().run(examineWith(attempt.audits, search, found))
   const bounded = hasMetAllBounds(search)

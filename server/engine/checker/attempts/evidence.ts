@@ -1,8 +1,8 @@
 import type { Faults, Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/wire/report.js'
-import { inTask, type SliceRunner, TimedOut, unlimited } from '../../confinement/index.js'
-import { type BorderFacts, Grain, readsOnTicksOnly, type SearchRunner } from '../../search/index.js'
-import { coarsestTick, type Model } from '../../semantics/index.js'
+import { unlimited } from '../../confinement/index.js'
+import type { BorderFacts, SearchRunner } from '../../search/index.js'
+import type { Model } from '../../semantics/index.js'
 import { exhaustive } from './merge.js'
 import { Obstacles } from './obstacles.js'
 
@@ -18,7 +18,7 @@ export interface Evidence {
   isRounded?: boolean
   /** Does a machine or a monitor act on a strict comparison of times, such as `readClock() > until`? */
   isStrict?: boolean
-  /** The reached local states, with times erased (see {@link Grain.outlines}). None if machines read no clocks. */
+  /** The reached local states, with times erased (see `Grain.outlines`). None if machines read no clocks. */
   outlines?: ReadonlySet<string>
   /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
   grain?: number
@@ -78,24 +78,9 @@ export async function gatherEvidence(
   if (open.length === 0) return
   evidence.isRelative ||= search.isRelative
   evidence.hasTies ||= hasTies(model)
-  if (!model.times || (evidence.grain === undefined && (await inTask(() => readsOnTicksOnly(search, open))))) return
-  const { tick, timing } = model.clock!
-  const declared = coarsestTick(model.protocol, timing)
-  const grain = new Grain(search, open, evidence.grain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
-  const cut = tick > 1 && (await probeGrain(runner, grain, speculate))
-  evidence.grain = cut ? 1 : grain.ms
-  evidence.isStrict = grain.isStrict
-  evidence.outlines = tick > 1 ? grain.outlines() : undefined
-}
-
-/** @returns whether the probe was cut, by a limit or because the user's code does not end with other times */
-async function probeGrain(runner: SearchRunner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
-  try {
-    return (await runner.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
-  } catch (error) {
-    if (error instanceof TimedOut && error.isStuck) return true
-    throw error
-  }
+  if (!model.times && !model.protocol.growing) return
+  const { probeNumbers } = await import('../../../strategies/rising/probes.js')
+  Object.assign(evidence, await probeNumbers(runner, open, evidence.grain, speculate))
 }
 
 /** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */

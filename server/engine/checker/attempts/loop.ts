@@ -20,7 +20,7 @@ import { EarnedVerdicts } from './earned.js'
 import { forgottenOf } from './orders.js'
 import { PathJudging } from './pathJudging.js'
 import { JointProgress } from './progress.js'
-import { purposes } from './purposes.js'
+import { purposes, strategies } from './purposes.js'
 import { retryTimeout } from './rules/retryTimeout.js'
 import { Scheduler } from './scheduler/scheduler.js'
 import { takeTurns } from './scheduler/turns.js'
@@ -84,6 +84,7 @@ class OpenAttempt {
     this.speculation = proposer?.speculation ?? new Speculation(() => this.secondsLeft, timeoutMs)
     const rules = [takeTurns, retryTimeout, ...purposes[attempt.purpose].rules]
     const scheduler = new Scheduler(
+      strategies,
       attempt,
       () => this.secondsLeft,
       () => this.isOverdue,
@@ -180,6 +181,10 @@ export class AttemptLoop {
         if (step.done) continue
         const request = step.value
         stack.push(top)
+        if ('load' in request) {
+          await request.load()
+          continue
+        }
         if ('suspend' in request) {
           const suspended = stack.splice(stack.findIndex(({ open }) => open.attempt.turns === request.suspend))
           waiting.set(suspended[0].proposal, suspended)

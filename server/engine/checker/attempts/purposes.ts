@@ -3,18 +3,23 @@
  * result in the order of these lists, and each may propose more attempts, which have their own purposes.
  */
 
-import { drawStarts } from '../../../strategies/hunts/drawStarts.js'
-import { heedRefusal, repeatInOneThread } from '../../../strategies/macroSteps/contender.js'
+import { drawStarts, hunt, mishaps } from '../../../strategies/hunts/strategy.js'
+import { deadMessages, heedRefusal, macroSteps, repeatInOneThread } from '../../../strategies/macroSteps/strategy.js'
 import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
-import { noteMessageBound } from '../../../strategies/messageSets/rules.js'
+import { countCopies, noteMessageBound } from '../../../strategies/messageSets/rules.js'
+import { messageSets } from '../../../strategies/messageSets/strategy.js'
+import { proofs } from '../../../strategies/proofs/strategy.js'
 import { chooseReductions } from '../../../strategies/reductions/choose.js'
 import { dropReduction } from '../../../strategies/reductions/drop.js'
 import { verifyReductions } from '../../../strategies/reductions/verify.js'
+import { rising } from '../../../strategies/rising/strategy.js'
 import { noteRefusal, sayWhy } from '../../../strategies/sayWhy.js'
 import { measureSymmetry } from '../../../strategies/symmetry/gain.js'
 import { allowAnySendOrder } from '../../../strategies/symmetry/sendOrder.js'
+import { symmetry } from '../../../strategies/symmetry/strategy.js'
+import { variants } from '../../../strategies/variants/strategy.js'
 import type { Heir } from '../../search/index.js'
-import { type FollowUp, forReader, type Purpose, type Rule, type StrategyName } from './attempt.js'
+import { type FollowUp, forReader, type Purpose, type Rule } from './attempt.js'
 import { lookBeyondBound } from './rules/beyondBound.js'
 import { seekErrorsBeyondGoals } from './rules/beyondGoals.js'
 import { dropPremise } from './rules/dropPremise.js'
@@ -27,9 +32,12 @@ import { reuseIds } from './rules/reuseIds.js'
 import { showRunToError } from './rules/runToError.js'
 import { liftBound } from './rules/withoutBound.js'
 
+/** In the order of their turns. */
+export const strategies = { messageSets, proofs, macroSteps, deadMessages, symmetry, rising, hunt, mishaps, variants }
+
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */
 const beside =
-  (name: StrategyName): Rule =>
+  (name: keyof typeof strategies): Rule =>
   (_attempt, _secondsLeft, scheduler) =>
     scheduler.enlist(name)
 
@@ -89,7 +97,7 @@ export const purposes: Readonly<Record<Purpose, Traits>> = {
   variant: { rules: ofCheck, inherits: 'variant', isSpeculative: true },
   lessRounding: { rules: inRealTime, inherits: 'lessRounding', isSpeculative: true },
   finerTick: { rules: inTicks, inherits: 'finerTick', isSpeculative: true },
-  messageSets: { rules: [dropPremise, beside('proofs')], inherits: 'messageSets', isSpeculative: true },
+  messageSets: { rules: [countCopies, dropPremise, beside('proofs')], inherits: 'messageSets', isSpeculative: true },
   proofs: { rules: [dropPremise], inherits: 'proofs', isSpeculative: true },
   macroSteps: {
     rules: [dropPremise, heedRefusal, liftBound, lookBeyondBound, repeatInOneThread],

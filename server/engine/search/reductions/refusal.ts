@@ -55,3 +55,27 @@ export function refuseSendOrder({ localStates, nodes }: Model, local: number, ot
       'Such a protocol needs `reductions: { symmetry: true }`, asynchronous timing, no checkpoint and no hunt.',
   )
 }
+
+/** Restarts a search with a new store and the same model, because a reduction has had to revise its assumptions. */
+export class NextRound extends Error {}
+
+/** Thrown if a machine or property depends on absolute time: it does more than add, subtract and compare times. */
+export class DatesMatter extends Error {
+  /** @param shortHorizon given if the date does not matter, but an age beyond the horizon does */
+  constructor(readonly shortHorizon?: ShortHorizon) {
+    super()
+  }
+}
+
+/** Plain JSON, because a checkpoint holds it. */
+export interface ShortHorizon {
+  /** Names the step or the property, as the subject of a sentence. */
+  readonly subject: string
+  /** The age that the code compares, or else that of the time with which it computes. In milliseconds. */
+  readonly age: number
+  readonly isCompared: boolean
+  /** Where the code uses the old time as a number. */
+  readonly stacks: readonly string[]
+  /** Number of states that the search had found. */
+  readonly states: number
+}

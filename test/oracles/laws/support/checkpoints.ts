@@ -7,9 +7,8 @@ import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { ForgottenOrders, now, OrderMatters } from '../../../../server/engine/confinement/index.js'
 import type { CheckOptions } from '../../../../server/engine/search/options.js'
-import { SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
+import { DatesMatter, SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
-import { DatesMatter } from '../../../../server/strategies/rising/invariance.js'
 import { checked, limits, unlessRefused } from './law.js'
 
 /**

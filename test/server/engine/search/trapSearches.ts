@@ -4,24 +4,19 @@ import type { Verdict } from '../../../../server/common/wire/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
-import { directSearch, proofSearch, searchOf } from '../../../../server/engine/search/assemble.js'
-import {
-  fitsMacroSteps,
-  MacroStepsRefused,
-  obstacleToMacroSteps,
-  obstacleToProofs,
-  ProofTask,
-  planOf,
-  prepared,
-  type Reductions,
-  type Search,
-} from '../../../../server/engine/search/index.js'
+import { planOf, prepared, type Reductions, type Search } from '../../../../server/engine/search/index.js'
 import { SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
+import { fitsMacroSteps, obstacleToMacroSteps } from '../../../../server/strategies/macroSteps/scope.js'
+import { MacroStepsRefused } from '../../../../server/strategies/macroSteps/task.js'
 import { obstacleToSets, scopeOf } from '../../../../server/strategies/messageSets/scope.js'
+import { obstacleToProofs } from '../../../../server/strategies/proofs/scope.js'
+import { proofSearch } from '../../../../server/strategies/proofs/search.js'
+import { ProofTask } from '../../../../server/strategies/proofs/task.js'
 import { searchedSets } from '../../strategies/messageSets/searchedSets.js'
 import { searchedInMacroSteps } from '../../strategies/reductions/macroSearches.js'
 import { inAnyOrder } from '../../strategies/reductions/reducedSearches.js'
+import { directSearch, searchOf } from '../../strategies/searches.js'
 
 type Decide = (protocol: Protocol) => Promise<Verdict>
 export type Searches = Readonly<Record<string, Decide>>

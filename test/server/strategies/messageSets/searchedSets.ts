@@ -1,17 +1,11 @@
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { ForgottenOrders, OrderMatters } from '../../../../server/engine/confinement/index.js'
-import { searchOf } from '../../../../server/engine/search/assemble.js'
-import {
-  type CheckOptions,
-  CopiesMatter,
-  planOf,
-  type Reductions,
-  type Search,
-  SetTask,
-} from '../../../../server/engine/search/index.js'
+import { type CheckOptions, planOf, type Reductions, type Search } from '../../../../server/engine/search/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import type { SetExpander } from '../../../../server/strategies/messageSets/setExpander.js'
 import type { SetStore } from '../../../../server/strategies/messageSets/setStore.js'
+import { CopiesMatter, SetTask } from '../../../../server/strategies/messageSets/task.js'
+import { searchOf } from '../searches.js'
 
 /** Searches the message sets of a protocol to the end, without a check around it. */
 export function searchedSets(
@@ -19,8 +13,8 @@ export function searchedSets(
   limits: CheckOptions & { reductions?: Reductions },
   counted: readonly string[] = [],
 ): Search<SetStore, SetExpander> {
-  const options = { ...limits, complete: true, messageSets: new SetTask(protocol.within) }
-  for (const type of counted) options.messageSets.counted.add(type)
+  const options = { ...limits, complete: true, task: new SetTask(protocol.within) }
+  for (const type of counted) options.task.counted.add(type)
   const forgotten = limits.reductions?.symmetry ? new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)) : undefined
   for (;;) {
     try {

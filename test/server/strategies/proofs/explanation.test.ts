@@ -5,7 +5,7 @@ import { argumentText, proofReasonText } from '../../../../server/common/wire/te
 import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { declaredNames } from '../../../../server/engine/properties/implied.js'
-import { obstacleToProofs } from '../../../../server/engine/search/index.js'
+import { obstacleToProofs } from '../../../../server/strategies/proofs/scope.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 import { messageSets } from '../../../oracles/laws/messageSets.js'
 import { variedBy } from '../../../oracles/laws/random/drawProtocols.js'

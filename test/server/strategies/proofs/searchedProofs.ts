@@ -1,9 +1,9 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { proofSearch } from '../../../../server/engine/search/assemble.js'
-import { ProofTask } from '../../../../server/engine/search/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { WrongProof } from '../../../../server/strategies/proofs/checker/demand.js'
 import type { Prover } from '../../../../server/strategies/proofs/prover.js'
+import { proofSearch } from '../../../../server/strategies/proofs/search.js'
+import { ProofTask } from '../../../../server/strategies/proofs/task.js'
 import type { Work } from '../../../../server/strategies/proofs/work.js'
 
 /** Searches for proofs, without a check around it. @throws WrongProof, which a check would keep to itself */

@@ -10,10 +10,10 @@ import {
 } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { now, pure } from '../../../../server/engine/confinement/index.js'
-import { searchOf } from '../../../../server/engine/search/assemble.js'
 import { planOf } from '../../../../server/engine/search/plan.js'
 import type { Model } from '../../../../server/engine/semantics/index.js'
 import { longTest, test } from '../../../effort.js'
+import { searchOf } from '../searches.js'
 import { inAnyOrder } from './reducedSearches.js'
 
 interface State {

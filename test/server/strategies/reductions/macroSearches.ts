@@ -3,19 +3,14 @@ import assert from 'node:assert/strict'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { ForgottenOrders } from '../../../../server/engine/confinement/index.js'
-import { directSearch, searchOf } from '../../../../server/engine/search/assemble.js'
-import {
-  MacroStepsRefused,
-  MacroTask,
-  planOf,
-  ReductionRefused,
-  type Search,
-} from '../../../../server/engine/search/index.js'
+import { planOf, ReductionRefused, type Search } from '../../../../server/engine/search/index.js'
+import { NextRound } from '../../../../server/engine/search/reductions/refusal.js'
 import { pairOf, type StateTest } from '../../../../server/engine/search/vectorPairs.js'
 import { Model, Views } from '../../../../server/engine/semantics/index.js'
 import { laziness } from '../../../../server/strategies/macroSteps/lazySteps.js'
 import { scouting } from '../../../../server/strategies/macroSteps/scout.js'
-import { NextRound } from '../../../../server/strategies/macroSteps/task.js'
+import { MacroStepsRefused, MacroTask } from '../../../../server/strategies/macroSteps/task.js'
+import { directSearch, searchOf } from '../searches.js'
 
 export interface Comparison {
   readonly protocol: Protocol
@@ -32,7 +27,7 @@ export function searchedInMacroSteps(
   { symmetry, patience }: Pick<Comparison, 'symmetry' | 'patience'>,
   states: number,
 ): Search {
-  const options = { macroSteps: new MacroTask(true), complete: true, states, reductions: { symmetry } }
+  const options = { task: new MacroTask(true), complete: true, states, reductions: { symmetry } }
   const usual = [scouting.patience, laziness.maxSlices]
   scouting.patience = patience
   if (patience === 2) laziness.maxSlices = 1

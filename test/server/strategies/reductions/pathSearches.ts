@@ -7,18 +7,16 @@ import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
 import { ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
-import {
-  directSearch,
-  dropsOnlyDeadLetters,
-  Liveness,
-  MacroStepsRefused,
-  obstacleToMacroSteps,
-  obstacleToPaths,
-  type Search,
-} from '../../../../server/engine/search/index.js'
+import { directSearch, Liveness, type Search } from '../../../../server/engine/search/index.js'
 import { livenessIn } from '../../../../server/engine/search/plan.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
+import {
+  dropsOnlyDeadLetters,
+  obstacleToMacroSteps,
+  obstacleToPaths,
+} from '../../../../server/strategies/macroSteps/scope.js'
 import type { SingleSteps } from '../../../../server/strategies/macroSteps/singleSteps.js'
+import { MacroStepsRefused } from '../../../../server/strategies/macroSteps/task.js'
 import { withoutDeadLetters } from '../../../oracles/reference/deadLetters.js'
 import { replay } from '../../../oracles/reference/replay.js'
 import { search as searchInReference } from '../../../oracles/reference/search.js'

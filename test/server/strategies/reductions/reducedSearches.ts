@@ -2,7 +2,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { ForgottenOrders, now, OrderMatters, pure } from '../../../../server/engine/confinement/index.js'
 import type { Finding } from '../../../../server/engine/properties/index.js'
-import { coreSearch } from '../../../../server/engine/search/assemble.js'
 import type { Limits } from '../../../../server/engine/search/limits.js'
 import type { Reductions } from '../../../../server/engine/search/options.js'
 import { planOf } from '../../../../server/engine/search/plan.js'
@@ -10,6 +9,7 @@ import { ReductionRefused, SavesTooLittle } from '../../../../server/engine/sear
 import type { Search } from '../../../../server/engine/search/search.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { traceOf } from '../../../../server/engine/traces/index.js'
+import { coreSearch } from '../searches.js'
 
 interface Wanted {
   readonly reductions: Reductions

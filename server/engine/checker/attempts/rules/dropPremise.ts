@@ -1,5 +1,5 @@
 import { OrderMatters } from '../../../confinement/index.js'
-import { CopiesMatter, DatesMatter } from '../../../search/index.js'
+import { DatesMatter } from '../../../search/index.js'
 import type { Rule } from '../attempt.js'
 import { forgottenOf, ordersOf } from '../orders.js'
 
@@ -7,8 +7,6 @@ import { forgottenOf, ordersOf } from '../orders.js'
 export const dropPremise: Rule = () => ({
   retry(error, searched) {
     const { protocol, premises } = searched
-    // A search of message sets has noted in its task which copies to count.
-    if (error instanceof CopiesMatter) return searched
     if (error instanceof DatesMatter)
       return { ...searched, premises: { ...premises, datesMatter: true, shortHorizon: error.shortHorizon } }
     if (!(error instanceof OrderMatters)) return undefined

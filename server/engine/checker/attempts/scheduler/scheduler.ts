@@ -1,6 +1,6 @@
 /**
  * Owns the open properties of an attempt, and shares out the work among its search and the strategies. Work is counted
- * and not timed, so the speed of the machine decides no verdict, unless `seconds` ends a turn.
+ * and not timed, so the speed of the computer decides no verdict, unless `seconds` ends a turn.
  */
 
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
@@ -13,11 +13,10 @@ import { recordsOfSearch } from '../../../search/growth/growth.js'
 import { isUnlimited, type Search, type SearchOptions } from '../../../search/index.js'
 import { searchedSteps } from '../../sentences.js'
 import { withNotes, withSuspicions } from '../../stalls.js'
-import type { Attempt, FollowUp, Proposals, Scheduling, StrategyName } from '../attempt.js'
+import type { Attempt, FollowUp, Proposals, Scheduling } from '../attempt.js'
 import { walk } from '../walk.js'
 import { headStartOf, shareOf } from './shares.js'
 import { isFound, nearsEnd, Standing } from './standing.js'
-import { strategies } from './strategies.js'
 import type { Contender, Field, Known, Strategy } from './strategy.js'
 import { pauseFactor } from './turns.js'
 
@@ -47,7 +46,8 @@ export class Scheduler implements Scheduling {
   /** Names of the rising values that have a ceiling; `undefined` until a walk has looked for one. */
   capped: readonly string[] | undefined
   readonly #started = now()
-  /** In the order of the table. */
+  readonly #enlisted: Strategy[] = []
+  /** In the order of their turns. Empty until the strategies are needed. */
   readonly #entries: Entry[] = []
   /** By the options of the search: a retry with other reductions counts anew. */
   readonly #nextPause = new Map<SearchOptions, number>()
@@ -59,6 +59,7 @@ export class Scheduler implements Scheduling {
   #outgrownDepth = -1
 
   constructor(
+    readonly strategies: Readonly<Record<string, Strategy>>,
     readonly attempt: Attempt,
     readonly secondsLeft: () => number | undefined,
     readonly isOverdue: () => boolean,
@@ -113,20 +114,17 @@ export class Scheduler implements Scheduling {
     return withSuspicions(established ? { established: withNotes(established), ...report } : report, suspicions)
   }
 
-  enlist(name: StrategyName): FollowUp | undefined {
-    const strategy = strategies[name]
+  enlist(name: string): FollowUp | undefined {
+    const strategy = this.strategies[name]
     if (this.attempt.thresholds.idle.includes(name) || strategy.isRuledOut(this.attempt)) return undefined
-    const contender = strategy.begin(this.attempt)
-    const entry = { strategy, contender }
-    const order: Strategy[] = Object.values(strategies)
-    this.#entries.push(entry)
-    this.#entries.sort((one, other) => order.indexOf(one.strategy) - order.indexOf(other.strategy))
+    this.#enlisted.push(strategy)
+    const turns = () => this.#entryOf(strategy)?.contender.turns ?? []
     return {
       *onError(error) {
-        for (const each of contender.turns) yield* each.stop()
+        for (const each of turns()) yield* each.stop()
         throw error
       },
-      onReport: (report) => this.#conclude(entry, report),
+      onReport: (report) => this.#conclude(strategy, report),
     }
   }
 
@@ -138,6 +136,7 @@ export class Scheduler implements Scheduling {
   *onPause(search: Search, searched: Attempt): Proposals<boolean> {
     const progress = search.schedule.work ?? search.states.size
     if (progress <= this.pauseAbove(searched)) return false
+    if (this.#entries.length === 0) yield { load: () => this.#beginAll() }
     const standing = this.#stand(search, searched)
     const known = this.#knownIn(search)
     let leader: Strategy | undefined
@@ -166,14 +165,26 @@ export class Scheduler implements Scheduling {
       if (begunAt !== undefined && isWanted(entry) && strategy.leads?.(standing, fieldOf(entry))) leader ??= strategy
     }
     this.hasLeader = leader !== undefined
-    this.isLeftToOthers = this.#valuesRise || leader === strategies.messageSets || !this.#awaited.some(known.isOpen)
+    this.isLeftToOthers = this.#valuesRise || leader?.leadsAlone || !this.#awaited.some(known.isOpen)
     const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
     const next = search.schedule.work ? progress + searched.thresholds.portion : progress * factor
     this.#nextPause.set(searched.options, Math.min(next, this.#nextStart(searched, progress)))
     return false
   }
 
-  *#conclude(entry: Entry, report: CheckReport): Proposals {
+  async #beginAll(): Promise<void> {
+    for (const strategy of Object.values(this.strategies).filter((each) => this.#enlisted.includes(each)))
+      this.#entries.push({ strategy, contender: await strategy.begin(this.attempt) })
+  }
+
+  #entryOf(strategy: Strategy): Entry | undefined {
+    return this.#entries.find((entry) => entry.strategy === strategy)
+  }
+
+  *#conclude(strategy: Strategy, report: CheckReport): Proposals {
+    if (this.#entries.length === 0 && leavesWork(report, this.attempt)) yield { load: () => this.#beginAll() }
+    const entry = this.#entryOf(strategy)
+    if (!entry) return report
     const { contender } = entry
     const last = contender.lastTurns?.(report)
     while (last && this.#mayGoOn(0) && workOf(entry) < last.share && last.isWanted()) yield* contender.takeTurn(last)
@@ -181,10 +192,10 @@ export class Scheduler implements Scheduling {
     return contender.merge(report, this.#decider === entry)
   }
 
-  /** The properties that the search has to decide. A search of message sets gives up some. */
+  /** The properties that the search has to decide. */
   get #awaited(): string[] {
     const { protocol, options } = this.attempt
-    return awaitedNames(protocol).filter((name) => !options.messageSets?.abandoned.has(name))
+    return awaitedNames(protocol).filter((name) => !options.task?.abandoned?.has(name))
   }
 
   get #valuesRise(): boolean {
@@ -203,7 +214,7 @@ export class Scheduler implements Scheduling {
   }
 
   #nextStart(searched: Attempt, progress: number): number {
-    return Math.min(...this.#entries.map(({ strategy }) => strategy.from(searched)).filter((from) => from >= progress))
+    return Math.min(...this.#enlisted.map((strategy) => strategy.from(searched)).filter((from) => from >= progress))
   }
 
   #stand(search: Search, searched: Attempt): Standing {
@@ -269,6 +280,12 @@ export class Scheduler implements Scheduling {
     const implied = Object.keys(protocol.properties).filter((name) => isImplied(protocol.properties[name]))
     return implied.every(isFinal) || entry.strategy.gives === 'holds' || this.#awaited.every(known.hasRun)
   }
+}
+
+/** Has a limit or a bound cut the search, or is a property undecided? */
+function leavesWork({ limits, bounds = [], statistics, properties }: CheckReport, { protocol }: Attempt): boolean {
+  const isOpen = (name: string) => (properties[name]?.verdict ?? 'unknown') === 'unknown'
+  return limits.length > 0 || bounds.length > 0 || statistics.outside > 0 || awaitedNames(protocol).some(isOpen)
 }
 
 const seeksBugs = ({ strategy }: Entry): boolean => strategy.gives === 'runs'

@@ -1,4 +1,4 @@
-import { hasManyNodes } from '../../../../strategies/messageSets/scope.js'
+import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../confinement/index.js'
 import {
   Liveness,
@@ -119,3 +119,6 @@ export const isFound = ({ findings, violatedOnPaths }: Search, name: string): bo
 
 /** Has the search expanded three quarters of the states that it knows? */
 export const nearsEnd = ({ schedule, states }: Search): boolean => 4 * schedule.queue < states.size
+
+/** The states of message sets grow exponentially with the nodes of a role, while the tables of proofs do not. */
+export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > 3)

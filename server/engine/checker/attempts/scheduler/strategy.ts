@@ -9,7 +9,7 @@ import type { Turns } from './turns.js'
 /** How likely a strategy is to decide sooner than the search of all states. */
 export type Prospect = 'none' | 'remote' | 'slight' | 'fair' | 'even' | 'good' | 'best'
 
-/** A row of the table in `strategies.ts`. */
+/** Says when a search is worth a turn. `server/strategies/index.ts` lists them, and `shares.ts` turns prospects into work. */
 export interface Strategy {
   /** Does something rule it out? If that is worth telling, it is noted in the attempt's `evidence.obstacles`. */
   isRuledOut(attempt: Attempt): boolean
@@ -18,12 +18,15 @@ export interface Strategy {
   prospect(standing: Standing, field: Field): Prospect
   /** Is it the one that is getting somewhere? Those after it in the table may then stand back. */
   leads?(standing: Standing, field: Field): boolean
+  /** While it leads, is the search of all states endless, so that no reduction of that is of use? */
+  readonly leadsAlone?: true
   /**
    * - `runs`: only verdicts that a run shows.
    * - `holds`: only that a property holds, which includes that no node fails.
    */
   readonly gives: 'runs' | 'holds' | 'all'
-  begin(attempt: Attempt): Contender
+  /** Loads its code. Not called if the search decides everything before its first pause, and no bound cuts it. */
+  begin(attempt: Attempt): Promise<Contender>
 }
 
 /** How a strategy stands among the others. */

@@ -73,8 +73,7 @@ export function waitingIn(all: Turns[], begin: () => Turns): Turns {
 }
 
 /** These searches pause by their work. Others pause by their size, between two levels. */
-const countsWork = ({ messageSets, proofs, macroSteps, takesTurns }: SearchOptions): boolean =>
-  Boolean(messageSets || proofs || macroSteps || takesTurns)
+const countsWork = ({ task, takesTurns }: SearchOptions): boolean => Boolean(task || takesTurns)
 
 /** Follows up each attempt, before the rules of its purpose. */
 export const takeTurns: Rule = ({ turns, options, thresholds }) => {

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { now, pure } from '../../../../../server/engine/confinement/index.js'
-import { searchOf } from '../../../../../server/engine/search/assemble.js'
 import { planOf } from '../../../../../server/engine/search/index.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
+import { searchOf } from '../../../strategies/searches.js'
 
 const machine = createMachine({
   context: { term: 1 },

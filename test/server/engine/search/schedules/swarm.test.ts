@@ -5,7 +5,7 @@ import { type Protocol, protocol } from '../../../../../protocols/model/index.js
 import { check } from '../../../../../server/engine/checker/check.js'
 import { inTask, now, pure } from '../../../../../server/engine/confinement/index.js'
 import { Growth } from '../../../../../server/engine/search/growth/growth.js'
-import { actionBetween, directSearch, pairOf, pathTo, type Search } from '../../../../../server/engine/search/index.js'
+import { actionBetween, pairOf, pathTo, type Search } from '../../../../../server/engine/search/index.js'
 import {
   ActionKind,
   type CodedAction,
@@ -22,6 +22,7 @@ import { protocolOf } from '../../../../oracles/laws/random/protocols.js'
 import { unlessRefused } from '../../../../oracles/laws/support/law.js'
 import { replay } from '../../../../oracles/reference/replay.js'
 import { Counts, seedOr } from '../../../../seeded.js'
+import { directSearch } from '../../../strategies/searches.js'
 
 /** A hunt that has taken only its first steps, which belong to swarm walks. */
 function walked(model: Model, steps: number, seed = 1): Search {

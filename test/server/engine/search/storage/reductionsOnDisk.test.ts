@@ -5,13 +5,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { assign, createMachine } from 'xstate'
 import { nodesOf, type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { ForgottenOrders, now, pure, Slices } from '../../../../../server/engine/confinement/index.js'
-import { type CoreSearch, coreSearch } from '../../../../../server/engine/search/assemble.js'
+import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
 import type { Plan } from '../../../../../server/engine/search/plan.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { traceOf } from '../../../../../server/engine/traces/index.js'
 import { longTest, test } from '../../../../effort.js'
 import { replay } from '../../../../oracles/reference/replay.js'
+import { coreSearch } from '../../../strategies/searches.js'
 
 /** The property sees each count, but not the rest between two of them. */
 function counting(most: number): Protocol {

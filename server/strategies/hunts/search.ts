@@ -1,0 +1,12 @@
+import type { Extension } from '../../engine/search/assemble.js'
+import { Hunt } from './hunt/hunt.js'
+import { shorterRun } from './hunt/shorterRun.js'
+import { MishapSearch } from './mishaps/mishapSearch.js'
+
+export const hunts: Extension = {
+  extend: (_successors, _plan, { countsMishaps, seed = 1, milestones, takesTurns }) => ({
+    schedule: (search, expander) =>
+      countsMishaps ? new MishapSearch(search, expander) : new Hunt(search, expander, seed, milestones, takesTurns),
+    chooseRun: shorterRun,
+  }),
+}

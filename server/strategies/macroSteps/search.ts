@@ -1,0 +1,76 @@
+import { getOrMake } from '../../common/wire/collections.js'
+import { type CoreSearch, type DirectSearch, type Extension, ifCoreFits } from '../../engine/search/assemble.js'
+import { CoreExpander } from '../../engine/search/core/coreExpander.js'
+import { CoreJudging } from '../../engine/search/core/coreJudging.js'
+import { CoreStore } from '../../engine/search/core/coreStore.js'
+import { DirectExpander } from '../../engine/search/directExpander.js'
+import { livenessIn, type Plan, type SearchOptions } from '../../engine/search/plan.js'
+import { Levels } from '../../engine/search/schedules/levels.js'
+import { Search } from '../../engine/search/search.js'
+import { TableStore } from '../../engine/search/storage/tableStore.js'
+import { type Model, RoleViews, Successors } from '../../engine/semantics/index.js'
+import { shorterRun } from '../hunts/hunt/shorterRun.js'
+import { CoreSymmetry } from '../symmetry/coreSymmetry.js'
+import { symmetryOf } from '../symmetry/search.js'
+import { DeadLetters } from './deadLetters.js'
+import { Knowledge } from './knowledge.js'
+import { MacroLists } from './macroLists.js'
+import { MacroSteps } from './macroSteps.js'
+import { dropsOnlyDeadLetters } from './scope.js'
+import { SingleSteps, WatchedViews } from './singleSteps.js'
+import { MacroStepsRefused, type MacroTask } from './task.js'
+import { mattersToPaths } from './trials.js'
+
+export const macroSteps: Extension = {
+  replace(model, options, plan) {
+    const task = options.task as MacroTask
+    if (livenessIn(model) !== undefined) return singleStepSearch(model, options, task)
+    const search = ifCoreFits(plan, () => macroSearch(model, options, plan, task))
+    if (!search) throw new MacroStepsRefused('they need the WebAssembly core, which cannot hold this protocol')
+    return search
+  },
+}
+
+/** Each round of a search in macro steps has a new store, and the same model. */
+const knowledgeByModel = new WeakMap<Model, Knowledge>()
+
+function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: MacroTask): CoreSearch {
+  const knowledge = getOrMake(
+    knowledgeByModel,
+    model,
+    () => new Knowledge(model, symmetryOf(new Successors(model), plan)),
+  )
+  const successors = new Successors(model)
+  const store = new CoreStore(successors)
+  const orbits = knowledge.symmetry && new CoreSymmetry(knowledge.symmetry, store.moves)
+  const views = orbits?.views ?? new RoleViews(model)
+  const lists = new MacroLists(knowledge, knowledge.assume(), store)
+  return new Search(successors, options, options.complete ?? false, {
+    store,
+    views,
+    expander: (search) => new CoreExpander(search, store, new CoreJudging(search, store, views, orbits, lists)),
+    reductions: (search) => [new MacroSteps(search, lists, task), ...(orbits ? [orbits] : [])],
+    schedule: (search) => new Levels(search),
+    chooseRun: shorterRun,
+  })
+}
+
+/** Of the three reductions of macro steps, only that of dead messages keeps all fair paths. */
+function singleStepSearch(model: Model, options: SearchOptions, task: MacroTask): DirectSearch {
+  const reductionOf = (search: Search) => {
+    if (dropsOnlyDeadLetters(model.protocol)) return new DeadLetters(search, task)
+    const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, undefined, mattersToPaths))
+    return new SingleSteps(search, knowledge, knowledge.assume(), task)
+  }
+  const views = new WatchedViews(model, task)
+  const successors = new Successors(model, views)
+  const store = new TableStore(successors)
+  return new Search(successors, options, options.complete ?? false, {
+    store,
+    views,
+    expander: (search) => new DirectExpander(search, store),
+    reductions: (search) => [reductionOf(search)],
+    schedule: (search) => new Levels(search),
+    chooseRun: shorterRun,
+  })
+}

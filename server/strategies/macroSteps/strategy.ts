@@ -1,0 +1,87 @@
+import { type Attempt, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { mergeVerdicts, shownByRun } from '../../engine/checker/attempts/merge.js'
+import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { optionForAllStates, type SearchOptions } from '../../engine/search/index.js'
+import { dropsOnlyDeadLetters, obstacleToMacroSteps } from './scope.js'
+import { MacroTask } from './task.js'
+
+function obstacleInOptions(options: SearchOptions): string | undefined {
+  const { order = 'breadth-first', complete, depth } = options
+  const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
+  if (option) return `\`${option}\` asks for all states`
+  if (depth !== undefined || options.inFlight !== undefined)
+    return 'a limit on the depth or on messages asks about single steps'
+  return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
+}
+
+/** Number of states from which the author wants a reduction like macro steps; `undefined` without such a wish. */
+function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {
+  if (reductions === 'auto') return thresholds.some
+  const isDropped = askedFor?.partialOrder && !(typeof reductions === 'object' && reductions.partialOrder)
+  return isDropped ? thresholds.few : undefined
+}
+
+/** Decides safety with far fewer states, but cannot show the shortest run, nor count the states. */
+export const macroSteps: Strategy = {
+  isRuledOut({ protocol, options, evidence }) {
+    const obstacle = obstacleInOptions(options) ?? obstacleToMacroSteps(protocol)
+    if (obstacle) evidence.obstacles.note('macroSteps', obstacle)
+    return obstacle !== undefined
+  },
+  from: (attempt) => wishedFrom(attempt) ?? attempt.thresholds.many,
+  prospect(standing, { since, coversAll, leader, valuesRise }) {
+    const isDue = since !== undefined || wishedFrom(standing.attempt) || standing.isLarge || standing.multiplies
+    // They seldom make a growing network finite.
+    if (leader || !isDue) return 'none'
+    if (valuesRise) return 'fair'
+    // The first turn is a short one, because message sets may be waiting for the next pause.
+    return !coversAll ? 'even' : since ? 'best' : 'good'
+  },
+  leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
+  gives: 'all',
+  begin: async (attempt) => new (await import('./contender.js')).MacroSteps(attempt, 'safety'),
+}
+
+/** Macro steps for liveness: they only drop dead messages. */
+export const deadMessages: Strategy = {
+  ...macroSteps,
+  isRuledOut: (attempt) =>
+    dropsOnlyDeadLetters(attempt.protocol)
+      ? obstacleInOptions(attempt.options) !== undefined
+      : macroSteps.isRuledOut(attempt),
+  from: (attempt) =>
+    attempt.protocol.faults.crash?.restart === false ? attempt.thresholds.first : macroSteps.from(attempt),
+  prospect(standing, field) {
+    const { attempt, size } = standing
+    // Then the search of all states has no end, and this one may have.
+    if (standing.hasDeadLetters) return field.valuesRise ? 'fair' : 'good'
+    // Its scout costs as much as a million states, in which an early pass over paths may well end the check.
+    const isTooEarly = (standing.search.schedule.work ?? size) <= (wishedFrom(attempt) ?? 6 * attempt.thresholds.many)
+    return isTooEarly || dropsOnlyDeadLetters(attempt.protocol) ? 'none' : macroSteps.prospect(standing, field)
+  },
+  begin: async (attempt) => new (await import('./contender.js')).MacroSteps(attempt, 'liveness'),
+}
+
+/** Which run a search in macro steps finds depends on its threads. So it is repeated in one, as far as its last finding. */
+export const repeatInOneThread: Rule = ({ protocol, options: { threads, memory, reductions } }, secondsLeft) => ({
+  *onReport(report) {
+    const sought = Object.keys(shownByRun(report))
+    if (sought.length === 0 || threads === 1 || secondsLeft() === 0) return report
+    const options = { task: new MacroTask(false, sought), threads: 1, memory, reductions }
+    const again = yield* propose({ purpose: 'macroSteps', options, evidence: noEvidence(protocol), turns: undefined })
+    return mergeVerdicts(report, shownByRun(again))
+  },
+})
+
+/** A function may read the messages at any time, also while paths are judged or the report is written. */
+export const heedRefusal: Rule = ({ options }) => ({
+  onError(error) {
+    throw (options.task as MacroTask).refusal ?? error
+  },
+  amend(report) {
+    const { refusal } = options.task as MacroTask
+    if (refusal) throw refusal
+    return report
+  },
+})

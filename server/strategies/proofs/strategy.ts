@@ -1,0 +1,14 @@
+import { headStartOf } from '../../engine/checker/attempts/scheduler/shares.js'
+import { hasManyNodes } from '../../engine/checker/attempts/scheduler/standing.js'
+import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { advanceOfProofs } from './scope.js'
+
+/** Takes turns with message sets. Its work counts as theirs, so the search of all states loses no turn to it. */
+export const proofs: Strategy = {
+  isRuledOut: () => false,
+  from: (attempt) => (hasManyNodes(attempt.protocol) ? 2 : 20) * headStartOf({ attempt }),
+  prospect: ({ attempt }, { coversAll, work }) =>
+    work >= advanceOfProofs(attempt) ? 'fair' : coversAll ? 'best' : 'even',
+  gives: 'all',
+  begin: async (attempt) => new (await import('./contender.js')).Proofs(attempt),
+}

@@ -1,0 +1,26 @@
+import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { propertiesOf } from '../../engine/properties/index.js'
+import { optionForAllStates } from '../../engine/search/index.js'
+
+/** Decides liveness where terms or ballots rise without end, so that no other search can. */
+export const rising: Strategy = {
+  isRuledOut({ protocol, options, turns, evidence }) {
+    const { order = 'breadth-first', complete, depth, inFlight } = options
+    const isLimited = depth !== undefined || inFlight !== undefined
+    const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete
+    if (turns || isLimited || wantsThisSearch || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
+    const readsClocks = 'skew' in protocol.timing && protocol.timing.skew !== undefined
+    if (readsClocks) evidence.obstacles.note('growing', 'machines read clocks')
+    return readsClocks
+  },
+  from: ({ thresholds }) => thresholds.first,
+  prospect({ attempt: { thresholds }, work, size, multiplies }, { progress, work: own }) {
+    if (progress === Number.POSITIVE_INFINITY) return 'good'
+    // A short search ends without it. Then each rise that it sees earns work to look for the next one.
+    if (work < 100 * thresholds.first && !(size > thresholds.few && multiplies)) return 'none'
+    return own < 3 * progress * thresholds.portion ? 'fair' : 'remote'
+  },
+  leads: (_, { progress }) => progress === Number.POSITIVE_INFINITY,
+  gives: 'all',
+  begin: async (attempt) => new (await import('./contender.js')).Rising(attempt),
+}

@@ -1,0 +1,19 @@
+/** Builds the search of any plan synchronously, with all strategies loaded in advance. */
+import * as assemble from '../../../server/engine/search/assemble.js'
+import type { Plan, SearchOptions } from '../../../server/engine/search/plan.js'
+import type { Model } from '../../../server/engine/semantics/index.js'
+import { searches } from '../../../server/strategies/searches.js'
+
+const loaded = await Promise.all(searches.map(({ load }) => load()))
+
+const extensionsFor = (plan: Partial<Plan>, options: SearchOptions) =>
+  loaded.filter((_, row) => searches[row].isNeeded(plan, options))
+
+export const searchOf = (model: Model, options: SearchOptions, plan: Plan) =>
+  assemble.searchOf(model, options, plan, extensionsFor(plan, options))
+
+export const directSearch = (model: Model, options: SearchOptions, plan: Partial<Plan> = {}) =>
+  assemble.directSearch(model, options, plan, extensionsFor(plan, options))
+
+export const coreSearch = (model: Model, options: SearchOptions, plan: Partial<Plan> = {}) =>
+  assemble.coreSearch(model, options, plan, extensionsFor(plan, options))
