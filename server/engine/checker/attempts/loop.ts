@@ -3,6 +3,7 @@
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { type HunterPool, huntTogether } from '../../../strategies/hunts/threads/together.js'
+import { purposes, strategies } from '../../../strategies/index.js'
 import {
   type ForgottenOrders,
   inTask,
@@ -20,7 +21,6 @@ import { EarnedVerdicts } from './earned.js'
 import { forgottenOf } from './orders.js'
 import { PathJudging } from './pathJudging.js'
 import { JointProgress } from './progress.js'
-import { purposes, strategies } from './purposes.js'
 import { retryTimeout } from './rules/retryTimeout.js'
 import { Scheduler } from './scheduler/scheduler.js'
 import { takeTurns } from './scheduler/turns.js'
