@@ -21,7 +21,7 @@ import {
   severalOf,
 } from '../../engine/search/index.js'
 import { spentIdsIn } from '../../engine/semantics/index.js'
-import { handlerLoop } from './handlerLoop.js'
+import { handlerLoop } from '../../features/handlers/loops.js'
 
 /** After a search of this length, a trial measures what symmetry would save. */
 export const minSecondsForTrial = 10

@@ -5,7 +5,7 @@ import { groupBy } from '../../common/wire/collections.js'
 import type { Hint } from '../../common/wire/hints.js'
 import { shortened } from '../../common/wire/text/amounts.js'
 import type { Search } from '../../engine/search/index.js'
-import { noSleeps } from './smallerModels.js'
+import { noSleeps } from '../../audits/advice/smallerModels.js'
 
 /** A run that has slept and made one call so often is probably in a loop. */
 const least = { sleeps: 2, calls: 4 }
