@@ -3,6 +3,7 @@
 import type { Protocol } from '../../protocols/model/index.js'
 import type { SearchingAudit } from '../engine/checker/attempts/attempt.js'
 import { livingKeys } from '../engine/checker/attempts/rules/livingKeys.js'
+import { featureAudits } from '../engine/checker/audit.js'
 import type { Advisor } from '../engine/search/index.js'
 import { advice } from './advice/limitAdvice.js'
 import type { SizeAdvisor } from './advice/sizeAdvisor.js'
@@ -15,17 +16,12 @@ import { untestedByCheck } from './vacuity/withUntested.js'
 /**
  * The audits of one check, in the order in which they add to its report.
  *
- * @param ofFeatures those that the features of this protocol bring along
  * @param isRead will anybody read more than the verdicts?
  */
-export const auditsOf = (
-  protocol: Protocol,
-  ofFeatures: readonly SearchingAudit[],
-  isRead: boolean,
-): SearchingAudit[] => [
+export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] => [
   { read: readCoverage },
   assumptions,
-  ...ofFeatures,
+  ...featureAudits.flatMap((auditOf) => auditOf(protocol) ?? []),
   livingKeys(),
   { rule: seekTraps },
   new Vacuity(protocol),

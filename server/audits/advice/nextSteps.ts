@@ -21,7 +21,6 @@ import {
   severalOf,
 } from '../../engine/search/index.js'
 import { spentIdsIn } from '../../engine/semantics/index.js'
-import { handlerLoop } from '../../features/handlers/loops.js'
 
 /** After a search of this length, a trial measures what symmetry would save. */
 export const minSecondsForTrial = 10
@@ -89,8 +88,8 @@ function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitRe
 function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
   if (!ended) return limits
-  const finders = [handlerLoop, idBound, deadLetters, setNetwork, mostNodes, symmetry, hunt, moreMemory]
-  const hints = finders.flatMap((find) => find(outcome, ended) ?? [])
+  const finders = [idBound, deadLetters, setNetwork, mostNodes, symmetry, hunt, moreMemory]
+  const hints = [...(ended.hints ?? []), ...finders.flatMap((find) => find(outcome, ended) ?? [])]
   return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
 }
 

@@ -4,6 +4,7 @@ import type { AnyStateMachine, EventObject } from 'xstate'
 import { sumOf } from '../../common/wire/collections.js'
 import { type CheckReport, type ExercisedRole, unknownVacuity } from '../../common/wire/report.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
 import { type AnyTransition, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
 import { raisedBy, sentBy } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
@@ -16,7 +17,6 @@ import {
   transitionId,
   transitionText,
 } from '../../engine/semantics/index.js'
-import { kindOf } from '../../engine/code/nodeKind.js'
 
 /**
  * Exercised transitions by role. The remembered local steps are counted once, after the search, so that

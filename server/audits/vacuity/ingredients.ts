@@ -3,7 +3,6 @@
  * violate it: a state that it asks for, or an entry in a key that starts empty. What violates it all alone is no
  * ingredient, but the failure itself.
  */
-import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { valueText } from '../../common/wire/text/values.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
@@ -11,7 +10,7 @@ import { nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { stringOf } from '../../engine/code/syntax.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
-import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { functionsReachedBy, type Model } from '../../engine/semantics/index.js'
 import { firstStatesOf, keysReadBy, mayWriteKey, raised, valueAt, withRaised } from './keys.js'
 import type { Premise } from './premises.js'
@@ -52,7 +51,7 @@ export function ingredientsOf(property: KnownProperty, model: Model): Premise[] 
 }
 
 const isSafety = (property: KnownProperty): boolean =>
-  'predicate' in property && !serialOf(property) && !property.demand && !property.isGoal
+  'predicate' in property && !baselineOf([property]) && !property.demand && !property.isGoal
 
 const occursIn = ({ localStates, nodes }: Model, { role, isIn }: Pick<Ingredient, 'role' | 'isIn'>): boolean =>
   localStates.all.some(

@@ -1,7 +1,6 @@
 /** The parts of contexts that a safety property reads, and which some code has to change if it is to be tested. */
 
 import type { AnyStateMachine } from 'xstate'
-import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
 import { nodesIn } from '../../engine/code/functions.js'
@@ -68,7 +67,7 @@ export function isAlarm({ role, path }: Key, property: KnownProperty, model: Mod
   if (!('predicate' in property) || raised(valueAt(firstStatesOf(role, model)[0].context, path)) === undefined)
     return false
   // It must not see made-up states if it keeps what it sees.
-  if (serialOf(property) || writesOutside(property.predicate)) return false
+  if (baselineOf([property]) || writesOutside(property.predicate)) return false
   const viewsOf = (of: string, raisedNodes: number) =>
     firstStatesOf(of, model).map(({ node, context, chart }, index) => ({
       id: model.nodes[node].id,

@@ -2,17 +2,14 @@
 import type { AnyStateMachine } from 'xstate'
 import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Property, SequentialSpec } from '../../../protocols/model/index.js'
-import { nodesIn } from '../../../protocols/model/roles/failedNodes.js'
-import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
-import { groupBy, sumOf } from '../../common/wire/collections.js'
+import { groupBy } from '../../common/wire/collections.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { pure, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
-import { isOwedAtStart, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
+import { baselineOf, isOwedAtStart, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { copyOf, isViolation, Views } from '../../engine/semantics/index.js'
 import { antecedentOf, type Instrumented, instrumentedOf, type ValueReporter } from '../../engine/traces/index.js'
-import { excusesIn } from '../../features/handlers/serial/serial.js'
 
 export interface Premise {
   readonly text: string
@@ -31,7 +28,8 @@ const maxPartialStates = 100_000
 
 export function premisesOf(name: string, property: KnownProperty): Premise[] {
   const hasMoved = ({ model }: Search) => model.coverage.testedObservers.has(name)
-  if (property.kind === 'quiescent') return [quiescence, ...(serialOf(property) ? ofConditions(name, property) : [])]
+  if (property.kind === 'quiescent')
+    return [quiescence, ...(baselineOf([property]) ? ofConditions(name, property) : [])]
   if (property.kind === 'refines') return [noticed('its machine changes', { kind: 'idleObserver' }, hasMoved)]
   if (property.ofOperations) {
     const isAtRisk = (search: Search) => hasMoved(search) || (search.done && onlyReads(property.spec, search))
@@ -129,7 +127,9 @@ function* isEverTrue(predicate: StateTest, search: Search, end: number): Generat
 }
 
 /** Unlike a premise, this is worth a note if it does occur. Reductions keep the ends of all runs. */
-export function* excusedRunIn(serial: object, search: Search): Generator<void, Untested | undefined> {
+export function* excusedRunIn(property: object, search: Search): Generator<void, Untested | undefined> {
+  const baseline = baselineOf([property])
+  if (!baseline) return undefined
   if (!search.store.isIndexed || search.distributedResult) return { kind: 'excusedRun' }
   const views = new Views(search.model)
   const { configuration, network } = copyOf(search.successors)
@@ -137,21 +137,16 @@ export function* excusedRunIn(serial: object, search: Search): Generator<void, U
   for (let state = 0; state < search.states.size; state++) {
     if (state % 1024 === 1023) yield
     search.readState(state, configuration, network)
-    for (const each of pure(() => excusesIn(serial, views.of(configuration, network))))
+    for (const each of pure(() => baseline.excuses(property, views.of(configuration, network))))
       found.set(JSON.stringify(each), each)
   }
   // The same one in every order of the search.
   return found.get([...found.keys()].sort()[0])
 }
 
-/** Only the context of a handler has both keys. */
-const haveOverlap: Condition = (state) =>
-  sumOf(nodesIn<{ context: { $ends?: object; runs: readonly object[] } }>(state), ({ context }) =>
-    '$ends' in Object(context) ? context.runs.length : 0,
-  ) > 1
-
 function conditionsOf(property: KnownProperty): { readonly text: string; readonly condition: Condition }[] {
-  if (serialOf(property)) return [{ text: 'two runs overlap', condition: haveOverlap }]
+  const baseline = baselineOf([property])
+  if (baseline) return [baseline.premise]
   // A condition puts a `forEach` to the test if it is true for some instance.
   if (property.instances)
     return [...groupBy(instancesOf(property).flatMap(conditionsOf), ({ text }) => text)].map(([text, all]) => ({

@@ -6,14 +6,14 @@ import { actorWarnings, timerWarnings } from './actorWarnings.js'
 import { coverageOf } from './exercised.js'
 import { MissingNames } from './missingNames.js'
 import { untestedOf } from './ofProperty.js'
-import { untestedByServices } from './standIns.js'
+import { untestedByNodes } from './standIns.js'
 import { untestedAround } from './surroundings.js'
 
 export function readCoverage(finished: FinishedSearch): SearchNotes {
   const { search, options, isComplete } = finished
   const { model } = search
   const impossible = impossibleFaultsIn(finished)
-  const ofServices = untestedByServices(model)
+  const ofNodes = untestedByNodes(model)
   const missing = new MissingNames(model)
   let around: Untested[] | undefined
   return {
@@ -21,7 +21,7 @@ export function readCoverage(finished: FinishedSearch): SearchNotes {
       ...missing.of(name, property),
       ...untestedOf(name, property, search),
       ...(around ??= untestedAround(search, options, impossible)),
-      ...ofServices,
+      ...ofNodes,
     ],
     annotate(report) {
       const coverage = coverageOf(search, isComplete)

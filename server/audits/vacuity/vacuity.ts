@@ -1,6 +1,5 @@
 /** Did the premises of a property ever occur, and did the code that could break it run? All searches answer together. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
@@ -17,7 +16,7 @@ export class Vacuity implements SearchingAudit {
   readonly #byProperty = new Map<string, Premise[]>()
   /** Whether a premise occurs. One that is missing is open. */
   readonly #occurs = new Map<Premise, boolean>()
-  /** The `asIfSerial` properties that may have excused a run. */
+  /** The properties whose baseline may have excused a run. */
   readonly #excusing = new Map<string, Untested>()
 
   readonly rule = forReader((attempt) => ({ onReport: (report) => this.#seekPremises(attempt, report) }))
@@ -27,8 +26,7 @@ export class Vacuity implements SearchingAudit {
   *examine(search: Search, { properties, statistics }: CheckReport): Generator<void, void> {
     for (const name of Object.keys(properties)) {
       if (properties[name].verdict === 'violated') continue
-      const serial = serialOf(this.protocol.properties[name] ?? {})
-      const excused = serial && (yield* excusedRunIn(serial, search))
+      const excused = yield* excusedRunIn(this.protocol.properties[name] ?? {}, search)
       if (excused) this.#excusing.set(name, excused)
       for (const premise of this.#of(name, search)) {
         const occurs = this.#occurs.get(premise) || (yield* premise.occursIn(search, statistics.complete))

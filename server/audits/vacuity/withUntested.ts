@@ -1,6 +1,5 @@
 /** The last word on what the verdicts of a check have not tested, once all its searches are merged. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import { withAssumptions } from '../../common/wire/assumptions.js'
 import { untestedFields, warningOf } from '../../common/wire/caveats.js'
 import { distinctBy } from '../../common/wire/collections.js'
@@ -8,11 +7,11 @@ import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
 import type { Audit } from '../../engine/checker/audit.js'
 import { watchMachines } from '../../engine/confinement/index.js'
-import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { unseenEffects } from './actors.js'
 import { listsAsInputs, slipsIn } from './declared.js'
 import { withMissingInputs } from './missingInputs.js'
-import { unorderedNodesIn, untestedByAssumptions } from './standIns.js'
+import { untestedByAssumptions } from './standIns.js'
 
 /** Begins to watch the variables outside of the machines, so make it before the first search. */
 export function untestedByCheck(protocol: Protocol): Audit {
@@ -40,14 +39,14 @@ function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: 
       ...(known.untested ?? []),
       ...(known.without?.includes('from') ? [] : prefixIn(report)),
       ...acceptedBy(property),
-      ...unorderedNodesIn(protocol, property),
+      ...(baselineOf([property])?.untested(protocol) ?? []),
       ...slipsIn(property),
       ...unseenEffects(property, report.assumed ?? []),
       ...replacedSenders(name, report),
     ])
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
     // `asIfSerial` refuses running clocks, so its reader could do nothing about a fixed time.
-    const standIns = ofStandIns.filter(({ kind }) => kind !== 'fixedDate' || !serialOf(property))
+    const standIns = ofStandIns.filter(({ kind }) => kind !== 'fixedDate' || !baselineOf([property]))
     // A witness shows what it has tested.
     const untested = known.trace ? (known.untested ?? []) : distinctBy([...own, ...ofAll, ...standIns])
     if (untested.length > 0) properties[name] = { ...known, ...untestedFields(untested) }

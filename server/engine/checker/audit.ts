@@ -1,4 +1,6 @@
 /** An audit adds to the verdicts: what they assume, what they have not tested, or what to try next. */
+
+import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
 import type { KnownProperty } from '../properties/index.js'
@@ -32,6 +34,9 @@ export interface SearchNotes {
   untested?(name: string, property: KnownProperty): Untested[]
   annotate?(report: CheckReport): CheckReport
 }
+
+/** A feature adds the function that makes its audit, for the protocols that use it. */
+export const featureAudits: ((protocol: Protocol) => Audit | undefined)[] = []
 
 export function* examineWith(audits: readonly Audit[], search: Search, report: CheckReport): Generator<void, void> {
   for (const audit of audits) yield* audit.examine?.(search, report) ?? []

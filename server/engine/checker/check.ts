@@ -4,7 +4,6 @@ import { auditsOf } from '../../audits/index.js'
 import { printable } from '../../common/text/index.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { handlerAudit } from '../../features/handlers/audit.js'
 import { holdingPatches, inTask, watchLateEvents } from '../confinement/index.js'
 import { fromFields, startingFrom } from '../following/index.js'
 import { baselineOf } from '../properties/index.js'
@@ -75,7 +74,7 @@ export async function checkWith<R extends Machines, P extends string>(
     }
     const loop = new AttemptLoop({ ...helpers, cluster: connect, warnings })
     const run = async () => {
-      const audits = auditsOf(declared, [handlerAudit(declared)], !untilViolation)
+      const audits = auditsOf(declared, !untilViolation)
       const refuseLateEvents = watchLateEvents(declared)
       const search = async (changes?: SearchOptions) => {
         const first = { ...asked, audits, options: { ...asked.options, ...changes } }

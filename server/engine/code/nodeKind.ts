@@ -1,6 +1,7 @@
 /** What the engines need to know about a machine that the library has generated, such as that of an async function. */
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
+import type { Untested } from '../../common/wire/untested.js'
 
 export interface NodeKind {
   /** The library has written its states and actions. They skip no effect, and give the user's code only copies. */
@@ -32,6 +33,8 @@ export interface NodeKind {
   readonly isOpaque?: boolean
   /** Has a step between two contexts chosen a fault, such as a duplicate? */
   isFault?(before: never, after: never): boolean
+  /** What the declaration of its role leaves untested. */
+  untested?(protocol: Protocol, role: string): Untested[]
   /** May the code that handles errors write this part of a context? */
   isWrittenOnError?(protocol: Protocol, key: { readonly role: string; readonly path: readonly string[] }): boolean
 }

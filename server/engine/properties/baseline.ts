@@ -2,6 +2,7 @@
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
+import type { Untested } from '../../common/wire/untested.js'
 
 export interface BaselineLimits {
   readonly states?: number
@@ -24,6 +25,12 @@ export interface Baseline {
   prepare(protocol: Protocol): void
   /** The keys of a context that are compared. */
   keysOf(machine: AnyStateMachine): string[]
+  /** What some state has to meet, or else the comparison says nothing. */
+  readonly premise: { readonly text: string; readonly condition: (state: never) => boolean }
+  /** What the comparison cannot see in this protocol. */
+  untested(protocol: Protocol): Untested[]
+  /** What it has to excuse, to accept a state. */
+  excuses(property: object, state: object): Untested[]
   /** Why a state violates the property, in whole sentences. */
   explain(property: object, state: object): string
 }

@@ -1,13 +1,18 @@
-/** What a check has not tested of handlers: columns that nothing sets, early throws, and code that never ran. */
+/** What a check or a simulation has not tested of handlers: unset columns, early throws, and code that never ran. */
 
-import type { Protocol } from '../../../protocols/model/index.js'
+import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
+import type { Untested } from '../../common/wire/untested.js'
 import type { Audit, FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
 import { placeIn } from '../../engine/traces/index.js'
+import type { RunAudit } from '../../tools/simulator/campaign/runAudit.js'
+import { withLoopHint } from './loops.js'
 import { FunctionRuns } from './ran/functionRuns.js'
-import { columnFaults, columnUsesOf } from './replay/columns.js'
-import { judgeReach, reachOf } from './replay/reach.js'
+import { columnFaults, columnUsesOf, keyOfUse, type PlacedUse } from './replay/columns.js'
+import { furthest, judgeReach, type Reach, reachOf } from './replay/reach.js'
 
-export function handlerAudit(protocol: Protocol): Audit {
+export function handlerAudit(protocol: Protocol): Audit | undefined {
+  if (!Object.values(protocol.nodes).some(({ machine }) => asyncTraitsOf(machine))) return undefined
   const runs = new FunctionRuns()
   return {
     read,
@@ -32,7 +37,37 @@ function read({ search: { model, schedule }, options, isComplete }: FinishedSear
   ]
   return {
     untested: () => columns.flatMap(({ untested }) => untested ?? []),
-    annotate: (report) =>
-      warnings.length > 0 ? { ...report, warnings: [...warnings, ...(report.warnings ?? [])] } : report,
+    annotate: (report) => ({
+      ...report,
+      limits: withLoopHint(report.limits, model),
+      ...(warnings.length > 0 && { warnings: [...warnings, ...(report.warnings ?? [])] }),
+    }),
   }
+}
+
+export function untestedByDeclaration({ nodes, network, faults }: Protocol, role: string): Untested[] {
+  const { handler, service, store } = asyncTraitsOf(nodes[role].machine) ?? {}
+  const found: Untested[] = []
+  if (!store && service?.methods.includes('disconnected') && faults.crash?.max && !network.connections)
+    found.push({ kind: 'unconnectedService', role })
+  for (const [name, { client }] of Object.entries(handler?.services ?? {})) {
+    const node = nodesOf({ nodes }).find((each) => each.id === name || each.role === name)
+    const traits = node && asyncTraitsOf(nodes[node.role].machine)
+    if (!traits?.store && traits?.service?.client && traits.service.client !== client)
+      found.push({ kind: 'otherClient', name })
+  }
+  return found
+}
+
+export const simulatedHandlers: RunAudit<{ readonly reach: Reach; readonly columns: Record<string, PlacedUse> }> = {
+  notesOf({ nodes }) {
+    if (!nodes.some(({ kind }) => kind.isGenerated)) return undefined
+    const columns = Object.fromEntries(columnUsesOf(nodes).map((use) => [keyOfUse(use), use]))
+    return { reach: reachOf(nodes), columns }
+  },
+  merge: (one, other) => ({ reach: furthest(one.reach, other.reach), columns: { ...one.columns, ...other.columns } }),
+  warningsOf: ({ reach, columns }, protocol, isComplete) => [
+    ...(isComplete ? judgeReach(reach) : []),
+    ...columnFaults(Object.values(columns), protocol).map(({ message }) => message),
+  ],
 }

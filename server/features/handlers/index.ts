@@ -5,12 +5,13 @@
 import './replay/runtime.js'
 import { type AsyncTraits, asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../common/wire/collections.js'
+import { featureAudits } from '../../engine/checker/audit.js'
 import { type NodeKind, nodeKinds } from '../../engine/code/nodeKind.js'
 import { baselines } from '../../engine/properties/baseline.js'
 import { narrators } from '../../engine/traces/narrator.js'
 import { runAudits } from '../../tools/simulator/campaign/runAudit.js'
+import { handlerAudit, simulatedHandlers, untestedByDeclaration } from './audit.js'
 import { writesIn } from './ran/writes.js'
-import { simulatedHandlers } from './runAudit.js'
 import { serialOrders } from './serial/report.js'
 import { narrator } from './traces/awaits.js'
 
@@ -32,6 +33,7 @@ function describe(traits: AsyncTraits): NodeKind {
     eventReaders: handler?.functions ?? [],
     isOpaque: service?.modules !== undefined,
     isFault: store?.isFault,
+    untested: untestedByDeclaration,
     isWrittenOnError: (protocol, key) => writesIn(protocol).isWrittenOnError(key),
   }
 }
@@ -44,4 +46,5 @@ nodeKinds.push((machine) => {
 })
 narrators.push((model) => (model.nodes.some(({ kind }) => kind.isGenerated) ? narrator : undefined))
 baselines.push(serialOrders)
+featureAudits.push(handlerAudit)
 runAudits.push(simulatedHandlers)

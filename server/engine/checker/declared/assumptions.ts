@@ -10,6 +10,7 @@ import type {
   ImpossibleFault,
 } from '../../../common/wire/assumptions.js'
 import { eventText } from '../../../common/wire/text/values.js'
+import { kindOf } from '../../code/nodeKind.js'
 import {
   budgetedTimers,
   canOverlap,
@@ -25,7 +26,6 @@ import {
 import { knownActors } from '../actors/knownActors.js'
 import { fairnessAssumptions } from '../fairnessText.js'
 import { impossibleFaults } from './impossibleFaults.js'
-import { kindOf } from '../../code/nodeKind.js'
 
 /** Can a fault happen? True unless it is known to be impossible. */
 type Can = (fault: ImpossibleFault['fault']) => boolean

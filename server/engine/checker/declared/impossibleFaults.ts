@@ -8,8 +8,8 @@ import {
   type Protocol,
 } from '../../../../protocols/model/index.js'
 import type { ImpossibleFault } from '../../../common/wire/assumptions.js'
-import { connectedPairs, mayHit, Topology } from '../../semantics/index.js'
 import { kindOf } from '../../code/nodeKind.js'
+import { connectedPairs, mayHit, Topology } from '../../semantics/index.js'
 
 type Fault = ImpossibleFault['fault'] | keyof Faults
 

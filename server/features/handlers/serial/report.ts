@@ -1,16 +1,33 @@
 /** A check of `asIfSerial` begins with the search of the serial orders, which its predicate compares with. */
-import type { Protocol } from '../../../../protocols/model/index.js'
+import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import { nodesIn } from '../../../../protocols/model/roles/failedNodes.js'
 import { serialOf, serialProperty } from '../../../../protocols/model/roles/serialProperty.js'
 import { withRecords } from '../../../../protocols/model/roles/serialRuns.js'
+import { sumOf } from '../../../common/wire/collections.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { plural } from '../../../common/wire/text/amounts.js'
+import type { Untested } from '../../../common/wire/untested.js'
 import { mergeVerdicts } from '../../../engine/checker/attempts/merge.js'
 import { now, Slices } from '../../../engine/confinement/index.js'
 import type { Baseline, BaselineLimits } from '../../../engine/properties/baseline.js'
 import { progressIntervalMs, type SearchOptions } from '../../../engine/search/index.js'
 import { heldKeysOf } from './outcome.js'
 import { maxSerialStates, searchSerially } from './search.js'
-import { apartFromExpiries, ensureSerialOrders, expiryText, learnSerialOrders, whyNotSerial } from './serial.js'
+import {
+  apartFromExpiries,
+  ensureSerialOrders,
+  excusesIn,
+  expiryText,
+  learnSerialOrders,
+  whyNotSerial,
+} from './serial.js'
+
+/** Only the context of a handler has both keys. */
+const haveOverlap = (state: never): boolean =>
+  sumOf(nodesIn<{ context: { $ends?: object; runs: readonly object[] } }>(state), ({ context }) =>
+    '$ends' in Object(context) ? context.runs.length : 0,
+  ) > 1
 
 export const serialOrders: Baseline = {
   isUsedBy: (property) => serialOf(property) !== undefined,
@@ -18,7 +35,18 @@ export const serialOrders: Baseline = {
   check: afterSerialOrders,
   prepare: ensureSerialOrders,
   keysOf: heldKeysOf,
+  premise: { text: 'two runs overlap', condition: haveOverlap },
+  untested: unorderedNodesIn,
+  excuses: (property, state) => excusesIn(serialOf(property)!, state),
   explain: (property, state) => whyNotSerial(serialOf(property)!, state),
+}
+
+/** A run knows only which runs of its own node had ended. Of two runs, one that begins after the other's end is serial. */
+function unorderedNodesIn({ nodes, inputs }: Protocol): Untested[] {
+  const handlers = nodesOf({ nodes }).flatMap(({ role }) => asyncTraitsOf(nodes[role].machine)?.handler ?? [])
+  const requests = sumOf(Object.values(inputs).flat(), (input) => Number(input?.max))
+  const runs = requests + handlers.filter(({ atStart }) => atStart).length
+  return handlers.length > 1 && requests > 0 && runs > 2 ? [{ kind: 'unorderedNodes' }] : []
 }
 
 /** Each check has its own serial orders, because the user's constants may have changed, or a mutant may be checked. */

@@ -46,7 +46,7 @@ export const searchAlone = (declared: Protocol, options: SearchOptions, work: nu
       options: { order: 'hunt', takesTurns: true, seconds: Number.POSITIVE_INFINITY, ...options },
       turns: new OneTurn(work),
       thresholds,
-      audits: auditsOf(declared, [], false),
+      audits: auditsOf(declared, false),
       premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
       evidence: noEvidence(protocol),
     }),

@@ -62,7 +62,7 @@ function report(search: Search, limits: Limits) {
   for (const _ of minimiser.run());
   const ended = { search: undefined, paths: undefined }
   const finished = { search, options: limits, ended, seconds: 1 }
-  const audits = auditsOf(search.model.protocol, [], false)
+  const audits = auditsOf(search.model.protocol, false)
   const { properties, statistics, limits: cut } = reportOf(finished, liveness, minimiser.runs, audits)
   const { configurations: _, memoryBytes: __, ...counts } = statistics
   const told = Object.entries(properties).map(([name, { verdict, trace }]) =>
