@@ -12,7 +12,7 @@ import {
   violationOf,
 } from '../history/index.js'
 import { historyObservation, type Model, sequentialOf } from '../semantics/index.js'
-import { propertyOf } from './known.js'
+import { propertyOf } from '../properties/known.js'
 
 /** An observation in a trace, with its step and its node. Steps have numbers from 1; 0 is the start. */
 export interface TraceObservation {
