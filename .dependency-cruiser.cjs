@@ -79,7 +79,9 @@ module.exports = {
       from: { path: '^(server/\\w+(?:/\\w+/|[/.]))', pathNot: folder(leaves) },
       to: {
         path: engines,
-        pathNot: ['^$1', '^server/\\w+/\\w+/index\\.ts$', folder('server/engine/(code|interning|confinement)')],
+        pathNot: ['^$1', '^server/\\w+/\\w+/index\\.ts$', folder('server/engine/(code|interning|confinement)'),
+// Second entries, so that a check loads only the part of these engines that it needs.
+'^server/engine/(traces/writer|following/writtenSteps)\\.ts$'],
       },
     },
     {

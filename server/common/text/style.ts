@@ -102,3 +102,7 @@ const minTextColumns = 40
 /** Hanging indent for text that follows `margin`: the margin's width, or 6 columns if that leaves too little room. */
 export const indentAfter = (margin: string, width: number): string =>
   ' '.repeat(width - columnsOf(margin) < minTextColumns ? 6 : columnsOf(margin))
+
+/** Makes `String(report)` its text. The method is not enumerable, so the report stays plain data. */
+export const withText = <Report extends object>(report: Report, textOf: (report: Report) => string): Report =>
+  Object.defineProperty(report, 'toString', { value: () => textOf(report), configurable: true, writable: true })

@@ -1,11 +1,12 @@
 import { type Machines, type Protocol, ProtocolError, type View } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { auditsOf } from '../../audits/index.js'
-import { printable } from '../../common/text/index.js'
+import { reportText } from '../../common/text/report.js'
+import { withText } from '../../common/text/style.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { holdingPatches, inTask, watchLateEvents } from '../confinement/index.js'
-import { fromFields, startingFrom } from '../following/index.js'
+import { fromFields } from '../following/writtenSteps.js'
 import { baselineOf } from '../properties/index.js'
 import {
   type CheckOptions,
@@ -78,7 +79,7 @@ export async function checkWith<R extends Machines, P extends string>(
       const refuseLateEvents = watchLateEvents(declared)
       const search = async (changes?: SearchOptions) => {
         const first = { ...asked, audits, options: { ...asked.options, ...changes } }
-        return loop.run(options.from ? await inTask(() => withFrom(first)) : first)
+        return loop.run(options.from ? await withFrom(first) : first)
       }
       const baseline = baselineOf(asked.protocol.properties)
       let report = await (baseline ? baseline.check(asked.protocol, asked.options, search) : search())
@@ -92,7 +93,7 @@ export async function checkWith<R extends Machines, P extends string>(
   } finally {
     await cluster?.close().catch(({ message }) => warnings.add(`The queue could not be cleaned up: ${message}`))
   }
-  return printable(withWarnings(withEstablishedTexts(withBoundTexts(checked)), warnings)) as CheckReport<P>
+  return withText(withWarnings(withEstablishedTexts(withBoundTexts(checked)), warnings), reportText) as CheckReport<P>
 }
 
 /** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */
@@ -126,8 +127,11 @@ function firstAttempt(declared: Protocol, options: SearchOptions, thresholds: Th
 }
 
 /** Following `from` runs the machines, so it has to wait until their effects are watched. */
-function withFrom(attempt: Attempt): Attempt {
+async function withFrom(attempt: Attempt): Promise<Attempt> {
   const { protocol, declared, options } = attempt
-  const prefixed = prepared(startingFrom(unprepared(protocol), options), declared, incidentsOf(protocol))
-  return { ...attempt, protocol: prefixed, evidence: noEvidence(prefixed) }
+  const { startingFrom } = await import('../following/index.js')
+  return inTask(() => {
+    const prefixed = prepared(startingFrom(unprepared(protocol), options), declared, incidentsOf(protocol))
+    return { ...attempt, protocol: prefixed, evidence: noEvidence(prefixed) }
+  })
 }

@@ -7,7 +7,7 @@ import { distanceText } from '../../common/wire/trace/reason.js'
 import { pure } from '../confinement/index.js'
 import type { KnownProperty } from '../properties/index.js'
 import type { Finding, Search, ShownRun } from '../search/index.js'
-import { isMinimal, traceOf } from '../traces/index.js'
+import { isMinimal, traceWriter } from '../traces/index.js'
 import { timerAssumptions } from './declared/assumptions.js'
 import {
   allVisited,
@@ -34,7 +34,7 @@ export function findingVerdict(
   if (finding) {
     const shown = chosen ?? pure(() => search.runTo(finding))
     const text = sentenceOf(shown.run, shown.finding, isMinimal(shown) ? shown : undefined)
-    const trace = traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
+    const trace = traceWriter().traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
     const steps = `${plural(searchedSteps(trace), 'step')}${trace.given ? ` after the ${number(trace.given)} of \`from\`` : ''}`
     const shortest = trace.shortest ? ' There is no shorter way to get there.' : ''
     const length = trace.steps.length > 0 ? distanceText(trace) : ''

@@ -9,7 +9,7 @@ import { distanceText } from '../../common/wire/trace/reason.js'
 import { fairnessFor, isAlmostSure, propertyOf } from '../properties/index.js'
 import type { FairViolation, Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
-import { lassoTraceOf, trapTraceOf } from '../traces/index.js'
+import { traceWriter } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText } from './fairnessText.js'
 import { setNetwork } from './limits.js'
 import { luckText } from './luckText.js'
@@ -38,7 +38,7 @@ export function pathVerdict(
   const trap = traps.get(name)
   if (trap) {
     const text = `${trappedText(search, trap, isUncut())}, ${consequences[demand](name)}.`
-    const trace = trapTraceOf(search, name, trap, text, search.shortest && isUncut())
+    const trace = traceWriter().trapTraceOf(search, name, trap, text, search.shortest && isUncut())
     const length = trace.steps.length > 0 ? distanceText(trace) : ''
     const note = ' A way that needs a fault does not count.'
     return { verdict: 'violated', text: `${text}${length}${note}${roundingText(search)}${inTicks}`, trace }
@@ -57,7 +57,7 @@ export function pathVerdict(
       : ''
     const luck = luckText(search, fairness, violation, isUncut())
     const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
-    const trace = lassoTraceOf(search, violation, text, isShortest)
+    const trace = traceWriter().lassoTraceOf(search, violation, text, isShortest)
     const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',

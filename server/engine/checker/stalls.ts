@@ -8,7 +8,7 @@ import { establishedAbout } from '../../common/wire/text/established.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { awaitedNames } from '../properties/index.js'
 import { establishedByDraws, type Search } from '../search/index.js'
-import { plainTraceOf } from '../traces/index.js'
+import { traceWriter } from '../traces/index.js'
 import { withWarnings } from './report.js'
 
 export function withStalls(report: CheckReport, search: Search): CheckReport {
@@ -21,7 +21,7 @@ export function withStalls(report: CheckReport, search: Search): CheckReport {
   )
   const suspicions = [...stuck.suspicions].map(([name, stem]) => {
     const stall = `“${name}” stays unmet for ${mishapHorizon.calmWaits} timeouts, although nothing else goes wrong`
-    const trace = plainTraceOf(search, name, stem, `From here on, ${stall}.`)
+    const trace = traceWriter().plainTraceOf(search, name, stem, `From here on, ${stall}.`)
     const since = trace.steps.length > 0 ? `after ${plural(trace.steps.length, 'step')}` : 'from the start'
     const warning = `The system may be stuck: ${since}, ${stall}. No loop was proved, so it may only be slow.`
     return { ...trace, warning }

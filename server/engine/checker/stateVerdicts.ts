@@ -9,7 +9,7 @@ import type { Untested } from '../../common/wire/untested.js'
 import { type AnyStateNode, type AnyTransition, stateNodes, transitionsOf } from '../confinement/index.js'
 import type { DeadEnd, Liveness, Search, StateOfNode } from '../search/index.js'
 import { actorsOf, exitsOf, isWithin, type Model, statesPassed, transitionText } from '../semantics/index.js'
-import { trapTraceOf } from '../traces/index.js'
+import { traceWriter } from '../traces/index.js'
 import { overdrawnTimer } from './pathVerdict.js'
 import { allVisited, trappedText } from './sentences.js'
 
@@ -46,7 +46,7 @@ export function deadEndVerdict(
     const shown = ends.found.toSorted((a, b) => a.run.stem.length - b.run.stem.length).slice(0, maxRuns)
     const isShortest = search.shortest && unknown === undefined && !isCut(search)
     const [trace, ...otherTraces] = shown.map((end) =>
-      trapTraceOf(search, name, end.run, deadEndText(search, end), isShortest),
+      traceWriter().trapTraceOf(search, name, end.run, deadEndText(search, end), isShortest),
     )
     const exceptions = entriesOf(search.model, shown)
     return { verdict: 'violated', text: trace.text, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }

@@ -15,7 +15,7 @@ import {
   type SuccessorSink,
   vectorsOf,
 } from '../semantics/index.js'
-import { Replay } from '../traces/index.js'
+import { Replay } from '../traces/writer.js'
 import { Debts } from './debts.js'
 import { narrowStartsToTraces } from './givenStart.js'
 import { keyOf, keyOfStart } from './likeTrace.js'

@@ -1,35 +1,17 @@
 /** The option `from`, which `check`, `simulate` and `explore` share. */
 import { createHash } from 'node:crypto'
 import { type Protocol, ProtocolError, type RunStep } from '../../../protocols/model/index.js'
-import { type Fields, listOf, whole } from '../../../protocols/model/validation/shape.js'
-import { isRepeatable, type Trace } from '../../common/wire/trace/trace.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
 import { pure } from '../confinement/index.js'
 import { propertiesOf, type StateSpace } from '../properties/index.js'
 import { type CodedAction, Model, otherNumberings, type Prefixed, withTick } from '../semantics/index.js'
-import { Replay } from '../traces/index.js'
+import { Replay } from '../traces/writer.js'
 import { type GivenRun, runsLike, stepsInCommon } from './alongTrace.js'
 import { Debts, remembers } from './debts.js'
 import { Followed, type FollowedRun } from './followed.js'
 import { hiddenStepsOf } from './hiddenSteps.js'
 import { keyOfStart, keyOfStep } from './likeTrace.js'
-import { faultOf, runStep, writtenStepText } from './writtenSteps.js'
-
-interface From {
-  readonly from?: Trace | readonly RunStep[]
-  readonly tick?: number
-}
-
-export const fromFields = {
-  from(value, path, fail) {
-    if (Array.isArray(value)) return listOf(runStep)(value, path, fail)
-    const trace: Partial<Trace> = Object(value)
-    if (!Array.isArray(trace.steps) || !trace.initial)
-      fail(`${path} must be a trace, as in report.properties['...'].trace, or a list of steps.`)
-    if (!isRepeatable(trace as Trace)) fail(`${path} is a run of real programs, but must be one of the model.`)
-    if (trace.part?.before) fail(`${path} is only the end of a run, but must begin in an initial state.`)
-  },
-  tick: whole(1),
-} satisfies Fields<From>
+import { type From, faultOf, writtenStepText } from './writtenSteps.js'
 
 /** Limit on the states that written steps may lead through. */
 const maxFollowedStates = 200_000

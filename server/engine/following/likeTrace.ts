@@ -3,7 +3,7 @@ import { fromJson } from '../../common/wire/text/json.js'
 import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { CanonicalValues } from '../confinement/index.js'
 import type { StateSpace } from '../properties/index.js'
-import { Replay } from '../traces/index.js'
+import { Replay } from '../traces/writer.js'
 
 /** Ignores the order of Sets, Maps and keys, because the search that made a trace may have ignored it too. */
 export const keyOf = (...parts: unknown[]): string =>

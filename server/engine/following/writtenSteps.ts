@@ -1,11 +1,20 @@
 /** A step as an author writes it: its validation, and its text. */
 import { about } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError, type RunStep, runStepKinds } from '../../../protocols/model/index.js'
-import { anything, byName, type Names, type Shape } from '../../../protocols/model/validation/shape.js'
+import {
+  anything,
+  byName,
+  type Fields,
+  listOf,
+  type Names,
+  type Shape,
+  whole,
+} from '../../../protocols/model/validation/shape.js'
 import { kindsWithNode, namesAbout } from '../../common/wire/actionKinds.js'
 import { capital } from '../../common/wire/text/amounts.js'
 import { nodeOf, stepText } from '../../common/wire/text/steps.js'
 import { stateText, valueText } from '../../common/wire/text/values.js'
+import { isRepeatable, type Trace } from '../../common/wire/trace/trace.js'
 import type { Model } from '../semantics/index.js'
 import { kindOf, nodeKeys } from './fits.js'
 
@@ -71,3 +80,20 @@ export function writtenStepText(step: RunStep): string {
   const text = beginsWithName ? stepText(step) : stepText(step).replace(/^./, (first) => first.toLowerCase())
   return `${text}${after.length > 0 ? ` (${after.join(', ')})` : ''}`
 }
+
+export interface From {
+  readonly from?: Trace | readonly RunStep[]
+  readonly tick?: number
+}
+
+export const fromFields = {
+  from(value, path, fail) {
+    if (Array.isArray(value)) return listOf(runStep)(value, path, fail)
+    const trace: Partial<Trace> = Object(value)
+    if (!Array.isArray(trace.steps) || !trace.initial)
+      fail(`${path} must be a trace, as in report.properties['...'].trace, or a list of steps.`)
+    if (!isRepeatable(trace as Trace)) fail(`${path} is a run of real programs, but must be one of the model.`)
+    if (trace.part?.before) fail(`${path} is only the end of a run, but must begin in an initial state.`)
+  },
+  tick: whole(1),
+} satisfies Fields<From>

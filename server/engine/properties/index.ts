@@ -10,7 +10,6 @@ export {
   withImpliedProperty,
 } from './implied.js'
 export { codeOf, Judge } from './judge.js'
-export { judgedHistory, type TraceObservation } from '../traces/judgedHistory.js'
 export { type Finding, JudgedStates, type ReplayableStates } from './judgedStates.js'
 export {
   brokenText,

@@ -1,7 +1,7 @@
-/** Turns a finding of a search into a trace with an explanation. */
+/** What every check needs of traces: places, outlines and minimal runs. The rest is in `writer.ts`. */
+import { invariant } from '../../common/wire/invariant.js'
+import type * as Writer from './writer.js'
 
-export { partsAlong } from './explain/explanation.js'
-export { directlyBefore } from './explain/happensBefore.js'
 export {
   type ExpressionKind,
   type Instrumented,
@@ -13,13 +13,18 @@ export {
 export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
 export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
-export { attachRun, failureIn, runTo } from './failure.js'
 export { narratorOf } from './narrator.js'
 export { lanesOf, machinesOf, outlineOf } from './outline.js'
-export { Pictures } from './pictures.js'
-export { withDeadlineReason } from './reason/reason.js'
-export { explained, lassoTraceOf, plainTraceOf, Replay, traceOf, traceOfRun, trapTraceOf } from './replay.js'
-export { type ShownAction, shownAction, shownInput, shownPartition, shownTimer } from './shownActions.js'
 export { findPlacesWith, placeIn, placeOf } from './sourcePlaces.js'
-export { withTimedStall } from './stall/stall.js'
-export { initialText, startText } from './stateTexts.js'
+
+let writer: typeof Writer | undefined
+
+/** Traces are written synchronously, so whoever may have found a run awaits this first. */
+export async function loadTraceWriter(): Promise<void> {
+  writer ??= await import('./writer.js')
+}
+
+export function traceWriter(): typeof Writer {
+  invariant(writer !== undefined, 'the writer of traces is loaded before a run is shown')
+  return writer
+}

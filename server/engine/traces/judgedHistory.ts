@@ -11,8 +11,8 @@ import {
   type Violation,
   violationOf,
 } from '../history/index.js'
+import { propertyOf } from '../properties/index.js'
 import { historyObservation, type Model, sequentialOf } from '../semantics/index.js'
-import { propertyOf } from '../properties/known.js'
 
 /** An observation in a trace, with its step and its node. Steps have numbers from 1; 0 is the start. */
 export interface TraceObservation {

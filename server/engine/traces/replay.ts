@@ -14,13 +14,7 @@ import { changesBetween } from '../../common/wire/trace/changes.js'
 import type { Trace, TraceStep, WatcherState } from '../../common/wire/trace/trace.js'
 import { pure } from '../confinement/index.js'
 import { areEqual } from '../interning/index.js'
-import {
-  judgedHistory,
-  prefixRunsByEnd,
-  propertyOf,
-  type ReplayableStates,
-  type TraceObservation,
-} from '../properties/index.js'
+import { prefixRunsByEnd, propertyOf, type ReplayableStates } from '../properties/index.js'
 import { ContentOrder, type FairViolation, type Finding, pathTo, type Search, type ShownRun } from '../search/index.js'
 import {
   ActionKind,
@@ -57,6 +51,7 @@ import { naturalOrder } from './explain/naturalOrder.js'
 import { type OrderTrials, tryOrders } from './explain/orderTrials.js'
 import type { Replayed } from './explain/replayed.js'
 import { failureIn, located } from './failure.js'
+import { judgedHistory, type TraceObservation } from './judgedHistory.js'
 import { MessagesInFlight, payloadOf } from './messagesInFlight.js'
 import { type Annotations, type Annotator, type Narrator, narratorOf } from './narrator.js'
 import { lanesOf } from './outline.js'

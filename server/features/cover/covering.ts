@@ -17,7 +17,8 @@ import {
   transitionId,
   withIds,
 } from '../../engine/semantics/index.js'
-import { lanesOf, Replay, traceOf as traceOfFinding } from '../../engine/traces/index.js'
+import { lanesOf } from '../../engine/traces/index.js'
+import { Replay, traceOf as traceOfFinding } from '../../engine/traces/writer.js'
 import { type CoveringSearch, coveringSearch, type Goal, goalsOf } from './goals.js'
 import { Guards } from './guards.js'
 import { Twins, tells } from './twins.js'

@@ -14,7 +14,6 @@ import { nodeAction } from '../../common/wire/trace/actions.js'
 import { nodeChanges } from '../../common/wire/trace/changes.js'
 import type { NodeState, Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
 import { pure } from '../../engine/confinement/index.js'
-import { judgedHistory } from '../../engine/properties/index.js'
 import {
   chosenAtStart,
   chosenIn,
@@ -27,14 +26,15 @@ import {
   transitionId,
   transitionText,
 } from '../../engine/semantics/index.js'
+import { lanesOf } from '../../engine/traces/index.js'
 import {
-  lanesOf,
+  judgedHistory,
   type ShownAction,
   shownAction,
   shownInput,
   shownPartition,
   shownTimer,
-} from '../../engine/traces/index.js'
+} from '../../engine/traces/writer.js'
 import type { Happening, Run } from '../../tools/simulator/index.js'
 import type { Visible } from './visible.js'
 

@@ -2,7 +2,7 @@
 import type { InitialState } from '../../common/wire/exploring/exploring.js'
 import type { StateSpace } from '../../engine/properties/index.js'
 import { chosenAtStart, loadedVectors } from '../../engine/semantics/index.js'
-import { initialText } from '../../engine/traces/index.js'
+import { initialText } from '../../engine/traces/writer.js'
 
 /** Maximum number of initial states from which the user can choose. */
 const maxStarts = 200

@@ -17,7 +17,8 @@ import type { ExplainedExpression } from '../../common/wire/trace/explanation.js
 import type { NodeId, Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { pure, TimedOut, withTimeout } from '../../engine/confinement/index.js'
 import { faultBudgets, slot, Views } from '../../engine/semantics/index.js'
-import { partsAlong, type Replayed } from '../../engine/traces/index.js'
+import type { Replayed } from '../../engine/traces/index.js'
+import { partsAlong } from '../../engine/traces/writer.js'
 import { Walk } from './walk.js'
 
 /** Time limit for an expression at all moments together. */

@@ -22,7 +22,7 @@ import {
   Successors,
   Views,
 } from '../../engine/semantics/index.js'
-import { failureIn } from '../../engine/traces/index.js'
+import { failureIn } from '../../engine/traces/writer.js'
 
 /** A step: the state before it, and its action. */
 export interface Moved {

@@ -35,7 +35,8 @@ import {
   vectorsOf,
   withTick,
 } from '../../engine/semantics/index.js'
-import { lanesOf, machinesOf, Replay, type Replayed } from '../../engine/traces/index.js'
+import { lanesOf, machinesOf, type Replayed } from '../../engine/traces/index.js'
+import { Replay } from '../../engine/traces/writer.js'
 import { traceOf } from '../replay/index.js'
 import { describes, type Enabled, enabledIn, isStuck } from './enabled.js'
 import { initialStatesOf } from './initialStates.js'

@@ -5,8 +5,9 @@ import { number, plural } from '../../common/wire/text/amounts.js'
 import { removedBy } from '../../common/wire/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
 import type { TakenStep } from '../../engine/following/index.js'
-import { judgedHistory, type StateSpace } from '../../engine/properties/index.js'
-import { explained, lanesOf, Replay } from '../../engine/traces/index.js'
+import type { StateSpace } from '../../engine/properties/index.js'
+import { lanesOf } from '../../engine/traces/index.js'
+import { explained, judgedHistory, Replay } from '../../engine/traces/writer.js'
 import type { LoggedStep } from './logSteps.js'
 
 /** Maximum number of steps in a trace. A longer run is cut to its end for a violation, and otherwise to its start. */

@@ -8,7 +8,7 @@ import { shownValue, stateText, valueText } from '../../common/wire/text/values.
 import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { inTask, pure } from '../../engine/confinement/index.js'
 import { type Followed, type FollowedRun, writtenStepText } from '../../engine/following/index.js'
-import { Replay } from '../../engine/traces/index.js'
+import { Replay } from '../../engine/traces/writer.js'
 import type { Written } from './claims.js'
 import type { Furthest } from './furthest.js'
 import type { LoggedStep } from './logSteps.js'

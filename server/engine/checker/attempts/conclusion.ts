@@ -5,7 +5,7 @@ import type { CheckReport } from '../../../common/wire/report.js'
 import { inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
 import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
 import { clockOf, isLoosened } from '../../semantics/index.js'
-import { placeOf } from '../../traces/index.js'
+import { loadTraceWriter, placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
 import { reportOf } from '../report.js'
@@ -46,6 +46,7 @@ export async function concludeSearch(
     ...advice,
     isDiskFull: search.store.files.folder.isFull,
   }
+  if (search.findings.length > 0 || search.schedule.stuck) await loadTraceWriter()
   const finished = { search, options, ended: early, seconds }
   const found = paths.addEarlyVerdicts(await inTask(() => reportOf(finished, liveness, runs, attempt.audits)))
   await gatherEvidence(attempt.evidence, runner, found, speculate)

@@ -14,6 +14,7 @@ import {
   type SearchRunner,
   workOf,
 } from '../../search/index.js'
+import { loadTraceWriter } from '../../traces/index.js'
 import { violationsIn } from '../report.js'
 import { mergeVerdicts } from './merge.js'
 import type { Thresholds } from './scheduler/thresholds.js'
@@ -83,6 +84,7 @@ export class PathJudging {
     const { runner } = this
     // A search drops its state index when memory is full, and the liveness check needs that index to build its graph.
     if (!runner.search.store.isIndexed) return liveness.isNeeded ? 'memory' : undefined
+    if (liveness.isNeeded) await loadTraceWriter()
     try {
       return await runner.complete(
         liveness.run(),

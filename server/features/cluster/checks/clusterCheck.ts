@@ -43,7 +43,7 @@ import {
   stepFactsOf,
 } from '../../../engine/search/index.js'
 import { Model } from '../../../engine/semantics/index.js'
-import { Minimiser } from '../../../engine/traces/index.js'
+import { loadTraceWriter, Minimiser } from '../../../engine/traces/index.js'
 import { Dictionary, OtherDerivations } from '../search/dictionary.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
 import {
@@ -399,6 +399,7 @@ class ClusterCheck {
       paths: undefined,
       growing: this.#progress.growing,
     }
+    await loadTraceWriter()
     const report = reportOf({ search, options, ended, seconds }, new Liveness(search), this.#runs, this.audits)
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
     const advised = { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }

@@ -16,7 +16,7 @@ import {
 import { isObject } from '../../../common/wire/text/values.js'
 import type { ValueOutput } from '../../../common/wire/value/display.js'
 import { protocolCard } from '../../../engine/checker/index.js'
-import { runTo } from '../../../engine/traces/index.js'
+import { runTo } from '../../../engine/traces/writer.js'
 import { fieldOf, typeOf } from '../values/summary.js'
 import { type Variables, valueOutputOf } from '../values/valueOutput.js'
 import { cellErrorOf } from './stacks.js'

@@ -3,7 +3,7 @@
 import type { Span } from '../../../common/wire/simulation/spans.js'
 import { isImplied, type KnownProperty, propertiesOf, propertyOf } from '../../../engine/properties/index.js'
 import { ActionKind, actionOf, type Failure, isAboutMessage, kindsWith } from '../../../engine/semantics/index.js'
-import { failureIn } from '../../../engine/traces/index.js'
+import { failureIn } from '../../../engine/traces/writer.js'
 import type { Happening } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
 import type { World } from '../run/world.js'

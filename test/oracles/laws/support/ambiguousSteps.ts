@@ -5,7 +5,7 @@ import { pure } from '../../../../server/engine/confinement/index.js'
 import { EntryPaths, hiddenStepsOf, type PathStep } from '../../../../server/engine/following/index.js'
 import { StateSpace } from '../../../../server/engine/properties/index.js'
 import { Model, Views, vectorsOf } from '../../../../server/engine/semantics/index.js'
-import { Replay } from '../../../../server/engine/traces/index.js'
+import { Replay } from '../../../../server/engine/traces/writer.js'
 import { summaryOf } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
 

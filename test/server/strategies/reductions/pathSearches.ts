@@ -10,6 +10,7 @@ import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { directSearch, Liveness, type Search } from '../../../../server/engine/search/index.js'
 import { livenessIn } from '../../../../server/engine/search/plan.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
+import { loadTraceWriter } from '../../../../server/engine/traces/index.js'
 import {
   dropsOnlyDeadLetters,
   obstacleToMacroSteps,
@@ -23,6 +24,8 @@ import { search as searchInReference } from '../../../oracles/reference/search.j
 import { Counts, type Minimums } from '../../../seeded.js'
 import { searchedInMacroSteps } from './macroSearches.js'
 import { drawLivenessProtocol } from './pathTables.js'
+
+await loadTraceWriter()
 
 /** The properties for which dead messages may be dropped, if they ask for liveness. */
 function pathScopeOf(protocol: Protocol): string[] {

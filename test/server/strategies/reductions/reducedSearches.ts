@@ -8,7 +8,7 @@ import { planOf } from '../../../../server/engine/search/plan.js'
 import { ReductionRefused, SavesTooLittle } from '../../../../server/engine/search/reductions/refusal.js'
 import type { Search } from '../../../../server/engine/search/search.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { traceOf } from '../../../../server/engine/traces/index.js'
+import { traceOf } from '../../../../server/engine/traces/writer.js'
 import { coreSearch } from '../searches.js'
 
 interface Wanted {

@@ -7,7 +7,7 @@ import { pure, substitutionsOf } from '../../../confinement/index.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
 import { Model } from '../../../semantics/index.js'
-import { traceOfRun } from '../../../traces/index.js'
+import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
 import { boundsChildren } from '../../bounds.js'
 import { withWarnings } from '../../report.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
@@ -41,6 +41,7 @@ function* addRuns(report: CheckReport, { evidence, options }: Attempt): Proposal
   assertPrepared(model)
 
   const { runs, isComplete } = search
+  if (runs.length > 0) yield { load: loadTraceWriter }
   const judged = runs.reduce(withRun, withAssumptions(report, substitutionsOf(model)))
   const open = isComplete
     ? []
@@ -111,7 +112,7 @@ export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: num
 function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckReport {
   const { run, finding } = shown
   const { property } = finding
-  const trace = traceOfRun(shown, 'violation', sentenceOf(run, finding))
+  const trace = traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding))
   const steps = plural(trace.steps.length, 'step')
   const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
   if (exceeds === 'declared') {

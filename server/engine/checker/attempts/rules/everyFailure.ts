@@ -18,7 +18,7 @@ import {
   unprepared,
 } from '../../../search/index.js'
 import { Model } from '../../../semantics/index.js'
-import { traceOfRun } from '../../../traces/index.js'
+import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
 import { withCauses } from '../../failureCauses.js'
 import { FailurePlaces } from '../../failurePlaces.js'
 import { withWarnings } from '../../report.js'
@@ -47,6 +47,7 @@ function* addRuns(report: CheckReport, attempt: Attempt): Proposals {
     onFailure: (failure: FoundFailure) => places.get(failure.property)!.add(failure),
   }
   const search = pure(() => new FailureSearch(model, task))
+  yield { load: loadTraceWriter }
   yield { probe: search, hasGrace: true }
 
   const properties = { ...report.properties }
@@ -84,7 +85,7 @@ function statesToVisit({ statistics: { distinct, complete, reductions }, limits 
 function traceOfFailure({ makeRun }: FoundFailure): Trace {
   const shown = pure(makeRun)
   const { model } = shown.run
-  const trace = traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding))
+  const trace = traceWriter().traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding))
   return { ...trace, text: trace.text + roundingText({ model, stepFacts: stepFactsOf(model) }) }
 }
 

@@ -5,7 +5,7 @@ import { isMarkedBug } from '../../../../../protocols/model/refusal.js'
 import { pure } from '../../../confinement/index.js'
 import { FailureSearch, pathTo } from '../../../search/index.js'
 import { MachineError, Model } from '../../../semantics/index.js'
-import { attachRun, plainTraceOf } from '../../../traces/index.js'
+import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
 import { type Attempt, catchProtocolError, type Proposals, type Rule } from '../attempt.js'
 
 const maxStates = 200_000
@@ -21,7 +21,12 @@ export const showRunToError: Rule = (attempt) => ({
 function* seekRun(error: Error, { protocol }: Attempt): Proposals<void> {
   const task = { names: [], isRelative: false, maxStates, error, onFailure() {} }
   const search = pure(() => new FailureSearch(new Model(protocol), task))
+  yield { load: loadTraceWriter }
   yield { probe: search, hasGrace: true }
   const found = search.runToError
-  if (found) attachRun(error, plainTraceOf(found.run, '', pathTo(found.run.states, found.finding.state), ''))
+  if (found)
+    traceWriter().attachRun(
+      error,
+      traceWriter().plainTraceOf(found.run, '', pathTo(found.run.states, found.finding.state), ''),
+    )
 }

@@ -12,7 +12,7 @@ import { RunChooser } from '../../../../../server/engine/search/contentRuns/runC
 import { type Finding, faultsOf } from '../../../../../server/engine/search/index.js'
 import { isOneOf, pairOf } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
-import { traceOf } from '../../../../../server/engine/traces/index.js'
+import { traceOf } from '../../../../../server/engine/traces/writer.js'
 import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/randomProtocol.js'
 import { replay } from '../../../../oracles/reference/replay.js'
 import { searchedCompactly } from '../../search/storage/compactSearches.js'

@@ -14,6 +14,7 @@ import type { Search } from '../../../../../server/engine/search/search.js'
 import { pairOf } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { Minimiser } from '../../../../../server/engine/traces/explain/minimise.js'
+import { loadTraceWriter } from '../../../../../server/engine/traces/index.js'
 import { effort, longTest, scaledTest } from '../../../../effort.js'
 import { choices } from '../../../../models/choices.js'
 import { diningPhilosophers } from '../../../../models/diningPhilosophers.js'
@@ -23,6 +24,8 @@ import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/r
 import { Counts, seedOr } from '../../../../seeded.js'
 import { described } from '../../checker/described.js'
 import type { SearchKind } from '../searches.js'
+
+await loadTraceWriter()
 
 const now = performance.now.bind(performance)
 

@@ -9,7 +9,7 @@ import type { CoreSearch } from '../../../../../server/engine/search/assemble.js
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
 import type { Plan } from '../../../../../server/engine/search/plan.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
-import { traceOf } from '../../../../../server/engine/traces/index.js'
+import { traceOf } from '../../../../../server/engine/traces/writer.js'
 import { longTest, test } from '../../../../effort.js'
 import { replay } from '../../../../oracles/reference/replay.js'
 import { coreSearch } from '../../../strategies/searches.js'

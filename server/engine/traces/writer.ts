@@ -1,0 +1,12 @@
+/** Turns a finding into a trace with an explanation. A check loads this on demand, through `index.ts`. */
+
+export { partsAlong } from './explain/explanation.js'
+export { directlyBefore } from './explain/happensBefore.js'
+export { attachRun, failureIn, runTo } from './failure.js'
+export { judgedHistory, type TraceObservation } from './judgedHistory.js'
+export { Pictures } from './pictures.js'
+export { withDeadlineReason } from './reason/reason.js'
+export { explained, lassoTraceOf, plainTraceOf, Replay, traceOf, traceOfRun, trapTraceOf } from './replay.js'
+export { type ShownAction, shownAction, shownInput, shownPartition, shownTimer } from './shownActions.js'
+export { withTimedStall } from './stall/stall.js'
+export { initialText, startText } from './stateTexts.js'
