@@ -57,6 +57,11 @@ export class Progress {
     public advisor?: Advisor,
   ) {}
 
+  /** Has the search lasted long enough for a report, which may need advice? */
+  get isLong(): boolean {
+    return now() - this.#startedAt >= progressIntervalMs
+  }
+
   /**
    * Reports the progress, if the last report is old enough.
    *

@@ -348,7 +348,7 @@ export class SearchRunner {
         throw error
       }
       if (options.untilViolation && search.isConsistent && this.#hasViolation) return 'cancelled'
-      this.progress.advisor ??= await this.loadAdvisor?.()
+      if (this.progress.isLong) this.progress.advisor ??= await this.loadAdvisor?.()
       const ended = search.isPaused ? 'paused' : await this.#betweenSlices()
       if (ended) return ended
     }

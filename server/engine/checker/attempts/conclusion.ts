@@ -61,10 +61,11 @@ export async function concludeSearch(
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
 }
 
-/** A search that has visited all states in its first slice has no advisor yet, and needs none. */
+/** A short search has no advisor yet. It needs one only if it is unfinished, or may have continued a long one. */
 async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undefined> {
   const { search, progress } = runner
-  if (!search.done || search.cutByDepth || search.cutByInFlight) progress.advisor ??= await runner.loadAdvisor?.()
+  const isCut = !search.done || search.cutByDepth > 0 || search.cutByInFlight > 0
+  if (isCut || runner.checkpoint) progress.advisor ??= await runner.loadAdvisor?.()
   return inTask(() => progress.advisor?.conclude(search, () => runner.isGraceOver))
 }
 
