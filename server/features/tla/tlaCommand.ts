@@ -7,7 +7,7 @@ import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
-import { loadProtocol } from '../programs/nodes/loadedProtocol.js'
+import { loadProtocol } from '../../runtime/execution/loadedProtocol.js'
 import type { TlaCommand } from './arguments.js'
 import { tlaOf } from './index.js'
 

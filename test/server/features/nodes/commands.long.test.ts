@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { scenario } from '../../../../protocols/model/index.js'
 import { drive } from '../../../../server/features/programs/drive.js'
-import { loadProtocol } from '../../../../server/features/programs/nodes/loadedProtocol.js'
+import { loadProtocol } from '../../../../server/runtime/execution/loadedProtocol.js'
 import { cli } from '../../../bundles.js'
 import { freePort } from './ports.js'
 

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { loadProtocol } from '../../../../server/features/programs/nodes/loadedProtocol.js'
+import { loadProtocol } from '../../../../server/runtime/execution/loadedProtocol.js'
 
 test('one protocol is found, apart from its variants, and several need a name', async (context) => {
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
