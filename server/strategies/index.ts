@@ -1,6 +1,7 @@
 /**
  * Which searches a check runs. It begins with one attempt, `asked`. The rules of an attempt's purpose then see its
  * result in the order of these lists, and each may propose more attempts, which have their own purposes.
+ * Only the rows and rules of the strategies are loaded here; `searches.ts` loads their searches on demand.
  */
 
 import { type FollowUp, forReader, type Purpose, type Rule } from '../engine/checker/attempts/attempt.js'

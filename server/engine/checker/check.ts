@@ -96,7 +96,7 @@ export async function checkWith<R extends Machines, P extends string>(
   return withText(withWarnings(withEstablishedTexts(withBoundTexts(checked)), warnings), reportText) as CheckReport<P>
 }
 
-/** The search that the options ask for. `attempts/purposes.ts` says which others may follow. */
+/** The search that the options ask for. `server/strategies/index.ts` says which others may follow. */
 function firstAttempt(declared: Protocol, options: SearchOptions, thresholds: Thresholds): Attempt {
   const { reductions, checkpoint, cluster } = options
   // A hunt need not be finite.

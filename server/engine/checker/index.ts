@@ -1,7 +1,5 @@
 /** `check`: verdicts and their reasons. */
 
-export { serveHunter } from '../../strategies/hunts/threads/serveHunter.js'
-export type { HunterPool } from '../../strategies/hunts/threads/together.js'
 export { globalScopes, isInspecting, placeholders } from '../code/standIns.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'
 export { refuseConnections } from '../semantics/index.js'

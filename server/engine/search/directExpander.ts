@@ -19,7 +19,7 @@ export class DirectExpander implements Expander, SuccessorSink {
   #isReduced = false
   #isFiltered = false
   #seesLivingKeys = false
-  #mostStates = Number.POSITIVE_INFINITY
+  #maxStates = Number.POSITIVE_INFINITY
 
   constructor(
     readonly search: Search,
@@ -31,7 +31,7 @@ export class DirectExpander implements Expander, SuccessorSink {
     this.#isReduced = reducers.some(({ represent, noteBound }) => represent || noteBound)
     this.#isFiltered = this.#isReduced || model.protocol.within !== undefined || limits.inFlight !== undefined
     this.#seesLivingKeys = seesLivingKeys(model.protocol)
-    this.#mostStates = limits.states ?? this.#mostStates
+    this.#maxStates = limits.states ?? this.#maxStates
   }
 
   advance(to: number): void {
@@ -83,7 +83,7 @@ export class DirectExpander implements Expander, SuccessorSink {
     const state = this.#isReduced ? search.representative() : successors
     const configuration = store.select(state)
     if (this.#isFiltered && !this.#isWithinLimits(state, configuration)) return false
-    if (store.size >= this.#mostStates && !store.hasSelected() && !search.hasRoom()) return false
+    if (store.size >= this.#maxStates && !store.hasSelected() && !search.hasRoom()) return false
     const isNew = store.addSelected(this.#from)
     if (search.judge.judgesSteps) {
       const { configuration: locals, network } = successors

@@ -60,7 +60,14 @@ export {
   type Reductions,
   secondsOf,
 } from './options.js'
-export { type Heir, isUnlimited, optionForAllStates, optionNamesFor, optionsFor } from './optionTable.js'
+export {
+  type Heir,
+  isUnlimited,
+  obstacleInOptions,
+  optionForAllStates,
+  optionNamesFor,
+  optionsFor,
+} from './optionTable.js'
 export { type Counts, type RecordedEdges, type ShownRun, workOf } from './parts.js'
 export { isOfPathsIn, mayPend, planOf, type SearchOptions } from './plan.js'
 export { type Advisor, establishedByDraws, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'

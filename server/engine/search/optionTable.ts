@@ -18,7 +18,7 @@ export type Heir =
 /**
  * - an {@link Heir}: that search inherits the option.
  * - `checkpoint`: a check continues a checkpoint only if the option is the same.
- * - `cluster`: all machines of a cluster search with it. One more such option changes the digest of stored checks.
+ * - `cluster`: all computers of a cluster search with it. One more such option changes the digest of stored checks.
  * - `limit`: it can end a search of infinitely many states.
  * - `checkOnly`: `simulate` ignores it with a warning.
  */
@@ -76,4 +76,14 @@ export function optionForAllStates({ reductions, checkpoint, storage, cluster }:
   if (storage === 'fingerprints') return `storage: '${storage}'`
   if (checkpoint !== undefined) return 'checkpoint'
   return cluster ? 'cluster' : undefined
+}
+
+/** Why the options leave no room for a search with other steps or of another model, as a clause. */
+export function obstacleInOptions(options: SearchOptions): string | undefined {
+  const { order = 'breadth-first', complete, depth } = options
+  const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
+  if (option) return `\`${option}\` asks for all states`
+  if (depth !== undefined || options.inFlight !== undefined)
+    return 'a limit on the depth or on messages asks about single steps'
+  return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
 }

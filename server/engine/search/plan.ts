@@ -135,9 +135,9 @@ export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?
 }
 
 /** Largest number of components of a state in the core; as in core/assembly/thread.ts. */
-const mostComponents = 1024
+const maxComponents = 1024
 /** Largest number of symmetric nodes in the core, which has 4 bits for each in a 64-bit word. */
-const mostSymmetric = 15
+const maxSymmetric = 15
 
 /** @throws ProtocolError with the reason if no search can do what the options ask for */
 export function planOf(model: Model, options: SearchOptions): Plan {
@@ -145,20 +145,21 @@ export function planOf(model: Model, options: SearchOptions): Plan {
   const { symmetry, partialOrder = false } = typeof reductions === 'object' ? reductions : {}
   const liveness = livenessIn(model)
   const has: Record<Feature, unknown> = {
-    ...{
-      symmetry,
-      partialOrder,
-      liveness: liveness !== undefined,
-      checkpoint: checkpoint !== undefined,
-      cluster: options.cluster,
-    },
+    symmetry,
+    partialOrder,
+    liveness: liveness !== undefined,
+    checkpoint: checkpoint !== undefined,
+    cluster: options.cluster,
     from: prefixOf(model.protocol),
     connections: model.connections,
     maxDown: model.protocol.faults.crash?.maxDown,
     fingerprints: storage === 'fingerprints',
     'depth-first': order === 'depth-first',
     hunt: order !== 'depth-first' && order !== 'breadth-first',
-    ...{ when: model.hasConditions, capacity: model.queues, skew: model.times, growing: model.protocol.growing },
+    when: model.hasConditions,
+    capacity: model.queues,
+    skew: model.times,
+    growing: model.protocol.growing,
   }
   const refuse = (technique: string, reason: string): never => {
     if (technique === 'symmetry' || technique === 'partialOrder') throw new ReductionRefused(technique, reason)
@@ -176,7 +177,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
   }
   // The core knows no normal forms, and only one successor of a tick. Its moves read only their own node's mailbox.
   const fitsCore =
-    model.width + model.nodes.length <= mostComponents && !model.relative && !model.connections && !model.callNumbers
+    model.width + model.nodes.length <= maxComponents && !model.relative && !model.connections && !model.callNumbers
   if (has.cluster) {
     refuseHandlers(model.protocol, 'A check on a cluster')
     if (reductions === 'auto' || reductions === 'verify') refuse('cluster', conflicts.cluster!.symmetry!)
@@ -215,12 +216,16 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     (has.checkpoint && (has.when || has.capacity)) ||
     // Only the direct expander compares conditions under renamings.
     (symmetry && has.when) ||
-    (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > mostSymmetric)
+    (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
   // Good weather knows messages by their contents.
   const needsRealStates =
     options.countsMishaps || (options.takesTurns && has.liveness && model.protocol.growing?.apart === undefined)
   return {
-    ...{ order, jumps, couldJump, partialOrder, symmetry: symmetry || undefined },
+    order,
+    jumps,
+    couldJump,
+    partialOrder,
+    symmetry: symmetry || undefined,
     // A scope of mishaps, a symmetry and `from` are about all initial states.
     drawsStarts: Boolean(has.hunt) && !options.countsMishaps && !symmetry && !has.from,
     engine: isDirect ? 'direct' : 'core',

@@ -1,5 +1,5 @@
 /**
- * Random numbers from a seed, equal on every machine (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public
+ * Random numbers from a seed, equal on every computer (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public
  * domain).
  */
 import { imul, mix } from '../interning/index.js'

@@ -43,7 +43,7 @@ export interface SearchResult {
   readonly bytes: number
   /** Did the search stop mid-level, because all properties were decided? How far it got depends on thread timing. */
   readonly endedInLevel: boolean
-  /** Fault budgets that any state has drawn on, as values of `slot`. Only a search on many machines sets it. */
+  /** Fault budgets that any state has drawn on, as values of `slot`. Only a search on many computers sets it. */
   readonly spent?: ReadonlySet<number>
 }
 
@@ -75,7 +75,7 @@ export class Search<
   pauseAbove = Number.POSITIVE_INFINITY
   /** {@link stepFacts} before the level at the depth limit, whose computed steps depend on message numbering. */
   factsAtDepthLimit: StepFacts | undefined
-  /** The result of a search on many machines, if this one only holds the runs to its findings. */
+  /** The result of a search on many computers, if this one only holds the runs to its findings. */
   distributedResult: SearchResult | undefined
   /** Has one of those machines met steps that take no time? */
   hasInstantStepsElsewhere = false
@@ -197,8 +197,14 @@ export class Search<
   countsNow(): Counts {
     const { states, generated, schedule, outside, cutByDepth, cutByInFlight, configurations, model } = this
     return {
-      ...{ distinct: states.size, generated, depth: schedule.depth, outside, cutByDepth, cutByInFlight },
-      ...{ configurations: configurations.size, localSteps: model.localStates.computed },
+      distinct: states.size,
+      generated,
+      depth: schedule.depth,
+      outside,
+      cutByDepth,
+      cutByInFlight,
+      configurations: configurations.size,
+      localSteps: model.localStates.computed,
     }
   }
 

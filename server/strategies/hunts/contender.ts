@@ -25,7 +25,7 @@ import {
 } from '../../engine/search/index.js'
 
 /** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
-const mostMemory = 2 ** 27
+const maxMemory = 2 ** 27
 
 export class Hunts implements Contender {
   growing: Growing | undefined
@@ -108,7 +108,7 @@ export class Hunts implements Contender {
   #begin(names: readonly string[]): Turns {
     const protocol = only(this.#protocol ?? this.attempt.protocol, names)
     const memory = Math.min(
-      this.countsMishaps ? mostMemory * 4 : mostMemory,
+      this.countsMishaps ? maxMemory * 4 : maxMemory,
       (this.attempt.options.memory ?? defaultMemory) / 4,
     )
     const seed = (this.attempt.options.seed ?? 1) + this.turns.length

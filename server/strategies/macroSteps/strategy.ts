@@ -2,18 +2,9 @@ import { type Attempt, propose, type Rule } from '../../engine/checker/attempts/
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, shownByRun } from '../../engine/checker/attempts/merge.js'
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { optionForAllStates, type SearchOptions } from '../../engine/search/index.js'
+import { obstacleInOptions } from '../../engine/search/index.js'
 import { dropsOnlyDeadLetters, obstacleToMacroSteps } from './scope.js'
 import { MacroTask } from './task.js'
-
-function obstacleInOptions(options: SearchOptions): string | undefined {
-  const { order = 'breadth-first', complete, depth } = options
-  const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
-  if (option) return `\`${option}\` asks for all states`
-  if (depth !== undefined || options.inFlight !== undefined)
-    return 'a limit on the depth or on messages asks about single steps'
-  return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
-}
 
 /** Number of states from which the author wants a reduction like macro steps; `undefined` without such a wish. */
 function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {

@@ -47,11 +47,8 @@ export class MessageSets implements Contender {
 
   #noteObstacles(): void {
     const { attempt } = this
-    const {
-      protocol,
-      options,
-      evidence: { obstacles },
-    } = attempt
+    const { protocol, options } = attempt
+    const { obstacles } = attempt.evidence
     const option = optionForAllStates(options)
     if (option) noteForBoth(attempt, `\`${option}\` asks for all states`)
     const beyond = Object.keys(protocol.properties).filter((name) => !this.#scope.includes(name))

@@ -7,9 +7,9 @@ import type { NodeMoves } from './nodeMoves.js'
 import { lowest } from './rows.js'
 
 /** Largest size of a set, in words. It also ends an exchange of ever new messages that changes no node. */
-const mostWords = 256
+const maxWords = 256
 
-export const emptySet = (): Int32Array => new Int32Array(mostWords)
+export const emptySet = (): Int32Array => new Int32Array(maxWords)
 
 /** The reaction to a message that may change the configuration, or that is used up. */
 export const active = 1
@@ -64,7 +64,7 @@ export class MessageBits {
     if (known !== undefined) return known
     const { to, event } = this.model.envelopes.all[envelope]
     const [first, isCounted] = [this.envelopes.length, this.counted.has(event.type)]
-    if (first + 2 > 32 * mostWords) throw new ProtocolError('There are too many different messages.')
+    if (first + 2 > 32 * maxWords) throw new ProtocolError('There are too many different messages.')
     for (const bit of isCounted ? [first, first + 1] : [first]) {
       this.envelopes.push(envelope)
       this.receivers.push(to)

@@ -142,7 +142,7 @@ type Pair = readonly [before: number, after: number]
 const none: readonly Change[] = []
 
 /** Largest number of renamings of a local state. Contexts with ids can have many. */
-const mostRenamed = 500
+const maxRenamed = 500
 
 /**
  * Answers if predicates can see an action, whatever the names of the nodes are: now, after any other actions, and in
@@ -220,9 +220,9 @@ class SymmetricVisibility implements Visibility {
         const pair = [this.symmetry.renaming.local(before, to), this.symmetry.renaming.local(after, to)] as const
         found.set(this.#keyOf(pair), pair)
       }
-      if (found.size > mostRenamed) break
+      if (found.size > maxRenamed) break
     }
-    const all = found.size > mostRenamed ? undefined : [...found.values()]
+    const all = found.size > maxRenamed ? undefined : [...found.values()]
     for (const each of all ? found.keys() : [key]) this.#renamings.set(each, all)
     return all
   }

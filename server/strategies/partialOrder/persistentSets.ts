@@ -28,7 +28,7 @@ import { type Event, type NodeAction, Reach, type Region } from './reach.js'
  * Limits on {@link Reach.effort}: `once` for one attempt; for all together, `first` plus `more` for each state in which
  * a set was taken. So a protocol without independent steps costs little.
  */
-const mostEffort = { once: 3000, first: 2000, more: 1500 }
+const maxEffort = { once: 3000, first: 2000, more: 1500 }
 /** Limit on {@link Reach.effort} for joining two regions. It is high, because a join saves many later attempts. */
 const effortToJoin = 20_000
 /** Above this many nodes, the effort limits grow quadratically, because every node may hear from every other. */
@@ -109,7 +109,7 @@ export class PersistentSets {
     let next: NodeAction | undefined = first
     while (next && waiting.length < most && !this.isTooLaborious(taken)) {
       waiting.push(next)
-      const effort = Math.min(mostEffort.once * this.#scale, this.#effortLeft(taken))
+      const effort = Math.min(maxEffort.once * this.#scale, this.#effortLeft(taken))
       const reach = new Reach(this.actions, waiting, this.#mayCrash, start, configuration[nodes.length], effort)
       const end = reach.follow()
       this.#effort += reach.effort
@@ -139,7 +139,7 @@ export class PersistentSets {
   }
 
   #effortLeft(taken: number): number {
-    return (mostEffort.first + mostEffort.more * taken) * this.#scale - this.#effort
+    return (maxEffort.first + maxEffort.more * taken) * this.#scale - this.#effort
   }
 }
 

@@ -25,7 +25,7 @@ export interface Region {
 /** Effort of a step that no state has needed before, so that a machine has to run. */
 const effortOfRun = 10
 /** Largest number of pending timers. A machine that sets timers again and again has more and more. */
-const mostTimers = 30
+const maxTimers = 30
 
 export class Reach {
   /** For each node: the local states, each with the event that led to it; `undefined` for the first ones. */
@@ -133,7 +133,7 @@ export class Reach {
   #reach(node: number, local: number, by: Event | undefined): void {
     if (this.#locals[node].has(local)) return
     this.#locals[node].set(local, by)
-    if (this.actions.model.localStates.all[local].timers.length > mostTimers) this.#isEndless = true
+    if (this.actions.model.localStates.all[local].timers.length > maxTimers) this.#isEndless = true
     this.#open.push({ node, local })
   }
 

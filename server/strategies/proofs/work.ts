@@ -5,7 +5,7 @@ export type Work<Result = void> = Generator<void, Result>
 const costs = { localStep: 40, call: 3, clause: 2, tuple: 0.1, watch: 0.03, edge: 0.01, word: 0.002 }
 const workBetweenPauses = 1000
 
-/** Counts work. Unlike time, that is the same on every machine. */
+/** Counts work. Unlike time, that is the same on every computer. */
 export class Meter {
   work = 0
   #nextPause = 0

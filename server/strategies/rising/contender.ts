@@ -7,7 +7,7 @@ import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
-import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { isUnknownIn, mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import { isFound, type Standing } from '../../engine/checker/attempts/scheduler/standing.js'
 import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
@@ -199,9 +199,6 @@ export class Rising implements Contender {
 }
 
 const countersOf = ({ proposal }: Turns): Counters => proposal.protocol!.growing!
-
-const isUnknownIn = ({ properties }: CheckReport, name: string): boolean =>
-  (properties[name]?.verdict ?? 'unknown') === 'unknown'
 
 /** That a loop repeats, or that a trap has no way out, rests on the probes as much as a `holds` does. */
 function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {

@@ -33,18 +33,17 @@ import {
   type VectorPair,
   Views,
 } from '../../engine/semantics/index.js'
-import { inBatches } from './batches.js'
-import { Occasions } from './occasions.js'
+import { inBatches, Occasions } from './occasions.js'
 import { statesOnGrain } from './relativeReduction.js'
 import { Piece } from './thresholds.js'
 
 /** Number of times that the author's code is run for steps, and for properties, in one pass over the states. */
-const mostTries = 100_000
+const maxTries = 100_000
 /**
  * How many offsets are tried within the common divisor of the time constants (the grain): this many evenly spaced ones,
  * and this many that numbers in the code suggest.
  */
-const mostMoments = 12
+const maxMoments = 12
 /** States are visited in strides of this prime, so that the tries reach all depths. */
 const stride = 1_000_003
 
@@ -106,7 +105,7 @@ export class Grain {
   #visit(states: readonly number[], probe: (state: VectorPair) => void): Generator<void, void> {
     this.#tries = 0
     return inBatches(states.keys(), (index) => {
-      if (this.#tries >= mostTries || this.ms <= 2) return false
+      if (this.#tries >= maxTries || this.ms <= 2) return false
       probe(this.#stateAt(states[(index * stride) % states.length]))
       return true
     })
@@ -314,8 +313,8 @@ export class Grain {
   #momentsInGrain(): readonly number[] {
     const { ms } = this
     return getOrMake(this.#moments, ms, () => {
-      const even = Array.from({ length: mostMoments }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / mostMoments))
-      const all = new Set([...even, ...(ms > mostMoments ? this.#suggested() : [])])
+      const even = Array.from({ length: maxMoments }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / maxMoments))
+      const all = new Set([...even, ...(ms > maxMoments ? this.#suggested() : [])])
       return [...all].filter((moment) => moment > 2 && moment < ms).sort((a, b) => a - b)
     })
   }
@@ -325,7 +324,7 @@ export class Grain {
     const { nodes, properties, within, inputs } = this.#model.protocol
     this.#numbersInCode ??= numbersIn([nodes, properties, within, inputs]).filter(Number.isInteger)
     const rests = new Set(this.#numbersInCode.map((number) => Math.abs(number) % this.ms).filter((rest) => rest > 2))
-    return [...rests].slice(0, mostMoments).flatMap((rest) => [rest, rest + 1])
+    return [...rests].slice(0, maxMoments).flatMap((rest) => [rest, rest + 1])
   }
 }
 

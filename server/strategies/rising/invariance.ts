@@ -62,13 +62,13 @@ const far = 2 ** 20
 
 /**
  * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `some` at first,
- * and `few` after {@link mostTries}.
+ * and `few` after {@link maxTries}.
  */
 const some = { steps: 16, functions: 2 }
 const few = { steps: 2, functions: 1 }
 /** After this many tries, even new kinds of steps and states get only a few displacements. Tests lower it. */
-export const mostTries = { steps: 40_000, functions: 10_000 }
-/** After {@link mostTries}, only every 8th transition is tried. */
+export const maxTries = { steps: 40_000, functions: 10_000 }
+/** After {@link maxTries}, only every 8th transition is tried. */
 const sampled = 8
 
 const toZero: Displacement = (number) => -number
@@ -94,7 +94,7 @@ class WatchedViews extends RoleViews {
 
 export class Invariance {
   readonly #tried = { steps: 0, functions: 0, stepsAndCuts: 0 }
-  /** Number of transitions since {@link mostTries}. */
+  /** Number of transitions since {@link maxTries}. */
   #skipped = 0
   readonly #relative: Relative
   readonly #numbers: MovableNumbers
@@ -264,7 +264,7 @@ export class Invariance {
    */
   *#tries(of: 'steps' | 'functions', kindOf: () => string, own: readonly number[]): Iterable<Displacement> {
     const ways = this.#others.waysOf(own, 0)
-    const isEarly = this.#tried[of] < mostTries[of]
+    const isEarly = this.#tried[of] < maxTries[of]
     // A comparison that fails between 15 and 16 shows only in a step that has two different numbers.
     const spread = this.model.times ? ways.ages.length : `${new Set(own).size} ${ways.ages.length}`
     const kind = isEarly ? `${spread} ${kindOf()}` : ''
@@ -282,7 +282,7 @@ export class Invariance {
    * they do not change the shifts of {@link #tries}.
    */
   *#triesIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
-    if (this.#tried.stepsAndCuts >= mostTries.functions) return
+    if (this.#tried.stepsAndCuts >= maxTries.functions) return
     const kind = `${this.#relative.gaps?.among(own).length} ${kindOf()}`
     if (this.#kinds.has(kind)) return
     this.#kinds.add(kind)
@@ -361,7 +361,7 @@ export class Invariance {
   /** Verifies that `step` properties are unaffected by shifted numbers. @throws DatesMatter, or ProtocolError */
   compareTransition(before: VectorPair, after: VectorPair, action: Action): void {
     if (this.#occasions.transitions.length === 0) return
-    if (this.#tried.functions >= mostTries.functions && ++this.#skipped % sampled !== 0) return
+    if (this.#tried.functions >= maxTries.functions && ++this.#skipped % sampled !== 0) return
     const [was, is] = [this.#viewOf(before), this.#viewOf(after)]
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => {
       const [from, to] = [was, is].map((view) => displacedView(view, numbers, by) as never)

@@ -1,7 +1,7 @@
 /** The places at which the author's code sees times or growing numbers: steps of machines, and functions of states. */
 import { instancesOf } from '../../../protocols/model/forEach.js'
 import { type Action, type Property, ProtocolError } from '../../../protocols/model/index.js'
-import { evaluate } from '../../engine/confinement/index.js'
+import { evaluate, pure } from '../../engine/confinement/index.js'
 import { mixPair, PairMemo } from '../../engine/interning/index.js'
 import { NumberedTexts } from '../../engine/search/reductions/numbered.js'
 import {
@@ -147,4 +147,20 @@ function functionsOf(property: Property<never>): StateFunction[] {
   if ('map' in property && property.map) found.push(property.map as StateFunction)
   if ('predicate' in property && property.kind !== 'step') found.push(property.predicate)
   return found
+}
+
+/** Number of items between two yields. Putting up the guard of `pure` costs more than visiting a state. */
+const batchSize = 64
+
+/** Visits items under the guard against effects, until `visit` returns `false`. Yields often. */
+export function* inBatches<T>(items: Iterable<T>, visit: (item: T) => boolean): Generator<void, void> {
+  const iterator = items[Symbol.iterator]()
+  const visitBatch = (): boolean => {
+    for (let left = batchSize; left > 0; left--) {
+      const next = iterator.next()
+      if (next.done || !visit(next.value)) return false
+    }
+    return true
+  }
+  while (pure(visitBatch)) yield
 }

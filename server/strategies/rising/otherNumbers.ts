@@ -17,7 +17,7 @@ const consecutive = 100
 /** How many random values are tried. */
 const byChance = 100
 /** How many of {@link Range.lengths} are tried at all, and how many are combined as period and remainder. */
-const mostLengths = { all: 100, combined: 16 }
+const maxLengths = { all: 100, combined: 16 }
 
 /** Range of the numbers that are tried. */
 interface Range {
@@ -129,7 +129,7 @@ const datesIn = (protocol: Protocol, tick: number): Range => ({
 const wordSizes = [7, 8, 15, 16, 31, 32].map((bits) => 2 ** bits)
 
 const countsIn = (protocol: Protocol): Range => ({
-  lengths: lengthsIn(protocol, []).toSpliced(mostLengths.combined, 0, ...wordSizes),
+  lengths: lengthsIn(protocol, []).toSpliced(maxLengths.combined, 0, ...wordSizes),
   most: 2 ** 33,
   step: 1,
   start: 0,
@@ -147,7 +147,7 @@ function lengthsIn({ nodes, properties, within, inputs }: Protocol, units: reado
 
 /** Values to try: near each threshold and near multiples of each period, plus consecutive and random ones. */
 function numbersNear({ lengths: known, most, step, start }: Range, random: Random): number[] {
-  const lengths = known.filter((length) => length <= most).slice(0, mostLengths.all)
+  const lengths = known.filter((length) => length <= most).slice(0, maxLengths.all)
   const all = new Set<number>()
   const near = (number: number) => {
     for (const each of [number - step, number, number + step]) all.add(each)
@@ -161,7 +161,7 @@ function numbersNear({ lengths: known, most, step, start }: Range, random: Rando
     near(length)
     near(inCycle(length, 0))
   }
-  const first = lengths.slice(0, mostLengths.combined)
+  const first = lengths.slice(0, maxLengths.combined)
   for (const length of first) {
     for (const other of first) if (other < length) all.add(inCycle(length, other))
   }

@@ -13,8 +13,8 @@ import {
   type SuccessorSink,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { inBatches } from './batches.js'
 import { Invariance } from './invariance.js'
+import { inBatches } from './occasions.js'
 
 export const relativeNumbers: Extension = {
   extend: ({ model }) => ({

@@ -14,7 +14,7 @@ export interface Trial {
 }
 
 /** A step seldom uses an old time at more places, and a report names only the first ones. */
-const mostStacks = 8
+const maxStacks = 8
 
 /**
  * @param by a displacement after which the code behaves differently
@@ -64,7 +64,7 @@ function stacksOfUses({ times }: Model, trial: Trial, by: Displacement): string[
   } catch {
     // The code may not get along with objects in place of numbers. Its uses until then are known.
   }
-  return [...watched.stacks].slice(0, mostStacks)
+  return [...watched.stacks].slice(0, maxStacks)
 }
 
 /** Replaces the times that move with objects that note where they are converted to numbers. */

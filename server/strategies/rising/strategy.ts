@@ -1,14 +1,11 @@
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { propertiesOf } from '../../engine/properties/index.js'
-import { optionForAllStates } from '../../engine/search/index.js'
+import { obstacleInOptions } from '../../engine/search/index.js'
 
 /** Decides liveness where terms or ballots rise without end, so that no other search can. */
 export const rising: Strategy = {
   isRuledOut({ protocol, options, turns, evidence }) {
-    const { order = 'breadth-first', complete, depth, inFlight } = options
-    const isLimited = depth !== undefined || inFlight !== undefined
-    const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete
-    if (turns || isLimited || wantsThisSearch || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
+    if (turns || obstacleInOptions(options) || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
     const readsClocks = 'skew' in protocol.timing && protocol.timing.skew !== undefined
     if (readsClocks) evidence.obstacles.note('growing', 'machines read clocks')
     return readsClocks

@@ -13,7 +13,7 @@ import type { Renaming } from './renaming.js'
 import { moved, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
 /** Largest number of outcomes of a step that a message names. */
-const mostShown = 4
+const maxShown = 4
 
 export class ComparedSteps {
   constructor(
@@ -246,7 +246,7 @@ export class ComparedSteps {
    */
   #stepText(step: Step, before: number | undefined): string {
     const texts = [...new Set(outcomesOf(step).map((outcome) => this.#outcomeText(outcome, before)))]
-    return `${texts.slice(0, mostShown).join(', or ')}${texts.length > mostShown ? ', or more' : ''}`
+    return `${texts.slice(0, maxShown).join(', or ')}${texts.length > maxShown ? ', or more' : ''}`
   }
 
   #outcomeText({ next, sent, observations }: Step, before: number | undefined): string {

@@ -4,6 +4,7 @@ import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
 import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
 import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
@@ -69,9 +70,9 @@ export class Variants implements Contender {
   }
 
   /** A complete search is in doubt about a violation that it has met just beyond the bound. */
-  #isUnknown({ properties, statistics }: CheckReport, name: string): boolean {
-    const isInDoubt = statistics.complete && this.attempt.evidence.borders.has('violated', name)
-    return (properties[name]?.verdict ?? 'unknown') === 'unknown' && !isInDoubt
+  #isUnknown(report: CheckReport, name: string): boolean {
+    const isInDoubt = report.statistics.complete && this.attempt.evidence.borders.has('violated', name)
+    return isUnknownIn(report, name) && !isInDoubt
   }
 
   get #checked(): Checked[] {

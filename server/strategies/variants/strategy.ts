@@ -1,18 +1,15 @@
 import { headStartOf } from '../../engine/checker/attempts/scheduler/shares.js'
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { incidentsOf, optionForAllStates, unprepared } from '../../engine/search/index.js'
+import { incidentsOf, obstacleInOptions, unprepared } from '../../engine/search/index.js'
 import { mayHaveVariants } from './variants.js'
 
 /** Fewer properties, or a looser model, may allow searches that other properties, `fifo` or a timing rule out. */
 export const variants: Strategy = {
   isRuledOut({ protocol, options, turns }) {
-    const { order = 'breadth-first', complete, untilViolation, depth, inFlight } = options
-    // A limit on the depth or on messages asks about the runs of this very model.
-    const isLimited = depth !== undefined || inFlight !== undefined
-    const wantsThisSearch = optionForAllStates(options) || order !== 'breadth-first' || complete || untilViolation
+    const wantsThisSearch = obstacleInOptions(options) || options.untilViolation
     // The searches with and without reused ids confirm each other's verdicts.
     const isAboutIds = incidentsOf(protocol).some((incident) => incident === 'manyIds' || incident === 'freshIds')
-    return Boolean(turns || isLimited || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
+    return Boolean(turns || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
   },
   from: ({ thresholds }) => thresholds.few,
   prospect(standing, { valuesRise }) {

@@ -1,7 +1,7 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
 
 import fc from 'fast-check'
-import { mostTries } from '../../../server/strategies/rising/invariance.js'
+import { maxTries } from '../../../server/strategies/rising/invariance.js'
 import { Counts, type Minimums } from '../../seeded.js'
 import { literal } from '../fuzz/source.js'
 import { bounds } from './bounds.js'
@@ -27,7 +27,7 @@ import { scheduler } from './scheduler.js'
 import { type Law, outcomeOf, type Trial } from './support/law.js'
 
 // Random machines only add and compare times and terms. Probing a thousand other dates would take most of the time.
-Object.assign(mostTries, { steps: 0, functions: 0 })
+Object.assign(maxTries, { steps: 0, functions: 0 })
 
 /** With the number of protocols that a seed draws for each. */
 export const laws = {

@@ -8,7 +8,7 @@ import type { Evidence } from './evidence.js'
 import type { Orders } from './orders.js'
 import type { Thresholds } from './scheduler/thresholds.js'
 
-/** Why an attempt is made; see `purposes.ts`. */
+/** Why an attempt is made; see `server/strategies/index.ts`. */
 export type Purpose = Heir | 'asked' | 'incident' | 'sendOrder' | 'reduction' | 'verification' | 'hunt'
 
 export interface Attempt {

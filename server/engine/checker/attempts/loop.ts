@@ -2,7 +2,6 @@
 
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
-import { type HunterPool, huntTogether } from '../../../strategies/hunts/threads/together.js'
 import { purposes, strategies } from '../../../strategies/index.js'
 import {
   type ForgottenOrders,
@@ -46,8 +45,8 @@ export interface RemoteSearch {
 export interface Helpers {
   /** Receives a sentence for each piece of housekeeping that fails in any search of the check. */
   readonly warnings: Set<string>
-  /** Other threads, which take part if the check is a hunt. */
-  readonly hunters?: HunterPool
+  /** Shares a hunt with other threads. @param here hunts in this one */
+  hunters?(options: SearchOptions, here: (own: SearchOptions) => Promise<CheckReport>): Promise<CheckReport>
   /** Connects to other computers, if the option `cluster` asks for them. @returns `undefined` if there can be none */
   readonly cluster?: () => Promise<RemoteSearch | undefined>
 }
@@ -130,7 +129,7 @@ class OpenAttempt {
     return { ...this.attempt, isSpeculative, ...proposal, options }
   }
 
-  /** Other work has no limit, and shows how slow the protocol and the machine are. */
+  /** Other work has no limit, and shows how slow the protocol and the computer are. */
   runnerFor(isSpeculative = false): SliceRunner {
     return (work) => (isSpeculative ? this.speculation.run(work) : this.speculation.calibrate(work))
   }
@@ -253,9 +252,7 @@ export class AttemptLoop {
     const cluster = options.cluster && (await this.helpers.cluster?.())
     const isVerified = attempt.purpose === 'verification' || attempt.options.reductions === 'verify'
     if (hunters && options.order === 'hunt' && !isVerified && !options.takesTurns)
-      return huntTogether(hunters, options, (own) =>
-        new AttemptLoop({ warnings }).run({ ...attempt, purpose: 'hunt', options: own }),
-      )
+      return hunters(options, (own) => new AttemptLoop({ warnings }).run({ ...attempt, purpose: 'hunt', options: own }))
     // Good weather fills a collection in few orders, so ignoring them would cost more than it saves.
     const forgotten = options.countsMishaps ? undefined : forgottenOf(protocol, premises.ignoredOrders)
     const { started, followUps } = open

@@ -71,3 +71,6 @@ export function noteUntested(
   }
   return { ...report, properties }
 }
+
+export const isUnknownIn = ({ properties }: CheckReport, name: string): boolean =>
+  (properties[name]?.verdict ?? 'unknown') === 'unknown'

@@ -2,7 +2,7 @@ import type { Obstacle, StrongerSearch } from '../../../common/wire/obstacles.js
 
 export { unfinished } from '../../../common/wire/obstacles.js'
 
-/** Where rules note why a stronger search is of no help. An `unknown` shows this: see `rules/sayWhy.ts`. */
+/** Where rules note why a stronger search is of no help. An `unknown` shows this: see `strategies/sayWhy.ts`. */
 export class Obstacles {
   readonly #notes: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
 

@@ -63,7 +63,12 @@ export class CoreImage implements Resumable {
     const { store, expander, schedule, reducers, findings, generated, outside, cutByInFlight } = this.search
     const { level, levelEnds, levelCounts: whole } = schedule
     const scalars: Scalars = {
-      ...{ cursor: expander.cursor, level, levelEnds, whole, findings, room: store.moves.room },
+      cursor: expander.cursor,
+      level,
+      levelEnds,
+      whole,
+      findings,
+      room: store.moves.room,
       counts: [generated - this.#initial.generated, outside - this.#initial.outside, cutByInFlight],
       reductions: reducers.map((each) => each.save?.() ?? []),
     }

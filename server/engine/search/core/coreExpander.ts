@@ -11,7 +11,7 @@ import { mostThreads } from './threads.js'
 const none = -1
 
 /** Largest number of edges of a state that the core passes on after the search. */
-const mostEdges = 512
+const maxEdges = 512
 
 /** Within this many states of the `states` limit, only one thread works, so that the search stops exactly there. */
 const marginOfStates = 1 << 20
@@ -79,14 +79,14 @@ export class CoreExpander implements Expander {
   recordedEdges(): RecordedEdges | undefined {
     const { memory } = this
     if (this.store.isFull || memory.get(field.exhausted) || !this.isConsistent) return undefined
-    const [targets, actions] = [memory.allocate(4 * mostEdges), memory.allocate(12 * mostEdges)]
+    const [targets, actions] = [memory.allocate(4 * maxEdges), memory.allocate(12 * maxEdges)]
     const wordsAt = (address: number, count: number) =>
       new Int32Array(memory.block(address, 4 * count).buffer, address, count)
     const { writeEdges } = memory.core
     return {
-      targets: wordsAt(targets, mostEdges),
-      actions: wordsAt(actions, 3 * mostEdges),
-      expand: (state) => writeEdges(state, targets, actions, mostEdges),
+      targets: wordsAt(targets, maxEdges),
+      actions: wordsAt(actions, 3 * maxEdges),
+      expand: (state) => writeEdges(state, targets, actions, maxEdges),
     }
   }
 

@@ -12,12 +12,12 @@ import type { Model } from '../../semantics/index.js'
 /** Records from which growth may end a check. */
 export const recordsOfSearch = 32
 /** Maximum number of local states, and of mailboxes, that one call of `measure` examines. It takes the newest. */
-const mostAtOnce = 500
+const maxAtOnce = 500
 /** Largest number of fields of an object that are examined, and depth to which values are examined. */
-const mostFields = 64
+const maxFields = 64
 const deepest = 4
 /** A value no longer counts as growing after this many measurements without a new maximum. */
-const mostQuietRounds = 8
+const maxQuietRounds = 8
 
 /** Records in one run from which a value seems to have no bound. With fewer, it might only count the nodes. */
 export const recordsOfRun = ({ nodes }: Model): number => nodes.length + 6
@@ -91,8 +91,8 @@ export class Growth {
     this.#local = Math.min(this.#local, all.length)
     this.#mailbox = Math.min(this.#mailbox, mailboxes.size)
     this.#rounds++
-    for (let at = Math.max(this.#local, all.length - mostAtOnce); at < all.length; at++) this.#examine(at)
-    for (let at = Math.max(this.#mailbox, mailboxes.size - mostAtOnce); at < mailboxes.size; at++) {
+    for (let at = Math.max(this.#local, all.length - maxAtOnce); at < all.length; at++) this.#examine(at)
+    for (let at = Math.max(this.#mailbox, mailboxes.size - maxAtOnce); at < mailboxes.size; at++) {
       const count = mailboxes.count(at)
       if (count > 0) this.#place(envelopes.all[mailboxes.at(at, 0)].to).note('messages', count, this.#rounds)
     }
@@ -103,7 +103,7 @@ export class Growth {
   /** Examines the configurations of one run. A value then grows if it still does so in the last third of the run. */
   measureAlong(run: readonly Int32Array[]): void {
     for (const [at, configuration] of run.entries()) {
-      this.#rounds = Math.floor((3 * mostQuietRounds * at) / run.length)
+      this.#rounds = Math.floor((3 * maxQuietRounds * at) / run.length)
       for (const node of this.model.nodes.keys())
         if (configuration[node] !== run[at - 1]?.[node]) this.#examine(configuration[node])
     }
@@ -125,7 +125,7 @@ export class Growth {
    */
   get all(): Growing[] {
     const growing = this.risen
-      .filter(({ lastRecord }) => this.#rounds - lastRecord < mostQuietRounds)
+      .filter(({ lastRecord }) => this.#rounds - lastRecord < maxQuietRounds)
       .filter((found) => !this.#isHistory(found))
     const isMessages = ({ unit }: Growing) => Number(unit === 'messages')
     growing.sort((a, b) => isMessages(a) - isMessages(b) || b.records - a.records)
@@ -181,7 +181,7 @@ export class Growth {
     } else if (depth < deepest) {
       const keys = Object.keys(value)
       note('entries', keys.length)
-      for (const key of keys.slice(0, mostFields))
+      for (const key of keys.slice(0, maxFields))
         this.#value(place.part(key), (value as Record<string, unknown>)[key], depth + 1)
     }
   }

@@ -36,7 +36,7 @@ const stride = 512
 /** A large component has at least this number of states, and this share of all. */
 const large = { least: 2048, share: 1 / 32 }
 /** Nobody has asked whether a loop needs bad luck, so the answer may cost little. */
-const mostPositionsForAdvice = 500_000
+const maxPositionsForAdvice = 500_000
 
 /** Fair paths of a graph. */
 export class FairPaths {
@@ -119,7 +119,7 @@ export class FairPaths {
       return chance.draws.resultsOf(from, edge).length > 0
     }
     if (!loop.some(isDrawn)) return undefined
-    if (positionsIn(components, chance.draws) > mostPositionsForAdvice) return undefined
+    if (positionsIn(components, chance.draws) > maxPositionsForAdvice) return undefined
     const ends = yield* endComponentsIn(components, chance.draws, isWanted)
     if (ends.of[loop[0].from] !== 0) return undefined
     try {

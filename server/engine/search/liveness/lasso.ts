@@ -196,8 +196,8 @@ interface Place {
   readonly before?: { readonly place: Place; readonly edge: Edge }
 }
 
-/** Limit on the partial loops examined. A count, not a time, so that every machine gives the same result. */
-const mostPlaces = 20_000
+/** Limit on the partial loops examined. A count, not a time, so that every computer gives the same result. */
+const maxPlaces = 20_000
 /** Number of places between two yields. */
 const stride = 64
 
@@ -220,8 +220,11 @@ export function* leastLoop(
   const possible = owedIn(graph, start)
   const isStrong = (label: number) => graph.levelOf(label) === Level.strong
   const first: Place = {
-    ...{ state: start, met: visited(start), taken: [] },
-    ...{ weak: possible.filter((label) => !isStrong(label)), strong: possible.filter(isStrong) },
+    state: start,
+    met: visited(start),
+    taken: [],
+    weak: possible.filter((label) => !isStrong(label)),
+    strong: possible.filter(isStrong),
   }
   if (length === 0 || isFair(graph, first)) return length === 0 ? undefined : []
   const known = new Set([keyOf(first)])
@@ -230,7 +233,7 @@ export function* leastLoop(
   for (let steps = 1; steps < length && level.length > 0; steps++) {
     const next: Place[] = []
     for (const place of level) {
-      if (++visits > mostPlaces) return 'unknown'
+      if (++visits > maxPlaces) return 'unknown'
       if (visits % stride === 0) yield
       for (const edge of edgesOf(graph, place.state, inside)) {
         const reached = after(graph, place, edge, visited)

@@ -32,8 +32,8 @@ export interface LeastStem {
   readonly nodes: number
 }
 
-/** Largest number of states that are examined. A number, not a time, so that every machine gives the same result. */
-const mostStates = 50_000
+/** Largest number of states that are examined. A number, not a time, so that every computer gives the same result. */
+const maxStates = 50_000
 /** Number of states between two yields. */
 const stride = 64
 
@@ -75,7 +75,7 @@ export class LeastStems {
       for (const place of level.keys()) known.add(place)
       const next = new Map<number, Label>()
       for (const [place, { faults, paths }] of level) {
-        if (++visits > mostStates) return undefined
+        if (++visits > maxStates) return undefined
         if (visits % stride === 0) yield
         const from = place >>> 1
         for (const { action, to } of this.#stepsFrom(from)) {

@@ -4,7 +4,7 @@ import type { Model } from '../../semantics/index.js'
 import { ReductionRefused } from './refusal.js'
 
 /** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
-const mostNodes = 31
+const maxNodes = 31
 
 /** Roles with several nodes. */
 export const severalOf = ({ nodes }: Protocol): string[] =>
@@ -24,7 +24,7 @@ export function symmetricRoles({ nodes, protocol }: Model, wanted: true | readon
   }
   const roles = all.filter((role) => (wanted === true ? idsOf(role).length > 1 : wanted.includes(role)))
   if (roles.length === 0) refuseSymmetry('no role has more than one node.')
-  if (nodes.length > mostNodes) refuseSymmetry(`it works with at most ${mostNodes} nodes.`)
+  if (nodes.length > maxNodes) refuseSymmetry(`it works with at most ${maxNodes} nodes.`)
   refuseNamedNodes(protocol, roles.flatMap(idsOf))
   return roles
 }
@@ -69,5 +69,5 @@ export function refusePartialOrder({ protocol, clock, nodes, mailboxes }: Model)
   if (protocol.membership) refuse('nodes join and leave, and share the limits on that.')
   if (mailboxes.marksArrivals)
     refuse("with `duplication: 'unbounded'`, a deadlock or a fair path depends on the order of sending and delivering.")
-  if (nodes.length > mostNodes) refuse(`it works with at most ${mostNodes} nodes.`)
+  if (nodes.length > maxNodes) refuse(`it works with at most ${maxNodes} nodes.`)
 }

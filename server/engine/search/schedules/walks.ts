@@ -10,7 +10,7 @@ import { workPerSlice } from './slices.js'
 export const walkLength = ({ depth = 500 }: Limits): number => depth - 1
 
 /** Number of steps in a row without a new state after which sampling gives up, because it has seen all that it can. */
-export const mostStepsWithoutNew = (states: number): number => Math.max(100_000, 100 * states)
+export const maxStepsWithoutNew = (states: number): number => Math.max(100_000, 100 * states)
 
 /** Random walks from an initial state, one after the other. Only the states on a walk are stored and judged. */
 export class Walks implements Schedule {
@@ -69,7 +69,7 @@ export class Walks implements Schedule {
   #countStep(size: number): void {
     const { search } = this
     this.#stepsWithoutNew = search.states.size > size ? 0 : this.#stepsWithoutNew + 1
-    if (search.limits.states !== undefined && this.#stepsWithoutNew >= mostStepsWithoutNew(size)) search.stopped = true
+    if (search.limits.states !== undefined && this.#stepsWithoutNew >= maxStepsWithoutNew(size)) search.stopped = true
   }
 }
 

@@ -1,9 +1,10 @@
 /** The tools of the core, and the loading of those that features add. */
 import { isProtocol, type Protocol, type SimulationOptions } from '../../../../protocols/model/index.js'
 import { type ToolName, toolNames } from '../../../common/wire/tools.js'
-import { type CheckOptions, checkWith, serveHunter } from '../../../engine/checker/index.js'
+import { type CheckOptions, checkWith } from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { kernelFeatures } from '../../../features/index.js'
+import { huntTogether, serveHunter } from '../../../strategies/hunts/threads/together.js'
 import { type ExploreOptions, walkOf } from '../../../tools/explorer/index.js'
 import { replay } from '../../../tools/replay/index.js'
 import {
@@ -28,7 +29,10 @@ export const tools: { [Name in ToolName]?: Tool } = {
       call.admit(protocol)
       const { settings, workers } = call
       const found = await checkWith(
-        { hunters: workers.threads('hunt'), cluster: async () => (await workers.cluster())?.forCheck() },
+        {
+          hunters: huntTogether.bind(undefined, workers.threads('hunt')),
+          cluster: async () => (await workers.cluster())?.forCheck(),
+        },
         protocol,
         { ...(settings.trial ? tried(options, settings.trial) : options), ...call.searchOptions(options) },
       )

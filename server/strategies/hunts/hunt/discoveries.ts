@@ -2,7 +2,7 @@ import { mix } from '../../../engine/interning/index.js'
 import type { Model, Step } from '../../../engine/semantics/index.js'
 
 /** Largest number of discoveries that are told apart. */
-const mostDiscoveries = 1 << 21
+const maxDiscoveries = 1 << 21
 
 /**
  * What a hunt has met, for its report:
@@ -21,7 +21,7 @@ export class Discoveries {
 
   /** Takes note of a state and the step to it. @param step `undefined` if no machine takes a step */
   meet(configuration: Int32Array, step: Step | undefined): void {
-    if (this.size >= mostDiscoveries) return
+    if (this.size >= maxDiscoveries) return
     const { all } = this.model.localStates
     let hash = 0
     for (let node = 0; node < this.model.nodes.length; node++) {

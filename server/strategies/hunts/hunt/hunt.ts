@@ -7,7 +7,7 @@ import type { CheckOptions } from '../../../engine/search/options.js'
 import type { Schedule } from '../../../engine/search/parts.js'
 import { Random } from '../../../engine/search/random.js'
 import { doubleRunSteps, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
-import { mostStepsWithoutNew, walkLength } from '../../../engine/search/schedules/walks.js'
+import { maxStepsWithoutNew, walkLength } from '../../../engine/search/schedules/walks.js'
 import type { Search } from '../../../engine/search/search.js'
 import { actorOf, copyOf, type Step, type VectorPair } from '../../../engine/semantics/index.js'
 import { Moments } from '../mishaps/moments.js'
@@ -70,7 +70,7 @@ export class Hunt implements Schedule {
   /** State that is expanded. */
   #from = 0
   /** Limit on the number of steps to a state. */
-  readonly #mostSteps: number
+  readonly #maxSteps: number
   #steps = 0
   #looks = 0
   #stepsWithoutNew = 0
@@ -106,7 +106,7 @@ export class Hunt implements Schedule {
       length: walkLength(limits),
       seeksDeadlocks: propertiesOf(model.protocol).some(([, { decidedBy }]) => decidedBy === 'deadlock'),
     }
-    this.#mostSteps = (limits.depth ?? Number.POSITIVE_INFINITY) - 1
+    this.#maxSteps = (limits.depth ?? Number.POSITIVE_INFINITY) - 1
     for (let state = 0; state < search.states.size; state++) {
       this.search.load(state)
       this.#discoveries.meet(this.search.successors.configuration, undefined)
@@ -186,12 +186,12 @@ export class Hunt implements Schedule {
     // Long runs would be slow to make use of a new milestone.
     if (this.#milestones.passed > passed) for (const each of this.#hunters) each.state = -1
     this.#stepsWithoutNew = this.search.states.size > size ? 0 : this.#stepsWithoutNew + 1
-    if (this.#stepsWithoutNew >= mostStepsWithoutNew(this.search.states.size)) this.search.stopped = true
+    if (this.#stepsWithoutNew >= maxStepsWithoutNew(this.search.states.size)) this.search.stopped = true
   }
 
   #admit(kind: number, a: number, b: number, step: Step | undefined): boolean {
     // A state at the limit on depth is judged, but its successors are not visited.
-    if (this.#depths[this.#from] >= this.#mostSteps || this.search.stopped) return false
+    if (this.#depths[this.#from] >= this.#maxSteps || this.search.stopped) return false
     this.search.generated++
     const { store } = this.expander
     const { size } = store
@@ -240,7 +240,7 @@ export class Hunt implements Schedule {
 }
 
 /** Largest number of samples. If there are more, every other one is dropped. */
-const mostSamples = 400
+const maxSamples = 400
 
 /** Records how many new situations and step effects a hunt finds over time; see `Discoveries`. */
 class News {
@@ -253,7 +253,7 @@ class News {
   note(sum: number): void {
     if (++this.#calls % this.#every !== 0) return
     this.#sums.push(sum)
-    if (this.#sums.length < mostSamples) return
+    if (this.#sums.length < maxSamples) return
     this.#sums = this.#sums.filter((_, index) => index % 2 === 1)
     this.#every *= 2
   }

@@ -3,7 +3,7 @@ import { actorOf, type Step, type SuccessorSink } from '../../../engine/semantic
 import { changesState, type HuntContext, isCause, isNeedless, isTimeout, type Member, type Next } from './member.js'
 
 /** Number of distinct steps after which a run ends, which bounds its memory. */
-const mostSteps = 1 << 19
+const maxSteps = 1 << 19
 
 /** A state that a run has kept, and what happened on the way to it. */
 interface Kept {
@@ -88,7 +88,7 @@ export class Novelty implements Member, SuccessorSink {
       this.#level = this.#nextLevel.sort((one, other) => one.earliness - other.earliness || other.changes - one.changes)
       this.#nextLevel = []
     }
-    if (this.#level.length === 0 || this.#seen.size > mostSteps) return -1
+    if (this.#level.length === 0 || this.#seen.size > maxSteps) return -1
     this.#from = this.#level.pop()!
     return this.#from.state
   }

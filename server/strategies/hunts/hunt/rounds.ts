@@ -4,7 +4,7 @@ import type { HuntContext, Member, Next } from './member.js'
 /** Probability that a round has another group than the one before. */
 const regrouping = 0.3
 /** Number of groups in a row in which nothing can happen, after which a run ends. */
-const mostIdleGroups = 4
+const maxIdleGroups = 4
 const minTimeouts = 2
 
 /**
@@ -34,7 +34,7 @@ export class Rounds implements Member {
     walk.load(state)
     if (walk.deliver()) return
     if (random.unit() >= regrouping && walk.beginRound()) return
-    for (let groups = 0; groups < mostIdleGroups; groups++) {
+    for (let groups = 0; groups < maxIdleGroups; groups++) {
       this.#regroup()
       if (random.below(2) === 0 ? walk.beginRound() || walk.deliver() : walk.deliver() || walk.beginRound()) return
     }

@@ -24,7 +24,7 @@ import {
 import { Counterparts } from './counterparts.js'
 
 /** Largest number of states that the breadth-first search visits. A walk's run is mostly too long for it anyway. */
-const mostStates = { afterWalk: 2000, otherwise: 20_000 }
+const maxStates = { afterWalk: 2000, otherwise: 20_000 }
 
 /** A path, as its last step and the path before that. */
 interface Path {
@@ -106,7 +106,7 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
     const next = longer(path, actions).flatMap((each) => judged(each) ?? [])
     const end = next.find(isEnd)
     best = end ?? best
-    if (end || queue.length >= mostStates[search.sampled ? 'afterWalk' : 'otherwise']) break
+    if (end || queue.length >= maxStates[search.sampled ? 'afterWalk' : 'otherwise']) break
     queue.push(...next.filter(({ state }) => visited.add(state)))
     yield
   }

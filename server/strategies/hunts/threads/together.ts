@@ -2,13 +2,15 @@
 
 import { setMaxListeners } from 'node:events'
 import os from 'node:os'
-import type { Channel } from '../../../common/threads/channel.js'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { Channel, Handler } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
 import { foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
 import { sumOf } from '../../../common/wire/collections.js'
 import { coveredText, type HuntMember, type HuntReport } from '../../../common/wire/hunt.js'
 import type { CheckReport, ExercisedRole, PropertyReport, VacuityReport } from '../../../common/wire/report.js'
 import { mergeVerdicts } from '../../../engine/checker/attempts/merge.js'
+import { check } from '../../../engine/checker/check.js'
 import { type CheckOptions, defaultMemory } from '../../../engine/search/index.js'
 
 // While a machine runs, `setTimeout` is replaced by a function that throws. This is the original.
@@ -107,8 +109,13 @@ function joined(shown: CheckReport, all: readonly CheckReport[]): CheckReport {
     ...mergeVerdicts(withAssumptions(shown, all.flatMap(foundAssumptions)), properties),
     statistics: {
       ...shown.statistics,
-      ...{ distinct, depth: most('depth'), seconds: most('seconds'), localSteps: most('localSteps') },
-      ...{ configurations: most('configurations'), generated: sum('generated'), outside: sum('outside') },
+      distinct,
+      depth: most('depth'),
+      seconds: most('seconds'),
+      localSteps: most('localSteps'),
+      configurations: most('configurations'),
+      generated: sum('generated'),
+      outside: sum('outside'),
       memoryBytes: sum('memoryBytes'),
       hunt,
     },
@@ -162,4 +169,11 @@ function joinedRoles([first, ...others]: readonly (readonly ExercisedRole[])[]):
       })),
     }
   })
+}
+
+/** Hunts for another thread. If that cancels the hunt, the report keeps what was found. */
+export function serveHunter(protocol: Protocol, options: CheckOptions): Handler<HuntTask, CheckReport> {
+  // The first thread reports the progress.
+  const { progress: _, ...own } = options
+  return (task, { signal }) => check(protocol, { ...own, ...task, threads: 1, signal })
 }

@@ -27,7 +27,7 @@ const freeTries = 4
 /** In this many states per level that lack an ample set, all actions are tried: a miss in a narrow level is costly. */
 const thorough = 8
 /** Number of the latest ample sets with the same actions that a new one may join. */
-const mostJoined = 3
+const maxJoined = 3
 /** Stands for the size of a state's ample set if it has none; larger than any real size. */
 const noAmpleSet = 2 ** 30
 
@@ -146,7 +146,7 @@ export class LevelSampler {
       catalogue.widen(listed, joined)
       return joined
     }
-    this.#alike.set(key, [catalogue.add(ample, surroundings, since), ...alike].slice(0, mostJoined))
+    this.#alike.set(key, [catalogue.add(ample, surroundings, since), ...alike].slice(0, maxJoined))
     return ample
   }
 }

@@ -5,14 +5,13 @@ import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { Channel, serve } from '../../../../server/common/threads/channel.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
+import { type CheckOptions, check, checkWith } from '../../../../server/engine/checker/index.js'
 import {
-  type CheckOptions,
-  check,
-  checkWith,
   type HunterPool,
+  type HuntTask,
+  huntTogether,
   serveHunter,
-} from '../../../../server/engine/checker/index.js'
-import type { HuntTask } from '../../../../server/strategies/hunts/threads/together.js'
+} from '../../../../server/strategies/hunts/threads/together.js'
 import { longTest, test } from '../../../effort.js'
 import { plantedMistakes } from '../../../models/planted/planted.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
@@ -43,7 +42,7 @@ longTest('hunters that find nothing give one report of all, which is unknown', a
   const stop = new AbortController()
   const options = { order: 'hunt', threads: 3, seed: 11, signal: stop.signal } as const
   const pool = poolOf(protocol, options, () => setTimeout(() => stop.abort(), 2000))
-  const report = await checkWith({ hunters: pool }, protocol, options)
+  const report = await checkWith({ hunters: huntTogether.bind(undefined, pool) }, protocol, options)
   assert.equal(report.verdict, 'unknown')
   const { hunt } = report.statistics
   assert.equal(hunt?.threads, 3)
@@ -58,7 +57,8 @@ longTest('hunters that find nothing give one report of all, which is unknown', a
 test('the first violation ends all hunters, and can be followed', async () => {
   const { protocol, property } = plantedMistakes.find(({ name }) => name.startsWith('Paxos'))!
   const options = { order: 'hunt', threads: 2, only: [property], seconds: 600 } as const
-  const report = await checkWith({ hunters: poolOf(protocol, options, () => {}) }, protocol, options)
+  const pool = poolOf(protocol, options, () => {})
+  const report = await checkWith({ hunters: huntTogether.bind(undefined, pool) }, protocol, options)
   const { verdict, trace } = report.properties[property]!
   assert.equal(verdict, 'violated')
   replay(protocol, trace!)

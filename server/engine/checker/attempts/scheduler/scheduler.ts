@@ -14,6 +14,7 @@ import { isUnlimited, type Search, type SearchOptions } from '../../../search/in
 import { searchedSteps } from '../../sentences.js'
 import { withNotes, withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling } from '../attempt.js'
+import { isUnknownIn } from '../merge.js'
 import { walk } from '../walk.js'
 import { headStartOf, shareOf } from './shares.js'
 import { isFound, nearsEnd, Standing } from './standing.js'
@@ -283,9 +284,9 @@ export class Scheduler implements Scheduling {
 }
 
 /** Has a limit or a bound cut the search, or is a property undecided? */
-function leavesWork({ limits, bounds = [], statistics, properties }: CheckReport, { protocol }: Attempt): boolean {
-  const isOpen = (name: string) => (properties[name]?.verdict ?? 'unknown') === 'unknown'
-  return limits.length > 0 || bounds.length > 0 || statistics.outside > 0 || awaitedNames(protocol).some(isOpen)
+function leavesWork(report: CheckReport, { protocol }: Attempt): boolean {
+  const isCut = report.limits.length > 0 || Boolean(report.bounds?.length) || report.statistics.outside > 0
+  return isCut || awaitedNames(protocol).some((name) => isUnknownIn(report, name))
 }
 
 const seeksBugs = ({ strategy }: Entry): boolean => strategy.gives === 'runs'

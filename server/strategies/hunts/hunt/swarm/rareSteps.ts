@@ -6,9 +6,9 @@ import type { Random } from '../../../../engine/search/random.js'
 import type { Model } from '../../../../engine/semantics/index.js'
 
 /** Largest number of fields that are compared. */
-const mostFields = 24
+const maxFields = 24
 /** A field with at most this many texts is taken for a name of a mode, and not for data. */
-const mostModes = 8
+const maxModes = 8
 
 /** How a value relates to another, as bits. */
 const [less, more, different] = [1, 2, 4]
@@ -41,7 +41,7 @@ export class RareSteps<Place> {
   ) {
     const { all } = model.localStates
     const paths = model.nodes.flatMap((_, node) => pathsIn(all[configuration[node]].context, model.envelopes.ids))
-    const distinct = [...new Map(paths.map((path) => [path.join('.'), path])).values()].slice(0, mostFields)
+    const distinct = [...new Map(paths.map((path) => [path.join('.'), path])).values()].slice(0, maxFields)
     const states = new Map<number, string>()
     const stateOf = (local: number) =>
       getOrMake(states, all[local].shape.number, () => JSON.stringify(all[local].chart?.value ?? null))
@@ -98,7 +98,7 @@ export class RareSteps<Place> {
     if (typeof value !== 'boolean' && (typeof value !== 'string' || this.model.envelopes.ids.includes(value)))
       return bits
     const modes = this.#modes[field]
-    if (!modes.includes(value) && modes.length < mostModes) modes.push(value)
+    if (!modes.includes(value) && modes.length < maxModes) modes.push(value)
     return bits | ((modes.indexOf(value) + 1) << 8)
   }
 }

@@ -59,7 +59,13 @@ export function drawRates(random: Random): Rates {
 /** Rates at which every timer fires often, and most messages arrive. */
 export const busyRates = (random: Random): Rates => ({
   ...drawRates(random),
-  ...{ hurry: 0.15, loss: 0, lateness: 0, patience: 0, whole: 0.8, cutAfterProgress: 0.05, timersBehindCut: 1 },
+  hurry: 0.15,
+  loss: 0,
+  lateness: 0,
+  patience: 0,
+  whole: 0.8,
+  cutAfterProgress: 0.05,
+  timersBehindCut: 1,
   weight: () => 1,
 })
 

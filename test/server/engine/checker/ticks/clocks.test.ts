@@ -5,13 +5,13 @@ import { type Protocol, protocol, readClock, synchronous } from '../../../../../
 import { gatherEvidence, noEvidence } from '../../../../../server/engine/checker/attempts/evidence.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
-import { mostTries } from '../../../../../server/strategies/rising/invariance.js'
+import { maxTries } from '../../../../../server/strategies/rising/invariance.js'
 import { longTest, test } from '../../../../effort.js'
 
-const usualTries = { ...mostTries }
-after(() => Object.assign(mostTries, usualTries))
+const usualTries = { ...maxTries }
+after(() => Object.assign(maxTries, usualTries))
 // These machines only add and compare times.
-Object.assign(mostTries, { steps: 0, functions: 0 })
+Object.assign(maxTries, { steps: 0, functions: 0 })
 
 interface Noted {
   readonly at: number
