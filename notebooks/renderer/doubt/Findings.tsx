@@ -15,21 +15,21 @@ interface Props extends Shown {
   readonly tone?: Tone
   readonly entries: readonly DoubtEntry[]
   /** Number of entries that are listed while the section is folded. */
-  readonly most: number
+  readonly max: number
   /** The open trace. It is drawn below its entry. */
   readonly children?: ComponentChildren
 }
 
-export function Findings({ title, tone, entries, most, children, ...shown }: Props) {
+export function Findings({ title, tone, entries, max, children, ...shown }: Props) {
   const [showsAll, showAll] = useState(false)
   const id = useOwnId('findings')
-  const listed = entries.filter(({ name }, index) => showsAll || index < most || name === shown.open)
+  const listed = entries.filter(({ name }, index) => showsAll || index < max || name === shown.open)
   return (
     <section class="pn-findings">
       <header class={tone && `pn-${tone}`}>
         {tone && <ToneIcon tone={tone} size={14} />}
         <h4>{title}</h4>
-        {entries.length > most && (
+        {entries.length > max && (
           <Disclosure open={showsAll} onToggle={showAll} controls={id}>
             {l10n.t('All {0}', entries.length)}
           </Disclosure>

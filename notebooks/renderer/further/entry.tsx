@@ -1,5 +1,7 @@
 /** Entry of the file with the views that a first counterexample does not need. */
+
 import type { JSX } from 'preact'
+import { stateSpace } from '../../../server/common/wire/blocks/stateSpace.js'
 import type { Reports } from '../../../server/common/wire/output.js'
 import type { DisplayedValue } from '../../../server/common/wire/value/display.js'
 import { DoubtView } from '../doubt/DoubtView.js'
@@ -12,9 +14,7 @@ import { drawingOf } from '../Lazy.js'
 import { LogView } from '../log/LogView.js'
 import { ProtocolView } from '../protocol/ProtocolView.js'
 import { protocolStyle } from '../protocol/protocolStyle.js'
-import { LargeParts } from '../report/LargeParts.js'
-import { Statistics } from '../report/Statistics.js'
-import { Vacuity } from '../report/Vacuity.js'
+import { Blocks } from '../report/Blocks.js'
 import { campaignStyle } from '../simulation/campaignStyle.js'
 import { SimulationView } from '../simulation/SimulationView.js'
 import { SweepView } from '../simulation/SweepView.js'
@@ -27,13 +27,7 @@ interface Shown extends Reports {
 
 const views = {
   // Only the tab on the state space.
-  check: (report) => (
-    <>
-      <Statistics report={report} />
-      <LargeParts report={report} />
-      <Vacuity report={report} />
-    </>
-  ),
+  check: (report) => <Blocks of={stateSpace(report)} />,
   doubt: (report) => <DoubtView report={report} />,
   frontier: (report) => <FrontierView report={report} />,
   simulation: (report) => <SimulationView report={report} />,

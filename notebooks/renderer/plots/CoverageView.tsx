@@ -1,5 +1,6 @@
 /** Coverage of the machines by the runs, and how much of it was new in the later runs. */
 
+import { newsText } from '../../../server/common/wire/blocks/simulation.js'
 import type { Covered } from '../../../server/common/wire/simulation/campaign.js'
 import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { number } from '../../../server/common/wire/text/amounts.js'
@@ -14,10 +15,8 @@ export function CoverageView({ report }: { readonly report: SimulationReport }) 
   const { roles, steps, localStates, curve } = coverage
   return (
     <section class="pn-coverage">
-      <h4>
-        {l10n.t('Coverage: {0} kinds of steps, {1} local states', number(steps), number(localStates))}
-        {count > 1 && <span class="pn-muted"> ({newsText(report)})</span>}
-      </h4>
+      <h4>{l10n.t('Coverage: {0} kinds of steps, {1} local states', number(steps), number(localStates))}</h4>
+      {count > 1 && <p class="pn-muted">{newsText(report)}</p>}
       <div class="pn-scroll">
         <table>
           <TableHead titles={[l10n.t('Role'), l10n.t('States'), l10n.t('Transitions'), l10n.t('Never reached')]} />
@@ -91,13 +90,3 @@ function Curve({ name, values, report }: { name: string; values: readonly number
 }
 
 const shareText = ({ reached, all }: Covered): string => (all === 0 ? '–' : l10n.t('{0} of {1}', reached, all))
-
-const newsText = ({ coverage: { nothingNew } }: SimulationReport): string =>
-  l10n.t(
-    nothingNew === 0
-      ? 'the last run reached something new'
-      : nothingNew === 1
-        ? 'no new states, transitions or kinds of steps in the last run'
-        : 'no new states, transitions or kinds of steps in the last {0} runs',
-    number(nothingNew),
-  )

@@ -1,11 +1,12 @@
 /** Card of a protocol: the statechart of one role at a time. Its nodes, assumptions and properties are folded. */
 
 import { useState } from 'preact/hooks'
+import { line, muted, section } from '../../../server/common/wire/blocks/block.js'
+import { propertyLines, roleLines } from '../../../server/common/wire/blocks/card.js'
 import type { ProtocolCard } from '../../../server/common/wire/output.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { isObject, valueText } from '../../../server/common/wire/text/values.js'
-import type { JsonValue } from '../../../server/common/wire/trace/trace.js'
 import { RoleChart } from '../chart/Statecharts.js'
+import { Blocks } from '../report/Blocks.js'
 import { Details } from '../report/frame/Details.js'
 
 type Role = ProtocolCard['roles'][number]
@@ -42,53 +43,14 @@ export function ProtocolView({ card }: { card: ProtocolCard }) {
 const counted = ({ role, nodes }: Role): string => (nodes.length === 1 ? role : `${role} × ${nodes.length}`)
 
 function Parts({ card }: { card: ProtocolCard }) {
+  const parts = Object.entries({
+    [l10n.t('Nodes')]: card.roles.flatMap(roleLines),
+    [l10n.t('Assumptions')]: card.assumptions.map((text) => line(text)),
+    [l10n.t('Properties')]: card.properties.length > 0 ? propertyLines(card) : [muted(l10n.t('None yet.'))],
+  })
   return (
     <div class="pn-cardparts">
-      <section>
-        <h4>{l10n.t('Nodes')}</h4>
-        <ul>
-          {card.roles.map(({ role, nodes, durable, context }) => (
-            <li>
-              <b>{role}</b>: {nodes.join(', ')}
-              {durable.length > 0 && <p class="pn-muted">{l10n.t('survives a crash: {0}', durable.join(', '))}</p>}
-              <Context context={context} />
-            </li>
-          ))}
-        </ul>
-      </section>
-      <section>
-        <h4>{l10n.t('Assumptions')}</h4>
-        <ul>
-          {card.assumptions.map((assumption) => (
-            <li>{assumption}</li>
-          ))}
-        </ul>
-      </section>
-      <section>
-        <h4>{l10n.t('Properties')}</h4>
-        {card.properties.length === 0 && <p class="pn-muted">{l10n.t('None yet.')}</p>}
-        <ul>
-          {card.properties.map(({ name, kind }) => (
-            <li>
-              {name} <span class="pn-kind">{kind}</span>
-            </li>
-          ))}
-        </ul>
-      </section>
+      <Blocks of={parts.map(([title, lines]) => section('cardpart', lines, title))} />
     </div>
-  )
-}
-
-function Context({ context }: { context: JsonValue }) {
-  if (!isObject(context) || !Object.keys(context).length) return null
-  return (
-    <p class="pn-muted">
-      {l10n.t('Initial context:')}{' '}
-      <span class="pn-code">
-        {Object.entries(context)
-          .map(([key, value]) => `${key} ${valueText(value)}`)
-          .join(', ')}
-      </span>
-    </p>
   )
 }

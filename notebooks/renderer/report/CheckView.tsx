@@ -1,13 +1,22 @@
 /** Report of a check on one screen: the verdict, then its trace or what it assumed. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
+import { present, section } from '../../../server/common/wire/blocks/block.js'
+import {
+  holdingNotes,
+  reachedLimits,
+  traceNameOf,
+  verdicts,
+  whatRan,
+  whyUnknown,
+} from '../../../server/common/wire/blocks/check.js'
 import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
 import { scopeNotes } from '../../../server/common/wire/scope.js'
+import { storedDistanceText } from '../../../server/common/wire/storedReports.js'
 import {
   byUrgency,
   expectationNote,
   headlineOf,
-  holdsWithAnyMessages,
   isPlain,
   othersHold,
   scopeOfHolding,
@@ -15,22 +24,21 @@ import {
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/common/wire/text/smallPrint.js'
 import { unknownSummaries } from '../../../server/common/wire/text/unknown/summary.js'
+import { distanceText } from '../../../server/common/wire/trace/reason.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { Lazy } from '../Lazy.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
+import { Blocks } from './Blocks.js'
 import { Code } from './Code.js'
-import { Functions } from './Functions.js'
 import { Assumptions } from './frame/Assumptions.js'
 import { Details } from './frame/Details.js'
 import { Heading } from './frame/Heading.js'
 import { Warnings } from './frame/Warnings.js'
 import { PropertyLine } from './PropertyLine.js'
 import { TraceButton } from './TraceButton.js'
-import { Limits, Unknown } from './Unknown.js'
-import { traceNameOf, VerdictTable } from './VerdictTable.js'
 import { WhyItHolds } from './WhyItHolds.js'
 
 export function CheckView({ report }: { report: CheckReport }) {
@@ -60,7 +68,7 @@ export function CheckView({ report }: { report: CheckReport }) {
   const reason =
     !trace && !isSummarised && (verdict === 'violated' || verdict === 'unknown') && properties[names[0]].text
   const unknowns = summaries.map((summary) => (
-    <Unknown report={report} summary={summary} isNamed={summary.names.join() === names.join()} />
+    <Blocks of={[whyUnknown(summary, summary.names.join() === names.join() ? undefined : report)]} />
   ))
   const warnings = <Warnings texts={warningsOf(report)} />
   const offered = isGood || !hasLine ? (traced.find((name) => name === opened.open) ?? traced.at(0)) : undefined
@@ -84,15 +92,19 @@ export function CheckView({ report }: { report: CheckReport }) {
   const runs = runsOf(report, openProperty ?? first).map(([key], index) => (
     <TraceButton of={key} what={l10n.t('run {0}', index + 1)} {...shown} />
   ))
+  const unsaid = ({ text, trace }: PropertyReport, name: string) => {
+    // An open trace shows its own length.
+    const distance = trace && name === opened.open && (report.assumed ? distanceText(trace) : storedDistanceText(text))
+    const said = present([distance, reason, opened.trace?.text])
+    return said.reduce((rest, part) => rest.replace(part, ''), text).trim()
+  }
   const subjects = {
-    [l10n.t('Limits')]: limits.length > 0 && <Limits report={limited} />,
-    [l10n.t('What ran')]: report.functions && <Functions functions={report.functions} />,
+    [l10n.t('Limits')]: limits.length > 0 && <Blocks of={[reachedLimits(limited)]} />,
+    [l10n.t('What ran')]: report.functions && <Blocks of={[section('functions', whatRan(report))]} />,
     [l10n.t('Assumptions')]: report.assumptions.length > 0 && (
       <Assumptions title={l10n.t('The model assumes')} assumptions={report.assumptions} />
     ),
-    [l10n.t('Properties')]: all.length > 0 && (
-      <VerdictTable report={report} said={[reason || '', opened.trace?.text ?? '']} {...shown} />
-    ),
+    [l10n.t('Properties')]: all.length > 0 && <Blocks of={[verdicts(report, unsaid)]} shown={shown} />,
     [l10n.t('State space')]: <Lazy load={() => import('../further/entry.js')} value={report} />,
   }
   // The small print stays above the run of a warning, so that the button of that run keeps its place.
@@ -103,14 +115,7 @@ export function CheckView({ report }: { report: CheckReport }) {
         tone={tone}
         notes={[
           (asExpected || names.length === 1) && expectationNote(properties[names[0]]),
-          protocol,
-          isGood &&
-            report.statistics.complete &&
-            (report.statistics.reductions?.proofs ? l10n.t('proved') : l10n.count(report.statistics.distinct, 'state')),
-          ...(isGood ? scope : []),
-          isGood && holdsWithAnyMessages(report) && l10n.t('with any number of messages'),
-          !isGood && !hasLine && plain > 0 && othersHold(plain),
-          ...(isGood ? [] : scope),
+          ...(isGood ? holdingNotes(report) : [protocol, !hasLine && plain > 0 && othersHold(plain), ...scope]),
         ]}
       >
         {text}

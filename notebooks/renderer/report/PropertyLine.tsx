@@ -13,7 +13,7 @@ import { ToneIcon } from './ToneIcon.js'
 import type { Shown } from './TraceButton.js'
 
 /** Up to this many properties appear side by side. With more, they become a list to choose from. */
-const mostNamed = 4
+const maxNamed = 4
 
 export function PropertyLine({ properties, open, onOpen, traceId }: Shown & Pick<CheckReport, 'properties'>) {
   const named = byUrgency(properties).filter((name) => !isPlain(properties[name]))
@@ -22,7 +22,7 @@ export function PropertyLine({ properties, open, onOpen, traceId }: Shown & Pick
     [verdictText(properties[name].verdict), expectationText(properties[name])].filter(Boolean).join(', ')
   return (
     <ul class="pn-properties" aria-label={l10n.t('Properties')}>
-      {named.length > mostNamed ? (
+      {named.length > maxNamed ? (
         <li>
           <select
             aria-label={l10n.t('Property')}

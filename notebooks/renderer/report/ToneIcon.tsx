@@ -1,4 +1,4 @@
-/** Icon of a verdict: a tick, a cross or a question mark. */
+/** Icon of a verdict: a check mark, a cross or a question mark. */
 
 import type { Tone } from '../../../server/common/wire/text/headline.js'
 import { Icon } from '../icons.js'

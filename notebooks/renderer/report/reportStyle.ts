@@ -14,7 +14,7 @@ export const reportStyle = `
 .pn .pn-unknown { margin: 2px 0 6px 26px; } .pn .pn-trace > .pn-unknown { margin: 8px 0 0; }
 .pn .pn-unknown h4 { margin: 6px 0 0; font-weight: 600; }
 .pn-unknown dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 2px 12px; align-items: baseline; }
-.pn-unknown dt { color: var(--pn-muted); } .pn-unknown dd { overflow-wrap: anywhere; }
+.pn-unknown dt { color: var(--pn-muted); } .pn-unknown dd { grid-column: 2; overflow-wrap: anywhere; }
 .pn-limits { max-width: 900px; line-height: 20px; } .pn .pn-limits p + p { margin-top: 6px; }
 .pn-limit { display: flex; gap: 8px; padding: 6px 0 !important; }
 .pn-limit svg { color: var(--pn-open); margin-top: 1px; }
@@ -64,10 +64,10 @@ export const reportStyle = `
 .pn-statistics dl div { display: flex; flex-direction: column-reverse; }
 .pn-statistics dt { font-size: 11px; color: var(--pn-muted); }
 .pn-statistics dd { font-variant-numeric: tabular-nums; font-weight: 600; }
-.pn .pn-statistics > p { padding-top: 4px; }
-.pn-news { display: flex; align-items: flex-end; gap: 2px; height: 15px; } .pn-news i { width: 5px; min-height: 1px; background: currentColor; }
+.pn .pn-statistics p { padding-top: 4px; font-size: 12px; } .pn-hunt p::first-letter { text-transform: uppercase; }
+.pn-news { display: inline-flex; margin-left: 8px; align-items: flex-end; gap: 2px; height: 15px; } .pn-news i { width: 5px; min-height: 1px; background: currentColor; }
 .pn .pn-vacuity h5 { font-size: 12px; font-weight: 400; color: var(--pn-muted); margin: 6px 0 0; }
-.pn-vacuity li { font-size: 12px; }
+.pn-large, .pn-vacuity { margin-top: 14px; } .pn-vacuity li { font-size: 12px; }
 .pn-large dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 8px 14px; padding-top: 8px; }
 .pn-large dt { font-weight: 600; font-variant-numeric: tabular-nums; text-align: right; }
 

@@ -2,7 +2,7 @@
  * Table of causes: one row for each cause of a violation, with an example run, and the checker's run if it is shorter.
  */
 
-import type { Cause } from '../../../server/common/wire/simulation/campaign.js'
+import { seedsText } from '../../../server/common/wire/blocks/simulation.js'
 import { runText } from '../../../server/common/wire/simulation/simulatedText.js'
 import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
@@ -13,9 +13,6 @@ import { keyOf } from './causes.js'
 interface Props extends Shown {
   readonly report: SimulationReport
 }
-
-/** Largest number of seeds that are listed. */
-const mostSeeds = 8
 
 export function CausesTable({ report, ...shown }: Props) {
   const rows = Object.entries<SimulatedProperty>(report.properties).flatMap(([name, property]) =>
@@ -62,12 +59,6 @@ export function CausesTable({ report, ...shown }: Props) {
       </table>
     </div>
   )
-}
-
-/** Seeds of a cause, each once. In a guided campaign, several runs can have the same seed and different faults. */
-function seedsText({ seeds, count }: Cause): string {
-  const all = [...new Set(seeds)]
-  return all.slice(0, mostSeeds).join(', ') + (all.length > mostSeeds || count > seeds.length ? ', …' : '')
 }
 
 function comparedText({ properties, count }: SimulationReport): string {

@@ -1,17 +1,23 @@
 /** Report of a simulation: the result, a run that is short or shows a violation, and the main plot. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
+import {
+  judgements,
+  judgementText,
+  simulationHeadline,
+  simulationSummary,
+  toneOfJudged,
+} from '../../../server/common/wire/blocks/simulation.js'
 import { coverageOfRuns } from '../../../server/common/wire/chart/chartCoverage.js'
-import { notSimulated, simulatedText } from '../../../server/common/wire/simulation/simulatedText.js'
+import { notSimulated } from '../../../server/common/wire/simulation/simulatedText.js'
 import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
-import { number } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { LazyPlots } from '../plots/LazyPlots.js'
+import { Blocks } from '../report/Blocks.js'
 import { Code } from '../report/Code.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'
-import { Heading } from '../report/frame/Heading.js'
 import { Warnings } from '../report/frame/Warnings.js'
 import { PropertyLine } from '../report/PropertyLine.js'
 import { type Shown, TraceButton } from '../report/TraceButton.js'
@@ -20,38 +26,30 @@ import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
 import { CausesTable } from './CausesTable.js'
 import { firstKeyOf, firstRunKey, propertyOf, tracesOf } from './causes.js'
-import { JudgementTable, judgementText } from './JudgementTable.js'
 import { KeyFigures } from './KeyFigures.js'
-import { simulationHeadline, toneOfJudged } from './simulationHeadline.js'
 
 export function SimulationView({ report }: { report: SimulationReport }) {
   const traceId = useOwnId('simulation')
-  const { protocol, scenario, properties, count } = report
+  const { protocol, properties } = report
   const traces = useMemo(() => tracesOf(report), [report])
   const charted = useMemo(() => {
     const exercised = { ...coverageOfRuns(report), statistics: {} }
     return report.machines && { protocol, machines: report.machines, report: exercised }
   }, [report])
-  const headline = simulationHeadline(report)
-  const [name] = headline?.names ?? []
-  const lead = headline?.tone && headline.tone !== 'good' ? properties[name] : undefined
-  const traced = lead && firstKeyOf(traces, name)
+  const { heading, named, world } = simulationSummary(report)
+  const lead = named.length > 0 ? properties[named[0]] : undefined
+  const traced = lead && firstKeyOf(traces, named[0])
   const hasRun = firstRunKey in traces
   // An author who plots a run has chosen how to look at it.
   const showsRun = report.driven || (hasRun && !report.plotted)
   const opened = useOpenTrace(protocol, traces, traced ?? (showsRun ? firstRunKey : undefined))
   const shown = { open: opened.open, onOpen: opened.setOpen, traceId }
-  const subject = scenario ? `${protocol}, ${scenario}` : protocol
-  const share =
-    lead?.judgement === 'violated' && count > 1 && l10n.t('{0} of {1}', number(lead.count), l10n.count(count, 'run'))
   const leftOut = !traced && report.world.find((phrase) => phrase.startsWith(notSimulated))
-  const warnings = (
-    <Warnings texts={[...warningsOf(report, lead ? (headline?.names ?? []) : []), ...(report.warnings ?? [])]} />
-  )
+  const warnings = <Warnings texts={[...warningsOf(report, named), ...(report.warnings ?? [])]} />
   const subjects = {
     [l10n.t('Properties')]: (Object.keys(properties).length > 0 || hasRun) && (
       <>
-        <JudgementTable report={report} />
+        <Blocks of={[judgements(report)]} />
         <CausesTable report={report} {...shown} />
         {hasRun && (
           <p>
@@ -60,27 +58,12 @@ export function SimulationView({ report }: { report: SimulationReport }) {
         )}
       </>
     ),
-    [l10n.t('Assumptions')]: (
-      <Assumptions
-        title={l10n.t('The simulated world')}
-        assumptions={share ? [simulatedText(report), ...report.world] : report.world}
-      />
-    ),
+    [l10n.t('Assumptions')]: <Assumptions title={l10n.t('The simulated world')} assumptions={world} />,
     [l10n.t('Coverage')]: <LazyPlots value={{ type: 'coverage', report }} />,
   }
   return (
     <article class="pn-check pn-simulation">
-      <Heading
-        tone={headline?.tone}
-        notes={[
-          lead?.asExpected && l10n.t('as expected'),
-          headline && subject,
-          share || simulatedText(report),
-          leftOut,
-        ]}
-      >
-        {headline?.text ?? subject}
-      </Heading>
+      <Blocks of={[{ ...heading, notes: [...heading.notes, leftOut] }]} />
       {lead && !traced && (
         <p class={opened.trace ? 'pn-aftermath' : 'pn-reason'}>
           <Code text={lead.text} />

@@ -12,7 +12,7 @@ export const campaignStyle = `
 .pn-results > .pn-foot + div { order: 2; }
 .pn .pn-causes { width: 100%; }
 .pn-causes caption { text-align: left; font-weight: 600; padding: 2px 0; }
-.pn-causes caption .pn-muted, .pn-coverage h4 .pn-muted { font-weight: 400; }
+.pn-causes caption .pn-muted { font-weight: 400; }
 .pn-simulation .pn-verdicts td:last-child { text-align: left; }
 .pn-causes tbody th, .pn-coverage tbody th { padding-left: 6px; color: inherit; }
 .pn-causes td:nth-child(4) { min-width: 18em; } .pn-causes details { margin-top: 4px; } .pn-causes details > summary { cursor: pointer; }

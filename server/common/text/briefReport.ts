@@ -1,24 +1,18 @@
 /** A check's report as the editor first shows it: the verdict, its reason, and the diagram. */
 
 import { foundAssumptions } from '../wire/assumptions.js'
+import type { Some } from '../wire/blocks/block.js'
+import { holdingNotes, whyUnknown } from '../wire/blocks/check.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { scopeNotes } from '../wire/scope.js'
-import { plural } from '../wire/text/amounts.js'
-import {
-  byUrgency,
-  expectationNote,
-  headlineOf,
-  holdsWithAnyMessages,
-  othersHold,
-  scopeOfHolding,
-  toneOf,
-} from '../wire/text/headline.js'
+import { byUrgency, expectationNote, headlineOf, othersHold, scopeOfHolding, toneOf } from '../wire/text/headline.js'
 import { briefAssumptions, warningsOf } from '../wire/text/smallPrint.js'
 import { reportAbout, type UnknownSummary, unknownSummaries } from '../wire/text/unknown/summary.js'
 import { distanceText, reasonOf, verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
-import { acceptLines, otherRunLines, reportText, summaryLines, warningLines } from './report.js'
-import { blocksText, type Layout, marks, wrap } from './style.js'
+import { draw, warningLines } from './blocks.js'
+import { acceptLines, otherRunLines, reportText } from './report.js'
+import { blocksText, type Layout, wrap } from './style.js'
 import { runLines } from './trace.js'
 
 /** The text does not end with a line break. */
@@ -43,22 +37,14 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
     return [findingLines(report, name, summary, notes, layout)]
   })
   if (findings.length === 0) {
-    const notes = [
-      protocol,
-      statistics.complete &&
-        (statistics.reductions?.proofs ? 'proved from facts about single nodes' : plural(statistics.distinct, 'state')),
-      ...scopeNotes(scopeOfHolding(report)),
-      holdsWithAnyMessages(report) && 'with any number of messages',
-    ]
     // Without a complete search, as for a log, only the verdict's sentence says how much was checked.
     const extent = !statistics.complete && all.length > 0 ? wrap(properties[all[0]].text, layout.width, '  ') : []
-    const headingOf = (verdict: string) =>
-      headingLines([`${marks[tone]} ${verdict}`, ...notes], layout.style[tone], layout)
+    const headingOf = (text: string) => draw([{ type: 'heading', tone, text, notes: holdingNotes(report) }], layout)
     const isTooLong = all.length === 2 && headingOf(text).length > 1
     blocks.push([
       ...headingOf(isTooLong ? 'Both properties hold' : text),
       ...extent,
-      ...summaries.flatMap((each) => summaryLines(each, layout)),
+      ...summaries.flatMap((each) => draw([whyUnknown(each)], layout)),
     ])
   }
   const isShown = findings.some((name) => properties[name].trace)
@@ -78,25 +64,22 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
   return blocksText([...blocks, ...beyond, ...suspected], layout.style)
 }
 
-type Notes = readonly (string | false)[]
-
 /** A property that is violated, unknown, or not as expected. */
 function findingLines(
   report: CheckReport,
   name: string,
   summary: UnknownSummary | undefined,
-  notes: Notes,
+  notes: Some<string>,
   layout: Layout,
 ): string[] {
   const property = report.properties[name]
   const { asExpected, trace } = property
   const tone = toneOf(property)
   const { text } = headlineOf(reportAbout(report, summary?.names ?? [name]))
-  const heading = [`${marks[tone]} ${text}`, expectationNote(property), ...notes]
   const accepting = acceptLines(name, property, layout)
   return [
-    ...headingLines(heading, asExpected ? layout.style.bold : layout.style[tone], layout),
-    ...(summary ? summaryLines(summary, layout) : wrap(reasonText(property), layout.width, '  ')),
+    ...draw([{ type: 'heading', tone, asExpected, text, notes: [expectationNote(property), ...notes] }], layout),
+    ...(summary ? draw([whyUnknown(summary)], layout) : wrap(reasonText(property), layout.width, '  ')),
     ...(trace ? indentedRun(trace, layout) : []),
     ...otherRunLines(property, layout, (other) => indentedRun(other, layout)),
     ...(trace && accepting.length > 0 ? [''] : []),
@@ -107,9 +90,6 @@ function findingLines(
 /** The diagram shows how many steps it takes. */
 const reasonText = ({ text, trace }: PropertyReport): string =>
   verdictText({ text: trace ? text.replace(distanceText(trace), '') : text, trace })
-
-const headingLines = (parts: Notes, colour: (line: string) => string, { width }: Layout): string[] =>
-  wrap(parts.filter(Boolean).join(' · '), width, '', '  ').map(colour)
 
 const indentedRun = (trace: Trace, layout: Layout): string[] =>
   runLines(trace, { ...layout, width: layout.width - 2 }).map((line) => line && `  ${line}`)

@@ -1,26 +1,19 @@
 /** A protocol's card as text. */
 
+import { propertyLines, roleLines } from '../wire/blocks/card.js'
 import type { StateOutline } from '../wire/outline.js'
 import type { ProtocolCard } from '../wire/output.js'
-import { valueText } from '../wire/text/values.js'
-import { type Layout, linesText, plainLayout, wrap } from './style.js'
+import { assuming, draw } from './blocks.js'
+import { type Layout, linesText, plainLayout } from './style.js'
 
 /** Roles with their nodes, machines and contexts; assumptions; properties. The text does not end with a line break. */
-export function cardText(
-  { name, assumptions, roles, properties }: ProtocolCard,
-  { style, width }: Layout = plainLayout,
-): string {
-  const lines = [
-    style.bold(name),
-    ...roles.flatMap(({ role, nodes, durable, machine, context }) => [
-      `  ${role}: ${nodes.join(', ')}`,
-      `    context ${valueText(context)}${durable.length > 0 ? `, durable: ${durable.join(', ')}` : ''}`,
-      ...machineLines(machine, '    '),
-    ]),
-    ...wrap(`assuming ${assumptions.join(', ')}`, width, '  ', '    '),
-    ...properties.map(({ name: property, kind }) => `  ${kind}: ${property}`),
-  ]
-  return linesText(lines, style)
+export function cardText(card: ProtocolCard, layout: Layout = plainLayout): string {
+  const roles = card.roles.flatMap((role) => {
+    const [nodes, data] = roleLines(role)
+    return [...draw([nodes], layout), ...draw([data], layout, '    '), ...machineLines(role.machine, '    ')]
+  })
+  const rest = draw([assuming(card.assumptions), ...propertyLines(card)], layout)
+  return linesText([layout.style.bold(card.name), ...roles, ...rest], layout.style)
 }
 
 /** The states of a machine, each with its transitions. Those of the machine itself come first. */

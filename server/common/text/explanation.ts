@@ -5,9 +5,9 @@ import { columnsOf, cutInside, toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 
 /** Maximum number of rows, because longer tables are no help on a terminal. */
-const mostRows = 16
+const maxRows = 16
 /** Only this many of a value's most recent changes are shown. */
-const mostChanges = 4
+const maxChanges = 4
 const valueWidth = 40
 
 export function explanationLines({ explanation }: Trace, { style, width, verbose }: Layout): string[] {
@@ -20,11 +20,11 @@ export function explanationLines({ explanation }: Trace, { style, width, verbose
   const least = Math.min(...shown.map(({ depth }) => depth))
   const names = shown.map((each) => `${verbose ? '  '.repeat(each.depth - least) : ''}${each.text}`)
   const column = Math.min(Math.floor(width / 2), Math.max(0, ...names.map((name) => columnsOf(name))))
-  const rows = shown.slice(0, mostRows).flatMap((each, index) => {
+  const rows = shown.slice(0, maxRows).flatMap((each, index) => {
     const margin = `  ${toLeft(cutInside(names[index]!, column), column)}  `
     return wrap(timeline(each), width, margin, ' '.repeat(columnsOf(margin)))
   })
-  const more = shown.length > mostRows ? [`  and ${shown.length - mostRows} more`] : []
+  const more = shown.length > maxRows ? [`  and ${shown.length - maxRows} more`] : []
   return [
     '',
     style.bold('Why'),
@@ -42,5 +42,5 @@ function timeline({ values }: ExplainedExpression): string {
   const texts = values.map(({ state, text = 'not asked' }) => {
     return state === 0 ? cutInside(text, valueWidth) : `${cutInside(text, valueWidth)} (step ${state})`
   })
-  return [...(texts.length > mostChanges ? ['…'] : []), ...texts.slice(-mostChanges)].join(', then ')
+  return [...(texts.length > maxChanges ? ['…'] : []), ...texts.slice(-maxChanges)].join(', then ')
 }

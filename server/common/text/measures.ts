@@ -9,9 +9,9 @@ import { columnsOf, tableLines, toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 
 /** Maximum number of quantities that are shown by default, and how many of them may be distributions. */
-const [mostShown, mostDistributions] = [10, 4]
+const [maxShown, maxDistributions] = [10, 4]
 /** Per-node values are listed after a role's value only up to this many nodes. */
-const mostNodes = 8
+const maxNodes = 8
 
 /** Metrics by importance; those in one row rank equally. Custom metrics come before all rows, unlisted ones after. */
 const order: readonly (readonly Metric[])[] = [
@@ -70,8 +70,8 @@ export function measureLines(report: SimulationReport, { style, width, verbose }
   if (verbose) return [metricLines(single, report, width), tableOf(distributions)]
   const names = single.filter((name) => !isOfOneOfMany(name, metrics) && !isKey(name, metrics))
   const ofRoles = distributions.filter(({ name }) => !isOfOneOfMany(name, metrics))
-  const shownDistributions = byRank(ofRoles, ({ name }) => name).slice(0, mostDistributions)
-  const shown = byRank(names, (name) => name).slice(0, mostShown - shownDistributions.length)
+  const shownDistributions = byRank(ofRoles, ({ name }) => name).slice(0, maxDistributions)
+  const shown = byRank(names, (name) => name).slice(0, maxShown - shownDistributions.length)
   const left = single.length + distributions.length - shown.length - shownDistributions.length
   return [
     metricLines(shown, report, width),
@@ -126,7 +126,7 @@ function amountOf(name: string, report: SimulationReport): string {
   const interval = text(high) !== text(low) ? ` (${range})` : ''
   const of = measured < count ? ` in ${outOf(measured, count, 'run')}` : ''
   const each = ofNodes(name, metrics).map(([node, value]) => `${node} ${text(value)}`)
-  const nodes = each.length > 0 && each.length <= mostNodes ? `  (${each.join(', ')})` : ''
+  const nodes = each.length > 0 && each.length <= maxNodes ? `  (${each.join(', ')})` : ''
   return `${text(mean)}${interval}${momentText(name, report)}${of}${nodes}`
 }
 

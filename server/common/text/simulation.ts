@@ -1,23 +1,18 @@
 /** Reports of simulations as text. */
 
+import { muted } from '../wire/blocks/block.js'
+import { judgements, newsText, seedsText, simulationSummary } from '../wire/blocks/simulation.js'
 import type { Cause, CoverageReport, RoleCoverage } from '../wire/simulation/campaign.js'
-import {
-  foundText,
-  isOfOneRun,
-  runText,
-  simulatedText,
-  toneOfReport,
-  toneOfRuns,
-} from '../wire/simulation/simulatedText.js'
+import { runText } from '../wire/simulation/simulatedText.js'
 import type { SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
 import { duration, number, outOf, plural } from '../wire/text/amounts.js'
 import { lengthText } from '../wire/trace/mergedTicks.js'
 import type { Trace } from '../wire/trace/trace.js'
-import { columnsOf, tableLines, toLeft } from './columns.js'
+import { draw, warningLines } from './blocks.js'
+import { tableLines } from './columns.js'
 import { maxDrawnSteps } from './lanes.js'
 import { keyLines, measureLines } from './measures.js'
-import { warningLines } from './report.js'
-import { blocksText, indentAfter, type Layout, marks, plainLayout, type Style, wrap } from './style.js'
+import { blocksText, type Layout, plainLayout, wrap } from './style.js'
 import { indentedTrace } from './trace.js'
 
 /**
@@ -26,20 +21,19 @@ import { indentedTrace } from './trace.js'
  * @param isPlotted whether plots follow, which show the metrics
  */
 export function simulationText(report: SimulationReport, layout: Layout = plainLayout, isPlotted = false): string {
-  const { style, width } = layout
   const properties = Object.entries<SimulatedProperty>(report.properties)
-  const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
+  const { heading, world } = simulationSummary(report)
   const blocks = [
-    [headline(report, style), ...dim(report.world.join(', '))],
+    draw([heading, muted(world.join(', '))], layout),
     keyLines(report, layout),
-    judgementLines(report, layout),
+    draw([judgements(report)], layout),
     warningLines(report, layout),
     ...(isPlotted ? [] : measureLines(report, layout)),
     coverageLines(report, layout),
-    dim(statistics(report)),
+    draw([muted(statistics(report))], layout),
     ...properties.flatMap(([name, property]) => causeBlocks(name, property, layout)),
   ]
-  return blocksText(blocks, style)
+  return blocksText(blocks, layout.style)
 }
 
 function statistics({
@@ -55,7 +49,7 @@ function statistics({
 }
 
 /** Maximum number of causes whose runs are shown. */
-const mostShown = 3
+const maxShown = 3
 
 const isDrawable = ({ steps }: Trace): boolean => steps.length <= maxDrawnSteps
 
@@ -64,8 +58,8 @@ const isDrawable = ({ steps }: Trace): boolean => steps.length <= maxDrawnSteps
  * The simulated run comes first, because the scenario may rule out the shorter one, unless only that has a diagram.
  */
 function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layout: Layout): string[][] {
-  const { style, width } = layout
-  const dim = (text: string) => wrap(text, width, '  ', '    ').map(style.dim)
+  const { style } = layout
+  const dim = (text: string) => draw([muted(text)], layout)
   const several =
     causes.length > 1
       ? [`  ${style.bold(`${name}: ${plural(causes.length, 'cause')} in ${plural(compared, 'run')}`)}`]
@@ -74,7 +68,7 @@ function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layo
     const head = dim(causeText(cause, compared, causes.length > 1 ? index + 1 : undefined))
     const shorter = cause.checker && dim(cause.checker.text)
     const title = index === 0 ? several : []
-    if (!cause.trace || index >= mostShown) return [[...title, ...head, ...(shorter ?? [])]]
+    if (!cause.trace || index >= maxShown) return [[...title, ...head, ...(shorter ?? [])]]
     const run = [...indentedTrace(cause.trace, layout), ...head]
     if (!cause.checker?.trace) return [[...title, ...run, ...(shorter ?? [])]]
     const { text, trace } = cause.checker
@@ -91,32 +85,28 @@ function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layo
  * messages lost.`
  */
 function causeText(cause: Cause, of: number, number?: number): string {
-  const { count: runs, seeds, seed, chance } = cause
-  // Each seed once, because runs of a guided campaign can have the same seed and different faults.
-  const all = [...new Set(seeds)]
-  const listed = all.slice(0, 5).join(', ') + (all.length > 5 ? ', ...' : '')
+  const { count: runs, chance } = cause
+  const seeds = `${new Set(cause.seeds).size > 1 ? 'seeds' : 'seed'} ${seedsText(cause)}`
   const which = number === undefined ? '' : `Cause ${number}: `
-  const frequency =
-    of > 1
-      ? `${outOf(runs, of, 'run')} that were compared (${all.length > 1 ? `seeds ${listed}` : `seed ${seed}`}). `
-      : ''
+  const frequency = of > 1 ? `${outOf(runs, of, 'run')} that were compared (${seeds}). ` : ''
   return `${which}${frequency}${runText(cause)}${chance ? ` By chance: ${chance}.` : ''}`
 }
 
 /** Maximum number of missing states or transitions that are named. */
-const mostNamed = 6
+const maxNamed = 6
 /** Maximum number of groups of consecutive runs in the coverage table. If there are more, neighbours are merged. */
-const mostStretches = 10
+const maxStretches = 10
 
 /**
  * Coverage of the machines in the runs of a simulation, as text.
  * Names what never happened, and says whether more runs may cover more.
  */
-function coverageLines({ coverage, count: runs }: SimulationReport, { style, width, verbose }: Layout) {
+function coverageLines(report: SimulationReport, { style, width, verbose }: Layout): string[] {
+  const { coverage, count: runs } = report
   const { roles, steps, localStates } = coverage
   const lines = [
     ...roles.flatMap(missingLines),
-    ...(runs > 1 && roles.length > 0 ? [newsText(coverage, runs)] : []),
+    ...(runs > 1 && roles.length > 0 ? [newsText(report)] : []),
     ...(verbose ? [`${plural(steps, 'kind')} of steps, ${plural(localStates, 'local state')}`] : []),
   ]
   return [
@@ -134,20 +124,14 @@ function missingLines({ role, states, transitions }: RoleCoverage): string[] {
 }
 
 const some = (names: readonly string[], between: string): string =>
-  names.slice(0, mostNamed).join(between) +
-  (names.length > mostNamed ? `${between}and ${names.length - mostNamed} more` : '')
-
-/** Says how many of the last runs added no coverage. */
-const newsText = ({ nothingNew }: CoverageReport, runs: number): string =>
-  nothingNew === 0
-    ? 'The last run reached something new, so more runs may reach more.'
-    : `The last ${nothingNew === 1 ? '' : `${number(nothingNew)} `}of ${number(runs)} runs reached no new state, transition or kind of step.`
+  names.slice(0, maxNamed).join(between) +
+  (names.length > maxNamed ? `${between}and ${names.length - maxNamed} more` : '')
 
 const curveNames = { transitions: 'transitions', steps: 'kinds of steps', localStates: 'local states' }
 
 /** Table rows with the new coverage in each group of consecutive runs. */
 function curveRows({ curve }: CoverageReport, runs: number): string[][] {
-  const joined = Math.ceil(curve.steps.length / mostStretches)
+  const joined = Math.ceil(curve.steps.length / maxStretches)
   const each = joined * curve.runs
   return [
     [
@@ -165,28 +149,3 @@ const joinedSums = (values: readonly number[], joined: number): number[] =>
   Array.from({ length: Math.ceil(values.length / joined) }, (_, stretch) =>
     values.slice(stretch * joined, (stretch + 1) * joined).reduce((sum, value) => sum + value, 0),
   )
-
-// Judgements of a simulation's properties as text.
-
-function headline(report: SimulationReport, style: Style): string {
-  const { protocol, scenario } = report
-  const name = scenario ? `${protocol}, ${scenario}` : protocol
-  const [tone, found] = [toneOfReport(report), foundText(report)]
-  return `${style.bold(name)}: ${tone === 'good' && report.count === 1 ? found : style[tone](found)} ${simulatedText(report)}`
-}
-
-function judgementLines(report: SimulationReport, { style, width }: Layout): string[] {
-  const properties = Object.entries<SimulatedProperty>(report.properties)
-  const nameWidth = Math.max(0, ...properties.map(([name]) => columnsOf(name)))
-  return properties.flatMap(([name, property]) => {
-    const { judgement, asExpected, expected, text } = property
-    const tone = toneOfRuns(property)
-    const isExpectedBug = asExpected && judgement === 'violated'
-    const isWeak = tone === 'good' && isOfOneRun(report, property)
-    const judged = `${isWeak ? '·' : marks[isExpectedBug ? 'bad' : tone]} ${judgement.padEnd(12)}`
-    const margin = `  ${judged}  ${toLeft(name, nameWidth)}  `
-    const remark = asExpected || !expected ? '' : `Expected: ${expected}. `
-    const [first = '', ...rest] = wrap(`${remark}${text}`, width, margin, indentAfter(margin, width))
-    return [first.replace(judged, () => style[isExpectedBug || isWeak ? 'bold' : tone](judged)), ...rest]
-  })
-}

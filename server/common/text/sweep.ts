@@ -1,15 +1,18 @@
 /** Sweeps as text: the quantities that differ between the values of the parameter, the most important first. */
+
 import { hasEnough } from '../plots/points.js'
+import { muted } from '../wire/blocks/block.js'
+import { sweepHeading } from '../wire/blocks/simulation.js'
 import { type Metric, metricOf, titleOf, unitOfNumber } from '../wire/simulation/metrics.js'
 import type { Interval, SweepPoint, SweepReport } from '../wire/simulation/simulation.js'
-import { decimalsOf, fixed, number, plural, withError } from '../wire/text/amounts.js'
+import { decimalsOf, fixed, number, withError } from '../wire/text/amounts.js'
+import { draw, warningLines } from './blocks.js'
 import { columnsOf, tableLines } from './columns.js'
 import { isOfOneOfMany } from './measures.js'
-import { warningLines } from './report.js'
-import { type Layout, linesText, plainLayout, wrap } from './style.js'
+import { type Layout, linesText, plainLayout } from './style.js'
 
 /** Maximum number of rows in a table. Further quantities are named below the table. */
-const mostRows = 12
+const maxRows = 12
 
 /** Metrics in the order of their importance; those in one row are equal. Others follow. */
 const order: readonly (readonly Metric[])[] = [
@@ -30,10 +33,8 @@ const order: readonly (readonly Metric[])[] = [
 ]
 
 /** Table of the quantities that differ, by the parameter's values. The text does not end with a line break. */
-export function sweepText(
-  { name: title, protocol, world = [], parameter, points, warnings = [] }: SweepReport,
-  { style, width }: Layout = plainLayout,
-): string {
+export function sweepText(report: SweepReport, layout: Layout = plainLayout): string {
+  const { world = [], parameter, points } = report
   const runs = points[0]?.runs ?? 0
   const names = differing(points)
   const judged = new Set(points.flatMap((point) => Object.keys(point.violated)))
@@ -49,21 +50,20 @@ export function sweepText(
           : `${number(point.violated[name] ?? 0)} of ${number(point.runs)}`,
       ),
     ]),
-    ...names.slice(0, mostRows).map((name) => rowOf(name, points)),
+    ...names.slice(0, maxRows).map((name) => rowOf(name, points)),
   ]
   const heads = [parameter, ...points.map(({ label }) => label)]
-  const rest = names.slice(mostRows)
-  const others =
-    rest.length > 0 ? wrap(`Also different: ${rest.map(titleOf).join(', ')}.`, width, '  ', '    ').map(style.dim) : []
+  const rest = names.slice(maxRows)
+  const heading = sweepHeading(report, true)
+  const notes = [...heading.notes, runs > 1 && names.length > 0 && '95% intervals']
   const lines = [
-    `${style.bold(title ?? protocol)} by ${parameter} (${plural(runs, 'run')} each${runs > 1 && names.length > 0 ? ', 95% intervals' : ''})`,
-    ...(world.length > 0 ? wrap(world.join(', '), width, '  ', '    ').map(style.dim) : []),
-    ...inBlocks([heads, ...rows], width),
+    ...draw([{ ...heading, notes }, world.length > 0 && muted(world.join(', '))], layout),
+    ...inBlocks([heads, ...rows], layout.width),
     ...(rows.length === 0 ? [`  No metric changes with ${parameter}.`] : []),
-    ...others,
-    ...warningLines({ warnings }, { style, width }),
+    ...draw([rest.length > 0 && muted(`Also different: ${rest.map(titleOf).join(', ')}.`)], layout),
+    ...warningLines(report, layout),
   ]
-  return linesText(lines, style)
+  return linesText(lines, layout.style)
 }
 
 /** Names of the metrics that differ between the points, the most important first. */
@@ -112,14 +112,14 @@ function cellText(interval: Interval | undefined, runs: number, isShare: boolean
 /**
  * `28 ± 13`, or `1.5 (0 to 7.9)` if the interval is cut at the end of the possible range.
  *
- * @param most maximum number of decimal places. A narrower interval is not shown.
+ * @param maxDecimals maximum number of decimal places. A narrower interval is not shown.
  */
-function meanText(mean: number, low: number, high: number, most: number): string {
+function meanText(mean: number, low: number, high: number, maxDecimals: number): string {
   const half = Math.max(mean - low, high - mean)
-  if (half < 0.5 * 10 ** -most) return number(half === 0 ? mean : Number(mean.toFixed(most)))
+  if (half < 0.5 * 10 ** -maxDecimals) return number(half === 0 ? mean : Number(mean.toFixed(maxDecimals)))
   const isWhole = Math.abs(mean - low - (high - mean)) < 1e-6 * half
-  if (isWhole) return withError(mean, half, most)
-  const text = (value: number) => (value === 0 ? '0' : fixed(value, Math.min(most, decimalsOf(half))))
+  if (isWhole) return withError(mean, half, maxDecimals)
+  const text = (value: number) => (value === 0 ? '0' : fixed(value, Math.min(maxDecimals, decimalsOf(half))))
   return `${text(mean)} (${text(low)} to ${text(high)})`
 }
 

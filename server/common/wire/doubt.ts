@@ -154,21 +154,3 @@ export function killsText({ mutants }: DoubtReport): string {
   const killed = mutants.filter(({ outcome }) => outcome === 'killed')
   return l10n.t('The check kills {0} of {1}', killed.length, l10n.count(mutants.length, 'mutant'))
 }
-
-/** The worst finding as a heading; `undefined` if there is none. */
-export function worstText(report: DoubtReport): string | undefined {
-  const [worst] = doubtSections(report)
-  if (!worst) return undefined
-  const [{ name, property }] = worst.entries
-  const mutants = l10n.count(worst.entries.length, 'mutant')
-  const broken = property === undefined ? l10n.t('a property') : `“${property}”`
-  return {
-    bound: l10n.t('A wider bound breaks {0}', broken),
-    narrow: l10n.t('The bound hides {0}', mutants),
-    impossible: l10n.t('A declared fault never happens: {0}', name),
-    fault: l10n.t('With {0}, {1} is violated', name, broken),
-    survived: l10n.t('The check misses {0}', mutants),
-    undecided: l10n.t('A limit left {0} undecided', mutants),
-    stale: l10n.t('`expect` lists {0} too many', mutants),
-  }[worst.kind]
-}

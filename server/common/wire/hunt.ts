@@ -1,5 +1,5 @@
 /** What a hunt for violations has covered (`order: 'hunt'`). */
-import { listed, number, plural } from './text/amounts.js'
+import { plural } from './text/amounts.js'
 
 export interface HuntReport {
   /** Seed of the hunt. Each further thread has a seed of its own. */
@@ -43,19 +43,6 @@ export function milestonesText(milestones: readonly HuntMilestone[]): string {
   const names = passed.map(({ name, states }) => `"${name}" (${plural(states, 'state')})`).join(', then ')
   const next = milestones.at(passed.length)
   return `passed ${passed.length} of ${plural(milestones.length, 'milestone')}${names && `: ${names}`}${next ? `; no run got to "${next.name}"` : ''}`
-}
-
-/** Summarises a hunt: which search found a violation, the runs, and how coverage grew. */
-export function huntLines({ foundBy, seed, threads, runs, steps, members, news, milestones }: HuntReport): string[] {
-  const by = members.filter(({ runs }) => runs > 0).map(({ name, runs }) => `${name} (${number(runs)})`)
-  return [
-    foundBy
-      ? `found by ${foundBy.member} with seed ${foundBy.seed}`
-      : `hunt with seed ${seed}${threads > 1 ? ` in ${threads} threads` : ''}`,
-    ...(milestones ? [milestonesText(milestones)] : []),
-    `${plural(runs, 'run')}, which expanded ${plural(steps, 'state')}: ${listed(by)}`,
-    `new combinations of machine states and new kinds of steps, in each tenth of the hunt: ${news.map(number).join(', ')}`,
-  ]
 }
 
 /**

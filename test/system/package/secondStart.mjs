@@ -43,7 +43,7 @@ const starts = {
     args: ['--no-cache', '--types', effort('ignore', 'fail'), '--reporter', 'json=run.json', notebook],
     prints: /Lamp/,
   },
-  doubt: { args: ['--threads', '1', notebook], prints: /Lamp: the check kills/ },
+  doubt: { args: ['--threads', '1', notebook], prints: /The check kills/ },
   simulate: { args: ['--runs', '1', notebook], prints: /Lamp/ },
   validate: { args: [notebook, 'run.jsonl'], prints: /holds/ },
   history: { args: ['history.edn', '--model', 'register'], prints: /holds/ },

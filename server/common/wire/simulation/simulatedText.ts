@@ -8,23 +8,6 @@ import type { SimulatedProperty, SimulationReport } from './simulation.js'
 /** Begins the phrase of a report's `world` that limits what its verdicts mean. */
 export const notSimulated = 'declared but not simulated'
 
-/** Returns the tone in which a judgement is shown. A property that was not judged is neither good nor bad. */
-export function toneOfRuns({ asExpected, judgement, expected }: SimulatedProperty): 'good' | 'bad' | 'open' {
-  if (judgement === 'not judged' && expected !== judgement) return 'open'
-  return asExpected ? 'good' : 'bad'
-}
-
-/** True if a judgement only says that a single run went well. That is too little evidence for a tick. */
-export const isOfOneRun = ({ count }: Pick<SimulationReport, 'count'>, { judgement }: SimulatedProperty): boolean =>
-  count === 1 && judgement === 'not violated'
-
-/** Returns the worst tone of the properties that are not as expected. */
-export function toneOfReport({ properties }: SimulationReport): 'good' | 'bad' | 'open' {
-  const alarms = Object.values<SimulatedProperty>(properties).filter(({ asExpected }) => !asExpected)
-  const tones = new Set(alarms.map(toneOfRuns))
-  return tones.has('bad') ? 'bad' : tones.has('open') ? 'open' : 'good'
-}
-
 /**
  * Summarises the judgements, before the simulated time: `no violation`; `2 properties violated, as expected,`;
  * `no violation, 1 property not judged`.

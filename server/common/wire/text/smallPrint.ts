@@ -60,16 +60,8 @@ export function withOpenLimits(report: CheckReport): CheckReport {
   return { ...report, limits: limits.map((each) => (each.limit === 'cancelled' ? { ...each, advice: '' } : each)) }
 }
 
-/** A limit that was reached, with advice. */
-export function limitText({ limit, cut, advice }: LimitReport): string {
-  const left = l10n.t('{0} not explored', l10n.count(cut, 'state'))
-  // The cell says that it was interrupted.
-  if (limit === 'cancelled') return `${left}. ${advice}`
-  return `${limitName(limit)}${cut > 0 ? ` (${left})` : ''}. ${advice}`
-}
-
 /** Says that a limit was reached, without a full stop. */
-export function limitName(limit: Exclude<LimitReport['limit'], 'cancelled'>): string {
+export function limitName(limit: Exclude<LimitReport['limit'], 'cancelled' | 'fingerprints'>): string {
   const names: Record<typeof limit, string> = {
     depth: l10n.t('The depth limit was reached'),
     states: l10n.t('The state limit was reached'),
@@ -77,7 +69,6 @@ export function limitName(limit: Exclude<LimitReport['limit'], 'cancelled'>): st
     seconds: l10n.t('The time limit was reached'),
     memory: l10n.t('The memory limit was reached'),
     disk: l10n.t('States could not be written to disk'),
-    fingerprints: l10n.t('States were stored as fingerprints, so a state may have been missed'),
   }
   return names[limit]
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
-import { simulationHeadline } from '../../../../notebooks/renderer/simulation/simulationHeadline.js'
 import { protocol, simulate } from '../../../../server/api.js'
 import { simulationText } from '../../../../server/common/text/simulation.js'
 import { coloured, plainLayout } from '../../../../server/common/text/style.js'
+import { simulationHeadline } from '../../../../server/common/wire/blocks/simulation.js'
 import type { Judgement } from '../../../../server/common/wire/simulation/simulation.js'
 
 function headlineOf(...judged: readonly (readonly [Judgement, asExpected: boolean])[]) {

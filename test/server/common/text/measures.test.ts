@@ -71,5 +71,5 @@ test('measurements that plots show are not repeated in the text', async () => {
   const report = await calls()
   const text = simulationText(report, layout, true)
   assert.doesNotMatch(text, /busy at| mean |messages sent/)
-  assert.match(text, /^An office: /)
+  assert.match(text, /^No violation found · An office · /)
 })

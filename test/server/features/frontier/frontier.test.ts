@@ -1,9 +1,11 @@
 /** Compares minimal budgets with a separate check of every budget, and tests the result if a limit cuts. */
+
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Message, type Protocol, ProtocolError, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { frontierText } from '../../../../server/common/text/index.js'
+import { frontierBlocks } from '../../../../server/common/wire/blocks/frontier.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../server/features/frontier/frontier.js'
 import { effort, longTest, scaledTest, test } from '../../../effort.js'
@@ -203,4 +205,11 @@ scaledTest('agrees with a check of each combination on random protocols', async 
     }
   })
   await counts.draw(property, { seed: seedOr(20261121) })
+})
+
+test('a property that may test nothing gets no check mark, in the heading or in the table', async () => {
+  const report = await frontier(request, { only: ['never a hundred'], upTo: { loss: 1 } })
+  const vacuous = { ...report.properties['never a hundred'], mayBeVacuous: true } as const
+  const { heading, table } = frontierBlocks({ ...report, properties: { vacuous } })
+  assert.deepEqual([vacuous.verdict, heading.tone, table.groups[0].tone], ['holds', 'open', 'open'])
 })

@@ -225,7 +225,7 @@ await simulate(protocol({
   const [idle, two] = document.submissions.map(({ grades }) => grades[0].reason ?? '')
   assert.match(idle, /^The starter's code is unchanged\. “positive” is violated/)
   assert.match(two, /^“positive” is violated/)
-  assert.match(read('two.txt'), /2 properties not judged .*stopped after 1 of 3 runs/)
+  assert.match(read('two.txt'), /stopped after 1 of 3 runs(.*\? not judged){2}/s)
   for (const text of [out, read('two.txt'), read('two.html')])
     assert.match(text, /Not judged: counter-final\.ts, a rival to the judged counter\.ts/)
   assert.match(read('grades.csv'), /counter-final\.ts \(a rival that was not judged\)/)

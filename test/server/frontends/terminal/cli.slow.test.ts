@@ -231,7 +231,10 @@ test('simulate: the scenarios that a notebook declares, by their constants or na
   write('clock.protocol.md', "import { assign, setup } from 'xstate'", simulated)
   const short = await run('simulate', 'clock.protocol.md', '--scenario', 'short', '--runs', '3')
   assert.equal(short.code, 0, short.errors)
-  assert.match(short.out, /Clockwork, a short day: no violation in 0\.05 s of virtual time \(3 runs from seed 1\)/)
+  assert.match(
+    short.out,
+    /No violation found · Clockwork, a short day · in 0\.05 s of virtual time \(3 runs from seed 1\)/,
+  )
   const long = await run('simulate', 'clock.protocol.md', '--scenario', 'a long day', '--seed', '7', '--json')
   assert.equal(long.code, 1)
   const { simulations } = JSON.parse(long.out).notebooks[0]

@@ -166,9 +166,9 @@ test('a sweep is called by its own name, or by the protocols that its points use
     })
     return sweepText(report).split('\n')[0]
   }
-  assert.equal(await title('Bread', 1, [1, 2]), 'Bread by bakers (1 run each)')
-  assert.equal(await title(undefined, 2, [1, 1]), 'A bakery of 1 by bakers (2 runs each)')
-  assert.equal(await title(undefined, 2, [1, 2]), '2 protocols by bakers (2 runs each, 95% intervals)')
+  assert.equal(await title('Bread', 1, [1, 2]), 'Bread by bakers · 1 run for each of 1, 2')
+  assert.equal(await title(undefined, 2, [1, 1]), 'A bakery of 1 by bakers · 2 runs for each of 1, 1')
+  assert.equal(await title(undefined, 2, [1, 2]), '2 protocols by bakers · 2 runs for each of 1, 2 · 95% intervals')
 })
 
 test('a property tells a node that has left from one that has crashed', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { protocol } from '../../../../../protocols/model/index.js'
-import { huntLines } from '../../../../../server/common/wire/hunt.js'
+import { milestonesText } from '../../../../../server/common/wire/hunt.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
 import { replay } from '../../../../oracles/reference/replay.js'
@@ -45,7 +45,7 @@ test('milestones count only in turn, and the report says how far the hunt has co
   })
   assert.equal(verdict, 'unknown')
   assert.match(
-    huntLines(statistics.hunt!)[1],
+    milestonesText(statistics.hunt!.milestones!),
     /^passed 2 of 4 milestones: "start" \(1 state\), then "aborted" \(\d+ states\); no run got to "not aborted"$/,
   )
 })

@@ -178,5 +178,5 @@ longTest('without a folder for temporary files, a check ends when memory is full
   assert.match(String(warnings), /^States could not be moved to ".*missing", so they stayed in memory: ENOENT/)
   const lossy = twoPhaseCommit(7).with({ network: { loss: { max: 1 } } })
   const budgets = await frontier(lossy, { upTo: { loss: 1 }, memory: 1, threads: 1 })
-  assert.match(frontierText(budgets), /Warning: States could not be moved.*out of disk space/s)
+  assert.match(frontierText(budgets), /Warning: States could not be moved.*Out of disk space/s)
 })

@@ -76,7 +76,7 @@ longTest('where memory is full and keys are long, a check goes on with fingerpri
   assert.ok(storage && storage.exactUntil! > 10_000 && storage.exactUntil! < distinct)
   assert.ok(storage.diskBytes > 0 && storage.bytesPerState < 9)
   assert.ok(memoryBytes <= 10 * 2 ** 20)
-  assert.match(reportText(report, unbroken), /states were stored as fingerprints once 10 MB of memory were full/)
+  assert.match(reportText(report, unbroken), /States were stored as fingerprints once 10 MB of memory were full/)
 })
 
 longTest(

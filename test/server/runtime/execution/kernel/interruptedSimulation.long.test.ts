@@ -38,7 +38,7 @@ test('an interrupted simulation, campaign or sweep shows its results so far, and
   // A timer fires every 10 ms until the interrupt and not after it. The same holds for samples.
   assert.equal(run.metrics['timers fired'], Math.floor(run.time / 10))
   assert.ok(run.times.every((time) => time <= run.time))
-  assert.match(simulationText(one), /^Clock: no violation in [\d.,]+ of 10,000,000 s of virtual time \(seed 1\)/)
+  assert.match(simulationText(one), /^Clock · in [\d.,]+ of 10,000,000 s of virtual time \(seed 1\)/)
 
   const many = (await stopped(
     'simulate(clock, { duration: seconds(500), runs: 100000, threads: 1 })',

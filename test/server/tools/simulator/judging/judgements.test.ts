@@ -72,7 +72,10 @@ test('a run that is to end at its first violation says how far it came, and judg
     'it is lit again': 'not judged',
   })
   assert.equal(report.endedEarly, 1)
-  assert.match(simulationText(report), /^A candle: 1 property violated, 3 properties not judged in 3 of 10 s /)
+  assert.match(
+    simulationText(report),
+    /^✗ “more than half” is violated · A candle · in 3 of 10 s (.*\? not judged){3}/s,
+  )
 })
 
 test('such a run goes on after a violation that is expected', async () => {
