@@ -86,9 +86,7 @@ const machine = ${setUp}.createMachine({
 })
 
 longTest('in the Raft notebook the vote that is not on disk is found, with its fix, and nothing else', async () => {
-  const texts = cellsOf('raft').map(({ text }) =>
-    text.replace('// protocol-ignore PN112 (the vote is not on disk)', ''),
-  )
+  const texts = cellsOf('raft').map(({ text }) => text)
   const notebook = await editor.open('raft.protocol.md', texts)
   const forgetful = texts.findIndex((text) => text.includes("durable: ['term', 'log']"))
   const [found, ...more] = await findings(notebook.cell(forgetful), (all) => all.length > 0)

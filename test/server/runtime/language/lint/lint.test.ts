@@ -71,6 +71,7 @@ longTest('in the gallery, only the intended mistakes have warnings', () => {
   assert.deepEqual(found, [
     'checkout PN101 The state "unsent"',
     'grading-service PN112 instance: "queue"',
+    'raft PN112 server: "votedFor"',
     'two-balancers PN112 reducer: "squares"',
   ])
 })
