@@ -88,7 +88,7 @@ function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitRe
 function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
   if (!ended) return limits
-  const finders = [idBound, deadLetters, setNetwork, mostNodes, symmetry, hunt, moreMemory]
+  const finders = [idBound, deadLetters, setNetwork, fewerNodes, symmetry, hunt, moreMemory]
   const hints = [...(ended.hints ?? []), ...finders.flatMap((find) => find(outcome, ended) ?? [])]
   return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
 }
@@ -99,7 +99,7 @@ function deadLetters({ search }: Outcome): Hint | undefined {
   return node ? { kind: 'deadLetters', node } : undefined
 }
 
-function mostNodes({ search: { model }, properties }: Outcome): Hint | undefined {
+function fewerNodes({ search: { model }, properties }: Outcome): Hint | undefined {
   const roles = Object.entries(model.protocol.nodes).map(([role, { count = 1 }]) => ({ role, count }))
   const [most] = roles.sort((one, other) => other.count - one.count)
   const { max = 0, restart } = model.protocol.faults.crash ?? {}

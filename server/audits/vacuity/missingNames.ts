@@ -1,4 +1,4 @@
-/** The first question of the tick: does a property read something that no run has, and no code provides? */
+/** Vacuity check: a property reads a name that no run has, and no code provides. */
 import type { AnyStateMachine } from 'xstate'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'

@@ -91,6 +91,8 @@ export function reportOf(
     machines: machinesOf(protocol),
   }
   for (const each of notes) report = each.annotate?.(report) ?? report
+  // The local steps that an audit has computed count too.
+  report = { ...report, statistics: statisticsOf(search, seconds, complete) }
   return Object.fromEntries(Object.entries(report).filter(([, value]) => value !== undefined)) as CheckReport
 }
 

@@ -27,12 +27,12 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
       if (error instanceof TimedOut || !(error instanceof ProtocolError || isOutOfMemory(error))) throw error
     }
   }
-  const most = secondsOf(search, options)
+  const maxSeconds = secondsOf(search, options)
   // The runs of hunts, macro steps and partial-order reduction may be far too long, so they are always replaced.
   const until =
-    most === undefined || search.sampled || search.reductions?.partialOrder || search.reductions?.macroSteps
+    maxSeconds === undefined || search.sampled || search.reductions?.partialOrder || search.reductions?.macroSteps
       ? undefined
-      : secondsForChoosing(most, runner.seconds)
+      : secondsForChoosing(maxSeconds, runner.seconds)
   await complete(minimise(search, runs))
   await complete(
     choose(search, runs),

@@ -59,7 +59,9 @@ export abstract class MaskedStep {
     return {
       context: without(context, hidden.keys),
       event: hidden.fields ? without(event, hidden.fields) : event,
-      ...{ self: scope.self, system: scope.system, spawn: refuse },
+      self: scope.self,
+      system: scope.system,
+      spawn: refuse,
     }
   }
 }

@@ -21,9 +21,9 @@ import { type Assignment, type AuthorFunction, dependent, MaskedStep, passes } f
 import { statesUpTo } from './writer.js'
 
 /** Number of states at the end of each path that are compared with earlier states on it. */
-const mostCompared = 20
+const maxCompared = 20
 /** Largest number of steps in the repeatable sequence that a proof looks for. */
-const mostSteps = 60
+const maxSteps = 60
 /** Number of paths through the stored states on which a proof is tried. */
 const ways = 3
 
@@ -47,8 +47,8 @@ export function endlessGrowthIn(search: Search): Growing | undefined {
       const end = states.size - 1 - Math.floor((way * states.size) / 10)
       const past = { model, successors: search.successors, states: statesUpTo(search, end) }
       const last = past.states.length - 1
-      for (let to = last; to > Math.max(0, last - mostCompared); to--) {
-        for (let from = to - 1; from >= Math.max(0, to - mostSteps); from--) {
+      for (let to = last; to > Math.max(0, last - maxCompared); to--) {
+        for (let from = to - 1; from >= Math.max(0, to - maxSteps); from--) {
           const larger = largerIn(past, from, to)
           const growing = larger && repeated(past, from, to, larger, independent)
           if (growing) return growing

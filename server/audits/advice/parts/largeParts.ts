@@ -8,7 +8,7 @@ import { type Factor, StateSample } from './stateSample.js'
 import { type PartName, partNames, Readers, senderOf, valuesOf } from './unread.js'
 
 /** Number of parts (context keys, timers, messages, budgets) that a report blames for a large state space. */
-const mostParts = 3
+const maxParts = 3
 /** A part is reported only if it multiplies the number of states by at least this factor. */
 const worth = 1.5
 /** Number of sampled states used to rank the parts. The top parts are then measured on the whole sample. */
@@ -16,7 +16,7 @@ const toRank = 40
 /** After a short search, a seemingly unread part is measured only if it has at least this many values. */
 const manyValues = 8
 /** Largest number of local states, or of mailboxes, that are grouped. Above it, only budgets and bounds are measured. */
-const mostGrouped = 200_000
+const maxGrouped = 200_000
 
 /** A part of the state that may multiply the state count, and the grouping that results from ignoring it. */
 interface Candidate {
@@ -48,7 +48,7 @@ export function largePartsOf(
       ? growing?.unit === 'messages'
       : growing?.site?.role === role && growing?.site?.path.split(/[.[]/)[0] === name
   const byFactor = (a: LargePart, b: LargePart) => b.factor - a.factor
-  const isSmall = !isLate() && model.localStates.all.length + model.mailboxes.size <= mostGrouped
+  const isSmall = !isLate() && model.localStates.all.length + model.mailboxes.size <= maxGrouped
   const readers = new Readers(search)
   const unnamed = isSmall ? partNames(model).filter((part) => !readers.isNamed(part)) : []
   const suspects = isQuick ? unnamed.filter((part) => valuesOf(model, part) >= manyValues) : unnamed
@@ -75,7 +75,7 @@ export function largePartsOf(
     .sort((a, b) => b.factor - a.factor)
     .filter(({ unread }) => !unread || !readers.reads(unread))
     .filter(({ part }, index, all) => all.findIndex((each) => isSame(each.part, part)) === index)
-    .slice(0, mostParts + 1)
+    .slice(0, maxParts + 1)
     .flatMap(({ part, rest, unread, factor, error }, rank): LargePart[] => {
       if (rank > 0 && !sample.isComplete && isLate()) return []
       const exact = sample.isComplete ? { factor, error } : sample.without(rest)
@@ -84,7 +84,7 @@ export function largePartsOf(
   const parts = [...measured, ...budgetsIn(sample)]
     .filter(isLarge)
     .sort(byFactor)
-    .slice(0, mostParts)
+    .slice(0, maxParts)
     .map((part) => ({ ...part, ...(part.isUnread ? {} : waysOut(sample, rests, readers, part)) }))
   return parts.length > 0 ? { measured: sample.size, isSample: !sample.isComplete, parts } : undefined
 }
@@ -124,7 +124,7 @@ function* candidatesIn(model: Model, rests: Rests): Iterable<Candidate> {
     for (const name of timers)
       yield { part: { kind: 'timer', name, role, values: 1 }, rest: () => rests.withoutTimer(role, name) }
   }
-  for (const [name, values] of mostInFlight(model))
+  for (const [name, values] of maxInFlight(model))
     yield { part: { kind: 'messages', name, values }, rest: () => rests.withoutMessages(name) }
 }
 
@@ -148,7 +148,7 @@ function contentsOf({ localStates, nodes, values }: Model): Map<string, Contents
 }
 
 /** Largest number of messages of each type that wait for one node. */
-function mostInFlight(model: Model): Map<string, number> {
+function maxInFlight(model: Model): Map<string, number> {
   const most = new Map<string, number>()
   for (let mailbox = 0; mailbox < model.mailboxes.size; mailbox++) {
     const counts = new Map<string, number>()

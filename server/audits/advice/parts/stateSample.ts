@@ -3,11 +3,11 @@ import { CoreStore, pairIn, Random, type Search } from '../../../engine/search/i
 import { copyInto, type Model } from '../../../engine/semantics/index.js'
 import type { Rest } from './rest.js'
 
-const mostMeasured = 50_000
+const maxMeasured = 50_000
 /** Number of states in a sample. */
 const sampled = 300
 /** Largest number of look-ups for one state of a sample and one part. */
-const mostTries = 256
+const maxTries = 256
 
 /** Factor by which dropping or bounding a part would shrink the state count, with its relative standard error. */
 export interface Factor {
@@ -24,13 +24,13 @@ export class StateSample {
   readonly #words: Int32Array
   readonly #width: number
 
-  /** @param most up to this many states, all are measured; above it, a random sample */
+  /** @param maxStates up to this many states, all are measured; above it, a random sample */
   constructor(
     readonly search: Search,
-    most = mostMeasured,
+    maxStates = maxMeasured,
   ) {
     const { states } = search
-    this.isComplete = states.size <= most
+    this.isComplete = states.size <= maxStates
     this.size = this.isComplete ? states.size : sampled
     this.#width = search.model.width + search.model.nodes.length
     this.#words = new Int32Array(this.size * this.#width)
@@ -61,12 +61,12 @@ export class StateSample {
   /**
    * Factor by which the state count would shrink if one part were ignored.
    *
-   * @param most number of sampled states to use
+   * @param maxStates number of sampled states to use
    */
-  without(rest: Rest, most = this.size): Factor {
+  without(rest: Rest, maxStates = this.size): Factor {
     if (this.isComplete) return { factor: this.size / this.#distinct(rest), error: 0 }
     // Only in the core: other stores intern each configuration that is looked up, which would inflate the statistics.
-    return this.search.store instanceof CoreStore ? this.#estimated(rest, most) : { factor: 1, error: 0 }
+    return this.search.store instanceof CoreStore ? this.#estimated(rest, maxStates) : { factor: 1, error: 0 }
   }
 
   /** Number of distinct states when the part is ignored. */
@@ -100,7 +100,7 @@ export class StateSample {
 
   /**
    * Counts the states that differ from the sampled state `at` only in the part, by varying one node at a time. Stops
-   * after {@link mostTries} look-ups, so the factor may be too small, but not too large.
+   * after {@link maxTries} look-ups, so the factor may be too small, but not too large.
    */
   #likeIt(at: number, rest: Rest): number {
     const { search } = this
@@ -119,7 +119,7 @@ export class StateSample {
         })
         for (const number of choices[place]) {
           if (number === numbers[place]) continue
-          if (tries++ === mostTries) return found.size
+          if (tries++ === maxTries) return found.size
           vector[node] = number
           const state = search.find()
           if (state < 0 || found.has(state)) continue

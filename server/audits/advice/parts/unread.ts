@@ -21,8 +21,8 @@ import {
 import { type Assignment, type Hidden, isBlind, MaskedStep, passes, refuse, without } from '../growth/blindfold.js'
 
 /** Number of states whose steps are run, and largest number of these steps. */
-const mostStates = 100
-const mostSteps = 200
+const maxStates = 100
+const maxSteps = 200
 
 /** A key of the contexts of a role, or a field of a type of messages. */
 export type PartName =
@@ -127,7 +127,7 @@ export class Readers {
     const { states, successors } = search
     const random = new Random(1, 'readers')
     const known = new Set<string>()
-    for (let at = 0; at < mostStates && this.#steps.length < mostSteps; at++) {
+    for (let at = 0; at < maxStates && this.#steps.length < maxSteps; at++) {
       search.load(random.below(states.size))
       const configuration = successors.configuration.slice()
       this.#states.push({ configuration, network: successors.network.slice() })
