@@ -31,6 +31,6 @@ export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] 
 
 /** Only a search that is long or unfinished needs it. */
 export async function loadAdvisor(...settings: ConstructorParameters<typeof SizeAdvisor>): Promise<Advisor> {
-  const { SizeAdvisor } = await import('./advice/sizeAdvisor.js')
-  return new SizeAdvisor(...settings)
+  const loaded = await import('./advice/sizeAdvisor.js')
+  return new loaded.SizeAdvisor(...settings)
 }
