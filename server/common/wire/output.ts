@@ -1,7 +1,7 @@
 /** The outputs of cells. Every rich output also has a plain text, for viewers without our renderer. */
 
+import type { Cure } from '../../../protocols/model/cures.js'
 import type { Assuming } from './assumptions.js'
-import type { Cure } from './cures.js'
 import type { DoubtReport } from './doubt.js'
 import type { Exploration } from './exploring/exploring.js'
 import type { FrontierReport } from './frontier.js'

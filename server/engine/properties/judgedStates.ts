@@ -3,8 +3,8 @@
  * run.
  */
 
+import { withCure } from '../../../protocols/model/cures.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { withCure } from '../../common/wire/cures.js'
 import {
   actionOf,
   type CodedAction,

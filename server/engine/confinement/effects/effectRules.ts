@@ -5,11 +5,11 @@
  */
 
 import { type AnyStateMachine, enqueueActions } from 'xstate'
+import { withCure } from '../../../../protocols/model/cures.js'
 import { isSync, type Protocol, type Role } from '../../../../protocols/model/index.js'
 import { heedingRefusals, isMarkedRefusal } from '../../../../protocols/model/refusal.js'
 import { anonymous, type WrittenAction, withActions } from '../../../../protocols/model/roles/actionNames.js'
 import { getOrMake } from '../../../common/wire/collections.js'
-import { withCure } from '../../../common/wire/cures.js'
 import { listed } from '../../../common/wire/text/amounts.js'
 import type { Reading } from '../../code/effects/reader.js'
 import { engineName } from '../../code/standIns.js'

@@ -1,5 +1,5 @@
 /** Remembers the latest actions of a step, so that a refusal can say which of them a model might do without. */
-import type { Cure } from '../../../common/wire/cures.js'
+import type { Cure } from '../../../../protocols/model/cures.js'
 import { running } from '../values/running.js'
 
 export const skipSuspects = (why: string): Cure => ({

@@ -1,10 +1,10 @@
 /** Other nodes, as a machine sees them. */
 
 import type { EventObject } from 'xstate'
+import { withCure } from '../../../../protocols/model/cures.js'
 import { about } from '../../../../protocols/model/errorSubject.js'
 import type { NodeId } from '../../../../protocols/model/index.js'
 import { refusal } from '../../../../protocols/model/refusal.js'
-import { withCure } from '../../../common/wire/cures.js'
 import { isReadOnly } from '../../code/readOnly.js'
 import { engineName } from '../../code/standIns.js'
 import { ImpureError } from '../../confinement/values/purity.js'

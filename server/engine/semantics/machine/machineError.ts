@@ -1,10 +1,10 @@
 /** Errors that machines cause while they run. Each message names the node and the step. */
 
+import { cureOf, withCure } from '../../../../protocols/model/cures.js'
 import { about, type ErrorSubject } from '../../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { isMarkedBug, isMarkedRefusal } from '../../../../protocols/model/refusal.js'
 import { finished } from '../../../../protocols/model/results.js'
-import { cureOf, withCure } from '../../../common/wire/cures.js'
 import { errorMessage, framesOf, withStackOf } from '../../../common/wire/errors.js'
 import type { OutsideVariable } from '../../confinement/effects/sharedState.js'
 import { skipSuspects } from '../../confinement/effects/suspects.js'

@@ -1,5 +1,5 @@
 /** What a refusal asks for, as data, so that the trial of a starter notebook does not depend on its wording. */
-import { withCauses } from './errors.js'
+import { withCauses } from '../../server/common/wire/errors.js'
 
 export type Cure =
   /** The role needs the option `parent`. */
