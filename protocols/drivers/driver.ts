@@ -1,4 +1,5 @@
 /** What a service needs to stand in for the package of a real client. */
+import { type Cure, withCure } from '../model/cures.js'
 import { ProtocolError, refusal } from '../model/refusal.js'
 import { asyncTraitsOf } from '../model/roles/asyncRoles.js'
 import { asyncRuntime, type Execution } from '../model/roles/asyncRuntime.js'
@@ -21,8 +22,8 @@ export function markAsDriver<Machine extends { readonly client: (stubs: never) =
 }
 
 /** Ends the check at the application's line, even if the application catches errors. */
-export function refuse(message: string): never {
-  const error = new Error(message)
+export function refuse(message: string, cure?: Cure): never {
+  const error = withCure(new Error(message), cure)
   const frames = asyncRuntime()?.execution()?.lines?.frames()
   throw refusal(frames ? Object.assign(error, { stack: `${error}\n${frames}` }) : error)
 }

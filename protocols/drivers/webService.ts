@@ -78,6 +78,7 @@ async function modelledFetch(input: string | URL | Request, init?: RequestInit):
   }
   refuse(
     `it fetches ${request.method} ${address}, for which none of its services has a route. Add one to a webService().`,
+    { kind: 'addRoute', origin: url.origin, route: `${request.method} ${url.pathname}` },
   )
 }
 

@@ -1,5 +1,5 @@
 /** What a refusal asks for, as data, so that the trial of a starter notebook does not depend on its wording. */
-import { withCauses } from '../../server/common/wire/errors.js'
+import { withCauses } from './errorSubject.js'
 
 export type Cure =
   /** The role needs the option `parent`. */
@@ -13,16 +13,30 @@ export type Cure =
   | { readonly kind: 'skipAction'; readonly suspects: readonly string[]; readonly why: string }
   /** A guard cannot run in a check, so no action is to blame. */
   | { readonly kind: 'replaceGuard' }
+  /** The role needs the option `random`. */
+  | { readonly kind: 'declareRandom' }
+  | { readonly kind: 'ignoreVariable'; readonly variable: string }
+  | { readonly kind: 'addWebService' }
+  | { readonly kind: 'addRoute'; readonly origin: string; readonly route: string }
+  /** `postgres()` needs the option `addresses`. */
+  | { readonly kind: 'joinAddresses'; readonly addresses: readonly string[] }
+  /** The option `rows` is wrong. `table`: the table of the row at fault. */
+  | { readonly kind: 'changeRows'; readonly table?: string }
+  /** A statement of the schema fails. `reason`: PostgreSQL's message. */
+  | { readonly kind: 'mayFail'; readonly place: string; readonly reason: string; readonly text: string }
+  /** `postgres()` cannot run a statement, unless `addition` is added to the schema. */
+  | { readonly kind: 'replaceStatement'; readonly addition?: string }
+  /** `redis()` cannot run a command. */
+  | { readonly kind: 'replaceCommand' }
 
-const cures = new WeakMap<Error, Cure>()
+/** Global, because the drivers have their own copy of this module. */
+const key = Symbol.for('protocol-notebook.cure')
 
-export function withCure<E extends Error>(error: E, cure: Cure | undefined): E {
-  if (cure) cures.set(error, cure)
-  return error
-}
+export const withCure = <E extends Error>(error: E, cure: Cure | undefined): E =>
+  cure ? Object.defineProperty(error, key, { value: cure, configurable: true }) : error
 
 /** The cure of an error, or of what caused it. */
 export const cureOf = (error: unknown): Cure | undefined =>
   withCauses(error)
-    .map((each) => cures.get(each))
+    .map((each) => Reflect.get(each, key))
     .find(Boolean)

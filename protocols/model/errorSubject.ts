@@ -25,9 +25,19 @@ const key = Symbol.for('protocol-notebook.subject')
 export const about = <E extends Error>(error: E, subject: ErrorSubject): E =>
   Object.defineProperty(error, key, { value: subject, configurable: true })
 
-/** The subject of an error, completed by those of its causes. */
-export function subjectOf(error: unknown): ErrorSubject {
+/** An error, and what has caused it. */
+export function withCauses(error: unknown): Error[] {
   const chain = new Set<Error>()
   for (let each = error; each instanceof Error && !chain.has(each); each = each.cause) chain.add(each)
-  return Object.assign({}, ...[...chain].reverse().map((each) => Reflect.get(each, key)))
+  return [...chain]
+}
+
+/** The subject of an error, completed by those of its causes. */
+export function subjectOf(error: unknown): ErrorSubject {
+  return Object.assign(
+    {},
+    ...withCauses(error)
+      .reverse()
+      .map((each) => Reflect.get(each, key)),
+  )
 }

@@ -64,13 +64,16 @@ export function refuseCommand(name: string): never {
   return refuse(
     `redis() does not model ${name}. It has strings, hashes, lists, sets, sorted sets, transactions and scripts, but ` +
       'no command that blocks, subscribes or administers. Model this one with service().',
+    { kind: 'replaceCommand' },
   )
 }
 
 /** Turns what js-redis-server throws into a reply. A syntax error may be an option of a later Redis, so it is refused. */
 export function replyTo(command: Command, error: unknown): Extract<Reply, { error: string }> {
   if (error instanceof RedisSyntaxError || error instanceof WrongNumberOfArgumentsError)
-    refuse(`redis() does not understand "${command.join(' ')}": ${error.message}. Use the arguments of Redis 7.0.`)
+    refuse(`redis() does not understand "${command.join(' ')}": ${error.message}. Use the arguments of Redis 7.0.`, {
+      kind: 'replaceCommand',
+    })
   if (error instanceof RedisCommandError) return { error: `${error.code} ${error.message}` }
   throw error
 }

@@ -170,5 +170,5 @@ export function dropListenersOfRuns(prototype: object, isShared: (client: never)
 /** A function that refuses to be called, also with `new`. */
 export const unmodelled = (what: string, advice = 'Use a single client.'): (() => never) =>
   function refused() {
-    return refuse(`redis() does not model ${what}. ${advice}`)
+    return refuse(`redis() does not model ${what}. ${advice}`, { kind: 'replaceCommand' })
   }

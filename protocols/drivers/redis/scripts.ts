@@ -47,7 +47,10 @@ export function loadLua(): Promise<void> {
 export function runScript(script: string, [count, ...args]: Command, run: (command: Command) => Reply): Reply {
   if (Number(count) > args.length) return { error: "ERR Number of keys can't be greater than number of args" }
   const [used] = stateful.exec(script) ?? []
-  if (used) refuse(`redis() does not model ${used} in a script. Do that in the handler, and pass the result.`)
+  if (used)
+    refuse(`redis() does not model ${used} in a script. Do that in the handler, and pass the result.`, {
+      kind: 'replaceCommand',
+    })
   // The engine would turn an exception into an error of Lua, which the script may catch.
   const thrown: unknown[] = []
   callOfScript = (words) => {
@@ -84,7 +87,10 @@ function fromLua(value: ReplyValue, script: string): Reply {
   if (Buffer.isBuffer(value)) return textOf(value)
   if (Array.isArray(value)) return value.map((item) => fromLua(item, script))
   if ('ok' in value) return { ok: textOf(value.ok) }
-  if (!('err' in value)) return refuse('a script returns a type of RESP3, which redis() does not model. Return a list.')
+  if (!('err' in value))
+    return refuse('a script returns a type of RESP3, which redis() does not model. Return a list.', {
+      kind: 'replaceCommand',
+    })
   const { code, err, meta } = value
   const message = [code, err].filter(Boolean).join(' ')
   if (!meta) return { error: message }

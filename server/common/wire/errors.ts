@@ -17,13 +17,6 @@ export function unlessThrown<T>(
   }
 }
 
-/** An error, and what has caused it. */
-export function withCauses(error: unknown): Error[] {
-  const chain = new Set<Error>()
-  for (let each = error; each instanceof Error && !chain.has(each); each = each.cause) chain.add(each)
-  return [...chain]
-}
-
 /** Builds a stack trace from `headline` and the frames of `cause`. */
 export const withStackOf = (cause: Error, headline: string): string => [headline, ...framesOf(cause)].join('\n')
 

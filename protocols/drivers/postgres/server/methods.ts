@@ -58,10 +58,11 @@ export interface Addressed extends State {
 /** A replica may lag, and another database has other rows. */
 function refuseSecondAddress(state: Addressed, { address = state.address }: Envelope): void {
   if (state.address && state.address !== address) {
-    const both = [state.address, address].sort()
+    const both = [state.address, address].map(String).sort()
     refuse(
       `clients use PostgreSQL at ${both.join(' and at ')}, but postgres() is one database, and has no replica that ` +
         `lags. If they are the same, give it the option addresses: ['${both.join("', '")}'].`,
+      { kind: 'joinAddresses', addresses: both },
     )
   }
   state.address = address

@@ -8,7 +8,7 @@ import { Engine, type Field, type Response } from './pglite.js'
 import { ownCode, ownSchema } from './prelude.js'
 import { type Parameter, parametersOf, pathOf } from './settings.js'
 import type { Schema } from './sources.js'
-import { type Cell, cellsOf, identifier, literal, nodesIn, unsupported } from './syntax.js'
+import { type Cell, cellsOf, identifier, literal, nodesIn, type Unsupported, unsupported } from './syntax.js'
 
 export interface Query extends scheduled.Query {
   readonly text: string
@@ -41,8 +41,8 @@ const evaluationsPerCheckpoint = 2000
 /** While a table has a single page, rows are scanned in the order of their insertion. */
 const pageBytes = 8000
 
-export const bypassPolicies =
-  'Policies are not modelled. If they hide none of the rows that you give, add `alter role current_user bypassrls` to the schema.'
+export const bypassRls = 'alter role current_user bypassrls'
+export const bypassPolicies = `Policies are not modelled. If they hide none of the rows that you give, add \`${bypassRls}\` to the schema.`
 
 export const scratchSchemaOf = ({ schema }: Table): string => `scratch ${schema}`
 
@@ -55,7 +55,7 @@ export class Database {
   /** The search path. */
   readonly path: readonly string[]
   /** Why a trigger must not fire. It has to be known before the first write to its table is planned. */
-  readonly obstacles = new Map<Trigger, string>()
+  readonly obstacles = new Map<Trigger, Unsupported>()
   readonly #evaluations = new Map<string, Evaluation>()
   readonly #engine: Engine
   readonly #load: () => Contents
@@ -156,7 +156,8 @@ export class Database {
       this.parameters.some(([each, value]) => each.toLowerCase() === name && value === settings[name])
     const own = Object.keys(settings).find((name) => settings[name] && !isOfSchema(name))
     const guarded = [...reads, writes].find((key) => key && this.table(key).hasRowSecurity)
-    if (own && guarded) unsupported(`${own} is set, and the table ${guarded} has row security. ${bypassPolicies}`)
+    if (own && guarded)
+      unsupported(`${own} is set, and the table ${guarded} has row security. ${bypassPolicies}`, bypassRls)
   }
 
   /** A new connection lacks the setting. One on which an earlier transaction has set it gives an empty text. */
@@ -165,9 +166,11 @@ export class Database {
     const given = (value: Cell): Evaluation =>
       this.evaluate({ ...request, settings: { ...request.settings, [name]: value } })
     if (request.settings?.[name] !== null && JSON.stringify(given(null)) === JSON.stringify(given(''))) return given('')
+    const addition = `alter database app set ${identifier(name)} = ''`
     return unsupported(
       `it reads ${name}, which its transaction has not set, so the result depends on who has used the connection ` +
-        `before. Use SET LOCAL, or add \`alter database app set ${identifier(name)} = ''\` to the schema.`,
+        `before. Use SET LOCAL, or add \`${addition}\` to the schema.`,
+      addition,
     )
   }
 
@@ -195,7 +198,10 @@ export class Database {
       const result = written ? emitted : rows
       if (error?.hint === ownSchema) return { rows: result, question: error.message }
       // A handler might catch such an error, although the real server would never raise it.
-      if (error && /^(42|0A|25|3F|5|XX)/.test(error.code)) unsupported(`${error.message}.`)
+      if (error && /^(42|0A|25|3F|5|XX)/.test(error.code)) {
+        const reason = `${error.message}.`
+        unsupported(reason, [...this.obstacles.values()].find(({ message }) => message === reason)?.addition)
+      }
       return {
         rows: result,
         ...(error && { error: error.schema && written ? { ...error, schema: written.schema } : error }),
@@ -241,7 +247,7 @@ export class Database {
 
   /** One that must not fire keeps its events, its columns and its condition, and ends the check when they are met. */
   #definitionOf(trigger: Trigger): string {
-    const reason = this.obstacles.get(trigger)?.replace(/\.$/, '')
+    const reason = this.obstacles.get(trigger)?.message.replace(/\.$/, '')
     if (!reason) return trigger.definition
     return trigger.definition
       .replace(' INITIALLY DEFERRED ', ' ')

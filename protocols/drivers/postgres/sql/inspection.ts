@@ -1,6 +1,7 @@
 /** Finds all that a statement reads, also through views and functions, and refuses what would escape the scheduler. */
+
 import { keyOf, type Table, type Trigger, triggerBits } from './catalog.js'
-import { bypassPolicies, type Database } from './database.js'
+import { bypassPolicies, bypassRls, type Database } from './database.js'
 import { ownSchema } from './prelude.js'
 import {
   identifier,
@@ -12,6 +13,7 @@ import {
   parseExpression,
   parseProcedure,
   type Tree,
+  Unsupported,
   unsupported,
 } from './syntax.js'
 
@@ -80,7 +82,11 @@ export class Inspector {
     const [[key, kind, view] = []] = this.#ask(`
       select ${keyOf('c.oid')}, relkind, pg_get_viewdef(oid) from pg_class c where oid = to_regclass(${literal(name)})`)
     const table = this.database.table(key)
-    if (table?.obstacle) unsupported(`the table ${key} has ${obstacles[table.obstacle]}`)
+    if (table?.obstacle)
+      unsupported(
+        `the table ${key} has ${obstacles[table.obstacle]}`,
+        table.obstacle === 'forcedPolicies' ? bypassRls : undefined,
+      )
     if (table || !kind || kind === 'm') return { table }
     if (kind === 'v' && !/^(pg_catalog|information_schema)\./.test(key)) return { view }
     return unsupported(`${key} is no table of the schema.`)
@@ -132,12 +138,12 @@ export class Inspector {
       const obstacle = this.#obstacleOf(trigger, table, fires ? usage : noUsage())
       if (obstacle) this.database.obstacles.set(trigger, obstacle)
       // It would also fire if no row matches, when nothing is evaluated.
-      if (obstacle && fires && !(trigger.type & triggerBits.row)) unsupported(obstacle)
+      if (obstacle && fires && !(trigger.type & triggerBits.row)) throw obstacle
     }
   }
 
   /** Why the trigger must not fire. If it may, its usage is added. */
-  #obstacleOf(trigger: Trigger, table: Table, usage: Usage): string | undefined {
+  #obstacleOf(trigger: Trigger, table: Table, usage: Usage): Unsupported | undefined {
     const subject = `the trigger ${trigger.name}`
     const drop = `drop trigger ${identifier(trigger.name)} on ${table.sql}`
     const advice = `If the properties do not depend on it, add \`${drop}\` to the schema.`
@@ -150,7 +156,8 @@ export class Inspector {
       return undefined
     } catch (error) {
       if (!isUnsupported(error)) throw error
-      return `${error.message.includes(subject) ? '' : `in ${subject}, `}${error.message} ${advice}`
+      const reason = `${error.message.includes(subject) ? '' : `in ${subject}, `}${error.message} ${advice}`
+      return new Unsupported(reason, error.addition ?? drop)
     }
   }
 

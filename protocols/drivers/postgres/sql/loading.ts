@@ -1,9 +1,10 @@
 /** Loads a schema and its first rows into PGlite, takes the rows out, and leaves the tables empty. */
+
 import { type Catalog, catalogQuery, type Table } from './catalog.js'
 import { migrate } from './migrations.js'
 import type { Engine, Response } from './pglite.js'
 import { afterSchema, ownSchema, prelude, reset, resetSettings } from './prelude.js'
-import { fail, type Schema } from './sources.js'
+import { fail, failWith, type Schema } from './sources.js'
 import { identifier, literal, nodesIn, type Tree } from './syntax.js'
 
 export type GivenRows = { readonly [table: string]: readonly object[] | undefined }
@@ -57,7 +58,8 @@ const bypassesPolicies = (schema: Schema): boolean =>
 function insertRows(engine: Engine, { tables, foreignKeys }: Catalog, given: GivenRows): void {
   const keys = tables.map(({ key }) => key)
   const unknown = Object.keys(given).find((key) => !keys.includes(key))
-  if (unknown !== undefined) fail(`rows.${unknown} is no table. The schema has ${keys.join(', ') || 'none'}.`)
+  if (unknown !== undefined)
+    failWith({ kind: 'changeRows' }, `rows.${unknown} is no table. The schema has ${keys.join(', ') || 'none'}.`)
   const seen = new Set<string>()
   const fill = (key: string): void => {
     if (seen.has(key)) return
@@ -70,9 +72,11 @@ function insertRows(engine: Engine, { tables, foreignKeys }: Catalog, given: Giv
 
 function insertRow(engine: Engine, { key, sql, columns }: Table, row: object, at: number): void {
   const names = Object.keys(row).filter((name) => Object(row)[name] !== undefined)
+  const cure = { kind: 'changeRows', table: key } as const
   const known = columns.map(({ name }) => name)
   const unknown = names.find((name) => !known.includes(name))
-  if (unknown !== undefined) fail(`rows.${key}[${at}]: there is no column "${unknown}", only ${known.join(', ')}.`)
+  if (unknown !== undefined)
+    failWith(cure, `rows.${key}[${at}]: there is no column "${unknown}", only ${known.join(', ')}.`)
   const list = names.map(identifier).join()
   const insert = `
     insert into ${sql} ${list && `(${list}) overriding system value`}
@@ -84,7 +88,7 @@ function insertRow(engine: Engine, { key, sql, columns }: Table, row: object, at
       : [],
   )
   const { error } = engine.script([insert, ...skips].join(';'))
-  if (error) fail(`rows.${key}[${at}]: ${error.message}.${error.detail ? ` ${error.detail}` : ''}`)
+  if (error) failWith(cure, `rows.${key}[${at}]: ${error.message}.${error.detail ? ` ${error.detail}` : ''}`)
 }
 
 function toJson(this: Tree, key: string, value: unknown): unknown {

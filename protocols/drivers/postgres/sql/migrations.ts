@@ -1,7 +1,8 @@
 /** Runs the statements of a schema. Each file is a transaction, as in a migration tool, except where that cannot be. */
+
 import type { Engine, SqlError } from './pglite.js'
 import { afterExtension, ownSchema, resetPath } from './prelude.js'
-import { fail, type SchemaStatement } from './sources.js'
+import { failWith, type SchemaStatement } from './sources.js'
 import { identifier, type Tree, typeOf } from './syntax.js'
 
 /** About the server, or for readers. Roles are made when they are named, with all rights. */
@@ -48,8 +49,7 @@ class Migration {
     else if (!error && (tree.CreateExtensionStmt || (tree.DoStmt && /create\s+extension/i.test(text))))
       this.engine.script(afterExtension)
     if (!error || statement.mayFail || this.#isDispensable(tree, error)) return
-    const option = `mayFail: [${JSON.stringify(statement.place)}]`
-    this.#heed(statement, error, `To go on without this statement, add the option ${option}.\n${text}`)
+    this.#heed(statement, error, true)
   }
 
   #control(kind: string, text: string): SqlError | undefined {
@@ -87,14 +87,16 @@ class Migration {
     return isChange && this.#missing.length > 0 && /^42(704|P01)/.test(code)
   }
 
-  #heed({ place }: SchemaStatement, error: SqlError | undefined, cure?: string): void {
+  #heed({ place, text }: SchemaStatement, error: SqlError | undefined, isSkippable = false): void {
     if (!error) return
     const isLacking = /^(42(704|883|P01)|3F000)/.test(error.code)
     const missing = this.#missing.join(' and ')
     const advice = [
       isLacking && 'If it needs something that no migration makes, put that first: schema: [sql, folder].',
       missing && `PGlite lacks ${missing}; an extension may have a package, as @electric-sql/pglite-pgvector.`,
+      isSkippable && `To go on without this statement, add the option mayFail: [${JSON.stringify(place)}].\n${text}`,
     ]
-    fail([`${place}: ${error.message}.`, error.detail, ...advice, cure].filter(Boolean).join(' '))
+    const cure = isSkippable ? ({ kind: 'mayFail', place, reason: error.message, text } as const) : undefined
+    failWith(cure, [`${place}: ${error.message}.`, error.detail, ...advice].filter(Boolean).join(' '))
   }
 }

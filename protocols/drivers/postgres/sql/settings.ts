@@ -27,10 +27,13 @@ export const pathOf = (parameters: readonly Parameter[]): string[] =>
 export function changeOf([name, value]: Parameter, isLocal: boolean, path: readonly string[]): Settings {
   const settings = settingOf([name, value], path)
   if (settings && Object.keys(settings).length === 0) return settings
-  if (name === 'search_path' && schemasIn(value ?? '').length > 0)
+  if (name === 'search_path' && schemasIn(value ?? '').length > 0) {
+    const addition = `alter database app set search_path = ${schemasIn(value).map(identifier)}`
     unsupported(
-      `it changes the search path, and all connections have the same. Add \`alter database app set search_path = ${schemasIn(value).map(identifier)}\` to the schema.`,
+      `it changes the search path, and all connections have the same. Add \`${addition}\` to the schema.`,
+      addition,
     )
+  }
   if (!settings || name.startsWith('default_'))
     unsupported(
       `it changes the setting ${name || 'ALL'}. Only SET TRANSACTION, the timeouts, and names with a dot are modelled. ` +

@@ -1,11 +1,18 @@
 /** Reads a schema: SQL, a file, or a folder of migrations. */
+
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve, sep } from 'node:path'
 import { failIn } from '../../../library/stores/store.js'
+import { type Cure, withCure } from '../../../model/cures.js'
+import { ProtocolError } from '../../../model/refusal.js'
 import { folderOfProject } from '../../project.js'
 import { parse, type Tree } from './syntax.js'
 
 export const fail = failIn('postgres')
+
+export function failWith(cure: Cure | undefined, message: string): never {
+  throw withCure(new ProtocolError(`postgres(): ${message}`), cure)
+}
 
 export interface SchemaStatement {
   readonly tree: Tree

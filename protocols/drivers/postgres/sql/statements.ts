@@ -32,8 +32,10 @@ export function refusingUnsupported<T>(text: string, work: () => T): T {
     if (!isUnsupported(error)) throw error
     const statement = text.trim().replace(/\s+/g, ' ')
     const shown = statement.length > maxShownLength ? `${statement.slice(0, maxShownLength)}…` : statement
+    const { addition } = error
     return refuse(
       `postgres() cannot run a statement: ${error.message}${error instanceof Unsupported ? '' : '.'}\n${shown}`,
+      { kind: 'replaceStatement', addition },
     )
   }
 }

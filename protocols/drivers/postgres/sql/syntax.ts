@@ -5,14 +5,22 @@
 export type Tree = any
 
 /** Thrown for what cannot be scheduled faithfully. The message says why, and what to do. */
-export class Unsupported extends Error {}
+export class Unsupported extends Error {
+  /** @param addition a statement that lifts the refusal if it is added to the schema */
+  constructor(
+    reason: string,
+    readonly addition?: string,
+  ) {
+    super(reason)
+  }
+}
 
-export function unsupported(reason: string): never {
-  throw new Unsupported(reason)
+export function unsupported(reason: string, addition?: string): never {
+  throw new Unsupported(reason, addition)
 }
 
 /** A mistake in a text counts, too. */
-export const isUnsupported = (error: unknown): error is Error =>
+export const isUnsupported = (error: unknown): error is Error & { readonly addition?: string } =>
   error instanceof Unsupported || Object(error).sqlDetails !== undefined
 
 let parser: typeof import('libpg-query')

@@ -1,7 +1,7 @@
 /** The clock that the running machine reads and adjusts. */
 
+import { withCauses } from '../../../../protocols/model/errorSubject.js'
 import { refusal } from '../../../../protocols/model/refusal.js'
-import { withCauses } from '../../../common/wire/errors.js'
 import { running } from './running.js'
 import type { Sources } from './sources.js'
 

@@ -51,9 +51,9 @@ const notAllowed = (what: string, instead: string, isSkippable = true): Error =>
     isSkippable ? skipSuspects(`uses ${what}`) : undefined,
   )
 
-const refuse = (what: string, instead: string, isSkippable?: boolean) =>
+const refuse = (what: string, instead: string) =>
   function impure(): never {
-    throw notAllowed(what, instead, isSkippable)
+    throw notAllowed(what, instead)
   }
 
 const time = 'use `after` or a delayed raise; `readClock()` reads the clock of the node.'
@@ -81,7 +81,10 @@ const maxFixedDraws = 1_000_000
 
 function countFixedDraw(): void {
   if (++running.fixedDraws <= maxFixedDraws) return
-  throw new ImpureError("it keeps drawing the same random number. If it waits for another, write `random: 'distinct'`.")
+  throw new ImpureError(
+    "it keeps drawing the same random number. If it waits for another, write `random: 'distinct'`.",
+    { kind: 'declareRandom' },
+  )
 }
 
 /** Only an XState machine has named delays. It may draw its delay in any action, so all its refusals mention them. */
@@ -97,7 +100,10 @@ function insteadOfRandom({ options }: Sources): string {
 function random(what: string): number {
   const { sources } = running
   if (sources?.options.random?.length === 1) countFixedDraw()
-  return sources?.random() ?? refuse(what, sources ? insteadOfRandom(sources) : onlyNodes, !sources)()
+  if (!sources) throw notAllowed(what, onlyNodes)
+  const drawn = sources.random()
+  if (drawn !== undefined) return drawn
+  throw withCure(notAllowed(what, insteadOfRandom(sources), false), { kind: 'declareRandom' })
 }
 
 /** @param call given by `randomInt`: the number of its possible results */

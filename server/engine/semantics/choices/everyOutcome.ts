@@ -1,7 +1,7 @@
 /** Runs a step once for each sequence of its choices. Later choices may depend on earlier ones. */
 
+import { withCauses } from '../../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { withCauses } from '../../../common/wire/errors.js'
 import { number } from '../../../common/wire/text/amounts.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import { type Choice, otherChoices, type Picker, Tape } from './tape.js'

@@ -50,4 +50,5 @@ export const statefulClient = (service: string, does: string, ignorable: string)
     `the client of ${service} keeps state: it ${does}. Each run gets a new client, so a check would miss what runs ` +
       'share through it. Keep that state in an object outside of `client`, which the runs of a node share. If no run depends on what another leaves there, give ' +
       `fromAsync() the option ignore: ['${ignorable}'].`,
+    { kind: 'ignoreVariable', variable: ignorable },
   )

@@ -115,7 +115,11 @@ const modelledFetch: Replacement[2] =
     if (answer) return answer(...args)
     const advice =
       "Model the other system with webService() of 'protocol-notebook/drivers', and give it to fromAsync()."
-    guest.abort(new ImpureError(`fetch() is not allowed in a handler that has no web service. ${advice}`))
+    guest.abort(
+      new ImpureError(`fetch() is not allowed in a handler that has no web service. ${advice}`, {
+        kind: 'addWebService',
+      }),
+    )
     return new Promise(() => {})
   }
 

@@ -63,6 +63,7 @@ export class Memory {
           `it changes "${variable}", which ${name} uses, too. Only the runs of a node see its memory. Return what a ` +
             'property needs, and keep what nodes share in a service. If the change never affects what the code does, ' +
             `add the option ignore: ['${variable}'].`,
+          { kind: 'ignoreVariable', variable },
         ),
       )
     }

@@ -120,6 +120,7 @@ export class WatchedCode {
       new ImpureError(
         `it changes "${variable}"${user?.name ? ` (used in ${user.name})` : ''}, ${problem} If it never affects what ` +
           `the code does, and nothing sends it anywhere, add the option ignore: ['${variable}'].`,
+        { kind: 'ignoreVariable', variable },
       ),
     )
   }

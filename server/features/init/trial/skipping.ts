@@ -16,7 +16,8 @@ export async function skipAction(draft: Draft, trials: Trials): Promise<Draft | 
   for (const name of cure.suspects.slice(0, maxSuspects)) {
     const without = { ...withSentEvents(draft), ignored: [...ignored, { name, note, isLastResort: true }] }
     const outcome = await trials.check(without)
-    if (outcome.report || (outcome.cure && outcome.refusal !== refusal)) return without
+    const isCurable = outcome.cure && outcome.cure.kind !== 'declareRandom'
+    if (outcome.report || (isCurable && outcome.refusal !== refusal)) return without
   }
   return undefined
 }

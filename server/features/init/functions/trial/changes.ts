@@ -54,31 +54,30 @@ export function withNewPassword(draft: Draft): Draft {
   return withSlots(draft, ({ name, value }) => (value === passwords.old && isNew(name) ? passwords.new : undefined))
 }
 
-/** What the message of a refusal asks for, or what may have caused it. */
+/** Any other variable may be a part of the race. */
+const ignorable = /log|schema|valid|metric|dto|body|input|params|config|client|pool|prisma|redis|^db$/i
+
+/** What a refusal asks for, or what may have caused it. */
 export function* curesFor(run: Run, schema: Schema): Generator<Draft> {
-  const { draft, refusal = '' } = run
-  const [, table] = /\brows\.(.+?)\[\d+\]: /.exec(refusal) ?? []
-  if (table) return yield* otherCells(draft, schema, (key, { checks }) => key === table && checks.length > 0)
-  if (refusal.includes("random: 'distinct'")) yield { ...draft, isRandom: true }
+  const { draft, cure } = run
+  if (cure?.kind === 'changeRows' && cure.table)
+    return yield* otherCells(draft, schema, (key, { checks }) => key === cure.table && checks.length > 0)
+  if (cure?.kind === 'declareRandom') yield { ...draft, isRandom: true }
   // Only a handler with a web service is told which route it lacks.
-  if (refusal.includes('has no web service')) yield { ...draft, web: { 'https://example.com': [] } }
-  const [, method, origin, path] = /it fetches (\w+) (https?:\/\/[^/]+)(\S*), /.exec(refusal) ?? []
-  const servers = Object.entries(draft.web).filter(([, routes]) => routes.length > 0)
-  if (method)
-    yield {
-      ...draft,
-      web: { ...Object.fromEntries(servers), [origin]: [...(draft.web[origin] ?? []), `${method} ${path}`] },
-    }
-  const [, variable] = /ignore: \['(.+?)'\]/.exec(refusal) ?? []
-  // Any other variable may be a part of the race.
-  if (variable && /log|schema|valid|metric|dto|body|input|params|config|client|pool|prisma|redis|^db$/i.test(variable))
-    yield { ...draft, ignore: [...draft.ignore, variable] }
-  const [, addition] = /add `((?:alter|drop trigger) .+?)` to the schema/i.exec(refusal) ?? []
-  if (addition && !draft.additions.includes(addition) && !guarding.test(droppedBy(addition, schema)))
-    yield { ...draft, additions: [...draft.additions, addition] }
-  const [, addresses] = /use PostgreSQL at .* addresses: \['(.+?)'\]/.exec(refusal) ?? []
-  if (addresses) yield { ...draft, addresses: [...new Set([...draft.addresses, ...addresses.split("', '")])] }
-  if (!/postgres\(\) cannot|redis\(\) does not/.test(refusal)) yield* otherSurroundings(run)
+  if (cure?.kind === 'addWebService') yield { ...draft, web: { 'https://example.com': [] } }
+  if (cure?.kind === 'addRoute' && cure.origin.startsWith('http')) {
+    const servers = Object.fromEntries(Object.entries(draft.web).filter(([, routes]) => routes.length > 0))
+    yield { ...draft, web: { ...servers, [cure.origin]: [...(draft.web[cure.origin] ?? []), cure.route] } }
+  }
+  if (cure?.kind === 'ignoreVariable' && ignorable.test(cure.variable))
+    yield { ...draft, ignore: [...draft.ignore, cure.variable] }
+  if (cure?.kind === 'joinAddresses')
+    yield { ...draft, addresses: [...new Set([...draft.addresses, ...cure.addresses])] }
+  if (cure?.kind === 'replaceStatement') {
+    const { addition } = cure
+    if (addition && !draft.additions.includes(addition) && !guarding.test(droppedBy(addition, schema)))
+      yield { ...draft, additions: [...draft.additions, addition] }
+  } else if (cure?.kind !== 'replaceCommand') yield* otherSurroundings(run)
 }
 
 /** A trigger that does this may be what prevents a race. */

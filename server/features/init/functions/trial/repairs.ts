@@ -1,7 +1,7 @@
 /** Leaves out the parts of a schema that stand in the way of a check, unless the verdict could depend on them. */
 import type { Draft, Refused } from '../draft.js'
 import type { Run, Runs } from './runs.js'
-import type { Schema } from './schema.js'
+import { Schema } from './schema.js'
 
 const maxLeftOut = 20
 
@@ -21,12 +21,14 @@ create function auth.uid() returns uuid language sql as 'select null::uuid';
 /** @returns `undefined` if the schema does not load, even without the statements that fail */
 export async function loadSchema(draft: Draft, runs: Runs): Promise<{ draft: Draft; schema: Schema } | undefined> {
   const schema = await runs.schema(draft)
-  if (typeof schema !== 'string') return { draft, schema }
-  const first = prerequisites.find(([error, sql]) => error.test(schema) && !draft.schema.includes(sql))?.[1]
+  if (schema instanceof Schema) return { draft, schema }
+  const { refusal = '', cure } = schema
+  const first = prerequisites.find(([error, sql]) => error.test(refusal) && !draft.schema.includes(sql))?.[1]
   if (first) return loadSchema({ ...draft, schema: [first, ...draft.schema] }, runs)
-  const [, reason, quoted, text] = /:\d+: (.*?)\.(?: |$).*? mayFail: \[(".*?")\]\.\n(.*)/s.exec(schema) ?? []
-  if (!quoted || draft.leftOut.length >= maxLeftOut) return undefined
-  return loadSchema({ ...draft, leftOut: [...draft.leftOut, { place: JSON.parse(quoted), reason, text }] }, runs)
+  if (cure?.kind !== 'mayFail' || draft.leftOut.length >= maxLeftOut) return undefined
+  const { place, text } = cure
+  const [reason] = cure.reason.split('. ')
+  return loadSchema({ ...draft, leftOut: [...draft.leftOut, { place, reason, text }] }, runs)
 }
 
 /** The function of the trigger that a statement drops, or an empty text. */

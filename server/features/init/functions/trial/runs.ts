@@ -40,7 +40,7 @@ export interface Command {
   readonly reply: Json
 }
 
-export interface Run {
+export interface Run extends Pick<Outcome, 'cure'> {
   readonly draft: Draft
   /** Why the file has not loaded, or the check has not run the function to its end. */
   readonly refusal?: string
@@ -66,14 +66,14 @@ export class Runs {
 
   constructor(readonly evaluate: (code: string, stays?: boolean) => Promise<Outcome>) {}
 
-  /** @returns a text if the schema does not load */
-  async schema(draft: Draft): Promise<Schema | string> {
+  /** @returns the refusal if the schema does not load */
+  async schema(draft: Draft): Promise<Schema | Outcome> {
     if (!draft.standIns.includes('postgres')) return new Schema({ tables: [], foreignKeys: [], arrays: [] }, [])
-    const { refusal } = await this.evaluate(`${imports}\n${stores(draft)}
+    const { refusal, cure } = await this.evaluate(`${imports}\n${stores(draft)}
 $trial.sql = db[Symbol.for('protocol-notebook.sql')]`)
-    if (refusal) return refusal
+    if (refusal) return { refusal, cure }
     const found = await this.#ask(`[$trial.sql.catalog, $trial.sql.run(${JSON.stringify(detailsQuery)})[0][0]]`)
-    return found ? new Schema(found[0] as Catalog, JSON.parse(found[1]) ?? []) : ''
+    return found ? new Schema(found[0] as Catalog, JSON.parse(found[1]) ?? []) : {}
   }
 
   async run(draft: Draft): Promise<Run> {
@@ -81,7 +81,8 @@ $trial.sql = db[Symbol.for('protocol-notebook.sql')]`)
     const outcome = loading.refusal === undefined ? await this.evaluate(trialCell(draft)) : loading
     const printed = [loading.printed, outcome.printed].join('\n')
     const trace = outcome.report?.properties.end?.trace
-    if (!trace) return { draft, refusal: outcome.refusal ?? '', statements: [], commands: [], end: '', printed }
+    const { refusal = '', cure } = outcome
+    if (!trace) return { draft, refusal, cure, statements: [], commands: [], end: '', printed }
     const calls = callsIn(trace)
     const queries = calls.filter(({ type }) => type === 'query')
     const texts = [...new Set(queries.map(({ args }) => args[1] as string))].filter((text) => !this.#trees.has(text))
@@ -102,8 +103,9 @@ $trial.sql = db[Symbol.for('protocol-notebook.sql')]`)
   }
 
   /** Why a short check of two runs in one process ends with an error, if it does. Only then do they share memory. */
-  async refusalOfTwo(draft: Draft): Promise<string | undefined> {
-    return (await this.#load(draft)).refusal ?? (await this.evaluate(twoRunsCell(draft))).refusal
+  async refusalOfTwo(draft: Draft): Promise<Outcome> {
+    const loading = await this.#load(draft)
+    return loading.refusal === undefined ? this.evaluate(twoRunsCell(draft)) : loading
   }
 
   /** The application loads again only if something has changed that it sees while it loads. */

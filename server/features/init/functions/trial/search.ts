@@ -56,7 +56,7 @@ function compare(a: Run, b: Run): number {
 const behaviourOf = (run: Run): string =>
   JSON.stringify([run.refusal, run.end, writesOf(run), callsOf(run), run.statements.map(({ error }) => error?.message)])
 
-const isSurroundedAlike = ({ draft }: Run, best: Run): boolean =>
+const hasSameMocks = ({ draft }: Run, best: Run): boolean =>
   draft.replaced.length === best.draft.replaced.length &&
   (writesOf(best) === 0 || draft.environment.length === best.draft.environment.length)
 
@@ -110,7 +110,7 @@ async function searchWith(
     ...withNewPassword(fitted(proposed, schema)),
     replaced: proposed.replaceable.map((each) => each.specifier).filter(isInTheWay),
   })
-  /** The latest refusal that has come of getting further, and that nothing has cured. */
+  /** The last refusal that no repair has fixed. */
   let refused: Run | undefined
   const seen = new Set([behaviourOf(best)])
   let open = [changesOf(best, schema)]
@@ -126,8 +126,8 @@ async function searchWith(
     const gain = compare(next, best)
     if (gain > 0) [best, refused, open] = [next, undefined, []]
     // Other surroundings may cause a refusal by themselves, but hardly one of a statement.
-    const isOwn = isSurroundedAlike(next, best) || /postgres\(\) cannot/.test(next.refusal ?? '')
-    if (next.refusal && !/\brows\./.test(next.refusal) && isOwn) refused = next
+    const isOwn = hasSameMocks(next, best) || next.cure?.kind === 'replaceStatement'
+    if (next.refusal && next.cure?.kind !== 'changeRows' && isOwn) refused = next
     // Another error may mean that one more condition is met.
     if (gain > 0 || next.refusal !== undefined || (gain === 0 && !isGood(best))) open.push(changesOf(next, schema))
   }
@@ -138,8 +138,8 @@ async function searchWith(
     if (next && compare(next, best) >= 0 && failure.test(next.end) <= failure.test(best.end)) best = next
   }
   for (let cures = 0; cures < maxCures && best.refusal === undefined && !signal.aborted; cures++) {
-    const refusal = await runs.refusalOfTwo(best.draft)
-    const [cured] = refusal ? curesFor({ ...best, refusal }, schema) : []
+    const { refusal, cure } = await runs.refusalOfTwo(best.draft)
+    const [cured] = refusal ? curesFor({ ...best, refusal, cure }, schema) : []
     const next = cured && (await run(cured))
     if (!next || next === best || compare(next, best) < 0) break
     best = next
