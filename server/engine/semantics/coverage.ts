@@ -3,7 +3,12 @@
 import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
 import { getOrMake } from '../../common/wire/collections.js'
 import type { VacuityReport } from '../../common/wire/report.js'
-import { actorTrigger, transitionText as describe, siteText } from '../../common/wire/text/transitions.js'
+import {
+  actorTrigger,
+  anonymousGuard,
+  transitionText as describe,
+  siteText,
+} from '../../common/wire/text/transitions.js'
 import type { TransitionId } from '../../common/wire/trace/trace.js'
 import { kindOf } from '../code/nodeKind.js'
 import { type AnyStateNode, type AnyTransition, stateNodes, transitionsOf } from '../confinement/effects/stateNodes.js'
@@ -314,6 +319,6 @@ export function guardText(guard: unknown): string {
   if (guards && operator) return guards.map(guardText).join(` ${operator} `)
   // A bundler numbers the name of this function.
   if (checkOf(guard) === inState) return 'stateIn'
-  if (typeof guard === 'function') return guard.name && guard.name !== 'guard' ? guard.name : 'a condition'
-  return type ?? 'a condition'
+  if (typeof guard === 'function') return guard.name && guard.name !== 'guard' ? guard.name : anonymousGuard
+  return type ?? anonymousGuard
 }

@@ -5,6 +5,7 @@ import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { combinedLabel, expressionLabel } from '../../common/wire/chart/labels.js'
 import { stateOrderOf } from '../../common/wire/chart/stateColours.js'
 import type { StateOutline } from '../../common/wire/outline.js'
+import { anonymousGuard } from '../../common/wire/text/transitions.js'
 import { valueText } from '../../common/wire/text/values.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { isFunction, sourceOf, syntaxOf } from '../code/functions.js'
@@ -44,7 +45,7 @@ function guardLabel(guard: unknown): string {
   const operator = operatorOf(guard)
   if (operator) return combinedLabel(operator, guards.map(guardLabel))
   const name = guardText(guard) + paramsText(guard)
-  if (!isFunction(guard) || name !== 'a condition') return name
+  if (!isFunction(guard) || name !== anonymousGuard) return name
   const body = syntaxOf(guard)?.body
   const result =
     body?.type === 'BlockStatement' ? body.body[0]?.type === 'ReturnStatement' && body.body[0].argument : body

@@ -93,7 +93,9 @@ export async function runCells(
     notebook.cells,
     { ...options, signal, timeoutSeconds: seconds },
     {
-      ...{ error() {}, typeError() {}, updated() {} },
+      error() {},
+      typeError() {},
+      updated() {},
       output: (_place, output) => void outputs.push(output),
       progress: (progress) => report(progressText(progress)),
       started: (place) => heartbeat.started(place),
@@ -113,7 +115,8 @@ export async function runCells(
   const errors = errorTexts(notebook, [...result.errors, ...result.typeErrors])
   const stopped = stoppedText(run.timedOut ? seconds : undefined, asked.filter(({ id }) => !run.began.has(id)).length)
   return {
-    ...{ result, outputs },
+    result,
+    outputs,
     ...(stopped && { stopped }),
     ...(errors.length > 0 && { errors }),
   }

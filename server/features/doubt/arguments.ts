@@ -1,4 +1,4 @@
-/** The arguments and the help of `doubt`, and the call that they stand for. */
+/** The arguments and the help of `doubt`. */
 import { protocol, running, runningCommand, threads } from '../../frontends/terminal/arguments/options.js'
 import { type ArgumentsOf, row } from '../../frontends/terminal/arguments/row.js'
 import { atLeast, secondsOf } from '../../frontends/terminal/arguments/values.js'
@@ -31,10 +31,3 @@ export const doubt = row({
 })
 
 export type DoubtCommand = ArgumentsOf<typeof doubt>
-
-/** The text has one line, so that an error is reported at the protocol. */
-export const doubtingText = (
-  constant: string,
-  { seconds, states, threads }: Partial<Pick<DoubtCommand, 'seconds' | 'states' | 'threads'>>,
-): string =>
-  `import { doubt as doubtProtocol } from 'protocol-notebook'; await doubtProtocol(${constant}, ${JSON.stringify({ seconds, states, threads })})`

@@ -1,8 +1,9 @@
 /** `protocol-notebook doubt FILE`: doubts a protocol of the notebook. */
+
 import type { Runner } from '../../frontends/terminal/commands.js'
-import { type AddedCells, cellFor } from '../../frontends/terminal/run/addedCells.js'
+import { type AddedCells, cellFor, doubtingText } from '../../frontends/terminal/run/addedCells.js'
 import { run } from '../../frontends/terminal/run/runCommand.js'
-import { type DoubtCommand, doubtingText } from './arguments.js'
+import type { DoubtCommand } from './arguments.js'
 
 export const runDoubt: Runner<DoubtCommand> = (command, options) => {
   const textOf = (constant: string) => doubtingText(constant, command)

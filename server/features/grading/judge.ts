@@ -85,8 +85,13 @@ function cellsFor(assignment: Assignment, task: Task, path: string): FileCell[] 
 
 const ignore = () => {}
 const deaf: RunListener = {
-  ...{ output: ignore, error: ignore, typeError: ignore },
-  ...{ progress: ignore, updated: ignore, started: ignore, ended: ignore },
+  output: ignore,
+  error: ignore,
+  typeError: ignore,
+  progress: ignore,
+  updated: ignore,
+  started: ignore,
+  ended: ignore,
 }
 
 async function judgeTask(assignment: Assignment, task: Task, work: Work, options: JudgeOptions): Promise<Judged> {

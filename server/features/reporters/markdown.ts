@@ -14,9 +14,9 @@ import {
 
 /**
  * The first line says what is wrong. A table of the notebooks follows, then each finding with its steps.
- * @param mostBytes maximum size. Findings that do not fit are left out, and the last line says how many.
+ * @param maxBytes maximum size. Findings that do not fit are left out, and the last line says how many.
  */
-export function markdownText(examined: Examined, mostBytes = Number.POSITIVE_INFINITY): string {
+export function markdownText(examined: Examined, maxBytes = Number.POSITIVE_INFINITY): string {
   const { notebooks } = examined
   const hasClaims = notebooks.some(({ claims }) => claims.length > 0)
   const table = [
@@ -33,12 +33,12 @@ export function markdownText(examined: Examined, mostBytes = Number.POSITIVE_INF
   let bytes = Buffer.byteLength(text) + reservedBytes
   for (const [index, finding] of findings.entries()) {
     bytes += Buffer.byteLength(finding)
-    if (bytes > mostBytes) return `${text}\n${plural(findings.length - index, 'more finding')} not shown.\n`
+    if (bytes > maxBytes) return `${text}\n${plural(findings.length - index, 'more finding')} not shown.\n`
     text += finding
   }
   const lines = bounded.map((claim) => `- ${escaped(`${claim.name} ${claim.bounded}`)}\n`).join('')
   const bounds = lines && `\n### With limits\n\n${lines}`
-  return bytes + Buffer.byteLength(bounds) > mostBytes ? text : text + bounds
+  return bytes + Buffer.byteLength(bounds) > maxBytes ? text : text + bounds
 }
 
 /** Space for the line about findings that are left out. */

@@ -121,10 +121,10 @@ function descriptor(id: string, title: string) {
   return { id, shortDescription: { text }, fullDescription: { text }, help: { text } }
 }
 
-/** @param mostSteps maximum number of steps. A longer trace keeps its last steps, which lead to the violation. */
-function resultOf(finding: Finding, ruleIndex: number | undefined, root: string, mostSteps: number) {
+/** @param maxSteps maximum number of steps. A longer trace keeps its last steps, which lead to the violation. */
+function resultOf(finding: Finding, ruleIndex: number | undefined, root: string, maxSteps: number) {
   const { rule, severity: level, title, text, steps } = finding
-  const left = Math.max(0, steps.length - mostSteps)
+  const left = Math.max(0, steps.length - maxSteps)
   const locations = steps.slice(left).map(({ text: step, place, matters }, index) => ({
     location: {
       ...locationOf(place, root),
@@ -135,7 +135,9 @@ function resultOf(finding: Finding, ruleIndex: number | undefined, root: string,
   }))
   const remark = left > 0 ? ` The first ${plural(left, 'step is', 'steps are')} not shown.` : ''
   return {
-    ...{ ruleId: idOf(rule), ruleIndex, level },
+    ruleId: idOf(rule),
+    ruleIndex,
+    level,
     message: { text: messageText(shortened(`${withSigns(title)}: ${text}`, maxMessageLength)) + remark },
     locations: [locationOf(finding, root)],
     ...(locations.length > 0 && { codeFlows: [{ threadFlows: [{ locations }] }] }),

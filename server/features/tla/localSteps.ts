@@ -56,7 +56,7 @@ export interface LocalSteps {
   /** Number of distinct states. */
   readonly states: number
   /** Largest number of messages in flight, also in successors outside `within`. */
-  readonly mostMessages: number
+  readonly maxMessages: number
 }
 
 /** Predicate on states, as a user writes it. */
@@ -64,13 +64,13 @@ export type Predicate = (state: never) => unknown
 
 /**
  * @param predicates by name. `within` limits the states.
- * @param mostStates largest number of states
+ * @param maxStates largest number of states
  * @throws ProtocolError if there are more states
  */
 export function localStepsOf(
   protocol: Protocol,
   predicates: ReadonlyMap<string, Predicate>,
-  mostStates: number,
+  maxStates: number,
 ): LocalSteps {
   refuseHandlers(protocol, 'The export to TLA+')
   // As in a check, the order of Set items, Map entries and keys is ignored unless the protocol depends on it.
@@ -78,7 +78,7 @@ export function localStepsOf(
   for (;;) {
     try {
       const model = pure(() => new Model(withIds(protocol, 'reused'), undefined, forgotten))
-      return pure(() => visited(model, predicates, mostStates))
+      return pure(() => visited(model, predicates, maxStates))
     } catch (error) {
       if (!(error instanceof OrderMatters)) throw error
       if (error.moved) forgotten?.learn(error.moved)
@@ -88,20 +88,20 @@ export function localStepsOf(
 }
 
 /** Visits all states. */
-function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostStates: number): LocalSteps {
+function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, maxStates: number): LocalSteps {
   const successors = new Successors(model)
   const states = new TableStore(successors)
   const steps = new Map<number, StepsFrom>()
   const decisions = new Map([...predicates].map(([name, predicate]) => [name, new Decisions(model, name, predicate)]))
   const within = decisions.get('within')
-  let mostMessages = 0
+  let maxMessages = 0
   const add = () => {
     const { configuration, network } = successors
-    mostMessages = Math.max(mostMessages, successors.inFlight())
+    maxMessages = Math.max(maxMessages, successors.inFlight())
     if (within?.at(configuration, network) === false) return
     if (!states.add(successors)) return
     for (const decision of decisions.values()) decision.at(configuration, network)
-    if (states.size > mostStates) throw tooMany(model.protocol, mostStates)
+    if (states.size > maxStates) throw tooMany(model.protocol, maxStates)
   }
   const sentBy = ({ sent }: Step) => sent.filter((envelope) => model.envelopes.entering(envelope) >= 0)
   const stepOf = (step: Step): NodeStep => ({ next: step.next, sent: sentBy(step) })
@@ -144,7 +144,7 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, mostS
       },
     })
   }
-  return { model, steps, initial, decisions, states: states.size, mostMessages }
+  return { model, steps, initial, decisions, states: states.size, maxMessages }
 }
 
 /** Records messages that have to wait in the mailbox of a node, because its machine does not handle them. */
@@ -167,7 +167,7 @@ function noteWaiting(
 const outside = ({ name }: Protocol) =>
   new ProtocolError(`"${name}": no initial state is inside of \`within\`. Change \`within\` so that it is true there.`)
 
-const tooMany = ({ name }: Protocol, mostStates: number) =>
+const tooMany = ({ name }: Protocol, maxStates: number) =>
   new ProtocolError(
-    `"${name}" has more than ${number(mostStates)} states. Give TLC a smaller one, with fewer nodes, inputs or faults.`,
+    `"${name}" has more than ${number(maxStates)} states. Give TLC a smaller one, with fewer nodes, inputs or faults.`,
   )

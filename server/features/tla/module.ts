@@ -34,10 +34,10 @@ export interface TlaProperty {
 }
 
 /**
- * @param mostStates largest number of states. Default: 1,000,000, because TLC would take long for more.
+ * @param maxStates largest number of states. Default: 1,000,000, because TLC would take long for more.
  * @throws ProtocolError if the protocol has a part that the module cannot express, or too many states
  */
-export function tlaOf(protocol: Protocol, mostStates = 1_000_000): TlaModule {
+export function tlaOf(protocol: Protocol, maxStates = 1_000_000): TlaModule {
   const refused = partsWithoutTla(protocol)
   if (refused.length > 0)
     throw new ProtocolError(`"${protocol.name}" cannot become a TLA+ module, because of ${refused.join(' and ')}.`)
@@ -50,7 +50,7 @@ export function tlaOf(protocol: Protocol, mostStates = 1_000_000): TlaModule {
   conditions.forEach(({ when }, input) => {
     if (when) predicates.set(conditionName(input), when as Predicate)
   })
-  const found = localStepsOf({ ...protocol, properties: Object.fromEntries(judged) }, predicates, mostStates)
+  const found = localStepsOf({ ...protocol, properties: Object.fromEntries(judged) }, predicates, maxStates)
   const readsMessages = (name: string) => found.decisions.get(name)?.readsMessages === true
   for (const name of ['within', ...conditions.map((_, input) => conditionName(input))]) {
     if (readsMessages(name))

@@ -39,7 +39,7 @@ export class Tables implements AnswerIndices {
   }
 
   countOf(node: number): number {
-    return node < this.#locals.length ? this.#locals[node].length : this.found.mostMessages + 1
+    return node < this.#locals.length ? this.#locals[node].length : this.found.maxMessages + 1
   }
 
   nodeOf(node: number): number {

@@ -29,14 +29,17 @@ export function lintCells(
         severity: problem.harm ? 'note' : severityOf[problem.severity],
         title: `${problem.rule.code} ${problem.rule.name}`,
         text: problem.message,
-        ...{ steps: [], endsWrong: false },
+        steps: [],
+        endsWrong: false,
       })),
   )
 }
 
 const severityOf: { readonly [Each in RuleSeverity]: Severity } = {
-  ...{ error: 'error', warning: 'warning' },
-  ...{ information: 'note', hint: 'note' },
+  error: 'error',
+  warning: 'warning',
+  information: 'note',
+  hint: 'note',
 }
 
 /**

@@ -45,7 +45,11 @@ function filesOf(pattern: string, argument: string): string[] {
 /** Markdown files that match a pattern. Their order is the same on every system, because shards depend on it. */
 function filesIn(folder: string, pattern: string): string[] {
   const files = globSync(pattern, {
-    ...{ cwd: resolve(folder), absolute: true, follow: true, nobrace: true, noext: true },
+    cwd: resolve(folder),
+    absolute: true,
+    follow: true,
+    nobrace: true,
+    noext: true,
     ignore: { childrenIgnored: skippedBy(pattern) },
   }).filter((file) => /\.(md|markdown)$/.test(file) && mayBeNotebook(file))
   return withoutAliases(files)

@@ -123,8 +123,13 @@ const documentOf = ({ file, cut, errors }: ExaminedNotebook) => ({
   ok: errors.every(({ severity }) => severity !== 'error'),
   ...(cut && { notRun: true as const }),
   problems: errors.map(({ rule: code, severity, text: message, ...finding }) => ({
-    ...{ file: finding.file, line: finding.line, column: finding.column },
-    ...{ endLine: finding.endLine, endColumn: finding.endColumn },
-    ...{ severity, code, message },
+    file: finding.file,
+    line: finding.line,
+    column: finding.column,
+    endLine: finding.endLine,
+    endColumn: finding.endColumn,
+    severity,
+    code,
+    message,
   })),
 })

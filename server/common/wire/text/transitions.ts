@@ -15,6 +15,9 @@ export const actorTrigger = (key: string, invocation: number): string =>
 export const siteText = ({ state, on, order }: { state: string; on: string; order: number }): string =>
   `${sourceText(state)} ${on}${order > 0 ? ` #${order + 1}` : ''}`
 
+/** What a report calls a guard without a name. */
+export const anonymousGuard = 'a condition'
+
 interface Transition {
   /** Path of the state that declares the transition. Empty for the machine itself. */
   readonly source: string

@@ -3,7 +3,7 @@
 import { type DoubtEntry, doubtSections, killsText } from '../../../common/wire/doubt.js'
 import { machineIndexOf } from '../../../frontends/terminal/machineIndexOf.js'
 import { placeOf } from '../../../frontends/terminal/notebookFile.js'
-import { doubtingText } from '../../doubt/arguments.js'
+import { doubtingText } from '../../../frontends/terminal/run/addedCells.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor, placeText, withCell } from '../notebooks.js'
 import { meantProtocol, namedProtocols, withoutOtherRuns } from '../protocols.js'
@@ -28,7 +28,9 @@ export async function doubtProtocol(input: ToolInputs['doubt_protocol'], call: C
   const varied = (wanted: string) =>
     [...report.bounds, ...report.faults].flatMap(({ name, outcome }) => (outcome === wanted ? name : []))
   return {
-    ...{ ...about, protocol, result: `${killsText(report)}.` },
+    ...about,
+    protocol,
+    result: `${killsText(report)}.`,
     ...(warnings.length > 0 && { warnings }),
     findings: doubtSections(report).map(({ title, entries }) => ({ kind: title, found: entries.map(entryText) })),
     holdsWith: varied('holds'),

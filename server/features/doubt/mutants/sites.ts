@@ -1,8 +1,9 @@
 /** The guards and actions in a machine's configuration, each at the site that uses it. */
+
 import type { AnyStateMachine } from 'xstate'
 import { originOf } from '../../../../protocols/model/actions/action.js'
 import { isSync } from '../../../../protocols/model/index.js'
-import { actorTrigger, siteText } from '../../../common/wire/text/transitions.js'
+import { actorTrigger, anonymousGuard, siteText } from '../../../common/wire/text/transitions.js'
 import type { TransitionId } from '../../../common/wire/trace/trace.js'
 import { type AnyFunction, sourceOf, syntaxOf } from '../../../engine/code/functions.js'
 import { guardText } from '../../../engine/semantics/index.js'
@@ -35,7 +36,7 @@ export function sitesOf({ config, implementations }: AnyStateMachine, hasMeaning
     const whole: Site = {
       kind: 'guard',
       ...around,
-      what: `guard ${guardText(written)}`.replace('guard a condition', 'its guard'),
+      what: `guard ${guardText(written)}`.replace(`guard ${anonymousGuard}`, 'its guard'),
       path,
       forced,
       written,

@@ -147,7 +147,9 @@ export class KnownRun {
     const layout = namesLine.test(JSON.stringify(shown)) ? this.#layout : undefined
     const dependsOnComments = hasReadFunctions || sources.readsItself || layout !== undefined
     const run: RunOfCode = {
-      ...{ outputs: withStoredPositions(shown, sources.sources), isTyped, layout },
+      outputs: withStoredPositions(shown, sources.sources),
+      isTyped,
+      layout,
       ...(dependsOnComments && { written: writtenIn(sources) }),
     }
     this.#write(this.#codeKey(sources), run)
@@ -275,7 +277,10 @@ function withStoredPositions<T>(outputs: T, sources: readonly Source[]): T {
     }
     const { line, column, endLine, endColumn } = place
     return {
-      ...{ ...place, uri: source.name, line: 0, column: countTo((starts[line] ?? 0) + column) },
+      ...place,
+      uri: source.name,
+      line: 0,
+      column: countTo((starts[line] ?? 0) + column),
       ...(endLine !== undefined && {
         endLine: 0,
         endColumn: countTo((starts[endLine] ?? 0) + (endColumn ?? 0) - 1) + 1,
@@ -299,7 +304,9 @@ function withRealPositions<T>(outputs: T, sources: readonly Source[]): T {
     const { column, endColumn } = place
     const end = endColumn === undefined ? undefined : placeOf((positions[endColumn - 1] ?? 0) + 1)
     return {
-      ...{ ...place, uri: source.uri, ...placeOf(positions[column] ?? source.text.length) },
+      ...place,
+      uri: source.uri,
+      ...placeOf(positions[column] ?? source.text.length),
       ...(end && { endLine: end.line, endColumn: end.column }),
     }
   })

@@ -55,7 +55,9 @@ export function sourcesOf(
   const code: Source[] = [
     ...cells.map(({ id, text }, index) => ({ name: `cell ${index + 1}`, uri: id, text, plain: plainCode(text) })),
     ...[...modules].map(([path, text]) => ({
-      ...{ name: nameOf(path), uri: fileAddress(path), text },
+      name: nameOf(path),
+      uri: fileAddress(path),
+      text,
       // Keep the comments of JavaScript files, because JSDoc may declare types.
       plain: isNotebook(path) || /\.[cm]?ts$/.test(path) ? plainCode(text) : verbatim(text),
     })),

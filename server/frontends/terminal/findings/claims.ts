@@ -19,7 +19,8 @@ export function examined({ result, cells }: FinishedNotebook, parts: string): Ex
   const places = new ReportPlaces(result.file, cells, parts)
   const doubts = doubtsIn(result, cells, places)
   return {
-    ...{ file: result.file, seconds: result.seconds },
+    file: result.file,
+    seconds: result.seconds,
     ...(result.unfinishedCells && { cut: 'unfinished' }),
     ...(result.notRun && { cut: 'notRun' }),
     claims: numbered([...claimsOf(result, places), ...doubts.flatMap(({ claims }) => claims)]),
@@ -41,7 +42,11 @@ const doubtsIn = ({ file, doubts = [] }: NotebookResult, cells: readonly FileCel
       const { property, steps } = places.of({ line, protocol, ...about })
       const finding: Finding = {
         ...(at ? placeOf(at, file, cells) : property),
-        ...{ rule: 'doubt', title: `${label} in “${protocol}”`, text: `${name}: ${text}`, steps, endsWrong: false },
+        rule: 'doubt',
+        title: `${label} in “${protocol}”`,
+        text: `${name}: ${text}`,
+        steps,
+        endsWrong: false,
         severity: isUnexpected ? 'error' : isFlaw(kind) ? 'warning' : 'note',
       }
       if (isUnexpected) claims.push({ name: `${protocol} › doubt › ${name}`, finding })
@@ -80,9 +85,12 @@ const endlessIn = ({ file, checks }: NotebookResult, cells: readonly FileCell[])
     growing?.endless && growing.at && !asExpected
       ? {
           ...placeOf(growing.at, file, cells),
-          ...{ rule: 'endless', severity: 'note', title: `“${protocol}” has no end` },
+          rule: 'endless',
+          severity: 'note',
+          title: `“${protocol}” has no end`,
           text: endlessText(growing),
-          ...{ steps: [], endsWrong: false },
+          steps: [],
+          endsWrong: false,
         }
       : [],
   )
@@ -131,8 +139,13 @@ function findingOf(judged: Judged, places: ReportPlaces): Finding {
 }
 
 export const findingOfError = ({ name, message, ...place }: ErrorResult, severity: Severity = 'error'): Finding => ({
-  ...{ ...place, rule: name, severity, title: name, text: message },
-  ...{ steps: [], endsWrong: false },
+  ...place,
+  rule: name,
+  severity,
+  title: name,
+  text: message,
+  steps: [],
+  endsWrong: false,
 })
 
 const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): Judged[] => [
@@ -140,7 +153,10 @@ const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): J
     const { line, protocol, properties, asExpected } = check
     const summaries = unknownSummaries(check)
     const judged = Object.entries<PropertyReport>(properties).map(([property, { verdict, ...report }]) => ({
-      ...{ line, protocol, property, ...report },
+      line,
+      protocol,
+      property,
+      ...report,
       text:
         summaries
           .filter(({ names }) => names.includes(property))
@@ -155,7 +171,11 @@ const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): J
   }),
   ...frontiers.flatMap(({ line, protocol, properties }) =>
     Object.entries<FrontierProperty>(properties).map(([property, { asExpected, unknown, text, minimal }]) => ({
-      ...{ line, protocol, property, asExpected, text },
+      line,
+      protocol,
+      property,
+      asExpected,
+      text,
       isOpen: unknown.length > 0,
       verdict: unknown.length > 0 ? 'is unknown for some budgets' : 'breaks with other budgets than expected',
       ...(minimal[0] && { trace: minimal[0].trace }),
@@ -163,7 +183,10 @@ const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): J
   ),
   ...simulations.flatMap(({ line, protocol, scenario, properties }) =>
     Object.entries<SimulatedProperty>(properties).map(([property, { judgement, causes, ...report }]) => ({
-      ...{ line, protocol, property, ...report },
+      line,
+      protocol,
+      property,
+      ...report,
       ...(scenario !== undefined && { scenario }),
       isOpen: judgement === 'not judged',
       verdict: `is ${judgement}`,
@@ -173,7 +196,10 @@ const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): J
   ...sweeps.flatMap(({ line, protocol, parameter, points }) =>
     points.flatMap(({ label, expectations = {} }) =>
       Object.entries(expectations).map(([property, { judgement, ...report }]) => ({
-        ...{ line, protocol, property, ...report },
+        line,
+        protocol,
+        property,
+        ...report,
         scenario: `${parameter} ${label}`,
         isOpen: judgement === 'not judged',
         verdict: `is ${judgement}`,

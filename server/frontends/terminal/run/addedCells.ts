@@ -69,3 +69,10 @@ export function cellFor(
   const [{ name, id, line }] = chosen
   return { id: `${id}-added`, line, text: textOf(name) }
 }
+
+/** For the command and for assistants. The text has one line, so that an error is reported at the protocol. */
+export const doubtingText = (
+  constant: string,
+  { seconds, states, threads }: { readonly seconds?: number; readonly states?: number; readonly threads?: number },
+): string =>
+  `import { doubt as doubtProtocol } from 'protocol-notebook'; await doubtProtocol(${constant}, ${JSON.stringify({ seconds, states, threads })})`

@@ -1,6 +1,8 @@
 /** Maps the steps of a trace to source locations. */
+
 import { actionTraits } from '../../../common/wire/actionKinds.js'
 import type { PlaceKind } from '../../../common/wire/editor/places.js'
+import { anonymousGuard } from '../../../common/wire/text/transitions.js'
 import { statePaths } from '../../../common/wire/text/values.js'
 import { actionName } from '../../../common/wire/trace/actions.js'
 import type { NodeId, Trace, TransitionId } from '../../../common/wire/trace/trace.js'
@@ -131,7 +133,7 @@ const wordsOf = (transition: Transition): string =>
   `${transition.from.path.join('.') || 'any state'} ${triggerText(transition)}`
 
 const guardOf = ({ guard }: Transition): string | undefined =>
-  guard === undefined ? undefined : guard.kind === 'named' ? guard.use.name.name : 'a condition'
+  guard === undefined ? undefined : guard.kind === 'named' ? guard.use.name.name : anonymousGuard
 
 const targetOf = ({ targets }: Transition): string =>
   targets.map(({ state, name }) => state?.path.join('.') ?? name.name).join(', ')

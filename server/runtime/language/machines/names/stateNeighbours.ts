@@ -3,6 +3,7 @@
 import { uniqBy } from 'es-toolkit'
 import ts from 'typescript'
 import { combinedLabel, expressionLabel } from '../../../../common/wire/chart/labels.js'
+import { anonymousGuard } from '../../../../common/wire/text/transitions.js'
 import type { Group } from '../groups.js'
 import type { Guard, Machine, StateNode, Transition } from '../machine.js'
 import { eventsOf, handledTypes, sendingsOf, transitionsOf } from '../messages.js'
@@ -71,7 +72,7 @@ export function guardText(guard: Guard | undefined): string {
   const { body } = guard.node as ts.FunctionLikeDeclaration
   const first = body && ts.isBlock(body) ? body.statements[0] : body
   const result = first && ts.isReturnStatement(first) ? first.expression : first
-  return result && ts.isExpression(result) ? expressionLabel(result.getText()) : 'a condition'
+  return result && ts.isExpression(result) ? expressionLabel(result.getText()) : anonymousGuard
 }
 
 function handledIn(state: StateNode): Neighbours['handles'] {
