@@ -46,7 +46,7 @@ test('mutants change the machine, but not a property that shares its helper', as
   assert.equal(report.mutants[0].text, 'It is never false here.')
   assert.ok(stages.includes('doubting'))
   assert.equal(report.mutants[0].code, '({ context }) => Number.isFinite(context.n)')
-  assert.match(textOfReport('doubt', report), /^\? The check misses 3 mutants · .* - \({ context }\) => Number/s)
+  assert.match(textOfReport('doubt', report), /^✗ The check misses 3 mutants · .* - \({ context }\) => Number/s)
   const written = report.mutants.map(({ place }) => {
     const [, file, line, column] = /^(.*):(\d+):(\d+)$/.exec(place!)!
     return readFileSync(file.startsWith('file:') ? new URL(file) : file, 'utf8')
