@@ -95,30 +95,25 @@ class Builder {
   readonly arrows = new Map<string, GraphArrow>()
   readonly starts: string[] = []
   readonly #nodes = new Map<string, ElkNode>()
-  readonly #missing: ReadonlyMap<string, number>
-  readonly #notes: Notes
-  readonly #labelWidth: number
   /** Transitions that are drawn as arrows, with the state that declares each. */
   readonly #leading: { readonly from: string; readonly transition: Keyed }[] = []
 
-  constructor(missing: ReadonlyMap<string, number>, notes: Notes, labelWidth: number) {
-    this.#missing = missing
-    this.#notes = notes
-    this.#labelWidth = labelWidth
-  }
+  constructor(
+    readonly missing: ReadonlyMap<string, number>,
+    readonly notes: Notes,
+    readonly labelWidth: number,
+  ) {}
 
   node(state: StateOutline, path: string, name: string, depth: number): ElkNode {
     const inside = state.states.length > 0
     const transitions = keyed(path, state.transitions)
     // A compound state that re-enters itself is listed as text, because its arrow would have no place.
     const stays = ({ target }: Keyed) => target.length === 0 || (inside && target.every((to) => pathOf(to) === path))
-    const inner = transitions
-      .filter(stays)
-      .flatMap((each) => transitionTexts(each, this.#notes, this.#labelWidth, true))
-    const texts = [...ownTexts(state, this.#labelWidth), ...inner]
+    const inner = transitions.filter(stays).flatMap((each) => transitionTexts(each, this.notes, this.labelWidth, true))
+    const texts = [...ownTexts(state, this.labelWidth), ...inner]
     this.#leading.push(...transitions.filter((each) => !stays(each)).map((transition) => ({ from: path, transition })))
     const title = titleText(state, name)
-    const note = this.#notes[path]
+    const note = this.notes[path]
     // The 12 pixels are for the dot that marks an active state.
     const top = titleWidth(title) + 12 + (note === undefined ? 0 : noteWidth(note))
     const width = Math.max(44, top, ...texts.map((text) => text.width)) + 2 * marginPx
@@ -126,7 +121,7 @@ class Builder {
     const header = titleHeight + texts.length * lineHeight + (texts.length > 0 ? 4 : 0)
     const node: ElkNode = { id: idOf(path) }
     this.#nodes.set(path, node)
-    const missing = this.#missing.get(idOf(path)) ?? 0
+    const missing = this.missing.get(idOf(path)) ?? 0
     if (!inside) return Object.assign(node, { width, height: header + 10 })
     node.layoutOptions = {
       'elk.padding': `[top=${header + 14},left=${14 + missing / 2},bottom=14,right=${14 + missing / 2}]`,
@@ -134,9 +129,7 @@ class Builder {
       'elk.layered.cycleBreaking.strategy': 'DEPTH_FIRST',
       ...spacing,
     }
-    node.children = state.states.map((child) =>
-      this.node(child, path ? `${path}.${child.key}` : child.key, child.key, depth + 1),
-    )
+    node.children = state.states.map((child) => this.node(child, below(path, child.key), child.key, depth + 1))
     const first = state.initial
     if (state.type === 'compound' && first !== undefined) this.#start(path, first)
     for (const { type, key, initial } of state.states) {
@@ -147,22 +140,21 @@ class Builder {
 
   /** Makes edges from the transitions. All states must be known first. */
   join(): void {
-    const joined = new Map<string, { from: string; to: string; all: boolean; transitions: Keyed[] }>()
+    const joined = new Map<string, { from: string; to: string; transitions: Keyed[] }>()
     for (const { from, transition } of this.#leading) {
       for (const [index, target] of transition.target.entries()) {
         const to = pathOf(target)
         if (!this.#nodes.has(to)) continue
-        const all = isInside(to, from)
         // A transition with several targets shows its text only at the first one.
         const key = JSON.stringify([from, to, index > 0])
-        getOrMake(joined, key, () => ({ from, to, all, transitions: [] })).transitions.push(transition)
+        getOrMake(joined, key, () => ({ from, to, transitions: [] })).transitions.push(transition)
       }
     }
-    for (const { from, to, all, transitions } of joined.values()) {
-      const texts = transitions.flatMap((each) => transitionTexts(each, this.#notes, this.#labelWidth))
+    for (const { from, to, transitions } of joined.values()) {
+      const texts = transitions.flatMap((each) => transitionTexts(each, this.notes, this.labelWidth))
       const keys = transitions.map(({ key }) => key)
-      if (all) this.#fromAll(from, to, keys, texts)
-      else this.#edge(idOf(from), idOf(to), { kind: 'transition', from, to, keys, texts }, texts)
+      if (isInside(to, from)) this.#fromAll(from, to, keys, texts)
+      else this.#edge(idOf(from), idOf(to), { kind: 'transition', from, to, keys, texts })
     }
   }
 
@@ -173,7 +165,7 @@ class Builder {
   #fromAll(from: string, to: string, keys: readonly string[], texts: readonly Text[]): void {
     const pill = `all:${this.arrows.size}`
     this.#nodes.get(from)?.children?.push({ id: pill, ...sizeOf(texts) })
-    this.#edge(pill, idOf(to), { kind: 'all', from, to, keys, texts, pill }, [])
+    this.#edge(pill, idOf(to), { kind: 'all', from, to, keys, texts, pill })
   }
 
   #start(path: string, first: string): void {
@@ -181,14 +173,15 @@ class Builder {
     this.starts.push(id)
     this.#nodes.get(path)?.children?.unshift({ id, width: 9, height: 9 })
     const to = below(path, first)
-    this.#edge(id, idOf(to), { kind: 'start', from: path, to, keys: [], texts: [] }, [])
+    this.#edge(id, idOf(to), { kind: 'start', from: path, to, keys: [], texts: [] })
   }
 
   #default(history: string, to: string): void {
-    this.#edge(idOf(history), idOf(to), { kind: 'default', from: history, to, keys: [], texts: [] }, [])
+    this.#edge(idOf(history), idOf(to), { kind: 'default', from: history, to, keys: [], texts: [] })
   }
 
-  #edge(source: string, target: string, arrow: GraphArrow, texts: readonly Text[]): void {
+  #edge(source: string, target: string, arrow: GraphArrow): void {
+    const texts = arrow.pill ? [] : arrow.texts
     const id = `arrow:${this.arrows.size}`
     this.arrows.set(id, arrow)
     const label = {

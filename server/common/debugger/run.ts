@@ -5,23 +5,18 @@ import type { PropertyValue } from '../wire/exploring/exploring.js'
 import type { Inspected, InspectedProperty } from '../wire/exploring/inspection.js'
 import { traitsOf } from '../wire/propertyKinds.js'
 import { l10n } from '../wire/text/l10n.js'
-import { removedBy } from '../wire/trace/actions.js'
+import { actsOn, removedBy } from '../wire/trace/actions.js'
 import { awaitPlaces } from '../wire/trace/awaits.js'
 import { happeningText } from '../wire/trace/happening.js'
+import { statesOf, type TraceState } from '../wire/trace/presentState.js'
 import { reasonOf } from '../wire/trace/reason.js'
 import { numberOf, startOf } from '../wire/trace/stepNumbers.js'
-import type { NodeId, NodeState, Trace, TraceMessage, TraceStep, WatcherState } from '../wire/trace/trace.js'
+import type { NodeId, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 
 /** A message in flight, with the number of the step that sent it. */
 export interface InFlight {
   readonly message: TraceMessage
   readonly sent: number
-}
-
-interface State {
-  readonly nodes: { readonly [id: NodeId]: NodeState }
-  readonly blocked: readonly (readonly [NodeId, NodeId])[]
-  readonly watcher: WatcherState | undefined
 }
 
 /** Where a branch forks off: the index of its parent run, and the last step that they share. */
@@ -31,7 +26,7 @@ export interface Fork {
 }
 
 export class Run {
-  readonly #states: readonly State[]
+  readonly #states: readonly TraceState[]
   readonly #messages = new Map<string, InFlight>()
 
   /**
@@ -49,19 +44,9 @@ export class Run {
     readonly places: TracePlaces | undefined,
     public inspected: Inspected | undefined,
   ) {
-    const { initial, steps } = trace
-    const states: State[] = [{ nodes: initial.nodes, blocked: [], watcher: initial.watcher }]
-    this.#send(initial.sent, 0)
-    steps.forEach(({ action, nodes, watcher, sent }, index) => {
-      const { blocked, ...before } = states[index]
-      states.push({
-        nodes: { ...before.nodes, ...nodes },
-        blocked: action.type === 'partition' ? action.blocked : action.type === 'heal' ? [] : blocked,
-        watcher: watcher ?? before.watcher,
-      })
-      this.#send(sent, index + 1)
-    })
-    this.#states = states
+    this.#states = statesOf(trace)
+    for (const [step, { sent }] of [trace.initial, ...trace.steps].entries())
+      for (const message of sent) this.#messages.set(message.id, { message, sent: step })
   }
 
   /** Number of the last step. */
@@ -74,7 +59,7 @@ export class Run {
     return this.trace.steps[step - 1]
   }
 
-  state(step: number): State {
+  state(step: number): TraceState {
     return this.#states[step]
   }
 
@@ -85,7 +70,7 @@ export class Run {
   /** Id of the node that takes a step; `undefined` at the start, and for steps of the network and of time. */
   actor(step: number): NodeId | undefined {
     const action = this.step(step)?.action
-    return action && 'node' in action ? action.node : undefined
+    return action && actsOn(action)
   }
 
   /** The message that a step delivers, duplicates or loses. */
@@ -126,10 +111,6 @@ export class Run {
   turns({ kind, values }: InspectedProperty, step: number): boolean {
     if (traitsOf(kind).isGoal) return values[step] === 'true' && (step === 0 || values[step - 1] !== 'true')
     return isFalse(values[step]) && (step === 0 || !isFalse(values[step - 1]))
-  }
-
-  #send(sent: readonly TraceMessage[], step: number): void {
-    for (const message of sent) this.#messages.set(message.id, { message, sent: step })
   }
 }
 

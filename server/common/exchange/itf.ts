@@ -3,6 +3,7 @@
  * is a variable, and so are the network, the cut links and the action.
  */
 import { removedBy } from '../wire/trace/actions.js'
+import { statesOf } from '../wire/trace/presentState.js'
 import type { JsonValue, NodeId, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
 import { recordedSteps } from './recorded.js'
 
@@ -103,19 +104,11 @@ export interface Moment {
  * A trace as a list of whole states, for formats that have states instead of changes.
  * The initial state, and the state after each step.
  */
-export function momentsOf({ initial, steps }: Trace): Moment[] {
-  let now: Moment = { nodes: initial.nodes, inFlight: initial.sent, blocked: [] }
-  const moments = [now]
-  for (const step of steps) {
-    const { action } = step
-    const removed = removedBy(step)
-    now = {
-      step,
-      nodes: { ...now.nodes, ...step.nodes },
-      inFlight: [...now.inFlight, ...step.sent].filter(({ id }) => !removed.includes(id)),
-      blocked: action.type === 'partition' ? action.blocked : action.type === 'heal' ? [] : now.blocked,
-    }
-    moments.push(now)
-  }
-  return moments
+export function momentsOf(trace: Trace): Moment[] {
+  let inFlight = trace.initial.sent
+  return statesOf(trace).map(({ nodes, blocked }, number) => {
+    const step = trace.steps[number - 1]
+    if (step) inFlight = [...inFlight, ...step.sent].filter(({ id }) => !removedBy(step).includes(id))
+    return { ...(step && { step }), nodes, inFlight, blocked }
+  })
 }

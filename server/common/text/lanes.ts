@@ -5,7 +5,7 @@
 
 import { actionKinds } from '../wire/actionKinds.js'
 import { eventText, nodeText } from '../wire/text/values.js'
-import { actionName, messagesOf } from '../wire/trace/actions.js'
+import { actionName, actsOn, messagesOf } from '../wire/trace/actions.js'
 import { awaitLine, awaitsOf, failedCallText } from '../wire/trace/awaits.js'
 import type { ShownStep } from '../wire/trace/mergedTicks.js'
 import { stuckTexts } from '../wire/trace/stuck.js'
@@ -114,7 +114,7 @@ class Lanes {
 
   /** @param before states of the nodes before the step */
   notesOf({ step, last }: ShownStep, before: Trace['initial']['nodes']): LaneText[] {
-    const actor = 'node' in step.action ? step.action.node : undefined
+    const actor = actsOn(step.action)
     return this.trace.nodes.flatMap(({ id }): LaneText[] => {
       const after = step.nodes[id]
       // The lane of a run shows by itself when that is under way.

@@ -1,5 +1,6 @@
 /** How far a verdict goes, and how its line says so. */
 import { type BoundReport, boundNotes } from './bounds.js'
+import { storedNote } from './storedReports.js'
 import { l10n } from './text/l10n.js'
 import type { Note, Untested } from './untested.js'
 
@@ -13,6 +14,6 @@ export interface Scope {
 
 /** Phrases for the line of a verdict. */
 export const scopeNotes = ({ bounds, notes = [] }: Scope): string[] => [
-  ...new Set(notes.map(([phrase, ...texts]) => l10n.t(phrase, ...texts))),
+  ...new Set(notes.map(([phrase, ...texts]) => l10n.t(storedNote(phrase), ...texts))),
   ...boundNotes(bounds),
 ]

@@ -81,6 +81,10 @@ export function storedWarnings({ assumptions, properties }: Report): string[] {
   return [...impossible.map((phrase) => `${capital(phrase)}.`), ...new Set(rounded)]
 }
 
+/** Today's wording of a note, which is the key of its translations. */
+export const storedNote = (phrase: string): string =>
+  phrase === 'if larger counters act alike' ? 'assuming counter size does not matter' : phrase
+
 /** The sentences of a verdict about the length of its trace. */
 export const storedDistanceText = (text: string): string =>
   / It takes [^.]*\.( There is no shorter way[^.]*\.)?/.exec(text)?.[0] ?? ''

@@ -110,7 +110,7 @@ function leaveAsyncContexts(): void {
   }
 }
 
-const briefTimeoutMs = 3000
+export const briefTimeoutMs = 3000
 
 /** For a trial that its caller can do without, such as that of an explanation. @returns `undefined` if it does not end */
 export function tryBriefly<T>(work: () => T): T | undefined {

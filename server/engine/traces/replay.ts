@@ -357,29 +357,25 @@ export class Replay implements Replayed {
     const { search, model } = this
     const { successors } = search
     const found: { action: CodedAction }[] = []
-    const collect = (kind: number, a: number, b: number) => {
+    let needsAll = false
+    const successor = (kind: number, a: number, b: number) => {
       const isCut = model.relative?.gaps?.cuts(successors)
       const same = !isCut && search.numberOf(successors) === after
       if (same) found.push({ action: { kind, a, b } })
-      return same
+      return needsAll || !same
     }
     search.load(before)
-    successors.expand({ successor: (kind, a, b) => !collect(kind, a, b) })
+    successors.expand({ successor })
     if (found.length === 0) throw this.#repeatError()
     const { kind, a } = found[0].action
     // Several deliveries may lead to the same state. Choose by content, because message numbers vary with thread
     // timing.
-    if (isAboutMessage(kind)) {
+    needsAll = isAboutMessage(kind)
+    if (needsAll) {
       const node = actorOf(model, kind, a)
       const mailbox = successors.network[node]
-      const sink = {
-        successor: (kind: number, a: number, b: number) => {
-          collect(kind, a, b)
-          return true
-        },
-      }
       for (let position = 0; position < model.mailboxes.count(mailbox); position++) {
-        if (model.mailboxes.losable(mailbox, position)) successors.expandMessage(node, position, sink)
+        if (model.mailboxes.losable(mailbox, position)) successors.expandMessage(node, position, { successor })
       }
     }
     return this.step(before, new ContentOrder(model).sorted(found)[0].action)
@@ -403,7 +399,10 @@ export class Replay implements Replayed {
     if (after !== undefined && search.numberOf({ configuration: became, network: vectorsAfter.network }) !== after)
       throw this.#repeatError()
     if (step) repeat(model, was, coded, step)
-    if (coded.kind === ActionKind.tick) this.#passTick(loadBefore, coded.a)
+    if (coded.kind === ActionKind.tick) {
+      loadBefore()
+      this.messages.tick(coded.a, (envelope) => search.successors.standsStill(envelope))
+    }
     const { action, text } = this.#show(coded, step, was, became)
     const { sent, lost } = this.messages.finish(coded, step, became)
     this.#steps++
@@ -452,11 +451,6 @@ export class Replay implements Replayed {
     const { failure } = step
     if (failure) this.#failures[node] = () => (repeatStep ? located(failure, repeatStep) : failure)
     for (const event of step.observed) this.observed.push({ step: this.#steps, node, event })
-  }
-
-  #passTick(loadBefore: () => void, way: number): void {
-    loadBefore()
-    this.messages.tick(way, (envelope) => this.search.successors.standsStill(envelope))
   }
 
   /** Changes of the machine that judges the trace's property. */

@@ -3,10 +3,10 @@ import { plural } from '../../common/wire/text/amounts.js'
 import { toJson } from '../../common/wire/text/json.js'
 import { clockStart, timeText } from '../../common/wire/text/times.js'
 import { valueText } from '../../common/wire/text/values.js'
+import { actsOn } from '../../common/wire/trace/actions.js'
 import { isAboutFailure } from '../../common/wire/trace/awaits.js'
 import type { Change, Clocks, Trace } from '../../common/wire/trace/trace.js'
 import type { Model, StateVectors } from '../semantics/index.js'
-import { actingNode } from './explain/happensBefore.js'
 
 // Times that the clocks of the nodes show in a trace: as data, and in words if the clocks do not agree.
 
@@ -80,7 +80,7 @@ export function relatedChoices({ initial, steps, cone }: Trace): Chosen {
     !cone ||
     cone.nodes.includes(id) ||
     initial.sent.some((message) => message.from === id && cone.messages.includes(message.id)) ||
-    steps.some((step) => step.inCone && actingNode(step) === id)
+    steps.some((step) => step.inCone && actsOn(step.action) === id)
   return Object.fromEntries(Object.entries(initial.chosen ?? {}).filter(([id]) => isRelated(id)))
 }
 

@@ -1,5 +1,6 @@
 /** Finds out why the messages that are left at the end of a run never arrive. */
 import { unlessThrown } from '../../common/wire/errors.js'
+import { mapMessages } from '../../common/wire/trace/actions.js'
 import type { Trace, TraceMessage } from '../../common/wire/trace/trace.js'
 import { tryBriefly } from '../confinement/index.js'
 import { propertyOf } from '../properties/index.js'
@@ -18,11 +19,7 @@ export function withStuckMessages(trace: Trace, run: Run): Trace {
   if (!found) return trace
   // The copy that stays in the network after a delivery is missed by nobody.
   for (const { action } of trace.steps) if ('message' in action) found.delete(action.message)
-  const marked = <Part extends Pick<Trace['initial'], 'sent'>>(part: Part): Part => ({
-    ...part,
-    sent: part.sent.map((message) => ({ ...message, ...found.get(message.id) })),
-  })
-  return { ...trace, initial: marked(trace.initial), steps: trace.steps.map(marked) }
+  return mapMessages(trace, (message) => ({ ...message, ...found.get(message.id) }))
 }
 
 function endsAtRest({ loop, steps, purpose }: Trace, { model, property }: Run): boolean {

@@ -1,6 +1,7 @@
 /** Outputs in the language of the editor, while their reports stay English. */
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
+import { scopeNotes } from '../../../server/common/wire/scope.js'
 import { headlineOf } from '../../../server/common/wire/text/headline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { happeningText } from '../../../server/common/wire/trace/happening.js'
@@ -33,4 +34,9 @@ test('a sentence that only looks like a usual one stays as it is', () => {
 test('the first line of a report says in Korean what holds', () => {
   l10n.use(korean)
   for (const report of Object.values(sampleReports())) assert.match(headlineOf(report).text, /[가-힣]/)
+})
+
+test('a stored note is translated although its wording has changed', () => {
+  l10n.use(korean)
+  assert.deepEqual(scopeNotes({ notes: [['if larger counters act alike']] }), ['카운터의 크기가 상관없다고 가정할 때'])
 })

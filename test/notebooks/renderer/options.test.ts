@@ -13,7 +13,7 @@ import {
   viewOf,
 } from '../../../notebooks/renderer/trace/reading/options.js'
 import { readingOf } from '../../../notebooks/renderer/trace/reading/reading.js'
-import { actsOn } from '../../../notebooks/renderer/trace/reading/states.js'
+import { actsOn } from '../../../server/common/wire/trace/actions.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { anyTrace } from './samples/anyTrace.js'
 import { doubleVote } from './samples/samples.js'

@@ -2,9 +2,10 @@
 import { childRows } from '../../../../server/common/wire/text/children.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { nodeText, valueText } from '../../../../server/common/wire/text/values.js'
+import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
 import type { NodeState } from '../../../../server/common/wire/trace/trace.js'
 import { TableHead } from '../../TableHead.js'
-import { contextOf, type TraceState } from '../reading/states.js'
+import { contextOf } from '../reading/states.js'
 
 export function Differences({ left, right }: { left: TraceState; right: TraceState }) {
   const rows = Object.keys(left.nodes)

@@ -2,11 +2,11 @@
 
 import { colours, type Palette } from '../../../../server/common/wire/chart/stateColours.js'
 import { groupBy } from '../../../../server/common/wire/collections.js'
+import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
 import { type Runs, runsOf } from '../../../../server/common/wire/trace/runs.js'
 import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { ColourOf } from '../reading/colours.js'
 import type { Journey } from '../reading/journeys.js'
-import type { TraceState } from '../reading/states.js'
 
 export interface UnplacedLane {
   readonly id: NodeId

@@ -4,13 +4,13 @@
  */
 
 import { walked } from '../../../../server/common/wire/exploring/exploring.js'
+import { statesOf } from '../../../../server/common/wire/trace/presentState.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
 import { type Journey, journeysOf, missedOf } from '../reading/journeys.js'
 import { messageTextsOf } from '../reading/messageTexts.js'
 import { type Slot, slotOfSteps } from '../reading/slots.js'
-import { statesOf } from '../reading/states.js'
 import { type View, wholeView } from '../reading/view.js'
 import { type Arrow, arrowsOf } from './arrows.js'
 import type { Box, Row } from './box.js'

@@ -1,12 +1,11 @@
 /** Marks on the lanes of nodes: deliveries, timers, inputs, crashes, restarts, and changes of state. */
 
 import { actionKinds, type NameAbout } from '../../../../server/common/wire/actionKinds.js'
-import { actionName } from '../../../../server/common/wire/trace/actions.js'
+import { actionName, actsOn } from '../../../../server/common/wire/trace/actions.js'
 import type { NodeId, Trace, TraceAction } from '../../../../server/common/wire/trace/trace.js'
 import { fittingState, type Measure } from '../../textWidth.js'
 import { type Note, notesOf } from '../reading/notes.js'
 import { type Slot, slotOfSteps } from '../reading/slots.js'
-import { actsOn } from '../reading/states.js'
 import { transactionNames } from '../reading/transactions.js'
 import { around, type Box } from './box.js'
 import { gutter, type Lane, type Lanes, type Stretch, takes } from './lanes.js'

@@ -1,4 +1,6 @@
 /** Happens-before between the steps of a trace, from the vector clocks of the report. */
+
+import { evidenceOf } from '../../../../server/common/wire/trace/notes/evidence.js'
 import type { NodeId, Trace } from '../../../../server/common/wire/trace/trace.js'
 import {
   type ClockedEvent,
@@ -52,12 +54,11 @@ export class Causality {
    */
   chain(earlier: number, later: number): number[] {
     if (earlier === 0 || this.order(earlier, later) !== 'before') return []
-    const causesOf = this.#causes()
     const nextOf = new Map<number, number>()
     const queue = [later]
     for (const step of queue) {
       if (step === earlier) break
-      for (const cause of causesOf.get(step) ?? []) {
+      for (const cause of this.#causesOf(step)) {
         if (nextOf.has(cause) || (cause !== earlier && this.order(earlier, cause) !== 'before')) continue
         nextOf.set(cause, step)
         queue.push(cause)
@@ -70,27 +71,16 @@ export class Causality {
 
   /** Vector clock of a node after a step. */
   knowledge(node: NodeId, step: number): VectorClock {
-    return (
-      this.events
-        .get(node)
-        ?.filter((event) => event.step <= step)
-        .at(-1)?.clock ?? {}
-    )
+    const past = this.events.get(node)?.filter((event) => event.step <= step)
+    return past?.at(-1)?.clock ?? {}
   }
 
-  /** Direct causes of each step: the step that sent its message, and the step before it at the same node. */
-  #causes(): ReadonlyMap<number, readonly number[]> {
-    const sentIn = new Map<string, number>()
-    const before = new Map<string, number>()
-    return new Map(
-      this.trace.steps.map(({ action, sent }, index) => {
-        const [step, { host }] = [index + 1, this.#steps[index]]
-        const causes = ['message' in action ? sentIn.get(action.message) : undefined, before.get(host)]
-        before.set(host, step)
-        for (const { id } of sent) sentIn.set(id, step)
-        return [step, causes.filter((cause) => cause !== undefined)]
-      }),
-    )
+  /** Direct causes of a step: the step that sent its message, and the step before it at the same node. */
+  #causesOf(step: number): number[] {
+    const { action } = this.trace.steps[step - 1]
+    const before = this.#steps.filter((event) => event.step < step && event.host === this.#steps[step - 1].host)
+    const sending = 'message' in action ? evidenceOf(this.trace).sentIn.get(action.message) : undefined
+    return [sending, before.at(-1)?.step].flatMap((cause) => cause || [])
   }
 }
 

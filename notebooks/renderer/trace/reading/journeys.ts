@@ -1,7 +1,7 @@
 /** Finds what happened to each message of a trace. Steps are numbered from 1; 0 is the initial state. */
 import { walked } from '../../../../server/common/wire/exploring/exploring.js'
+import { actsOn } from '../../../../server/common/wire/trace/actions.js'
 import type { Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
-import { actsOn } from './states.js'
 
 /** Delivery or loss of a message. With `duplicated`, a copy of the message stays in the network. */
 export interface Arrival {
@@ -24,26 +24,20 @@ export interface Journey {
 
 /** Journeys of all messages, in the order of sending. Steps about a message that was never sent are ignored. */
 export function journeysOf(trace: Trace): Journey[] {
-  const journeys = new Map<
-    string,
-    { message: TraceMessage; sent: number; arrivals: Arrival[]; removed?: number; renews?: number }
-  >()
-  const send = (messages: readonly TraceMessage[], step: number) => {
-    for (const message of messages) journeys.set(message.id, { message, sent: step, arrivals: [] })
-  }
-  send(trace.initial.sent, 0)
-  trace.steps.forEach(({ action, sent, lost = [] }, index) => {
+  const journeys = new Map<string, Journey & { arrivals: Arrival[]; removed?: number; renews?: number }>()
+  for (const [step, { sent }] of [trace.initial, ...trace.steps].entries())
+    for (const message of sent) journeys.set(message.id, { message, sent: step, arrivals: [] })
+  trace.steps.forEach(({ action, lost = [] }, index) => {
     const step = index + 1
     const arrive = (id: string, kind: Arrival['kind'], handled = true) => {
       const journey = journeys.get(id)
-      if (!journey || journey.removed !== undefined) return
+      if (!journey || journey.sent > step || journey.removed !== undefined) return
       if (kind !== 'duplicated') journey.removed = step
       journey.arrivals.push({ step, kind, handled })
     }
     if (action.type === 'lose') arrive(action.message, 'lost')
     else if ('message' in action)
       arrive(action.message, action.type === 'deliver' ? 'delivered' : 'duplicated', action.handled)
-    send(sent, step)
     for (const id of lost) arrive(id, 'lost')
   })
   for (const [later, earlier] of Object.entries(trace.renewed ?? {})) {

@@ -4,7 +4,7 @@ import { actionTraits } from '../../../../server/common/wire/actionKinds.js'
 import { getOrMake } from '../../../../server/common/wire/collections.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { changesText, eventText, itemText, valueText } from '../../../../server/common/wire/text/values.js'
-import { actionName } from '../../../../server/common/wire/trace/actions.js'
+import { actionName, actsOn } from '../../../../server/common/wire/trace/actions.js'
 import {
   awaitLine,
   awaitsOf,
@@ -25,7 +25,7 @@ import type {
   TraceStep,
 } from '../../../../server/common/wire/trace/trace.js'
 import { progressText } from '../../../../server/common/wire/trace/traceTexts.js'
-import { actsOn, contextOf } from './states.js'
+import { contextOf } from './states.js'
 import { falseSince } from './truth.js'
 
 export interface Note {

@@ -1,11 +1,12 @@
 /** Options that the user chooses for a trace. */
 
 import { nodeText, valueText } from '../../../../server/common/wire/text/values.js'
+import { actsOn } from '../../../../server/common/wire/trace/actions.js'
 import { isShown } from '../../../../server/common/wire/trace/shownSteps.js'
 import type { JsonValue, NodeId, NodeState, Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
 import type { Reading } from './reading.js'
 import { slotsOf } from './slots.js'
-import { actsOn, contextOf, keysOf } from './states.js'
+import { contextOf, keysOf } from './states.js'
 import type { View } from './view.js'
 
 export interface Options {

@@ -1,12 +1,12 @@
 /** A trace with the data that follows from it, computed once for all views. */
 
 import type { Palette } from '../../../../server/common/wire/chart/stateColours.js'
+import { statesOf, type TraceState } from '../../../../server/common/wire/trace/presentState.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { Causality } from './causality.js'
 import { type ColourOf, coloursOf } from './colours.js'
 import { type Journey, journeysOf } from './journeys.js'
 import type { Slot } from './slots.js'
-import { statesOf, type TraceState } from './states.js'
 
 export interface Reading {
   readonly trace: Trace

@@ -1,41 +1,6 @@
-/** States along a trace. Index 0 is the initial state; index k is the state after step k. */
-import type { Picture } from '../../../../server/common/wire/trace/picture.js'
-import type {
-  JsonValue,
-  NodeId,
-  NodeState,
-  Trace,
-  TraceAction,
-  WatcherState,
-} from '../../../../server/common/wire/trace/trace.js'
-
-export interface TraceState {
-  readonly nodes: { readonly [id: NodeId]: NodeState }
-  /** Directed links that the current partition blocks. */
-  readonly blocked: readonly (readonly [NodeId, NodeId])[]
-  /** State of the machine that judges the property, if there is one. */
-  readonly watcher?: WatcherState
-  /** Picture of the state, if the protocol draws one. */
-  readonly picture?: Picture
-}
-
-/**
- * All states of a trace: one more than there are steps. Parts that a step does not change are shared between states.
- */
-export function statesOf(trace: Trace): TraceState[] {
-  const { nodes, watcher, picture } = trace.initial
-  let now: TraceState = { nodes, blocked: [], watcher, picture }
-  const states = [now]
-  for (const { action, nodes, watcher = now.watcher, picture = now.picture } of trace.steps) {
-    const blocked = action.type === 'partition' ? action.blocked : action.type === 'heal' ? [] : now.blocked
-    now = { nodes: Object.keys(nodes).length ? { ...now.nodes, ...nodes } : now.nodes, blocked, watcher, picture }
-    states.push(now)
-  }
-  return states
-}
-
-/** Id of the node at which an action happens; `undefined` for actions of the network. */
-export const actsOn = (action: TraceAction): NodeId | undefined => ('node' in action ? action.node : undefined)
+/** The contexts of nodes along a trace. */
+import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
+import type { JsonValue, NodeId, NodeState } from '../../../../server/common/wire/trace/trace.js'
 
 /** Context of a node by keys. A context that is not an object is stored under the key `context`. */
 export const contextOf = ({ context }: NodeState): { readonly [key: string]: JsonValue } =>

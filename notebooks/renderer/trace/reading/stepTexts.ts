@@ -3,10 +3,10 @@
 import { appendTo } from '../../../../server/common/wire/collections.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { changesText, eventText, watcherChangesText } from '../../../../server/common/wire/text/values.js'
+import { actsOn } from '../../../../server/common/wire/trace/actions.js'
 import { happeningText } from '../../../../server/common/wire/trace/happening.js'
 import type { Trace, TraceStep } from '../../../../server/common/wire/trace/trace.js'
 import { type Slot, slotText } from './slots.js'
-import { actsOn } from './states.js'
 
 /** Changes and sent messages of a step: `follower → candidate, term 0 → 1 · sends vote(term 1) to server2`. */
 export function consequencesText(step: TraceStep): string {

@@ -3,10 +3,11 @@ import { walked } from '../../../../server/common/wire/exploring/exploring.js'
 import { childRows } from '../../../../server/common/wire/text/children.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { codedErrorText, valueText } from '../../../../server/common/wire/text/values.js'
+import { actsOn } from '../../../../server/common/wire/trace/actions.js'
 import { runsOf } from '../../../../server/common/wire/trace/runs.js'
 import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Reading } from '../reading/reading.js'
-import { actsOn, contextOf, keysOf } from '../reading/states.js'
+import { contextOf, keysOf } from '../reading/states.js'
 
 export interface Field {
   readonly name: string

@@ -5,12 +5,13 @@ import { number } from '../../../../server/common/wire/text/amounts.js'
 import { childRows } from '../../../../server/common/wire/text/children.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { nodeText, valueText, watcherText } from '../../../../server/common/wire/text/values.js'
+import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
 import { emittedIn, skippedIn } from '../../../../server/common/wire/trace/skippedActions.js'
 import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
 import type { NodeId, NodeState, WatcherState } from '../../../../server/common/wire/trace/trace.js'
 import { useColumnStops } from '../../useColumnStops.js'
 import type { Reading } from '../reading/reading.js'
-import { contextOf, keysOf, type TraceState } from '../reading/states.js'
+import { contextOf, keysOf } from '../reading/states.js'
 
 /** Longest value that is shown whole, and number of characters that are shown of longer ones. */
 const maxValueChars = 240

@@ -275,7 +275,9 @@ export function operationText(operation: unknown): string {
   if (Array.isArray(operation)) return `[${operation.map(operationText).join(', ')}]`
   if (typeof operation !== 'object' || operation === null || !('type' in operation)) return valueText(operation)
   const { type, ...rest } = operation
-  return `${String(type)}(${Object.values(rest).map(valueText).join(', ')})`
+  const args = Object.values(rest).map(valueText)
+  while (args.at(-1) === 'undefined') args.pop()
+  return `${String(type)}(${args.join(', ')})`
 }
 
 /** Text of the result of an operation. The writes of a transaction return nothing: `[1, ok]`. */

@@ -17,6 +17,9 @@ export function nodeAction(name: NameAbout<'node'>, node: NodeId): TraceAction {
   return name === 'join' ? { type: 'restart', node, joins: true } : { type: name, node }
 }
 
+/** Id of the node at which an action happens; `undefined` for actions of the network and of time. */
+export const actsOn = (action: TraceAction): NodeId | undefined => ('node' in action ? action.node : undefined)
+
 /** Ids of the messages that a step takes out of the network. */
 export const removedBy = ({ action, lost = [] }: TraceStep): readonly string[] =>
   action.type === 'deliver' || action.type === 'lose' ? [action.message, ...lost] : lost
@@ -30,6 +33,11 @@ export function messagesOf(trace: Trace): Messages {
     trace,
     () => new Map([trace.initial, ...trace.steps].flatMap(({ sent }) => sent.map((each) => [each.id, each]))),
   )
+}
+
+export function mapMessages(trace: Trace, change: (message: TraceMessage) => TraceMessage): Trace {
+  const changed = <Part extends Pick<TraceStep, 'sent'>>(part: Part): Part => ({ ...part, sent: part.sent.map(change) })
+  return { ...trace, initial: changed(trace.initial), steps: trace.steps.map(changed) }
 }
 
 /**

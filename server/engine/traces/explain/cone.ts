@@ -5,6 +5,7 @@
 
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { toJson } from '../../../common/wire/text/json.js'
+import { actsOn } from '../../../common/wire/trace/actions.js'
 import { isAlwaysShown } from '../../../common/wire/trace/shownSteps.js'
 import type { NodeId, Trace, TraceCone } from '../../../common/wire/trace/trace.js'
 import { runOnProxies } from '../../confinement/index.js'
@@ -18,7 +19,6 @@ import {
   wholeNode,
   withNodes,
 } from '../../semantics/index.js'
-import { actingNode } from './happensBefore.js'
 import { decidedIn } from './instance.js'
 import { neededSteps } from './ownRun.js'
 import type { Replayed } from './replayed.js'
@@ -59,7 +59,7 @@ function observed(trace: Trace, { model, states, property }: Replayed): Judged |
   const { observer, state } = all.at(-1)!
   if (trace.loop === undefined && !observer.violation(state)) return undefined
   const steps = [...trace.steps.keys()].filter((step) => all[step].state !== all[step + 1].state)
-  return { steps, nodes: steps.map((step) => actingNode(trace.steps[step])) }
+  return { steps, nodes: steps.map((step) => actsOn(trace.steps[step].action)) }
 }
 
 /** Of each node, the last step that changes what the property reads. `undefined` if that may be anything. */
@@ -81,7 +81,7 @@ function read({ steps, loop }: Trace, property: KnownProperty, replayed: Replaye
     const end = textIn(steps.length)
     return steps.findLastIndex((_, step) => textIn(step) !== end)
   })
-  const actors = property.decidedBy === 'step' ? steps.slice(-1).map(actingNode) : []
+  const actors = property.decidedBy === 'step' ? steps.slice(-1).map(({ action }) => actsOn(action)) : []
   return { nodes: [...factsByNode.keys(), ...actors], steps: lastChanges }
 }
 

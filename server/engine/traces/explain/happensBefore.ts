@@ -8,11 +8,8 @@
 import { actionTraits } from '../../../common/wire/actionKinds.js'
 import type { JsonValue, Trace, TraceMessage } from '../../../common/wire/trace/trace.js'
 
-/** The parts of a trace from which the order is computed. */
-export type Ordered = Pick<Trace, 'initial' | 'steps'>
-
 /** For each step, the indices of the steps that must come directly before it. */
-export function directlyBefore({ initial, steps }: Ordered, inOrder: boolean): readonly (readonly number[])[] {
+export function directlyBefore({ initial, steps }: Trace, inOrder: boolean): readonly (readonly number[])[] {
   const messages = new Map(initial.sent.map((message) => [message.id, { message, sentIn: -1 }]))
   /** Index of the latest step that involved each node, each link, the partitions, and each distinct message. */
   const last = new Map<string, number>()
@@ -55,8 +52,3 @@ export function directlyBefore({ initial, steps }: Ordered, inOrder: boolean): r
 
 const contentOf = ({ from, to, event }: TraceMessage): string =>
   `content ${from} ${to} ${JSON.stringify(event as JsonValue)}`
-
-/** Id of the node that takes the step; `undefined` for steps of the network and of time. */
-export function actingNode({ action }: Trace['steps'][number]): string | undefined {
-  return 'node' in action ? action.node : undefined
-}

@@ -1,17 +1,17 @@
 /** A message is late if its receiver takes a younger step first, and the violation is gone with the message before it. */
 import { isDeepStrictEqual } from 'node:util'
 import { toJson } from '../../../common/wire/text/json.js'
-import { messagesOf } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceMessage } from '../../../common/wire/trace/trace.js'
+import { actsOn, mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
 import { actionOf, anyStep, type CodedAction } from '../../semantics/index.js'
 import type { OrderTrials } from './orderTrials.js'
 
 export function withLateMessages(trials: OrderTrials, trace: Trace): Trace {
   const { first, last, actions, replayed, states, successors } = trials
   if (!trials.violates(actions)) return trace
-  const { initial, steps } = trace
+  const { steps } = trace
   const ids = [...messagesOf(trace).keys()]
-  const marked = (message: TraceMessage): TraceMessage => {
+  return mapMessages(trace, (message) => {
     const { id, from, to, event } = message
     const sending = steps.findIndex(({ sent }) => sent.includes(message))
     const taking = steps.findIndex(({ action, lost }) => Object(action).message === id || lost?.includes(id))
@@ -20,12 +20,12 @@ export function withLateMessages(trials: OrderTrials, trace: Trace): Trace {
     const others = actions.filter((_, at) => first + at !== taking)
     for (let at = (arrives ? taking : last) - 1; at > sending && at >= first; at--) {
       const { action, inCone } = steps[at]
-      if (Object(action).node !== to || inCone === false) continue
+      if (actsOn(action) !== to || inCone === false) continue
       const delivers = (coded: CodedAction) => {
         const it = actionOf(replayed.model, coded, states[at].configuration[coded.a])
         return it.type === 'deliver' && isDeepStrictEqual([it.from, it.node, toJson(it.message)], [from, to, event])
       }
-      const sooner = anyStep(successors, states[at], delivers)?.action
+      const sooner = trials.judged(at, [], ({ path }) => anyStep(successors, path[0], delivers)?.action)
       // The step's own action also has its choices, and may leave a copy.
       const delivery = sooner && (arrives ? { ...replayed.coded[taking], a: sooner.a } : sooner)
       if (!delivery || trials.violates(others.toSpliced(at - first, 0, delivery))) continue
@@ -33,7 +33,5 @@ export function withLateMessages(trials: OrderTrials, trace: Trace): Trace {
       return isInTurn ? message : { ...message, lateFor: at + 1 }
     }
     return message
-  }
-  const withMarks = <T extends Pick<typeof initial, 'sent'>>(step: T): T => ({ ...step, sent: step.sent.map(marked) })
-  return { ...trace, initial: withMarks(initial), steps: steps.map(withMarks) }
+  })
 }

@@ -7,7 +7,7 @@ import type { CodedAction } from '../../semantics/index.js'
 import type { OrderTrials } from './orderTrials.js'
 
 /** How many timers, inputs and faults compete for the next place. */
-const mostCandidates = 5
+const maxCandidates = 5
 
 /** An order of the steps, by their indices. Those in `placed` have their final places. */
 interface Order {
@@ -16,7 +16,7 @@ interface Order {
 }
 
 /** @returns `undefined` if the run does not pass its own trial */
-export function naturalOrder(trials: OrderTrials, steps: readonly TraceStep[]): CodedAction[] | undefined {
+export function naturalOrder(trials: OrderTrials, steps: readonly TraceStep[]): readonly CodedAction[] | undefined {
   const runOf = ({ placed, rest }: Order) => trials.sameRun([...placed, ...rest].map((step) => trials.actions[step]))
   // By step: the one that has sent its message; -1 for the start.
   const senders = steps.map(({ action }) =>
@@ -38,9 +38,9 @@ export function naturalOrder(trials: OrderTrials, steps: readonly TraceStep[]): 
 
   let order = drained({ placed: [], rest: [...steps.keys()] })
   while (order.rest.length > 0) {
-    const candidates = order.rest.filter((step) => senders[step] === undefined).slice(0, mostCandidates)
+    const candidates = order.rest.filter((step) => senders[step] === undefined).slice(0, maxCandidates)
     const choices = candidates.flatMap((step) => withNext(order, step) ?? [])
     order = choices.map(drained).sort((a, b) => inFlight(a).length - inFlight(b).length)[0]
   }
-  return runOf(order)?.map(({ action }) => action)
+  return runOf(order)
 }

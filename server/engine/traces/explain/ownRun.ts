@@ -2,18 +2,17 @@
  * Finds the steps that a trace needs, by replaying it without the others. Happens-before only proposes what to leave
  * out: it does not know that an input's `when` waits for a crash, or that a queue is full.
  */
+
+import { unlessThrown } from '../../../common/wire/errors.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
-import { tryBriefly } from '../../confinement/index.js'
-import { fairnessFor, isAlmostSure, Judge, type KnownProperty } from '../../properties/index.js'
-import { FairLabels, isOneValue, Level, Obligations, PropertyTest, TableStore } from '../../search/index.js'
-import { copyInto, follow, isLike, isSameState, Successors, type VectorPair, Views } from '../../semantics/index.js'
+import { fairnessFor, isAlmostSure, type KnownProperty } from '../../properties/index.js'
+import { FairLabels, isOneValue, Level, Obligations } from '../../search/index.js'
+import { copyInto, isLike, isSameState, type VectorPair } from '../../semantics/index.js'
 import { forbiddenAmong, isAboutPaths } from './forbiddenAmong.js'
 import { directlyBefore } from './happensBefore.js'
 import { decidedIn } from './instance.js'
 import type { Replayed } from './replayed.js'
-
-/** Budget of replayed steps, over all attempts. */
-const mostReplayedSteps = 20_000
+import { type Variant, Variants } from './variants.js'
 
 /**
  * @param kept indices of the steps that stay in any case
@@ -27,103 +26,67 @@ export function neededSteps(trace: Trace, kept: readonly number[], replayed: Rep
   const candidates = needed.filter((step) => !past.has(step))
   if (candidates.length === 0) return past
   const run = new OwnRun(replayed, trace.loop)
-  let taken = 0
   const tryWithout = (removed: Set<number>) => {
     for (const later of needed) if (before[later].some((earlier) => removed.has(earlier))) removed.add(later)
     const rest = needed.filter((other) => !removed.has(other))
-    taken += rest.length
     if (run.shows(rest)) needed = rest
   }
-  tryBriefly(() => {
+  unlessThrown(() => {
     if (!run.canJudge) return
     tryWithout(new Set(candidates))
-    for (const step of candidates) if (taken <= mostReplayedSteps && needed.includes(step)) tryWithout(new Set([step]))
+    for (const step of candidates) if (needed.includes(step)) tryWithout(new Set([step]))
   })
   return new Set(needed)
 }
 
 /** Replays a subset of a trace's steps to see whether it is still a counterexample. */
-class OwnRun {
+class OwnRun extends Variants {
   readonly #property: KnownProperty
-  readonly #views: Views
-  readonly #successors: Successors
-  readonly #obligations: Obligations
-  readonly #test: PropertyTest
-  readonly #store: TableStore
 
   /** @param loop number of steps before the part that repeats */
   constructor(
-    readonly replayed: Replayed,
+    replayed: Replayed,
     readonly loop: number | undefined,
   ) {
-    const { model } = replayed
+    super(replayed)
     this.#property = decidedIn(replayed)!
-    this.#views = new Views(model)
-    this.#successors = new Successors(model)
-    const labels = new FairLabels(model, fairnessFor(model.protocol, this.#property))
-    this.#obligations = new Obligations(this.#successors, labels)
-    this.#test = new PropertyTest(replayed.property, new Judge(model, this.#views), this.#views)
-    this.#store = new TableStore(this.#successors)
   }
 
   /** A replay cannot tell whether a loop needs bad luck, or whether time lets a run rest. */
   get canJudge(): boolean {
     const { model, coded } = this.replayed
-    if (this.loop === undefined && !this.#test.isOfStuckStates) return true
+    if (this.loop === undefined && !this.test.isOfStuckStates) return true
     const repeats = this.loop !== undefined && this.loop < coded.length
     return !model.clock && !(repeats && isAlmostSure(model.protocol, this.#property))
   }
 
   /** True if these steps alone, in this order, are still a counterexample. */
   shows(steps: readonly number[]): boolean {
-    const { loop } = this
-    try {
-      const path = this.#path(steps)
-      if (!path?.every((state) => this.#isInside(state))) return false
-      if (loop === undefined) return this.#isDecidedAtEnd(path)
-      const start = steps.filter((step) => step < loop).length
-      return (
-        isSameState(path[start], path[path.length - 1]) &&
-        this.#isFair(steps, path, start) &&
-        this.#violates(path, start)
-      )
-    } catch {
-      // A machine or predicate threw in a state that only the shortened run reaches, so reject that run.
-      return false
+    const actions = steps.map((step) => this.replayed.coded[step])
+    const start = this.loop && steps.filter((step) => step < this.loop!).length
+    const isCounterexample = (variant: Variant) => {
+      const { path, taken } = variant
+      if (taken.length < steps.length) return false
+      if (start === undefined) return this.#isDecidedAtEnd(variant)
+      return isSameState(path[start], path.at(-1)!) && this.#isFair(variant, start) && this.#violates(path, start)
     }
+    return this.judged(0, actions, isCounterexample) ?? false
   }
 
-  /** The states on the path; `undefined` if a step cannot be taken. */
-  #path(steps: readonly number[]): VectorPair[] | undefined {
-    const { states, coded } = this.replayed
-    const path = [{ configuration: states[0].locals, network: states[0].network }]
-    const actions = steps.map((step) => coded[step])
-    for (const next of follow(this.#successors, path[0], actions)) {
-      if (!next) return undefined
-      path.push(next)
-    }
-    return path
+  #isDecidedAtEnd(variant: Variant): boolean {
+    if (!this.test.isOfStuckStates) return this.isDecidedBy(variant, variant.taken.length - 1)
+    return this.successors.isStuck() && this.test.isDecidedIn(this.store.numbered(variant.path.at(-1)!))
   }
 
-  /** The last step is always that of the trace. */
-  #isDecidedAtEnd(path: readonly VectorPair[]): boolean {
-    const [before, after] = path.slice(-2).map((state) => this.#store.numbered(state))
-    if (!this.#test.isOfStuckStates) return this.#test.isDecidedBy(before, this.replayed.coded.at(-1)!, after)
-    return this.#successors.isStuck() && this.#test.isDecidedIn(after)
-  }
-
-  #isInside({ configuration, network }: VectorPair): boolean {
-    const { within } = this.replayed.model.protocol
-    return within === undefined || Boolean(within(this.#views.of(configuration, network) as never))
-  }
-
-  #isFair(steps: readonly number[], path: readonly VectorPair[], start: number): boolean {
-    const obligations = this.#obligations
+  #isFair({ path, taken }: Variant, start: number): boolean {
+    const { model } = this.replayed
+    const fairness = fairnessFor(model.protocol, this.#property)
+    const obligations = new Obligations(this.successors, new FairLabels(model, fairness))
     const settled = new Set<number>()
     const owed: (readonly number[])[] = []
-    for (let at = start; at < Math.max(start + 1, steps.length); at++) {
-      copyInto(this.#successors, path[at])
-      let wanted = at < steps.length ? this.replayed.coded[steps[at]] : undefined
+    for (let at = start; at < Math.max(start + 1, taken.length); at++) {
+      copyInto(this.successors, path[at])
+      let wanted = taken.at(at)
       obligations.expand((kind, a, b, labels) => {
         if (!wanted || !isLike({ kind, a, b }, wanted)) return
         for (const label of labels) settled.add(label)
@@ -140,7 +103,7 @@ class OwnRun {
   #violates(path: readonly VectorPair[], start: number): boolean {
     const property = this.#property
     if (!isAboutPaths(property)) return false
-    const forbidden = forbiddenAmong(path, this.#views, this.replayed.property, property)
+    const forbidden = forbiddenAmong(path, this.test.views, this.replayed.property, property)
     const { among, entered = any, visiting = any, valueIn } = forbidden
     const states = [...path.keys()]
     const outside = states.findLastIndex((state) => !among(state))

@@ -7,9 +7,10 @@
 
 import type { EventObject } from 'xstate'
 import { unlessThrown } from '../../../common/wire/errors.js'
-import { messagesOf } from '../../../common/wire/trace/actions.js'
+import { mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
 import { keyOfChange } from '../../../common/wire/trace/changes.js'
 import { fieldsIn } from '../../../common/wire/trace/fields.js'
+import { keyOfPath } from '../../../common/wire/trace/notes/evidence.js'
 import type { Change, NodeState, Trace, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { tryBriefly } from '../../confinement/index.js'
@@ -43,15 +44,13 @@ export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): 
     ])
   const matters = mattersOf(trace, facts, slice)
   const judged = trace.nodes.map(({ id }) => [id, pathsRead(facts, id)] as const).filter(([, { length }]) => length > 0)
+  const steps = trace.steps.map((step) => ({
+    ...step,
+    changes: Object.fromEntries(markedChanges(step)),
+    ...(slice.read.has(step) && { read: slice.read.get(step)! }),
+  }))
   return {
-    ...trace,
-    initial: { ...trace.initial, sent: trace.initial.sent.map(marked) },
-    steps: trace.steps.map((step) => ({
-      ...step,
-      sent: step.sent.map(marked),
-      changes: Object.fromEntries(markedChanges(step)),
-      ...(slice.read.has(step) && { read: slice.read.get(step)! }),
-    })),
+    ...mapMessages({ ...trace, steps }, marked),
     ...(matters && { matters }),
     ...(judged.length > 0 && { judged: Object.fromEntries(judged) }),
   }
@@ -61,8 +60,7 @@ const pathsRead = (facts: readonly Fact[], id: string): string[] => [
   ...new Set(facts.flatMap(({ kind, node, name }) => (kind === 'context' && node!.id === id ? name : []))),
 ]
 
-const keysRead = (facts: readonly Fact[], id: string): string[] =>
-  pathsRead(facts, id).map((path) => path.split(/[.[]/)[0])
+const keysRead = (facts: readonly Fact[], id: string): string[] => pathsRead(facts, id).map(keyOfPath)
 
 /** What the property read comes first, and then what a crash has erased. @returns `undefined` if no key matters */
 function mattersOf({ nodes, steps }: Trace, facts: readonly Fact[], slice: Slice): Trace['matters'] {
@@ -148,7 +146,7 @@ class Slice {
     const trials = new StepTrials(model, local, event, { keys: [...live], fieldsOfType })
     const changed = (step.changes[id] ?? []).map(keyOfChange)
     const examine = () => {
-      if (!trials.isPossible()) return
+      if (!trials.isPossible()) return trials.count
       const read = step.taken?.some(({ on }) => on === 'always') ? trials.keysReadByAlways() : undefined
       for (const key of changed) if (key && read?.has(key)) this.keys.get(id)!.add(key)
       for (const key of Object.keys(model.localStates.all[local].context)) {
@@ -164,15 +162,11 @@ class Slice {
           this.#addField(message!, path)
       }
       if (changed.length === 0 && kind.methods && !kind.isReadyMade) this.#addRead(step, local, event, fieldsOfType)
+      return trials.count
     }
-    const hasEnded = unlessThrown(() =>
-      tryBriefly(() => {
-        examine()
-        return true
-      }),
-    )
+    const count = unlessThrown(() => tryBriefly(examine))
     // The next step would probably hang, too.
-    this.#trials = hasEnded ? this.#trials + trials.count : mostTrials
+    this.#trials = count === undefined ? mostTrials : this.#trials + count
   }
 
   #addRead(step: TraceStep, local: number, event: EventObject, fieldsOfType: (type: string) => string[]): void {

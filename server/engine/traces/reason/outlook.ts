@@ -96,13 +96,8 @@ export function outlookFrom(
   let next = 0
   for (; next < graph.size && graph.expanded.size < most; next++) if (among(next)) graph.edgesOf(next)
 
-  const lasso = runToEnd(
-    new FairPaths(graph).lasso({
-      among: (state) => graph.expanded.has(state),
-      ...(visiting && { visiting }),
-      ...(valueIn && { valueIn }),
-    }),
-  )
+  const isExpanded = (state: number) => graph.expanded.has(state)
+  const lasso = runToEnd(new FairPaths(graph).lasso({ among: isExpanded, visiting, valueIn }))
   const moves = lasso?.loop.map(({ from, edge }) => ({
     from: graph.states[from],
     action: graph.edgesOf(from)[edge].action,

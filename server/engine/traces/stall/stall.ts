@@ -127,15 +127,8 @@ function shownSteps(
   const start = at <= maxWholeStart ? Array.from({ length: at }, (_, index) => index + 1) : [at]
   // Folding a single step of the loop saves no room.
   const between = repeated.flatMap((step) => (repeated.includes(step + 2) ? step + 1 : []))
-  const shown = new Set([
-    ...start,
-    ...namedSteps(trace),
-    ...senders,
-    ...faults.flatMap(stepsOf),
-    ...repeated,
-    ...between,
-  ])
-  return [...shown].sort((a, b) => a - b)
+  const named = [...namedSteps(trace), ...senders, ...faults.flatMap(stepsOf)]
+  return [...new Set([...start, ...named, ...repeated, ...between])].sort((a, b) => a - b)
 }
 
 /** The steps that the reason is about: by their number, a stuck message, or the last change of what the property sees. */

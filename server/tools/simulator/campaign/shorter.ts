@@ -106,7 +106,7 @@ function boundedBy(protocol: Protocol, property: string, actions: readonly Happe
   const cuts = isTimed ? actions.filter((action) => action.type === 'partition' && action.blocked.length > 0).length : 0
   return {
     ...protocol,
-    ...limitsOfRun(protocol, property, actions, 'counted'),
+    ...limitsOfRun(protocol, property, actions, 'kept'),
     faults: {
       ...faults,
       ...(crashed.length > 0 && { crash: { ...crash, max: count('crash'), maxDown: undefined, nodes: crashed } }),

@@ -14,6 +14,7 @@ import {
   actorOf,
   type CodedAction,
   follow,
+  inputsOf,
   loadedVectors,
   Model,
   midStepOf,
@@ -48,7 +49,7 @@ interface Applied {
  * also a run of this one.
  */
 export function relaxed(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
-  const limits = limitsOfRun(protocol, property, actions, 'unbounded')
+  const limits = limitsOfRun(protocol, property, actions, 'relaxed')
   const { partition: _, crash, clockSkew: __, ...faults } = protocol.faults
   const crashes = countSpent(actions, 'crash')
   return {
@@ -65,16 +66,18 @@ export function limitsOfRun(
   protocol: Protocol,
   property: string,
   actions: readonly Happening[],
-  repeats: 'counted' | 'unbounded',
+  inputLimits: 'kept' | 'relaxed',
 ): Partial<Protocol> & Pick<Protocol, 'network'> {
   const count = (type: Happening['type']) => countSpent(actions, type)
   const nodes = nodesOf(protocol)
   const inputs: Record<string, { event: EventObject; max: number | 'unbounded' }[]> = {}
   for (const action of actions) {
     if (action.type !== 'input') continue
-    const ofRole = (inputs[nodes[action.node].role] ??= [])
+    const { role } = nodes[action.node]
+    const ofRole = (inputs[role] ??= [])
     const known = ofRole.find(({ event }) => same(event, action.event))
-    if (!known) ofRole.push({ event: action.event, max: repeats === 'counted' ? 1 : repeats })
+    if (!known && inputLimits === 'relaxed') ofRole.push({ event: action.event, max: 'unbounded' })
+    else if (!known) ofRole.push({ event: action.event, max: 1, ...conditionOf(protocol, role, action.event) })
     else if (known.max !== 'unbounded') known.max++
   }
   const { loss: _, duplication, connections, ...network } = protocol.network
@@ -95,6 +98,13 @@ export function limitsOfRun(
     }),
     properties: property in protocol.properties ? { [property]: protocol.properties[property] } : {},
   }
+}
+
+/** An event may be declared several times, and can then come whenever one declaration allows it. */
+function conditionOf(protocol: Protocol, role: string, event: EventObject): { when?: (state: never) => boolean } {
+  const declared = inputsOf(protocol).filter((each) => each.role === role && same(each.event, event))
+  const isFree = declared.length === 0 || declared.some(({ when }) => !when)
+  return isFree ? {} : { when: (state) => declared.some(({ when }) => when!(state)) }
 }
 
 /** The schedule for some actions of a run. */

@@ -121,6 +121,8 @@ test('the sentence names only the operations of the conflict', () => {
     "b's read() returned 0, although a's write(1) was over before it began; a's write(0) was over before a's write(1) began. Only 1 was possible. Until then, this order fits: a's write(0), a's write(7), b's read() → 7, a's write(1).",
   )
   assert.equal(textOf(register(0), [invoke('a', read), respond('a', 5)]), "a's read() returned 5. Only 0 was possible.")
+  const withoutValue = [invoke('a', { ...read, value: undefined }), respond('a', 5)]
+  assert.equal(textOf(register(0), withoutValue), "a's read() returned 5. Only 0 was possible.")
   const twice = [
     invoke('a', { type: 'enqueue', value: 'x' }),
     invoke('b', { type: 'dequeue' }),

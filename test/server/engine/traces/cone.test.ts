@@ -183,6 +183,9 @@ scaledTest(
       async (spec, order, seed) => {
         const random = protocolOf(spec)
         const whole = random.with({
+          // Random nodes talk so much that few of their steps are needless.
+          nodes: { ...random.nodes, bystander: { machine: counter } },
+          inputs: { ...random.inputs, bystander: [{ event: { type: 'poke' }, max: 1 }] },
           properties: (kinds: never) => ({ ...random.properties, ...ofOneNode(kinds) }),
         } as never)
         // Walks end by the clock, so what they find is not counted.

@@ -125,8 +125,9 @@ scaledTest('on random protocols, so does a simulation', async () => {
   const property = fc.asyncProperty(looseNodes, async (spec) => {
     const subject = protocolOf(spec)
     const waiting = roles.flatMap((name, index) => (spec.nodes[index]!.waitsFor === 'none' ? [] : `${name}1`))
-    const { properties } = await simulate(subject, { threads: 1, shortest: 0, only: ['state', 'step', 'forbidden'] })
-    for (const { trace } of Object.values(properties).flatMap(({ causes }) => causes)) {
+    const { properties } = await simulate(subject, { threads: 1, only: ['state', 'step', 'forbidden'] })
+    for (const { trace, checker } of Object.values(properties).flatMap(({ causes }) => causes)) {
+      if (checker?.found === 'shorter') assertHidesNothing(subject, checker.trace!)
       assertHidesNothing(subject, trace!)
       if (trace!.steps.some(({ action }) => action.type === 'input' && waiting.includes(action.node)))
         counts.add('conditional')
