@@ -26,6 +26,10 @@ export interface Extension {
   extend?(successors: Successors, plan: Partial<Plan>, options: SearchOptions): Additions
 }
 
+/** A plan with the extensions that it needs; see `server/strategies/searches.ts`. */
+export type LoadedPlan = Partial<Plan> & { readonly extensions: readonly Extension[] }
+const plain: LoadedPlan = { extensions: [] }
+
 type DirectParts = Parts<TableStore, DirectExpander, Schedule>
 
 /** All but `inCore` are for a search in TypeScript. `planOf` sees to it that no two strategies add the same part. */
@@ -43,7 +47,7 @@ interface Additions extends Partial<Pick<DirectParts, 'schedule' | 'chooseRun'>>
 const drawnStarts = { max: 10_000, share: 0.1 }
 
 /** Builds the search of a plan, at its initial states. */
-export function searchOf(model: Model, options: SearchOptions, plan: Plan, extensions: Extension[]): Search {
+export function searchOf(model: Model, options: SearchOptions, plan: Plan & LoadedPlan): Search {
   model.jumps = plan.jumps
   if (plan.drawsStarts) {
     const { states = Number.POSITIVE_INFINITY, seed = 1 } = options
@@ -51,9 +55,9 @@ export function searchOf(model: Model, options: SearchOptions, plan: Plan, exten
     model.starts.sampling = { count, random: new Random(seed, 'starts') }
   }
   return (
-    extensions.find(({ replace }) => replace)?.replace?.(model, options, plan) ??
-    ifCoreFits(plan, () => coreSearch(model, options, plan, extensions)) ??
-    directSearch(model, options, plan, extensions)
+    plan.extensions.find(({ replace }) => replace)?.replace?.(model, options, plan) ??
+    ifCoreFits(plan, () => coreSearch(model, options, plan)) ??
+    directSearch(model, options, plan)
   )
 }
 
@@ -68,16 +72,11 @@ export function ifCoreFits(plan: Plan, build: () => CoreSearch): CoreSearch | un
 }
 
 /** Builds a search that expands states in TypeScript. By default it is breadth-first, without reductions. */
-export function directSearch(
-  model: Model,
-  options: SearchOptions,
-  plan: Partial<Plan> = {},
-  extensions: Extension[] = [],
-): DirectSearch {
+export function directSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plain): DirectSearch {
   const { order = 'breadth-first' } = plan
   const { seed = 1, complete = false } = options
   const successors = new Successors(model)
-  const added: Additions = Object.assign({}, ...extensions.map(({ extend }) => extend?.(successors, plan, options)))
+  const added = additionsTo(successors, plan, options)
   const store = new TableStore(successors, added.relative)
   return new Search(successors, options, complete, {
     store,
@@ -93,14 +92,9 @@ export function directSearch(
 }
 
 /** Builds a search that expands states in the WebAssembly core. By default it has no reductions. */
-export function coreSearch(
-  model: Model,
-  options: SearchOptions,
-  plan: Partial<Plan> = {},
-  extensions: Extension[] = [],
-): CoreSearch {
+export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plain): CoreSearch {
   const successors = new Successors(model)
-  const added: Additions = Object.assign({}, ...extensions.map(({ extend }) => extend?.(successors, plan, options)))
+  const added = additionsTo(successors, plan, options)
   const store = new CoreStore(successors)
   const { orbits, reduction, chooseRun } = added.inCore?.(store) ?? {}
   const views = orbits?.views ?? new RoleViews(model)
@@ -119,3 +113,6 @@ export function coreSearch(
     },
   })
 }
+
+const additionsTo = (successors: Successors, plan: LoadedPlan, options: SearchOptions): Additions =>
+  Object.assign({}, ...plan.extensions.map(({ extend }) => extend?.(successors, plan, options)))

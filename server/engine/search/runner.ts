@@ -19,7 +19,7 @@ import {
   unlimited,
 } from '../confinement/index.js'
 import { Model, withCodeOf } from '../semantics/index.js'
-import { type Extension, searchOf } from './assemble.js'
+import { type LoadedPlan, searchOf } from './assemble.js'
 import { CallLoops } from './callLoops.js'
 import { Checkpoint } from './checkpoint/checkpoint.js'
 import { isOutOfMemory } from './core/coreMemory.js'
@@ -70,8 +70,7 @@ export class SearchRunner {
   /** @param started moment at which the check began */
   private constructor(
     model: Model,
-    readonly plan: Plan,
-    readonly extensions: Extension[],
+    readonly plan: Plan & LoadedPlan,
     readonly options: SearchOptions,
     readonly started: number,
     readonly loadAdvisor: (() => Promise<Advisor>) | undefined,
@@ -111,7 +110,7 @@ export class SearchRunner {
     const plan = await inTask(() => pure(() => planOf(model, options)))
     const extensions = await Promise.all(searches.flatMap((row) => (row.isNeeded(plan, options) ? row.load() : [])))
     const runner = await inTask(() =>
-      pure(() => new SearchRunner(model, plan, extensions, options, started, loadAdvisor, runSlice)),
+      pure(() => new SearchRunner(model, { ...plan, extensions }, options, started, loadAdvisor, runSlice)),
     )
     runner.#earlierSeconds = await runner.checkpoint?.load().catch((error) => {
       runner.close()
@@ -267,7 +266,7 @@ export class SearchRunner {
   }
 
   #searchOf(model: Model): Search {
-    return searchOf(model, this.options, this.plan, this.extensions)
+    return searchOf(model, this.options, this.plan)
   }
 
   #startOver(): void {

@@ -6,14 +6,16 @@ import { searches } from '../../../server/strategies/searches.js'
 
 const loaded = await Promise.all(searches.map(({ load }) => load()))
 
-const extensionsFor = (plan: Partial<Plan>, options: SearchOptions) =>
-  loaded.filter((_, row) => searches[row].isNeeded(plan, options))
+export const withExtensions = <P extends Partial<Plan>>(plan: P, options: SearchOptions) => ({
+  ...plan,
+  extensions: loaded.filter((_, row) => searches[row].isNeeded(plan, options)),
+})
 
 export const searchOf = (model: Model, options: SearchOptions, plan: Plan) =>
-  assemble.searchOf(model, options, plan, extensionsFor(plan, options))
+  assemble.searchOf(model, options, withExtensions(plan, options))
 
 export const directSearch = (model: Model, options: SearchOptions, plan: Partial<Plan> = {}) =>
-  assemble.directSearch(model, options, plan, extensionsFor(plan, options))
+  assemble.directSearch(model, options, withExtensions(plan, options))
 
 export const coreSearch = (model: Model, options: SearchOptions, plan: Partial<Plan> = {}) =>
-  assemble.coreSearch(model, options, plan, extensionsFor(plan, options))
+  assemble.coreSearch(model, options, withExtensions(plan, options))
