@@ -151,7 +151,8 @@ export class NotebookController implements Disposable {
     const run = this.#unattended.get(notebook)
     if (run && !run.isStopped) {
       run.isStopped = true
-      this.results.of(notebook).abandonRuns()
+      // A cell that has ended keeps its result, even if VS Code has not taken its outputs yet.
+      for (const { cell } of this.#executions.values()) this.results.of(notebook).abandon(cell.document.uri.toString())
       await this.interrupt(notebook)
     }
     await run?.ended

@@ -124,9 +124,10 @@ export class NotebookResults {
     }
   }
 
-  /** Lets the results of the running cells count as stale, so that they are run again. */
-  abandonRuns(): void {
-    for (const [cell, run] of this.#running) this.#running.set(cell, { ...run, key: '' })
+  /** Lets the result of a running cell count as stale, so that it is run again. */
+  abandon(cell: string): void {
+    const run = this.#running.get(cell)
+    if (run) this.#running.set(cell, { ...run, key: '' })
   }
 
   /** Call when a cell's outputs are cleared. Ignored for a running cell, because every run begins by clearing them. */

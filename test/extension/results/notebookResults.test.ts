@@ -135,3 +135,12 @@ test('a run knows that its code or its imports have changed, also without its ou
   rmSync(path)
   assert.equal(hasChanged(), true)
 })
+
+test('an abandoned run is stale, but not one that only waits for its outputs', () => {
+  const results = new NotebookResults('.', cellsOf(['a', 'b']))
+  setKeys(results, 'a', 'b')
+  const ends = results.cells.map(({ uri, text }) => results.started(uri, { key: text, text, time: 1 }))
+  results.abandon(uri(1))
+  for (const end of ends) end([{ text: 'holds' }], { files: [] })
+  assert.deepEqual(states(results), [undefined, 'stale'])
+})
