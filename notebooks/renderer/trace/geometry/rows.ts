@@ -8,8 +8,8 @@ import { losses } from './labelTexts.js'
 import type { Mark } from './marks.js'
 
 /** Rows are as high as this total allows, which a laptop shows below a title, a paragraph and a short cell. */
-const screenPx = 290
-const lowestPx = 32
+const screenPx = 270
+const lowestPx = 30
 const highestPx = 42
 /** What a row may gain, in the order of trying. */
 const growthsPx = [10, 22, 40, 70]
