@@ -16,12 +16,20 @@ const layers = {
     'following',
     'checker',
   ],
-  tools: ['explorer', 'simulator'],
+  tools: ['replay', 'explorer', 'simulator'],
   runtime: ['language', 'execution'],
   frontends: ['terminal', 'lsp'],
 }
 const ordered = Object.entries(layers).flatMap(([layer, names]) => names.map((name) => `server/${layer}/${name}`))
 const leaves = 'server/(features|strategies|audits)'
+/** The only files of the core that may import a leaf: entry points, and those that read a list of leaves. */
+const wiring = [
+  'server/(api|main|typeServiceWorker)',
+  'server/engine/checker/(check|attempts/loop|attempts/evidence)',
+  'server/engine/search/runner',
+  'server/runtime/execution/kernel/(libraries|tools)',
+  'server/frontends/terminal/arguments/table',
+].map((file) => `^${file}\\.ts$`)
 const engines = folder('server/(engine|tools)')
 
 /** All of ours that these folders may import. */
@@ -66,6 +74,18 @@ module.exports = {
       importsOnly('layer', from, [...ordered.slice(0, at), leaves, 'protocols', 'notebooks/format']),
     ),
     ...Object.entries(only).map(([from, allowed]) => importsOnly('imports', from, allowed)),
+    {
+      name: 'core-knows-no-leaf',
+      severity: 'error',
+      from: { pathNot: [...wiring, ...[leaves, 'server/cluster', 'test'].map(folder)] },
+      to: { path: folder(leaves) },
+    },
+    {
+      name: 'checks-need-no-feature',
+      severity: 'error',
+      from: { path: folder('server/(engine|tools|strategies|audits)') },
+      to: { path: folder('server/features') },
+    },
     {
       name: 'engines-run-in-kernels',
       severity: 'error',

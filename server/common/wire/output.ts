@@ -1,6 +1,5 @@
 /** The outputs of cells. Every rich output also has a plain text, for viewers without our renderer. */
 
-import type { Cure } from '../../../protocols/model/cures.js'
 import type { Assuming } from './assumptions.js'
 import type { DoubtReport } from './doubt.js'
 import type { Exploration } from './exploring/exploring.js'
@@ -83,7 +82,8 @@ export interface CellError {
   readonly excerpt?: readonly string[]
   /** Id of the cell whose failure kept this one from running. */
   readonly failedCell?: string
-  readonly cure?: Cure
+  /** What a refusal asks for: a `Cure` of the library. */
+  readonly cure?: object
   /** What the error is about: an `ErrorSubject` of the library. */
   readonly subject?: object
 }

@@ -16,6 +16,8 @@ export { runThrough } from './contentRuns/runs.js'
 export { judgesSuccessors } from './core/coreJudging.js'
 export { isOutOfMemory } from './core/coreMemory.js'
 export { CoreStore } from './core/coreStore.js'
+export { recordsOfSearch } from './growth/growth.js'
+export { LongWalks } from './growth/longWalks.js'
 export {
   assertPrepared,
   assertPreparedFor,

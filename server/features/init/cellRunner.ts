@@ -34,7 +34,7 @@ export class CellRunner {
             this.#printed.push(...output.error.frames.map(({ position }) => position?.uri ?? ''))
           if (output.type === 'check') this.#outcome = { report: output.report }
           if (output.type === 'error' && !this.#outcome.report)
-            this.#outcome = { refusal: output.error.message, cure: output.error.cure }
+            this.#outcome = { refusal: output.error.message, cure: output.error.cure as Outcome['cure'] }
         },
         status: (status) => {
           this.#isOver ||= status === 'dead'

@@ -1,8 +1,7 @@
 /** Takes long walks as a probe. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { pure } from '../../confinement/index.js'
-import { LongWalks } from '../../search/growth/longWalks.js'
-import { NewIncident } from '../../search/index.js'
+import { LongWalks, NewIncident } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
 import type { Attempt, Proposals } from './attempt.js'
 

@@ -14,7 +14,8 @@ import {
   Successors,
   type VectorPair,
 } from '../../semantics/index.js'
-import { Random, workOf } from '../index.js'
+import { workOf } from '../parts.js'
+import { Random } from '../random.js'
 import { Growth, recordsOfRun } from './growth.js'
 
 /** Steps of a walk. Messages pile up much faster than a term rises. */
