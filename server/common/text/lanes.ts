@@ -173,13 +173,16 @@ class Lanes {
     }
   }
 
-  /** The messages that never arrive. No step takes them, so they are drawn after the last one. */
+  /** The messages that never arrive, or that the property sees in flight. They are drawn after the last step. */
   stuckArrows(): Arrow[] {
     const { trace } = this
     return [...messagesOf(trace).values()].flatMap((message) => {
-      if (!message.stuck) return []
-      const [, cause] = stuckTexts(message.stuck, [message.to])
-      return { ...this.#arrow({}, trace.steps.length, message, `, ${cause}`, '✗'), remarks: sentTexts(trace, message) }
+      if (!message.stuck && !message.judged) return []
+      const cause = message.stuck ? stuckTexts(message.stuck, [message.to])[1] : 'in flight'
+      return {
+        ...this.#arrow({}, trace.steps.length, message, `, ${cause}`, message.stuck ? '✗' : '○'),
+        remarks: sentTexts(trace, message),
+      }
     })
   }
 

@@ -8,7 +8,7 @@ import { statesOf } from '../../../../server/common/wire/trace/presentState.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
-import { type Journey, journeysOf, missedOf } from '../reading/journeys.js'
+import { isNamed, type Journey, journeysOf, missedOf } from '../reading/journeys.js'
 import { messageTextsOf } from '../reading/messageTexts.js'
 import { type Slot, slotOfSteps } from '../reading/slots.js'
 import { type View, wholeView } from '../reading/view.js'
@@ -85,7 +85,7 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
   const unplaced = marksOf(trace, slots, lanes, stretches, measure)
   // In a walk, the reader chooses among the messages in flight, and has to tell them apart.
   const isBrief = ({ kind, from, to, journey }: Arrow) =>
-    folded(from) || folded(to) || (kind === 'inFlight' && !isWalk && !journey.message.stuck && !journey.message.lateFor)
+    folded(from) || folded(to) || (kind === 'inFlight' && !isWalk && !isNamed(journey))
   const wordings = wordingsOf(trace, textsOf, isBrief, measure)
 
   const withHeights = (heights: readonly number[]): Layout => {

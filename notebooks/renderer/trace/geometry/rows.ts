@@ -32,8 +32,8 @@ export function leastHeights(
 ): number[] {
   const isSteady = count > mostGrowingRows || property === walked
   const fitting = Math.max(lowestPx, Math.min(highestPx, Math.floor(screenPx / count)))
-  const endsStuck = steps.at(-1)?.sent.some(({ stuck }) => stuck)
-  const foot = (loop ?? stall?.round) !== undefined || property === walked || endsStuck ? 24 : 8
+  const endsInFlight = steps.at(-1)?.sent.some(({ stuck, judged }) => stuck || judged)
+  const foot = (loop ?? stall?.round) !== undefined || property === walked || endsInFlight ? 24 : 8
   return [...Array<number>(count).fill(given ?? (isSteady ? highestPx : fitting)), foot]
 }
 

@@ -80,7 +80,8 @@ export function missedOf(trace: Trace, journeys: readonly Journey[]): ReadonlySe
   const lastActs = new Map(trace.steps.map(({ action }, index) => [actsOn(action), index + 1]))
   const isMissed = ({ sent, message: { to } }: Journey) =>
     (lastActs.get(to) ?? 0) > sent || (sent < trace.steps.length && (trace.cone?.nodes.includes(to) ?? true))
-  return new Set(
-    waiting.filter((each) => each.message.stuck || each.message.lateFor || (isAlone(each) && isMissed(each))),
-  )
+  return new Set(waiting.filter((each) => isNamed(each) || (isAlone(each) && isMissed(each))))
 }
+
+/** Does the reason, or the line of causes, name this undelivered message? */
+export const isNamed = ({ message }: Journey): boolean => Boolean(message.stuck || message.lateFor || message.judged)

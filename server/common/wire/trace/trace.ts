@@ -60,6 +60,8 @@ export interface TraceMessage {
   readonly deciding?: readonly string[]
   /** Number of a step of its receiver. Had it arrived before that step, this run would not show the violation. */
   readonly lateFor?: number
+  /** True if it is still in flight at the end, and the property depends on that. */
+  readonly judged?: true
   /**
    * Why the message never arrives, in a run after whose last state nothing happens. `refused`: the receiver has no
    * enabled transition for it. `down`: the receiver is down. `cutOff`: a partition blocks it. `queued`: it waits behind

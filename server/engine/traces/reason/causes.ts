@@ -16,7 +16,7 @@ import { kindOf } from '../../code/nodeKind.js'
 import { tryBriefly } from '../../confinement/index.js'
 import { localEventOf } from '../../semantics/index.js'
 import { apart } from './deciding.js'
-import { type Fact, keyOf } from './facts.js'
+import { type Fact, keyOf, messagesIn, messageText } from './facts.js'
 import { OtherValues, variantsOf } from './otherValues.js'
 import { StepTrials } from './stepTrials.js'
 import type { Story } from './story.js'
@@ -32,7 +32,8 @@ const mostTrials = 1500
 export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): Trace {
   const slice = new Slice(story, facts)
   apart(() => slice.walk())
-  const marked = (message: TraceMessage): TraceMessage => {
+  const marked = (sent: TraceMessage): TraceMessage => {
+    const message: TraceMessage = isJudged(sent, story, facts) ? { ...sent, judged: true } : sent
     // The label of a call has all its arguments.
     const deciding = message.awaited ? undefined : slice.fields.get(message.id)
     return deciding && deciding.size > 0 ? { ...message, deciding: [...deciding] } : message
@@ -54,6 +55,15 @@ export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): 
     ...(matters && { matters }),
     ...(judged.length > 0 && { judged: Object.fromEntries(judged) }),
   }
+}
+
+function isJudged({ id, from, to, type }: TraceMessage, { trace, states }: Story, facts: readonly Fact[]): boolean {
+  const isRead = ({ name }: Fact) =>
+    messagesIn(states.at(-1)!).some(
+      (each) => each.from === from && each.to === to && each.message.type === type && messageText(each) === name,
+    )
+  const isTaken = ({ action }: TraceStep) => 'message' in action && action.message === id
+  return facts.some((fact) => fact.kind === 'message' && isRead(fact)) && !trace.steps.some(isTaken)
 }
 
 const pathsRead = (facts: readonly Fact[], id: string): string[] => [

@@ -139,7 +139,7 @@ function namedSteps({ steps, reason = '', judged = {} }: Trace): number[] {
   )
   return [
     ...Array.from(reason.matchAll(/\bstep (\d+)/g), ([, step]) => Number(step)),
-    ...steps.flatMap(({ sent }, index) => (sent.some(({ stuck }) => stuck) ? index + 1 : [])),
+    ...steps.flatMap(({ sent }, index) => (sent.some((each) => each.stuck || each.judged) ? index + 1 : [])),
     ...lastChanges,
     last(({ watcherChanges }) => watcherChanges?.some(({ path }) => path.startsWith('value'))),
   ].filter((step) => steps[step - 1])

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine, emit } from 'xstate'
+import { journeysOf, missedOf } from '../../../../notebooks/renderer/trace/reading/journeys.js'
 import { broadcast, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { outputsOfError } from '../../../../server/runtime/execution/kernel/display.js'
@@ -69,4 +70,24 @@ test('a waiting monitor shows its context', async () => {
   const simulated = await simulate(subject, { threads: 1, liveness: 100 })
   for (const { trace } of [(await check(subject)).properties.answered, simulated.properties.answered.causes[0]!])
     assert.match(trace!.reason!, /`owing`.*`open`.*\[22\]/)
+})
+
+test('a message in flight that the reason names is drawn, and no other of its step', async () => {
+  const actions = [reply({ type: 'row', key: 1 }), reply({ type: 'done' })]
+  const subject = protocol({
+    name: 'rows',
+    nodes: {
+      client: { machine: createMachine({ entry: send('store1', { type: 'get' }) }) },
+      store: { machine: createMachine({ on: { get: { actions: actions as never } } }) },
+    },
+    properties: ({ always }) => ({
+      silent: always(({ messages }) => messages.every(({ message }) => message.type !== 'row')),
+    }),
+  })
+  const trace = (await check(subject)).properties.silent.trace!
+  assert.match(trace.reason!, /`row.* is in flight/)
+  assert.deepEqual(
+    [...missedOf(trace, journeysOf(trace))].map(({ message }) => message.type),
+    ['row'],
+  )
 })
