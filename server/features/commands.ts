@@ -22,7 +22,7 @@ export const commands = {
     const start = watch
       ? (await import('../frontends/terminal/run/watchCommand.js')).runAndWatch
       : (await import('../frontends/terminal/run/runCommand.js')).run
-    const stages = grep && { namedCells: (await import('./grading/taskCells.js')).taskCells }
+    const stages = grep && { namedCells: (await import('./grading/assignment.js')).taskCells }
     return (given, options) => start({ ...given, ...stages }, options)
   }),
   init: command(init, async () => (await import('./init/initCommand.js')).init),

@@ -84,8 +84,7 @@ export async function runCells(
   { seconds = defaultTimeoutSeconds, types = false }: RunChoice = {},
 ): Promise<Ran> {
   if (!options.trusted()) throw new Refusal('The workspace is not trusted, so nothing runs. The user has to trust it.')
-  const outputs: Exclude<CellOutput, { type: 'error' }>[] = []
-  const collected = new CollectedResult(notebook.path, { error() {}, typeError() {} })
+  const collected = new CollectedResult(notebook.path)
   for (const { line, message } of notebook.warnings)
     collected.addError({ file: notebook.path, line: line + 1, name: 'InputError', message }, 2)
   const heartbeat = new Heartbeat(10_000, (_place, time) => report(`running for ${time} s`))
@@ -93,10 +92,6 @@ export async function runCells(
     notebook.cells,
     { ...options, signal, timeoutSeconds: seconds },
     {
-      error() {},
-      typeError() {},
-      updated() {},
-      output: (_place, output) => void outputs.push(output),
       progress: (progress) => report(progressText(progress)),
       started: (place) => heartbeat.started(place),
       ended: (place) => heartbeat.ended(place),
@@ -116,7 +111,7 @@ export async function runCells(
   const stopped = stoppedText(run.timedOut ? seconds : undefined, asked.filter(({ id }) => !run.began.has(id)).length)
   return {
     result,
-    outputs,
+    outputs: run.outputs.map(({ output }) => output),
     ...(stopped && { stopped }),
     ...(errors.length > 0 && { errors }),
   }

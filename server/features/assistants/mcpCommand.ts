@@ -16,16 +16,12 @@ export async function serveAssistants(
   if (process.stdin.isTTY) errors.write('This command waits for an AI assistant: see docs/agents.md. Ctrl+C ends it.\n')
   const failed = (message: string) => void errors.write(`protocol-notebook: ${message}\n`)
   let service: TypeService | undefined
-  const startedTypes = () => {
-    service ??= new TypeService({ ...types, failed })
-    return service
-  }
   const assistant = new Assistant({
     kernelPath,
     memoryLimitBytes,
     parts,
     root,
-    types: startedTypes,
+    types: () => (service ??= new TypeService({ ...types, failed })),
     trusted: () => true,
   })
   await serveMcp(assistant, version, signal)

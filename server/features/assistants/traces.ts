@@ -68,14 +68,10 @@ export class Traces {
       }
       if (!trace) return described
       const known = { trace, places: steps.map((step) => placeText(notebook, step.place)) }
-      return { ...described, steps: shownSteps(known), trace: this.#remember(known) }
+      const name = `t${++this.#count}`
+      this.#known.set(name, known)
+      return { ...described, steps: shownSteps(known), trace: name }
     }
-  }
-
-  #remember(known: KnownTrace): string {
-    const name = `t${++this.#count}`
-    this.#known.set(name, known)
-    return name
   }
 }
 

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { exerciseAt, parseNotebook, readText } from '../../../notebooks/format/index.js'
+import { unlessThrown } from '../../common/wire/errors.js'
 import { type FileCell, readNotebook } from '../../frontends/terminal/notebookFile.js'
 import { importsIn } from '../../runtime/language/importers.js'
 import { findImport } from '../../runtime/language/project/findImport.js'
@@ -86,3 +87,18 @@ export const cellsImporting = ({ cells, specifier }: Assignment, path: string): 
         cell.text,
       ),
   }))
+
+/**
+ * The cells that `grade` runs for the stage or exercise that `--grep 'Stage 2'` names. The names of its protocols do not
+ * matter, because a lab computes them.
+ *
+ * @returns `undefined` unless the text is such a name, and the notebook has tasks of that kind
+ */
+export function taskCells(file: string, cells: readonly FileCell[], text: string): FileCell[] | undefined {
+  const name = text.trim().toLowerCase()
+  const [, kind] = /^(stage|exercise) \d+$/.exec(name) ?? []
+  const assignment = kind ? unlessThrown(() => readAssignment(file)) : undefined
+  if (!assignment?.tasks[0].name.startsWith(kind)) return undefined
+  const task = assignment.tasks.find((each) => each.name === name)
+  return task ? cellsOfTask(assignment, task, cells) : []
+}

@@ -3,7 +3,7 @@ import { pageOf, placeOf } from '../../common/exchange/html.js'
 import { groupBy } from '../../common/wire/collections.js'
 import { markup } from '../../common/wire/text/markup.js'
 import { linesWithSigns } from '../../common/wire/text/printable.js'
-import type { Search } from './searches.js'
+import type { Search } from './judge.js'
 import { type Graded, ignoredText, labelOf, rivalsText, type ScoredGrade, scoreText } from './tables.js'
 
 const extents: Record<Search['extent'], string> = {

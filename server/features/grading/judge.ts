@@ -1,18 +1,23 @@
 /** Judges one submission. Each task has a kernel of its own, so that a loop or an exit fails nothing else. */
 import { readFileSync } from 'node:fs'
 import { exercisesIn, parseNotebook, readText } from '../../../notebooks/format/index.js'
-import type { CellOutput } from '../../common/wire/output.js'
-import { leavesTaskOpen } from '../../common/wire/samples.js'
+import type { CellOutput, ReportOutput } from '../../common/wire/output.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { isSample, leavesTaskOpen } from '../../common/wire/samples.js'
+import { scopeNotes } from '../../common/wire/scope.js'
+import { simulatedText } from '../../common/wire/simulation/simulatedText.js'
+import { plural } from '../../common/wire/text/amounts.js'
+import { scopeOfHolding } from '../../common/wire/text/headline.js'
+import { briefAssumptions } from '../../common/wire/text/smallPrint.js'
 import { examined } from '../../frontends/terminal/findings/claims.js'
 import { type Finding, findingsOf } from '../../frontends/terminal/findings/finding.js'
 import { type FileCell, readNotebook } from '../../frontends/terminal/notebookFile.js'
 import { codeOfReport } from '../../frontends/terminal/result.js'
-import { type CellsOptions, CellsRun, type RunListener } from '../../frontends/terminal/run/cellsRun.js'
+import { type CellsOptions, CellsRun } from '../../frontends/terminal/run/cellsRun.js'
 import { CollectedResult } from '../../frontends/terminal/run/collectedResult.js'
 import { withAnswer } from './answers.js'
 import { type Assignment, cellsImporting, cellsOfTask, type Task } from './assignment.js'
 import { errorReason } from './errorReasons.js'
-import { type Search, searchesOf } from './searches.js'
 import type { Work } from './submissions.js'
 
 export interface Grade {
@@ -83,23 +88,12 @@ function cellsFor(assignment: Assignment, task: Task, path: string): FileCell[] 
   return assignment.cells.map((cell) => (cell === task.cell ? { ...cell, text } : cell))
 }
 
-const ignore = () => {}
-const deaf: RunListener = {
-  output: ignore,
-  error: ignore,
-  typeError: ignore,
-  progress: ignore,
-  updated: ignore,
-  started: ignore,
-  ended: ignore,
-}
-
 async function judgeTask(assignment: Assignment, task: Task, work: Work, options: JudgeOptions): Promise<Judged> {
   if ('lack' in work) return { grade: { task: task.name, status: 'missing', reason: work.lack }, drawn: [] }
   const cells = cellsFor(assignment, task, work.path)
   if ('status' in cells) return { grade: { task: task.name, ...cells }, drawn: [] }
-  const collected = new CollectedResult(assignment.file, deaf)
-  const running = new CellsRun(cells, options, deaf, collected)
+  const collected = new CollectedResult(assignment.file)
+  const running = new CellsRun(cells, options, {}, collected)
   await running.run(cellsOfTask(assignment, task, cells))
 
   const index = cells.findIndex(({ id }) => id === task.cell.id)
@@ -139,7 +133,7 @@ function outcomeOf(
 
 /** Looks only at the given outputs, because the cells above a task may have findings of their own. */
 function worstFinding(outputs: readonly Shown[], running: CellsRun, { parts }: JudgeOptions): Finding | undefined {
-  const own = new CollectedResult(running.result.file, deaf)
+  const own = new CollectedResult(running.result.file)
   for (const output of outputs) own.addOutput(1, output)
   return findingsOf(examined({ result: own.end().result, cells: running.cells }, parts))[0]
 }
@@ -153,3 +147,29 @@ const codeOf = (output: Shown) => ('report' in output ? codeOfReport(output.type
 const isValue = (output: Shown, pattern: RegExp): boolean => output.type === 'value' && pattern.test(output.text)
 
 const isWrong = (output: Shown): boolean => isValue(output, /\bright: false\b/)
+
+/** How far a report of a task goes: what was searched completely, and what was only sampled. */
+export interface Search {
+  readonly protocol: string
+  /** `complete`: every run of the model is covered. `partial`: the search ended when it had found what it was to find. */
+  readonly extent: 'complete' | 'partial' | 'sampled'
+  /** The size of the search, and its faults and bounds. */
+  readonly text: string
+}
+
+/** @returns nothing for a report that is neither a check nor a simulation */
+function searchesOf(output: ReportOutput): Search[] {
+  if (output.type === 'check') return [searchOfCheck(output.report)]
+  if (output.type !== 'simulation') return []
+  const { protocol, world } = output.report
+  return [{ protocol, extent: 'sampled', text: [`simulated ${simulatedText(output.report)}`, ...world].join(' · ') }]
+}
+
+function searchOfCheck(report: CheckReport): Search {
+  const { complete, distinct, hunt, reductions } = report.statistics
+  const states = reductions?.proofs ? 'proved from facts about single nodes' : plural(distinct, 'state')
+  const extent = complete ? 'complete' : isSample(report) ? 'sampled' : 'partial'
+  const size = hunt && !complete ? `a hunt of ${plural(hunt.runs, 'run')} through ${states}` : states
+  const text = [size, ...scopeNotes(scopeOfHolding(report)), ...briefAssumptions(report)].join(' · ')
+  return { protocol: report.protocol, extent, text }
+}

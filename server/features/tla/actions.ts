@@ -81,9 +81,7 @@ export class Actions {
     const delivery = (net: string, more: string[] = []) =>
       [
         '\\E m \\in Deliverable : \\E n \\in {To[m]} : \\E s \\in OnMessage[n][local[n]] :',
-        '     /\\ s[1] = m',
-        '     /\\ s[2] # 0',
-        ...[...more, ...step('s', '2', net)].map((each) => `     /\\ ${each}`),
+        ...['s[1] = m', 's[2] # 0', ...more, ...step('s', '2', net)].map((each) => `     /\\ ${each}`),
       ].join('\n')
     const ofNode = (table: string, next: string, more: string[] = []) =>
       [

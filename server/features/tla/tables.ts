@@ -1,11 +1,10 @@
 /** The tables of the module: local states, messages, and the steps of each node in each of its local states. */
 import { fullEventText, nodeText, valueText } from '../../common/wire/text/values.js'
-import { indexIn, type Model, nodeStateOf } from '../../engine/semantics/index.js'
+import { indexIn, nodeStateOf } from '../../engine/semantics/index.js'
 import { type LocalSteps, type NodeStep, StepsFrom } from './localSteps.js'
 import { type AnswerIndices, defined, setOf, stringText, tuple } from './syntax.js'
 
 export class Tables implements AnswerIndices {
-  readonly #model: Model
   /** The local states of each node. The module numbers them from 1. */
   readonly #locals: number[][]
   readonly #indices = new Map<number, number>()
@@ -14,7 +13,6 @@ export class Tables implements AnswerIndices {
 
   constructor(readonly found: LocalSteps) {
     const { model, steps, initial } = found
-    this.#model = model
     this.#locals = model.nodes.map(() => [])
     for (const { locals, sent } of initial) this.#note(locals, sent)
     for (const [local, from] of steps) {
@@ -48,14 +46,14 @@ export class Tables implements AnswerIndices {
 
   /** The links that carry messages, as TLA+ pairs of 1-based node numbers. */
   get links(): readonly string[] {
-    const { all } = this.#model.envelopes
+    const { all } = this.found.model.envelopes
     return [...new Set(this.#messages.map((message) => tuple([all[message].from + 1, all[message].to + 1])))]
   }
 
   /** The messages that a step sends, as a TLA+ sequence, set or bag, depending on the kind of network. */
   sentText(sent: readonly number[]): string {
     const messages = sent.map((message) => this.#messageIndices.get(message) as number)
-    const { discipline } = this.#model.mailboxes
+    const { discipline } = this.found.model.mailboxes
     if (discipline === 'fifo') return tuple(messages)
     if (discipline === 'set') return setOf(messages)
     // A set holds equal messages only once, so each further copy goes into another set.
@@ -69,8 +67,8 @@ export class Tables implements AnswerIndices {
   }
 
   text(): string[] {
-    const { all } = this.#model.envelopes
-    const ids = this.#model.nodes.map(({ id }) => id)
+    const { all } = this.found.model.envelopes
+    const ids = this.found.model.nodes.map(({ id }) => id)
     const messageText = ({ from, to, sent }: (typeof all)[number]) =>
       `${ids[from]} to ${ids[to]}: ${fullEventText(sent)}`
     const step = (before: readonly number[], { next, sent }: NodeStep) =>
@@ -82,7 +80,7 @@ export class Tables implements AnswerIndices {
       return [defined(name, formula, comment), '']
     }
     const states = byLocal((local) => stringText(this.#localText(local)))
-    const isUp = byLocal((local) => (this.#model.localStates.all[local].isReachable ? 'TRUE' : 'FALSE'))
+    const isUp = byLocal((local) => (this.found.model.localStates.all[local].isReachable ? 'TRUE' : 'FALSE'))
     return [
       defined('Nodes', `1..${ids.length}`),
       defined('NodeNames', tuple(ids.map(stringText))),
@@ -117,7 +115,7 @@ export class Tables implements AnswerIndices {
   }
 
   #localText(local: number): string {
-    const state = nodeStateOf(this.#model.localStates.all[local])
+    const state = nodeStateOf(this.found.model.localStates.all[local])
     const timers = state.timers.length > 0 ? `, timers ${state.timers.join(', ')}` : ''
     return `${nodeText(state)} ${valueText(state.context)}${timers}`
   }
@@ -125,7 +123,7 @@ export class Tables implements AnswerIndices {
   #note(locals: readonly number[], messages: readonly number[]): void {
     for (const local of locals) {
       if (this.#indices.has(local)) continue
-      this.#indices.set(local, this.#locals[this.#model.localStates.all[local].node].push(local))
+      this.#indices.set(local, this.#locals[this.found.model.localStates.all[local].node].push(local))
     }
     for (const message of messages) {
       if (!this.#messageIndices.has(message)) this.#messageIndices.set(message, this.#messages.push(message))

@@ -9,7 +9,7 @@ import { killable } from '../../frontends/terminal/ending/processEnding.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
 import { loadProtocol } from '../../runtime/execution/loadedProtocol.js'
 import type { TlaCommand } from './arguments.js'
-import { tlaOf } from './index.js'
+import { tlaOf } from './module.js'
 
 /** @returns the exit code */
 export async function writeTla(

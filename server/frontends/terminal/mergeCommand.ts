@@ -7,7 +7,7 @@ import type { MergeCommand } from './arguments/coreRows.js'
 import type { CommandLineOptions } from './commands.js'
 import { Failure } from './ending/ending.js'
 import { Reporting } from './ending/reporting.js'
-import { resultsOf } from './findings/reportRun.js'
+import { resultsOf } from './findings/closing.js'
 import { readNotebook } from './notebookFile.js'
 import {
   type ExitCode,

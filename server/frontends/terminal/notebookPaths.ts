@@ -72,9 +72,8 @@ const packageDepth = (path: string): number => path.split('/').filter((name) => 
 function skippedBy(pattern: string): (folder: Path) => boolean {
   const depths = new Map<Path | undefined, number>()
   return (folder) => {
-    if (packageFolders.includes(folder.name)) {
-      if (packageDepth(folder.relativePosix()) > packageDepth(pattern)) return true
-    }
+    if (packageFolders.includes(folder.name) && packageDepth(folder.relativePosix()) > packageDepth(pattern))
+      return true
     if (!folder.isSymbolicLink()) return false
     const target = folder.realpathSync()
     if (folder.depth() > (depths.get(target) ?? Number.POSITIVE_INFINITY)) return true

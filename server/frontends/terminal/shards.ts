@@ -15,7 +15,7 @@ export function shardsOf(
   all: readonly string[],
 ): Shards | undefined {
   if (!shard) return undefined
-  // Use relative paths, because each machine may have the project in a different folder.
+  // Use relative paths, because each computer may have the project in a different folder.
   const names = all.map((file) =>
     relative('', join(realPathOf(dirname(file)).path, basename(file))).replaceAll(sep, '/'),
   )

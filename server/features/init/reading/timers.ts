@@ -40,7 +40,7 @@ function isDelayedSend(code: Code, call: Value): boolean {
 }
 
 /** Smaller constants are rarely durations, and larger ones are dates. */
-const durations = { least: 50, most: 1e11 }
+const durations = { min: 50, max: 1e11 }
 
 /** The clock of a machine whose guards or delays depend on how much time has passed. */
 export function clockOf({ code, clues, syntax }: MachineAnalysis, guards: readonly Guard[]): Clock | undefined {
@@ -48,7 +48,7 @@ export function clockOf({ code, clues, syntax }: MachineAnalysis, guards: readon
   if (!compared.some(({ node }) => isPartOfDelay(node) || guards.some(dependsOnTime))) return undefined
   const isWhole = ({ node, frame }: Value) => Number.isNaN(code.number({ node: node.parent, frame }))
   const constants = syntax.flatMap((value) => (ts.isExpression(value.node) && isWhole(value) ? code.number(value) : []))
-  const ages = constants.filter((each) => Number.isInteger(each) && each >= durations.least && each < durations.most)
+  const ages = constants.filter((each) => Number.isInteger(each) && each >= durations.min && each < durations.max)
   const tick = [...ages, ...clues.delays.values()].filter(Number.isInteger).reduce(greatestCommonDivisor, 0) || 1000
   return { tick, horizon: Math.max(tick, ...ages, ...clues.delays.values()) + 2 * tick }
 }

@@ -1,6 +1,7 @@
 /** Supplies what a check has missed in the model. No cure lets an effect run. */
 import type { Cure } from '../../../../protocols/model/cures.js'
 import type { Draft, Source } from '../draft.js'
+import type { Trials } from './trials.js'
 
 export function ignoreEffect(draft: Draft, cure: Extract<Cure, { kind: 'ignoreEffect' }>): Draft | undefined {
   const { ignored = [] } = draft
@@ -19,7 +20,7 @@ export function declareSystem(draft: Draft, message: string): Draft | undefined 
 }
 
 /** Makes inputs of the events that actions send to the machine. */
-export function withSentEvents(draft: Draft): Draft {
+function withSentEvents(draft: Draft): Draft {
   const sent = draft.internal.filter(({ name }) => draft.sentByActions.includes(name))
   const note = 'An action with side effects sends this event. The action does not run, so it may come at any time.'
   return withInputs(draft, sent, note)
@@ -31,4 +32,23 @@ export function withInputs(draft: Draft, events: readonly Source[], note: string
     sources: [...draft.sources, ...events.map((event) => ({ ...event, notes: [note] }))],
     internal: draft.internal.filter((event) => !events.includes(event)),
   }
+}
+
+const maxSuspects = 4
+
+/** The last resort against a refusal: skips the first suspect without which the refusal is gone. */
+export async function skipAction(draft: Draft, trials: Trials): Promise<Draft | undefined> {
+  const { cure, refusal } = await trials.check(draft)
+  const { ignored = [] } = draft
+  if (cure?.kind !== 'skipAction') return undefined
+  const note =
+    `It ${cure.why}, so it cannot run: delete this line to see where. Bugs that need its change of the context are ` +
+    'missed. Better, put a simple assign(...) in place of null.'
+  for (const name of cure.suspects.slice(0, maxSuspects)) {
+    const without = { ...withSentEvents(draft), ignored: [...ignored, { name, note, isLastResort: true }] }
+    const outcome = await trials.check(without)
+    const isCurable = outcome.cure && outcome.cure.kind !== 'declareRandom'
+    if (outcome.report || (isCurable && outcome.refusal !== refusal)) return without
+  }
+  return undefined
 }

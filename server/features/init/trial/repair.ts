@@ -5,10 +5,9 @@
 import type { Draft } from '../draft.js'
 import { errorProperty } from '../notebookText.js'
 import { narrow } from './bounding.js'
-import { declareSystem, ignoreEffect } from './cures.js'
+import { declareSystem, ignoreEffect, skipAction } from './cures.js'
 import { admitAwaited, nameMissed, nameWaiting, openGuards } from './reaching.js'
 import { nameLastStates, nameUndecided } from './resting.js'
-import { skipAction } from './skipping.js'
 import { dropRefusedTiming, dropTiming } from './timing.js'
 import { type Outcome, type TrialHost, Trials, type Tried } from './trials.js'
 

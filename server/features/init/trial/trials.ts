@@ -32,7 +32,7 @@ const firstStates = 100
 const stepsPerCheck = 6000
 /** A step of a machine with actors costs about as much as this many others. */
 const costWithActors = 2
-const statesPerCheck = { least: 200, most: 3000 }
+const statesPerCheck = { min: 200, max: 3000 }
 /** No check begins after this many steps. */
 const maxSteps = 8 * stepsPerCheck
 
@@ -56,7 +56,7 @@ export class Trials {
       return outcome
     const expanded = statistics.distinct - (outcome.report?.limits[0]?.cut ?? 0)
     const states = (stepsPerCheck * expanded) / (statistics.localSteps * costOf(draft))
-    this.maxStates = Math.min(statesPerCheck.most, Math.max(statesPerCheck.least, 100 * Math.round(states / 100)))
+    this.maxStates = Math.min(statesPerCheck.max, Math.max(statesPerCheck.min, 100 * Math.round(states / 100)))
     return this.check(draft)
   }
 

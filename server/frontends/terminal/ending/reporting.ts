@@ -147,7 +147,8 @@ export class Reporting {
   async end(results: Results): Promise<ExitCode> {
     const { out, ending } = this.#options
     if (results.code === 130) this.fail(interruption)
-    const remembered = { ...results, examined: once(results.examined) }
+    let examined: readonly ExaminedNotebook[] | undefined
+    const remembered = { ...results, examined: () => (examined ??= results.examined()) }
     const now = () => this.#finished(remembered)
     const write = async (report: Report) => {
       try {
@@ -218,14 +219,6 @@ export class Reporting {
       },
       ran: results.ran,
     }
-  }
-}
-
-function once<T extends object>(make: () => T): () => T {
-  let made: T | undefined
-  return () => {
-    made ??= make()
-    return made
   }
 }
 

@@ -1,7 +1,11 @@
-/** The closing summary of the text output: what is wrong, and how to inspect it. */
+/** The end of a run: its results, and the closing summary of what is wrong, and how to inspect it. */
 import { listed, plural } from '../../../common/wire/text/amounts.js'
 import { addCommand } from '../../../runtime/language/project/packageManager.js'
+import type { CommandLineOptions } from '../commands.js'
 import { interruption } from '../ending/ending.js'
+import type { Results } from '../ending/reporting.js'
+import type { ExitCode, FinishedNotebook, RunDocument, Shards } from '../result.js'
+import { examined } from './claims.js'
 import { endText, notRunIn } from './counts.js'
 import { bySeverity, type Examined, type ExaminedNotebook, type Finding, findingsOf, placeText } from './finding.js'
 
@@ -71,3 +75,25 @@ function wayToSee(findings: readonly Finding[], advice: string | undefined): str
 }
 
 const quoted = (file: string): string => (/^[\w./@+-]+$/.test(file) ? file : JSON.stringify(file))
+
+/** What the reporters get of notebooks that have run. For `advice`, see {@link closingLines}. */
+export function resultsOf(
+  notebooks: readonly FinishedNotebook[],
+  code: ExitCode,
+  options: CommandLineOptions,
+  { advice, shards }: { readonly advice?: string | undefined; readonly shards?: Shards | undefined } = {},
+): Results {
+  const results = notebooks.map(({ result }) => result)
+  const document: Omit<RunDocument, 'errors' | 'exitCode'> = {
+    version: 1,
+    notebooks: results,
+    ...(shards && { shards }),
+  }
+  return {
+    document,
+    code,
+    examined: () => notebooks.map((each) => examined(each, options.parts)),
+    ran: notebooks,
+    lastLines: (run) => (results.length < 2 && run.exitCode === 0 ? [] : closingLines(run.report, advice)),
+  }
+}

@@ -114,10 +114,10 @@ export interface ListedSteps {
 
 /**
  * The last steps of a finding, each with its place.
- * @param most maximum number of steps
+ * @param max maximum number of steps
  */
-export function listedSteps({ steps }: Finding, most = 50): ListedSteps {
-  const left = Math.max(0, steps.length - most)
+export function listedSteps({ steps }: Finding, max = 50): ListedSteps {
+  const left = Math.max(0, steps.length - max)
   return {
     ...(left > 0 && { left: `The first ${plural(left, 'step is', 'steps are')} not shown.` }),
     steps: steps.slice(left).map(({ text, place }, index) => ({
@@ -128,7 +128,7 @@ export function listedSteps({ steps }: Finding, most = 50): ListedSteps {
 }
 
 /** The last steps of a finding, one in each line. */
-export function stepLines(finding: Finding, most?: number): string[] {
-  const { left, steps } = listedSteps(finding, most)
+export function stepLines(finding: Finding, max?: number): string[] {
+  const { left, steps } = listedSteps(finding, max)
   return [...(left ? [left] : []), ...steps.map(({ number, text }) => `${number}. ${text}`)]
 }

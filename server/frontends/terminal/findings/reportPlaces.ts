@@ -1,4 +1,5 @@
 /** Finds the lines of a notebook that a report is about: the same that the editor marks. */
+import { unlessThrown } from '../../../common/wire/errors.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
 import type { MachineIndex } from '../../../runtime/language/machines/machineIndex.js'
 import type { Place } from '../../../runtime/language/machines/reading/place.js'
@@ -36,15 +37,12 @@ export class ReportPlaces {
    * Locates a property and the steps of its trace. Falls back to the report's cell for what the source does not show.
    */
   of(reported: ReportedProperty): PropertyPlaces {
-    try {
-      return this.#inSource(reported)
-    } catch (error) {
-      // Too deeply nested code cannot be indexed. Still report the verdict, located at its cell.
-      if (!(error instanceof RangeError)) throw error
-      const place = { file: this.file, line: reported.line }
-      const steps = reported.trace?.steps ?? []
-      return { property: place, steps: steps.map(({ text, inCone }) => ({ text, place, matters: inCone !== false })) }
-    }
+    // Too deeply nested code cannot be indexed. Still report the verdict, located at its cell.
+    const found = unlessThrown(() => this.#inSource(reported), RangeError)
+    if (found) return found
+    const place = { file: this.file, line: reported.line }
+    const steps = reported.trace?.steps ?? []
+    return { property: place, steps: steps.map(({ text, inCone }) => ({ text, place, matters: inCone !== false })) }
   }
 
   #inSource({ line, protocol: name, property, trace }: ReportedProperty): PropertyPlaces {

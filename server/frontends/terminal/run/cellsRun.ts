@@ -54,7 +54,7 @@ export class CellsRun implements RunProgress {
   constructor(
     readonly cells: readonly FileCell[],
     readonly options: CellsOptions,
-    readonly listener: RunListener,
+    readonly listener: Partial<RunListener>,
     readonly result: CollectedResult,
     readonly types?: NotebookTypes,
   ) {}
@@ -79,8 +79,7 @@ export class CellsRun implements RunProgress {
     beside: (mayPrint: Promise<void>) => Promise<void> = async () => {},
   ): Promise<void> {
     const { signal, hurry, timeoutSeconds } = this.options
-    this.prepare()
-    const session = this.#session as NotebookSession
+    const session = this.prepare()
     const interrupt = () => {
       this.#stop.abort()
       void session.interrupt()
@@ -119,10 +118,11 @@ export class CellsRun implements RunProgress {
   }
 
   /** Starts the kernel early, so that it is ready by the time the cells are compiled. */
-  prepare(): void {
-    if (this.#session) return
+  prepare(): NotebookSession {
+    if (this.#session) return this.#session
     this.#session = this.#newSession()
     this.#session.prepare()
+    return this.#session
   }
 
   /** Shows the outputs of an earlier run, instead of running. */
@@ -144,7 +144,7 @@ export class CellsRun implements RunProgress {
     this.result.replaceOutputs(
       update.outputs.map(({ cell, output }) => ({ line: this.#lineOf(this.cells[cell]?.id ?? ''), output })),
     )
-    this.listener.updated(update)
+    this.listener.updated?.(update)
   }
 
   #newSession(): NotebookSession {
@@ -155,13 +155,13 @@ export class CellsRun implements RunProgress {
         started: (cell) => {
           this.began.add(cell)
           this.#running = cell
-          this.listener.started(`${file}:${this.#lineOf(cell)}`)
+          this.listener.started?.(`${file}:${this.#lineOf(cell)}`)
         },
         output: (cell, output) => this.#receive(cell, output),
-        progress: (_cell, progress) => this.listener.progress(progress),
+        progress: (_cell, progress) => this.listener.progress?.(progress),
         ended: (cell) => {
           this.#running = undefined
-          this.listener.ended(`${file}:${this.#lineOf(cell)}`)
+          this.listener.ended?.(`${file}:${this.#lineOf(cell)}`)
         },
         status() {},
         stale() {},
@@ -181,7 +181,7 @@ export class CellsRun implements RunProgress {
       this.hasOutput = true
       this.#letPrint()
       this.outputs.push({ cell: this.cells.findIndex(({ id }) => id === cell), output })
-      this.listener.output(`${this.result.file}:${line}`, output)
+      this.listener.output?.(`${this.result.file}:${line}`, output)
     }
   }
 

@@ -29,7 +29,7 @@ export class CollectedResult {
 
   constructor(
     readonly file: string,
-    readonly listener: ErrorListener,
+    readonly listener?: ErrorListener,
   ) {}
 
   /** @param line first line of the output's cell */
@@ -54,7 +54,7 @@ export class CollectedResult {
   addError(error: ErrorResult, code: ExitCode, details: readonly string[] = []): void {
     this.#errors.push(error)
     this.#codes.push(code)
-    this.listener.error(error, details)
+    this.listener?.error(error, details)
   }
 
   /** Adds an error that concerns the whole notebook. */
@@ -65,7 +65,7 @@ export class CollectedResult {
   /** Adds a type error that does not fail the run. */
   addTypeError(error: ErrorResult): void {
     this.#typeErrors.push(error)
-    this.listener.typeError(error)
+    this.listener?.typeError(error)
   }
 
   /** True if there was no error, and no type error. */

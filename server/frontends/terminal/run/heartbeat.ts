@@ -8,10 +8,8 @@ export class Heartbeat {
   /** @param beat called with the cell that runs longest, and its running time in seconds */
   constructor(intervalMs: number, beat: (place: string, seconds: number) => void) {
     this.#timer = setInterval(() => {
-      for (const [place, since] of this.#cells) {
-        beat(place, Math.round((performance.now() - since) / 1000))
-        return
-      }
+      const [oldest] = this.#cells
+      if (oldest) beat(oldest[0], Math.round((performance.now() - oldest[1]) / 1000))
     }, intervalMs)
   }
 

@@ -66,7 +66,7 @@ export async function runNotebook(
 
 /** Result of a notebook that a run did not get to. */
 export function notRun(file: string, { text, code }: Stop): RanNotebook {
-  const result = new CollectedResult(file, { error() {}, typeError() {} })
+  const result = new CollectedResult(file)
   result.addFailure('NotRun', `${text}, so this notebook did not run.`, code)
   return { ...result.end({ notRun: true }), cells: [] }
 }

@@ -2,6 +2,7 @@
 
 import { relative, resolve } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import { printable } from '../../../common/wire/text/printable.js'
 import type { RunCommand } from '../arguments/coreRows.js'
 import { userCacheFolder } from '../cache/cacheFolder.js'
@@ -58,12 +59,8 @@ export async function runAndWatch(command: RunCommand, options: CommandLineOptio
 }
 
 function notebooksNow(command: RunCommand): string[] {
-  try {
-    return notebookPaths(command.files)
-  } catch {
-    // Retry, because a folder was removed while it was being listed.
-    return notebookPaths(command.files)
-  }
+  // Retry if a folder was removed while it was being listed.
+  return unlessThrown(() => notebookPaths(command.files)) ?? notebookPaths(command.files)
 }
 
 /** Polls until `look` finds something. @returns an empty list if the signal aborts first */

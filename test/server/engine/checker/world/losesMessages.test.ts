@@ -6,7 +6,7 @@ import { type Message, protocol, type RunStep, reply, send, synchronous } from '
 import { check } from '../../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
 import { conforms } from '../../../../../server/features/logs/conforms.js'
-import { tlaOf } from '../../../../../server/features/tla/index.js'
+import { tlaOf } from '../../../../../server/features/tla/module.js'
 import { replay } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 

@@ -7,7 +7,7 @@ import { type Protocol, protocol, synchronous } from '../../../../../protocols/m
 import type { CheckReport } from '../../../../../server/common/wire/report.js'
 import { check } from '../../../../../server/engine/checker/index.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
-import { tlaOf } from '../../../../../server/features/tla/index.js'
+import { tlaOf } from '../../../../../server/features/tla/module.js'
 import { replay } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
