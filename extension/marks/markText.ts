@@ -23,21 +23,9 @@ export function circled(number: number): string {
   return `(${number})`
 }
 
-export function markOf(step: TraceStep, number: number, { kind, words }: StepPlace): Mark {
+export function markOf(step: TraceStep, number: number, { label }: StepPlace): Mark {
   const node = 'node' in step.action ? step.action.node : undefined
-  if (node !== undefined && kind === 'transition' && words !== undefined) {
-    return { step: number, node, text: transitionText(words) }
-  }
-  return { step: number, text: step.text }
-}
-
-/**
- * Event and target of a transition: "timeout → candidate" for "follower after timeout [isLate] → candidate".
- * The source line shows the rest.
- */
-function transitionText(words: string): string {
-  const [, trigger, target] = /^.*? (?:on |after )?([^ ]+|when done)(?: \[.*\])?(?: → (.*))?$/s.exec(words) ?? []
-  return trigger === undefined ? words : target === undefined ? trigger : `${trigger} → ${target}`
+  return node !== undefined && label ? { step: number, node, text: label } : { step: number, text: step.text }
 }
 
 /**

@@ -1,45 +1,19 @@
-/** Coverage of the machines by the runs, and how much of it was new in the later runs. */
-
-import { newsText } from '../../../server/common/wire/blocks/simulation.js'
-import type { Covered } from '../../../server/common/wire/simulation/campaign.js'
+/** How much of the coverage was new in the later runs. */
 import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { number } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { TableHead } from '../TableHead.js'
 
 const width = 320
 const height = 60
 
 export function CoverageView({ report }: { readonly report: SimulationReport }) {
-  const { coverage, count } = report
-  const { roles, steps, localStates, curve } = coverage
+  const { curve } = report.coverage
   return (
-    <section class="pn-coverage">
-      <h4>{l10n.t('Coverage: {0} kinds of steps, {1} local states', number(steps), number(localStates))}</h4>
-      {count > 1 && <p class="pn-muted">{newsText(report)}</p>}
-      <div class="pn-scroll">
-        <table>
-          <TableHead titles={[l10n.t('Role'), l10n.t('States'), l10n.t('Transitions'), l10n.t('Never reached')]} />
-          <tbody>
-            {roles.map(({ role, states, transitions }) => (
-              <tr>
-                <th scope="row">{role}</th>
-                <td class="pn-amount">{shareText(states)}</td>
-                <td class="pn-amount">{shareText(transitions)}</td>
-                <td>{[...states.missing, ...transitions.missing].join('; ') || l10n.t('everything was reached')}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {curve.steps.length > 1 && (
         <div class="pn-curves">
           <Curve name={l10n.t('New transitions')} values={curve.transitions} report={report} />
           <Curve name={l10n.t('New kinds of steps')} values={curve.steps} report={report} />
           <Curve name={l10n.t('New local states')} values={curve.localStates} report={report} />
         </div>
-      )}
-    </section>
   )
 }
 
@@ -88,5 +62,3 @@ function Curve({ name, values, report }: { name: string; values: readonly number
     </figure>
   )
 }
-
-const shareText = ({ reached, all }: Covered): string => (all === 0 ? '–' : l10n.t('{0} of {1}', reached, all))

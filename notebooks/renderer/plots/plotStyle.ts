@@ -67,8 +67,7 @@ export const plotStyle = `
   .pn-plot { ${forcedHues} }
   .pn-canvas svg { forced-color-adjust: none; }
 }
-.pn-coverage { font-size: 13px; cursor: auto; }
-.pn-curves { display: flex; flex-wrap: wrap; gap: 8px 24px; margin-top: 8px; }
+.pn-curves { display: flex; flex-wrap: wrap; gap: 8px 24px; margin-top: 8px; cursor: auto; }
 .pn-curves figure { margin: 0; width: min(100%, 320px); } .pn-curves figcaption { font-size: 12px; }
 .pn-curves svg { width: 100%; height: auto; display: block; }
 .pn-curves rect { fill: var(--vscode-charts-blue, currentColor); } .pn-curves rect:hover { fill: var(--pn-focus); }

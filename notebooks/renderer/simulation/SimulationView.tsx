@@ -2,7 +2,7 @@
 
 import { useMemo } from 'preact/hooks'
 import {
-  judgements,
+causeLine, causesTitle, coverageGaps, coverageTotals, judgements,
   judgementText,
   simulationHeadline,
   simulationSummary,
@@ -24,8 +24,8 @@ import { type Shown, TraceButton } from '../report/TraceButton.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
-import { CausesTable } from './CausesTable.js'
-import { firstKeyOf, firstRunKey, propertyOf, tracesOf } from './causes.js'
+import { muted } from '../../../server/common/wire/blocks/block.js'
+import { firstKeyOf, firstRunKey, keyOf, propertyOf, tracesOf } from './causes.js'
 import { KeyFigures } from './KeyFigures.js'
 
 export function SimulationView({ report }: { report: SimulationReport }) {
@@ -50,7 +50,7 @@ export function SimulationView({ report }: { report: SimulationReport }) {
     [l10n.t('Properties')]: (Object.keys(properties).length > 0 || hasRun) && (
       <>
         <Blocks of={[judgements(report)]} />
-        <CausesTable report={report} {...shown} />
+        {Object.entries<SimulatedProperty>(properties).map(([name, property]) => <Causes name={name} property={property} {...shown} />)}
         {hasRun && (
           <p>
             <TraceButton of={firstRunKey} what={l10n.t('the first run')} {...shown} />
@@ -59,7 +59,10 @@ export function SimulationView({ report }: { report: SimulationReport }) {
       </>
     ),
     [l10n.t('Assumptions')]: <Assumptions title={l10n.t('The simulated world')} assumptions={world} />,
-    [l10n.t('Coverage')]: <LazyPlots value={{ type: 'coverage', report }} />,
+    [l10n.t('Coverage')]: (<>
+<Blocks of={[...coverageGaps(report), coverageTotals(report.coverage)]} />
+{report.coverage.curve.steps.length > 1 && <LazyPlots value={{ type: 'coverage', report }} />}
+</>),
   }
   return (
     <article class="pn-check pn-simulation">
@@ -91,6 +94,29 @@ const warningsOf = ({ properties }: SimulationReport, named: readonly string[]):
   Object.entries<SimulatedProperty>(properties)
     .filter(([name, each]) => !named.includes(name) && each.judgement !== 'violated' && toneOfJudged(each) !== 'good')
     .map(([name, { judgement }]) => `“${name}”: ${judgementText(judgement)}`)
+
+/** The causes of a violation, each with an example run, and the checker's run if it is shorter. */
+function Causes({ name, property, ...shown }: Shown & { name: string; property: SimulatedProperty }) {
+  if (property.causes.length === 0) return null
+  return (
+    <section class="pn-causes">
+      <h4>{causesTitle(name, property)}</h4>
+      {property.causes.map(({ trace, checker, chaos }, index) => (
+        <div>
+          <Blocks of={[causeLine(property, index), checker && muted(checker.text)]} />
+          {trace && <TraceButton of={keyOf(name, index, 'simulation')} what={l10n.t('the run')} {...shown} />}{' '}
+          {checker?.trace && <TraceButton of={keyOf(name, index, 'checker')} what={l10n.t('the shorter run')} {...shown} />}
+          {chaos && (
+            <details>
+              <summary>{l10n.t('The faults as an option')}</summary>
+              <code class="pn-code">chaos: {JSON.stringify(chaos)}</code>
+            </details>
+          )}
+        </div>
+      ))}
+    </section>
+  )
+}
 
 interface ViolatedProps extends Shown {
   readonly report: SimulationReport

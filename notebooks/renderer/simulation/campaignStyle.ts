@@ -10,13 +10,8 @@ export const campaignStyle = `
 .pn-results > .pn-drawing > .pn-plots { flex-basis: 100%; min-width: 0; margin: 6px 0 4px; }
 .pn-results .pn-unfolded, .pn-results > .pn-foot + div { order: 1; flex-basis: 100%; min-width: 0; }
 .pn-results > .pn-foot + div { order: 2; }
-.pn .pn-causes { width: 100%; }
-.pn-causes caption { text-align: left; font-weight: 600; padding: 2px 0; }
-.pn-causes caption .pn-muted { font-weight: 400; }
 .pn-simulation .pn-verdicts td:last-child { text-align: left; }
-.pn-causes tbody th, .pn-coverage tbody th { padding-left: 6px; color: inherit; }
-.pn-causes td:nth-child(4) { min-width: 18em; } .pn-causes details { margin-top: 4px; } .pn-causes details > summary { cursor: pointer; }
+.pn-causes > div { padding: 4px 0; border-bottom: 1px solid var(--pn-border); }
+.pn-causes details { margin-top: 4px; } .pn-causes details > summary { cursor: pointer; }
 .pn-causes details > code { display: block; margin: 2px 0 2px 14px; overflow-wrap: anywhere; }
-.pn-causes tbody tr { border-bottom: 1px solid var(--pn-border); }
-.pn-causes td:last-child { text-align: right; } .pn-causes td:last-child button { margin: 1px 0; }
 `

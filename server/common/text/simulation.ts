@@ -1,18 +1,17 @@
 /** Reports of simulations as text. */
 
 import { muted } from '../wire/blocks/block.js'
-import { judgements, newsText, seedsText, simulationSummary } from '../wire/blocks/simulation.js'
-import type { Cause, CoverageReport, RoleCoverage } from '../wire/simulation/campaign.js'
-import { runText } from '../wire/simulation/simulatedText.js'
+import { causeLine, causesTitle, coverageGaps, coverageTotals, judgements, simulationSummary } from '../wire/blocks/simulation.js'
+import type { CoverageReport } from '../wire/simulation/campaign.js'
 import type { SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
-import { duration, number, outOf, plural } from '../wire/text/amounts.js'
+import { duration, number, plural } from '../wire/text/amounts.js'
 import { lengthText } from '../wire/trace/mergedTicks.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { draw, warningLines } from './blocks.js'
 import { tableLines } from './columns.js'
 import { maxDrawnSteps } from './lanes.js'
 import { keyLines, measureLines } from './measures.js'
-import { blocksText, type Layout, plainLayout, wrap } from './style.js'
+import { blocksText, type Layout, plainLayout } from './style.js'
 import { indentedTrace } from './trace.js'
 
 /**
@@ -57,15 +56,12 @@ const isDrawable = ({ steps }: Trace): boolean => steps.length <= maxDrawnSteps
  * Causes of a violated property as text: each cause with the run that shows it, and with a shorter run if one is known.
  * The simulated run comes first, because the scenario may rule out the shorter one, unless only that has a diagram.
  */
-function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layout: Layout): string[][] {
-  const { style } = layout
+function causeBlocks(name: string, property: SimulatedProperty, layout: Layout): string[][] {
+  const { causes } = property
   const dim = (text: string) => draw([muted(text)], layout)
-  const several =
-    causes.length > 1
-      ? [`  ${style.bold(`${name}: ${plural(causes.length, 'cause')} in ${plural(compared, 'run')}`)}`]
-      : []
+  const several = causes.length > 1 ? [`  ${layout.style.bold(causesTitle(name, property))}`] : []
   return causes.flatMap((cause, index) => {
-    const head = dim(causeText(cause, compared, causes.length > 1 ? index + 1 : undefined))
+    const head = draw([causeLine(property, index)], layout)
     const shorter = cause.checker && dim(cause.checker.text)
     const title = index === 0 ? several : []
     if (!cause.trace || index >= maxShown) return [[...title, ...head, ...(shorter ?? [])]]
@@ -80,52 +76,19 @@ function causeBlocks(name: string, { causes, compared }: SimulatedProperty, layo
   })
 }
 
-/**
- * Describes a cause: `Cause 2: 5 of 17 runs that were compared (seeds 3, 9, ...). Seed 9 at 1.2 s. By chance: 3% of
- * messages lost.`
- */
-function causeText(cause: Cause, of: number, number?: number): string {
-  const { count: runs, chance } = cause
-  const seeds = `${new Set(cause.seeds).size > 1 ? 'seeds' : 'seed'} ${seedsText(cause)}`
-  const which = number === undefined ? '' : `Cause ${number}: `
-  const frequency = of > 1 ? `${outOf(runs, of, 'run')} that were compared (${seeds}). ` : ''
-  return `${which}${frequency}${runText(cause)}${chance ? ` By chance: ${chance}.` : ''}`
-}
-
 /** Maximum number of missing states or transitions that are named. */
 const maxNamed = 6
 /** Maximum number of groups of consecutive runs in the coverage table. If there are more, neighbours are merged. */
 const maxStretches = 10
 
-/**
- * Coverage of the machines in the runs of a simulation, as text.
- * Names what never happened, and says whether more runs may cover more.
- */
-function coverageLines(report: SimulationReport, { style, width, verbose }: Layout): string[] {
-  const { coverage, count: runs } = report
-  const { roles, steps, localStates } = coverage
-  const lines = [
-    ...roles.flatMap(missingLines),
-    ...(runs > 1 && roles.length > 0 ? [newsText(report)] : []),
-    ...(verbose ? [`${plural(steps, 'kind')} of steps, ${plural(localStates, 'local state')}`] : []),
-  ]
+function coverageLines(report: SimulationReport, layout: Layout): string[] {
+  const { coverage, count } = report
+  const { style, verbose } = layout
   return [
-    ...lines.flatMap((line) => wrap(line, width, '  ', '    ')),
-    ...(verbose && coverage.curve.steps.length > 1 ? tableLines(curveRows(coverage, runs)) : []),
-  ].map(style.dim)
-}
-
-function missingLines({ role, states, transitions }: RoleCoverage): string[] {
-  const taken = `${role}: ${transitions.reached} of ${plural(transitions.all, 'transition was', 'transitions were')} taken`
-  return [
-    ...(states.missing.length > 0 ? [`${role}: never in ${some(states.missing, ', ')}`] : []),
-    ...(transitions.missing.length > 0 ? [`${taken}; never taken: ${some(transitions.missing, '; ')}`] : []),
+    ...draw([...coverageGaps(report, maxNamed), verbose && coverageTotals(coverage)], layout),
+    ...(verbose && coverage.curve.steps.length > 1 ? tableLines(curveRows(coverage, count)).map(style.dim) : []),
   ]
 }
-
-const some = (names: readonly string[], between: string): string =>
-  names.slice(0, maxNamed).join(between) +
-  (names.length > maxNamed ? `${between}and ${names.length - maxNamed} more` : '')
 
 const curveNames = { transitions: 'transitions', steps: 'kinds of steps', localStates: 'local states' }
 

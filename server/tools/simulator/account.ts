@@ -17,8 +17,8 @@ export class Account {
   ) {}
 
   get warnings(): string[] {
-    const stalled = this.setting.names.map(([id]) => id).filter((id) => this.hasHappened(`stalled client ${id}`))
-    return [...this.#warnings, ...(stalled.length > 0 ? [loadFell(some(stalled))] : [])]
+    const stalled = stalledClients(this.setting, this.tally)
+    return [...this.#warnings, ...(stalled.length > 0 ? [loadFell(stalled)] : [])]
   }
 
   hasHappened(subject: Subject): boolean {
@@ -115,12 +115,11 @@ export class Account {
   }
 }
 
-const loadFell = (clients: string): string =>
-  `The load fell, because ${clients} waited for a response until the end. Set \`patience\` in the closed workload, so that a client asks again.`
+export const stalledClients = ({ names }: Setting, { effects }: Tally): string[] =>
+  names.map(([id]) => id).filter((id) => effects.of(`stalled client ${id}`).hits > 0)
 
-/** A warning without the names that differ between the points of a sweep. */
-export const forSweep = (warning: string): string =>
-  warning.startsWith('The load fell') ? loadFell('some clients') : warning
+export const loadFell = (clients: readonly string[]): string =>
+  `The load fell, because ${some(clients)} waited for a response until the end. Set \`patience\` in the closed workload, so that a client asks again.`
 
 const maxNamed = 5
 

@@ -67,7 +67,7 @@ export async function campaignOf<R extends Machines, P extends string>(
   protocol: Protocol<R, P>,
   options: SimulationOptions<NoInfer<R>, NoInfer<P>> & EmbeddingOptions,
   showsRun = false,
-): Promise<{ readonly report: Simulation<P>; readonly counted: readonly string[] }> {
+): Promise<{ readonly report: Simulation<P> } & Pick<Campaign, 'counted' | 'stalled'>> {
   const asked = new Error()
   const { progress, threadPool, machines } = options
   const chosen = protocol as unknown as Protocol
@@ -79,7 +79,7 @@ export async function campaignOf<R extends Machines, P extends string>(
         () => new Campaign(chosen, merged, { progress, threadPool: threadPool?.(), cluster }),
       )
       const report = (await campaign.report(showsRun)) as unknown as Simulation<P>
-      return { report, counted: campaign.counted }
+      return { report, counted: campaign.counted, stalled: campaign.stalled }
     })
   } catch (error) {
     if (error instanceof OptionError) error.stack = withStackOf(asked, `${error.name}: ${error.message}`)

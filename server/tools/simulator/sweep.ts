@@ -4,7 +4,7 @@ import { type Machines, type Protocol, ProtocolError, type SimulationOptions } f
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import { metricOf } from '../../common/wire/simulation/metrics.js'
 import type { SimulationReport, SweepPoint, SweepReport } from '../../common/wire/simulation/simulation.js'
-import { forSweep } from './account.js'
+import { loadFell } from './account.js'
 import { withoutPartialCounts } from './metrics/operations.js'
 import { type Options, overridden } from './setting.js'
 import { campaignOf, type EmbeddingOptions } from './simulate.js'
@@ -68,7 +68,7 @@ export async function sweep<R extends Machines, P extends string, const V>(
   let world: readonly string[] | undefined
   for (const [index, [label, value]] of all.entries()) {
     const point = pointOf(protocol, options, index)
-    const { report, counted } = await campaignOf(point.protocol, {
+    const { report, counted, stalled } = await campaignOf(point.protocol, {
       ...point.options,
       ...(progress && { progress }),
       ...(threadPool && { threadPool: () => threadPool(index) }),
@@ -76,7 +76,8 @@ export async function sweep<R extends Machines, P extends string, const V>(
     })
     for (const name of counted) allCounted.add(name)
     for (const [name, { kind }] of Object.entries(report.properties)) if (kind === 'noUnhandledError') implied.add(name)
-    for (const warning of report.warnings ?? []) warnings.add(forSweep(warning))
+    // Other clients stall at each point, but one warning is enough.
+    for (const warning of report.warnings ?? []) warnings.add(warning === loadFell(stalled) ? loadFell(['some clients']) : warning)
     const expectations = expectationsOf(report)
     for (const [name, { asExpected, judgement, expected }] of expectations)
       if (!asExpected) warnings.add(`With ${parameter} ${label}, “${name}” is ${judgement}; expected: ${expected}.`)

@@ -21,10 +21,10 @@ const step = (node: string, text = ''): TraceStep => ({
   observed: [],
   transitions: [],
 })
-const taken = (number: number, node: string, words: string) =>
-  markOf(step(node), number, { kind: 'transition', uri: '', range, words })
+const taken = (number: number, node: string, label: string) =>
+  markOf(step(node), number, { kind: 'transition', uri: '', range, label })
 
-const words = 'up.follower after timeout [isLate] → up.candidate'
+const words = 'timeout → up.candidate'
 
 test('a line has as many numbers as its indentation holds, and the current step stands alone', () => {
   const marks = [taken(1, 'server2', words), taken(3, 'server2', words), taken(4, 'server1', words)]
@@ -41,10 +41,10 @@ test('the line of the current step says who takes it, and what it is', () => {
   assert.equal(wordsText(marks, 4), 'server1: timeout → up.candidate')
   assert.equal(wordsText(marks, 2), '')
   assert.equal(
-    wordsText([taken(2, 'a', 'idle on vote'), taken(2, 'a', 'idle always [isDone] → over')], 2),
+    wordsText([taken(2, 'a', 'vote'), taken(2, 'a', 'always → over')], 2),
     'a: vote · always → over',
   )
-  assert.equal(wordsText([taken(2, 'a', 'any state when done → over')], 2), 'a: when done → over')
+  assert.equal(wordsText([taken(2, 'a', 'when done → over')], 2), 'a: when done → over')
   assert.equal(wordsText([markOf(step('a', 'a crashes'), 5, { kind: 'fault', uri: '', range })], 5), 'a crashes')
 })
 

@@ -1,12 +1,12 @@
 /** The results of simulations and sweeps. As in a check, an expected violation is still a violation. */
 
-import type { Cause } from '../simulation/campaign.js'
-import { simulatedText } from '../simulation/simulatedText.js'
+import type { Cause, CoverageReport } from '../simulation/campaign.js'
+import { runText, simulatedText } from '../simulation/simulatedText.js'
 import type { Judgement, SimulatedProperty, SimulationReport, SweepReport } from '../simulation/simulation.js'
 import { number } from '../text/amounts.js'
 import { type Headline, listed, type Tone } from '../text/headline.js'
 import { l10n } from '../text/l10n.js'
-import type { Block, Heading } from './block.js'
+import { type Block, type Heading, type Line, muted, present, type Some } from './block.js'
 
 export function toneOfJudged({ judgement, asExpected }: SimulatedProperty): Tone {
   if (judgement === 'not judged' || (judgement === 'not reached' && asExpected)) return 'open'
@@ -87,13 +87,48 @@ export function judgements({ properties, count }: SimulationReport): Block | fal
 const maxSeeds = 8
 
 /** Seeds of a cause, each once. In a guided campaign, several runs can have the same seed and different faults. */
-export function seedsText({ seeds, count }: Cause): string {
+function seedsText({ seeds, count }: Cause): string {
   const all = [...new Set(seeds)]
   return all.slice(0, maxSeeds).join(', ') + (all.length > maxSeeds || count > seeds.length ? ', …' : '')
 }
 
+export const causesTitle = (name: string, { causes, compared }: SimulatedProperty): string =>
+  l10n.t('{0}: {1} in {2}', name, l10n.count(causes.length, 'cause'), l10n.count(compared, 'run'))
+
+/** `Cause 2: 5 of 17 runs that were compared (seeds 3, 9, …). Seed 9 at 1.2 s. By chance: 3% of messages lost.` */
+export function causeLine({ causes, compared }: SimulatedProperty, index: number): Line {
+  const cause = causes[index]
+  const seeds = l10n.t(new Set(cause.seeds).size > 1 ? 'seeds {0}' : 'seed {0}', seedsText(cause))
+  const parts = [
+    causes.length > 1 && l10n.t('Cause {0}:', index + 1),
+    compared > 1 && l10n.t('{0} of {1} runs that were compared ({2}).', number(cause.count), number(compared), seeds),
+    runText(cause),
+    cause.chance && l10n.t('By chance: {0}.', cause.chance),
+  ]
+  return muted(present(parts).join(' '))
+}
+
+/** Names what never happened in the runs, and says whether more runs may cover more. */
+export function coverageGaps(report: SimulationReport, maxNamed = Infinity): Some<Block> {
+  const { roles } = report.coverage
+  const some = (names: readonly string[]) =>
+    names.length > maxNamed ? [...names.slice(0, maxNamed), l10n.t('and {0} more', names.length - maxNamed)] : names
+  const gaps = roles.flatMap(({ role, states, transitions: { reached, all, missing } }) => {
+    const share = l10n.t('{0} of {1}', reached, number(all))
+    const taken = l10n.t(all === 1 ? '{0} transition was taken' : '{0} transitions were taken', share)
+    return [
+      states.missing.length > 0 && muted(l10n.t('{0}: never in {1}', role, some(states.missing).join(', '))),
+      missing.length > 0 && muted(l10n.t('{0}: {1}; never taken: {2}', role, taken, some(missing).join('; '))),
+    ]
+  })
+  return [...gaps, report.count > 1 && roles.length > 0 && muted(newsText(report))]
+}
+
+export const coverageTotals = ({ steps, localStates }: CoverageReport): Line =>
+  muted(l10n.t('{0} of steps, {1}', l10n.count(steps, 'kind'), l10n.count(localStates, 'local state')))
+
 /** Says how many of the last runs added no coverage. */
-export function newsText({ coverage: { nothingNew }, count }: SimulationReport): string {
+function newsText({ coverage: { nothingNew }, count }: SimulationReport): string {
   if (nothingNew === 0) return l10n.t('The last run reached something new, so more runs may reach more.')
   const [last, all] = [number(nothingNew), number(count)]
   if (nothingNew === 1) return l10n.t('The last of {0} runs reached no new state, transition or kind of step.', all)

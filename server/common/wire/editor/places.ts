@@ -24,6 +24,8 @@ export interface StepPlace extends SourceRange {
   readonly kind: PlaceKind
   /** Description of the transition as in the trace: "follower on requestVote → candidate". Of an `await`: its call. */
   readonly words?: string
+  /** Event and target of a transition: "timeout → candidate". Its source line shows the rest. */
+  readonly label?: string
 }
 
 /** A trace, and the cell that shows it. */

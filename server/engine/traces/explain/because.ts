@@ -4,6 +4,12 @@ import type { Frame, Recorded, Recording, Row } from './recording.js'
 /** Maximum number of reasons to list. The rest are summarised as a count. */
 const mostReasons = 4
 
+interface Reason {
+  readonly text: string
+  /** Whether the text begins with the item of a list that decided. */
+  readonly namesItem?: boolean
+}
+
 export class Because {
   /** The sub-expressions that decided the value, as indices into `Recording.rows`. */
   readonly decisive = new Set<number>()
@@ -17,23 +23,24 @@ export class Because {
    * Reason why a function returned its value; `undefined` if it is not known.
    * @param owner index of the call expression in `Recording.rows`; -1 for the property's own function
    */
-  returned(frame: Frame, owner = -1): string | undefined {
+  returned(frame: Frame, owner = -1): Reason | undefined {
     const row = this.#rows.findIndex((each, index) => each.result && each.owner === owner && frame.values.has(index))
     return row < 0 ? undefined : this.#why(row, frame)
   }
 
-  #why(row: number, frame: Frame): string {
+  #why(row: number, frame: Frame): Reason {
     this.decisive.add(row)
     const { kind, declared } = this.#rows[row]
     const value = frame.values.get(row)!
     const { truth } = value
+    const orPlain = (reason?: Reason): Reason => (reason?.text ? reason : { text: this.#plain(row, value) })
     switch (kind) {
       case 'and':
       case 'or':
         // A true `and` needs all its parts, and so does a false `or`. Otherwise the last evaluated part decides.
         return this.#joined(this.#parts(row, frame).slice(truth === (kind === 'and') ? 0 : -1), frame)
       case 'not':
-        return this.#joined(this.#parts(row, frame), frame) || this.#plain(row, value)
+        return orPlain(this.#joined(this.#parts(row, frame), frame))
       case 'if':
         return this.#joined(this.#parts(row, frame), frame)
       case 'every':
@@ -41,14 +48,14 @@ export class Because {
         return this.#quantified(row, frame)
       case 'call': {
         const called = frame.within.get(row)?.at(-1)
-        return (called && this.returned(called, row)) ?? this.#plain(row, value)
+        return (called && this.returned(called, row)) ?? { text: this.#plain(row, value) }
       }
       case 'compare':
         return this.#compared(row, frame)
       default:
         if (declared !== undefined && frame.values.has(declared) && value.isTruth) return this.#why(declared, frame)
-        if (this.#isLiteral(row)) return this.#conditions(row, frame) || this.#plain(row, value)
-        return this.#plain(row, value)
+        if (this.#isLiteral(row)) return orPlain(this.#conditions(row, frame))
+        return { text: this.#plain(row, value) }
     }
   }
 
@@ -60,40 +67,41 @@ export class Because {
     )
   }
 
-  #joined(rows: readonly number[], frame: Frame): string {
-    const reasons = [...new Set(rows.map((row) => this.#why(row, frame)))]
+  #joined(rows: readonly number[], frame: Frame): Reason {
+    const all = rows.map((row) => this.#why(row, frame))
+    const reasons = [...new Set(all.map(({ text }) => text))]
     const more = reasons.length - mostReasons
-    return [...reasons.slice(0, mostReasons), ...(more > 0 ? [`${more} more`] : [])].join(', and ')
+    return { ...all[0], text: [...reasons.slice(0, mostReasons), ...(more > 0 ? [`${more} more`] : [])].join(', and ') }
   }
 
-  #quantified(row: number, frame: Frame): string {
+  #quantified(row: number, frame: Frame): Reason {
     const { kind, text } = this.#rows[row]
     const value = frame.values.get(row)!
     const runs = frame.within.get(row) ?? []
     const last = runs.at(-1)
-    if (!last) return `${this.#plain(row, value)} (the list is empty)`
+    if (!last) return { text: `${this.#plain(row, value)} (the list is empty)` }
     if (value.truth === (kind === 'some')) {
       const why = this.returned(last, row)
-      return why
-        ? `for ${last.label}${why.startsWith('for ') ? ',' : ''} ${why}`
-        : `${this.#plain(row, value)} for ${last.label}`
+      return why?.text
+ ? { text: `for ${last.label}${why.namesItem ? ',' : ''} ${why.text}`, namesItem: true }
+ : { text: `${this.#plain(row, value)} for ${last.label}` }
     }
     const result = this.#rows.findIndex((each, index) => each.result && each.owner === row && last.values.has(index))
-    if (result < 0) return this.#plain(row, value)
+    if (result < 0) return { text: this.#plain(row, value) }
     this.decisive.add(result)
     const all = runs.length === 2 ? 'both' : `all ${runs.length}`
     const receivers = runs.length === 1 ? `for ${last.label}` : `for ${all} of ${quoted(receiverOf(text))}`
-    return `${quoted(this.#rows[result].text)} is ${kind === 'every'} ${receivers}`
+    return { text: `${quoted(this.#rows[result].text)} is ${kind === 'every'} ${receivers}` }
   }
 
-  #compared(row: number, frame: Frame): string {
+  #compared(row: number, frame: Frame): Reason {
     const value = frame.values.get(row)!
     const operands = [...this.#operands(row, frame)].map((operand) => {
       this.decisive.add(operand)
       return `${quoted(this.#rows[operand].text)} is ${frame.values.get(operand)!.text}`
     })
     const plain = this.#plain(row, value)
-    return operands.length ? `${plain} (${operands.slice(0, mostReasons).join(', ')})` : plain
+    return { text: operands.length ? `${plain} (${operands.slice(0, mostReasons).join(', ')})` : plain }
   }
 
   /** Operands of a comparison, and the lists or declared names from which they are computed. */
@@ -116,7 +124,7 @@ export class Because {
   }
 
   /** Explains why a literal was returned, using the last `if` condition evaluated before it. */
-  #conditions(row: number, frame: Frame): string {
+  #conditions(row: number, frame: Frame): Reason {
     const { parent, owner } = this.#rows[row]
     const asked = [...this.#rows.keys()].filter((index) => {
       const each = this.#rows[index]

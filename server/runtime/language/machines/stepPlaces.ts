@@ -1,7 +1,7 @@
 /** Maps the steps of a trace to source locations. */
 
 import { actionTraits } from '../../../common/wire/actionKinds.js'
-import type { PlaceKind } from '../../../common/wire/editor/places.js'
+import type { StepPlace } from '../../../common/wire/editor/places.js'
 import { anonymousGuard } from '../../../common/wire/text/transitions.js'
 import { statePaths } from '../../../common/wire/text/values.js'
 import { actionName } from '../../../common/wire/trace/actions.js'
@@ -10,16 +10,13 @@ import { propertyNamed } from '../syntax.js'
 import type { Machine, StateNode, Transition } from './machine.js'
 import type { MachineIndex } from './machineIndex.js'
 import { transitionsOf } from './messages.js'
-import { triggerText } from './names/triggerText.js'
+import { triggerName, triggerText } from './names/triggerText.js'
 import type { DeclaredProtocol, DeclaredRole } from './reading/declaredProtocol.js'
 import type { Code, Place } from './reading/place.js'
 
 /** A source location that explains a step of a trace. */
-export interface SteppedAt {
-  readonly kind: PlaceKind
+export interface SteppedAt extends Omit<StepPlace, 'uri' | 'range'> {
   readonly place: Place
-  /** For a transition: its text in the trace. */
-  readonly words?: string
 }
 
 /**
@@ -68,7 +65,7 @@ function machinePlaces(protocol: DeclaredProtocol, trace: Trace, index: number):
     const actor = taken[number]?.actor
     const owner = actor === undefined ? machine : childMachine(machine, actor)
     const place = owner && takenTransition(owner, words, taken[number])
-    return place ? [{ kind: 'transition', place, words }] : []
+    return place ? [{ kind: 'transition', place, words, label: labelOf(place) }] : []
   })
   if (found.length > 0) return found
   const states = statesBefore(machine, trace, index, action.node)
@@ -131,6 +128,11 @@ const isOf = (transition: Transition, { state, on }: TransitionId): boolean =>
 
 const wordsOf = (transition: Transition): string =>
   `${transition.from.path.join('.') || 'any state'} ${triggerText(transition)}`
+
+function labelOf(transition: Transition): string {
+  const trigger = triggerName(transition)?.name ?? triggerText(transition)
+  return transition.targets.length > 0 ? `${trigger} → ${targetOf(transition)}` : trigger
+}
 
 const guardOf = ({ guard }: Transition): string | undefined =>
   guard === undefined ? undefined : guard.kind === 'named' ? guard.use.name.name : anonymousGuard

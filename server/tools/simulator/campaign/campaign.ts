@@ -5,6 +5,7 @@
 
 import os from 'node:os'
 import type { Protocol } from '../../../../protocols/model/index.js'
+import { stalledClients } from '../account.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/wire/simulation/simulation.js'
 import { now, pure } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
@@ -118,6 +119,11 @@ export class Campaign {
   /** Names of the metrics that are counts or fractions. A run without such a metric counts as 0. */
   get counted(): readonly string[] {
     return this.#tally.means.counted
+  }
+
+  /** Clients that waited for a response until the end of a run. */
+  get stalled(): readonly string[] {
+    return stalledClients(this.#work.setting, this.#tally)
   }
 
   async #all(stopped: Promise<void>): Promise<void> {

@@ -1,14 +1,14 @@
 /** Detects when a step mutates a frozen value, which several states share. */
 import { isBytes } from '../../../code/objects.js'
 import { isObject, partsOf } from '../identity/parts.js'
-import { lend } from './traps.js'
+import { lend, refusals } from './traps.js'
 
-/** Matches the errors that V8 and our collections throw when a frozen value is changed. */
+/** Matches the errors that V8 throws when a frozen value is changed. */
 const changesFrozen =
-  /^Cannot (assign to read only|add|delete|define|redefine) property|is not extensible|changed in place|trap returned falsish/
+  /^Cannot (assign to read only|add|delete|define|redefine) property|is not extensible|trap returned falsish/
 
 export const isChangeInPlace = (error: unknown): boolean =>
-  error instanceof TypeError && changesFrozen.test(error.message)
+  error instanceof TypeError && (refusals.has(error) || changesFrozen.test(error.message))
 
 /** Why a change in place is refused even on a copy. */
 export const sharedObject =

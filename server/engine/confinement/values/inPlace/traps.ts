@@ -11,9 +11,18 @@ import { isTrapped, noteTrapped } from '../../../code/readOnly.js'
 
 let write: TypeError | undefined
 
+/** The errors for refused writes. They have no class of their own, so that the user's code sees what V8 would throw. */
+export const refusals = new WeakSet<TypeError>()
+
+function refusal(what: string, advice = ''): TypeError {
+  const error = new TypeError(`${what} is changed in place, which other states share${advice}`)
+  refusals.add(error)
+  return error
+}
+
 /** @param what the value: `a Date` */
 export function refuseWrite(what: string, advice = ''): never {
-  const error = new TypeError(`${what} is changed in place, which other states share${advice}`)
+  const error = refusal(what, advice)
   write ??= error
   throw error
 }
@@ -88,7 +97,7 @@ function compareLent(): void {
     const now = contentsOf(object)
     if (now.length === original.length && now.every((part, at) => Object.is(part, original[at]))) continue
     restore(object, original)
-    write ??= new TypeError(`a ${classNameOf(object)} is changed in place, which other states share`)
+    write ??= refusal(`a ${classNameOf(object)}`)
   }
   lent.clear()
 }
