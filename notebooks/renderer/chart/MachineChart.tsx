@@ -1,14 +1,14 @@
 /** A machine, as a drawing and as text. */
 
-import { useMemo, useRef } from 'preact/hooks'
-import type { MachineRef } from '../../../server/common/wire/chart/chart.js'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { Chart, ChartRequest, MachineRef } from '../../../server/common/wire/chart/chart.js'
 import type { StateOutline } from '../../../server/common/wire/outline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { awaitLayout } from '../awaitLayout.js'
 import { useHost } from '../host.js'
 import { useWidth } from '../useSize.js'
 import { Outline } from './Outline.js'
 import { type ChartMarks, StateChart } from './StateChart.js'
-import { useChart } from './useChart.js'
 
 interface Props extends ChartMarks {
   readonly name: string
@@ -49,4 +49,30 @@ export function MachineChart({ name, machine, of, ...marks }: Props) {
       )}
     </div>
   )
+}
+
+/** Requested widths are rounded to a multiple of this, so that a small resize needs no new layout. */
+const widthStepPx = 40
+
+/**
+ * Requests the layout of a machine from the host, because ELK is too large for this page.
+ * @param room available width, in pixels; 0 until it is known
+ * @returns the chart; `'none'` if no host can lay it out; `undefined` until the layout arrives
+ */
+function useChart(
+  name: string,
+  machine: StateOutline,
+  room: number,
+  notes?: ChartRequest['notes'],
+): Chart | 'none' | undefined {
+  const { layoutChart } = useHost()
+  const [chart, setChart] = useState<Chart | 'none'>()
+  const width = Math.floor(room / widthStepPx) * widthStepPx
+  useEffect(() => {
+    if (!room) return
+    if (!layoutChart) return setChart('none')
+    const layout = layoutChart({ name, machine, room: Math.max(widthStepPx, width), ...(notes && { notes }) })
+    return awaitLayout(layout, (answer) => setChart(answer ?? 'none'))
+  }, [layoutChart, name, machine, width, notes])
+  return chart
 }

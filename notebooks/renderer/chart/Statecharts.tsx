@@ -1,9 +1,10 @@
 /** Statecharts of all machines of a check, with the exercised parts. */
 
+import { useEffect, useState } from 'preact/hooks'
+import { useHost } from '../host.js'
 import { type Charted, useCoverage } from './charted.js'
 import { MachineChart } from './MachineChart.js'
 import type { ChartMarks } from './StateChart.js'
-import { useMarkedParts } from './useMarkedParts.js'
 
 export function Statecharts({ charted }: { charted: Charted }) {
   return Object.keys(charted.machines).map((role) => <RoleChart charted={charted} role={role} />)
@@ -24,4 +25,19 @@ export function RoleChart({ charted, role, ...marks }: ChartMarks & { charted: C
       {...marks}
     />
   )
+}
+
+/** Parts of a role's machine at the author's cursor. */
+function useMarkedParts(protocol: string, role: string): ReadonlySet<string> | undefined {
+  const { onMarkParts } = useHost()
+  const [marked, mark] = useState<ReadonlySet<string>>()
+  useEffect(
+    () =>
+      onMarkParts?.((roles, parts) => {
+        const isShown = roles.some((each) => each.protocol === protocol && each.role === role)
+        mark((before) => (isShown && parts.length > 0 ? new Set(parts) : before && undefined))
+      }),
+    [onMarkParts, protocol, role],
+  )
+  return marked
 }

@@ -1,6 +1,6 @@
 /** A walk through a protocol: its diagram with the next steps, and a search for a state. The rest is folded. */
 
-import { useMemo } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
 import { listed } from '../../../server/common/wire/text/headline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
@@ -11,9 +11,7 @@ import { Heading } from '../report/frame/Heading.js'
 import { ToneIcon } from '../report/ToneIcon.js'
 import { readingOf } from '../trace/reading/reading.js'
 import { stateSubjects } from '../trace/tables/stepSubjects.js'
-import { BookmarkForm } from './BookmarkForm.js'
 import { Bookmarks, Branches } from './branches/Branches.js'
-import { InitialStates } from './InitialStates.js'
 import { PropertyList } from './PropertyList.js'
 import { ReachBar } from './ReachBar.js'
 import { useWalk, type WalkInView } from './useWalk.js'
@@ -117,5 +115,57 @@ function Ended({ reason, walk }: { reason: string; walk: string }) {
         )}
       </span>
     </p>
+  )
+}
+
+interface InitialStatesProps {
+  readonly exploration: Exploration
+  readonly enabled: boolean
+  readonly onBegin: (start: number) => void
+}
+
+/** Choice of the initial state, if the protocol has several. */
+function InitialStates({ exploration: { starts, moments, path }, enabled, onBegin }: InitialStatesProps) {
+  if (!starts) return null
+  const current = starts.findIndex(({ state }) => state === moments[path[0]].state)
+  return (
+    <label class="pn-reach">
+      {l10n.t('Initial state')}{' '}
+      <select
+        value={current}
+        disabled={!enabled}
+        onChange={({ currentTarget }) => onBegin(Number(currentTarget.value))}
+      >
+        {starts.map(({ text }, start) => (
+          <option value={start}>{text}</option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+/** Asks for the name of a bookmark. @param onName called with the name, or with `undefined` if the user cancels */
+function BookmarkForm({ name, onName }: { name: string; onName: (name: string | undefined) => void }) {
+  const [typed, type] = useState(name)
+  return (
+    <form
+      class="pn-reach"
+      onSubmit={(event) => {
+        event.preventDefault()
+        onName(typed)
+      }}
+    >
+      <label>
+        {l10n.t('Bookmark')}{' '}
+        <input
+          value={typed}
+          ref={(element) => element?.focus()}
+          placeholder={l10n.t('name; leave it empty to remove the bookmark')}
+          onInput={({ currentTarget }) => type(currentTarget.value)}
+          onKeyDown={(event) => event.key === 'Escape' && onName(undefined)}
+        />
+      </label>
+      <button type="submit">{l10n.t('Keep')}</button>
+    </form>
   )
 }

@@ -9,11 +9,11 @@ const height = 60
 export function CoverageView({ report }: { readonly report: SimulationReport }) {
   const { curve } = report.coverage
   return (
-        <div class="pn-curves">
-          <Curve name={l10n.t('New transitions')} values={curve.transitions} report={report} />
-          <Curve name={l10n.t('New kinds of steps')} values={curve.steps} report={report} />
-          <Curve name={l10n.t('New local states')} values={curve.localStates} report={report} />
-        </div>
+    <div class="pn-curves">
+      <Curve name={l10n.t('New transitions')} values={curve.transitions} report={report} />
+      <Curve name={l10n.t('New kinds of steps')} values={curve.steps} report={report} />
+      <Curve name={l10n.t('New local states')} values={curve.localStates} report={report} />
+    </div>
   )
 }
 

@@ -1,17 +1,18 @@
 /** Drawing of a plot, with the values at the cursor. */
 
+import { area, curveLinear, curveStepAfter, line } from 'd3-shape'
 import type { VNode } from 'preact'
-import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import type { CurvePlot, Plot } from '../../../server/common/wire/simulation/plot.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { cursorOf } from './charts/chartOf.js'
-import type { Frame, PlotView } from './charts/frame.js'
+import type { Chart, Frame, PlotView } from './charts/frame.js'
+import { rowHeight, rowRange } from './charts/rows.js'
 import { entriesOf } from './Legend.js'
 import { Axes } from './marks/Axes.js'
 import { BandPatterns, Bands } from './marks/Bands.js'
 import { CurveMarks, type MarksProps } from './marks/CurveMarks.js'
 import { HeatMarks } from './marks/HeatMarks.js'
 import { LaneMarks } from './marks/LaneMarks.js'
-import { RowMarks } from './marks/RowMarks.js'
 import { Readout, valuesText } from './Readout.js'
 import type { ChartInput } from './useChart.js'
 
@@ -106,4 +107,26 @@ function Selected({ input: { drag, both }, frame }: { input: ChartInput; frame: 
 function summaryOf(plot: Plot): string {
   const names = entriesOf(plot).map(({ name }) => name)
   return `${plot.title}. ${names.length > 0 ? `${names.join(', ')}. ` : ''}${l10n.t('Arrow keys: values; plus and minus: zoom in and out; 0: show all.')}`
+}
+
+/** Draws curves in rows, each as an area over its own base line. */
+function RowMarks({ plot, chart: { frame, x, y } }: { readonly plot: CurvePlot; readonly chart: Chart }) {
+  const [low, high] = rowRange(plot)
+  const room = (frame.height - frame.top - frame.bottom) / plot.curves.length
+  const height = Math.min(rowHeight, room) - 5
+  return plot.curves.map((curve, index) => {
+    const base = y.at(plot.curves.length - 1 - index) + height / 2
+    const up = (at: number) => base - (height * ((curve.y[at] as number) - low)) / (high - low || 1)
+    const has = (at: number) => curve.y[at] !== null
+    const points = [...curve.x.keys()]
+    const shape = curve.drawn === 'steps' ? curveStepAfter : curveLinear
+    const along = (at: number) => x.at(curve.x[at])
+    return (
+      <g>
+        <path d={`M${frame.left} ${base}H${frame.width - frame.right}`} class="pn-rule" />
+        <path d={area<number>(along, base, up).defined(has).curve(shape)(points) ?? ''} class="pn-rowarea" />
+        <path d={line<number>(along, up).defined(has).curve(shape)(points) ?? ''} class="pn-rowline" />
+      </g>
+    )
+  })
 }

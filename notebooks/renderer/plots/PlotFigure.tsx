@@ -1,6 +1,9 @@
 /** One plot: title, drawing, legend, table and export. The drawing has a cursor and can be zoomed. */
 import { useMemo, useRef, useState } from 'preact/hooks'
 import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import { rounded } from '../../../server/common/wire/text/amounts.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { TableHead } from '../TableHead.js'
 import { toggled } from '../toggled.js'
 import { useOwnId } from '../useOwnId.js'
 import { useMeasure, useWidth } from '../useSize.js'
@@ -10,10 +13,9 @@ import { type PlotView, wholeView } from './charts/frame.js'
 import { entriesOf, Legend } from './Legend.js'
 import { HeatKey } from './marks/HeatMarks.js'
 import { PlotDrawing } from './PlotDrawing.js'
-import { PlotTable } from './PlotTable.js'
 import { PlotTools } from './PlotTools.js'
 import { savePlot } from './saving.js'
-import { tableOf } from './tables.js'
+import { type Table, tableOf } from './tables.js'
 import { useChart } from './useChart.js'
 
 /** Visible part of several plots over the same axis. */
@@ -93,3 +95,44 @@ function hiddenAfter(hidden: ReadonlySet<string>, name: string, alone: boolean, 
     .filter((each) => each !== name)
   return new Set(others.every((each) => hidden.has(each)) ? [] : others)
 }
+
+/** Largest number of rows on the page. The CSV file contains all. */
+const maxRows = 1000
+
+/** Table with the numbers of a plot. */
+function PlotTable({ table: { head, rows }, title }: { table: Table; title: string }) {
+  return (
+    <section class="pn-plottable" tabindex={0} aria-label={l10n.t('Data of {0}', title)}>
+      <table>
+        <caption class="pn-hidden">{title}</caption>
+        <TableHead titles={head} />
+        <tbody>
+          {rows.slice(0, maxRows).map((row) => (
+            <tr>
+              {row.map((cell, column) =>
+                // The first cell is the row's header.
+                column === 0 ? (
+                  <th scope="row" class={classOf(cell)}>
+                    {shown(cell)}
+                  </th>
+                ) : (
+                  <td class={classOf(cell)}>{shown(cell)}</td>
+                ),
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {rows.length > maxRows && (
+        <p class="pn-muted">
+          {l10n.t('{0} more rows are not shown. The CSV file has all rows.', rows.length - maxRows)}
+        </p>
+      )}
+    </section>
+  )
+}
+
+const classOf = (cell: string | number | null) => (typeof cell === 'number' ? 'pn-amount' : '')
+
+const shown = (cell: string | number | null) =>
+  cell === null ? '' : typeof cell === 'number' ? rounded(cell, 6) : cell

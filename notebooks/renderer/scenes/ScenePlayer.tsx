@@ -1,15 +1,18 @@
 /** Plays a scene of a run in virtual time, at a chosen speed or step by step. */
 
 import type { ComponentChildren } from 'preact'
-import { useRef } from 'preact/hooks'
-import type { Scene } from '../../../server/common/wire/simulation/scene.js'
+import { useMemo, useRef } from 'preact/hooks'
+import { unpacked } from '../../../server/common/wire/simulation/parts.js'
+import { fates, type Scene, type ScenePictures } from '../../../server/common/wire/simulation/scene.js'
 import { clockTime } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Picture } from '../../../server/common/wire/trace/picture.js'
+import { markOf } from '../plots/charts/markStyles.js'
+import { PictureView } from '../trace/picture/PictureView.js'
 import { useWidth } from '../useSize.js'
-import { momentOf } from './moment.js'
+import { colourAt } from './colourAt.js'
+import { type Moment, momentOf } from './moment.js'
 import { SceneBar } from './SceneBar.js'
-import { SceneKey } from './SceneKey.js'
-import { ScenePicture } from './ScenePicture.js'
 import { Stage } from './Stage.js'
 import { type Clock, type Playing, speeds, useClock } from './useClock.js'
 
@@ -104,7 +107,7 @@ function keysOf(scene: Scene, clock: Clock): (event: KeyboardEvent) => void {
 }
 
 /** Maximum number of messages to list in a description. If there are more, only their count is given. */
-const mostListed = 3
+const maxListed = 3
 
 /** Description of a moment, in one or two sentences. */
 function textOf({ nodes, types }: Scene, { flights, faults }: ReturnType<typeof momentOf>): string {
@@ -119,8 +122,62 @@ function textOf({ nodes, types }: Scene, { flights, faults }: ReturnType<typeof 
   const underWay =
     texts.length === 0
       ? l10n.t('No message is in flight.')
-      : texts.length <= mostListed
+      : texts.length <= maxListed
         ? l10n.t('In flight: {0}.', texts.join('; '))
         : l10n.t('{0} messages are in flight.', texts.length)
   return [underWay, ...faults.map(({ text }) => `${text}.`)].join(' ')
+}
+
+/** Legend of a scene: the types of its messages. */
+function SceneKey({ scene }: { scene: Scene }) {
+  const types = [...new Set(scene.messages.map(([type]) => type))].sort((a, b) => a - b)
+  return (
+    <ul class="pn-scenekey">
+      {types.map((type) => (
+        <li>
+          <svg width="12" height="12" viewBox="-6 -6 12 12" aria-hidden="true">
+            <path d={markOf(type).marker} style={{ fill: markOf(type).colour }} class="pn-marker" />
+          </svg>
+          {scene.types[type]}
+        </li>
+      ))}
+      <li>
+        <svg width="12" height="12" viewBox="-6 -6 12 12" aria-hidden="true">
+          <path d="M-4 -4L4 4M4 -4L-4 4" class="pn-lostmark" />
+        </svg>
+        {l10n.t('lost')}
+      </li>
+    </ul>
+  )
+}
+
+interface ScenePictureProps {
+  readonly scene: Scene
+  readonly pictures: ScenePictures
+  readonly moment: Moment
+  /** Width in CSS pixels. Default: all that is available. */
+  readonly width: number | undefined
+}
+
+/** Shows the protocol's own picture of a moment in a scene. */
+function ScenePicture({ scene, pictures: { parts, shown }, moment, width }: ScenePictureProps) {
+  const pictures = useMemo(() => {
+    const values = unpacked(parts)
+    return shown.map(([, picture]) => values[picture] as Picture)
+  }, [parts])
+  const now = Math.max(0, shown.filter(([time]) => time <= moment.time).length - 1)
+  const [since] = shown[now]
+  return (
+    <PictureView
+      pictures={pictures}
+      shown={now}
+      title={l10n.t('State since {0}', clockTime(since))}
+      width={width}
+      colourOf={(id) => {
+        const node = scene.nodes.indexOf(id)
+        return node < 0 ? undefined : colourAt(scene, moment, node)
+      }}
+      isLost={scene.messages.some(([, , , , ended, fate]) => ended === since && fates[fate] === 'lost')}
+    />
+  )
 }

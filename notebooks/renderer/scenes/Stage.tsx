@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** Largest number of messages that show their names. */
-const mostNamed = 3
+const maxNamed = 3
 
 export function Stage({ scene, moment, width }: Props) {
   const room = roomOf(scene.nodes.length, width)
@@ -53,7 +53,7 @@ export function Stage({ scene, moment, width }: Props) {
         <Message
           key={flight.id}
           flight={flight}
-          name={moment.flights.length <= mostNamed ? scene.types[flight.type] : undefined}
+          name={moment.flights.length <= maxNamed ? scene.types[flight.type] : undefined}
           place={between(places[flight.from], places[flight.to], flight.progress, radius)}
         />
       ))}

@@ -1,8 +1,13 @@
 /** Report of a simulation: the result, a run that is short or shows a violation, and the main plot. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
+import { muted } from '../../../server/common/wire/blocks/block.js'
 import {
-causeLine, causesTitle, coverageGaps, coverageTotals, judgements,
+  causeLine,
+  causesTitle,
+  coverageGaps,
+  coverageTotals,
+  judgements,
   judgementText,
   simulationHeadline,
   simulationSummary,
@@ -24,7 +29,6 @@ import { type Shown, TraceButton } from '../report/TraceButton.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
-import { muted } from '../../../server/common/wire/blocks/block.js'
 import { firstKeyOf, firstRunKey, keyOf, propertyOf, tracesOf } from './causes.js'
 import { KeyFigures } from './KeyFigures.js'
 
@@ -50,7 +54,9 @@ export function SimulationView({ report }: { report: SimulationReport }) {
     [l10n.t('Properties')]: (Object.keys(properties).length > 0 || hasRun) && (
       <>
         <Blocks of={[judgements(report)]} />
-        {Object.entries<SimulatedProperty>(properties).map(([name, property]) => <Causes name={name} property={property} {...shown} />)}
+        {Object.entries<SimulatedProperty>(properties).map(([name, property]) => (
+          <Causes name={name} property={property} {...shown} />
+        ))}
         {hasRun && (
           <p>
             <TraceButton of={firstRunKey} what={l10n.t('the first run')} {...shown} />
@@ -59,10 +65,12 @@ export function SimulationView({ report }: { report: SimulationReport }) {
       </>
     ),
     [l10n.t('Assumptions')]: <Assumptions title={l10n.t('The simulated world')} assumptions={world} />,
-    [l10n.t('Coverage')]: (<>
-<Blocks of={[...coverageGaps(report), coverageTotals(report.coverage)]} />
-{report.coverage.curve.steps.length > 1 && <LazyPlots value={{ type: 'coverage', report }} />}
-</>),
+    [l10n.t('Coverage')]: (
+      <>
+        <Blocks of={[...coverageGaps(report), coverageTotals(report.coverage)]} />
+        {report.coverage.curve.steps.length > 1 && <LazyPlots value={{ type: 'coverage', report }} />}
+      </>
+    ),
   }
   return (
     <article class="pn-check pn-simulation">
@@ -105,7 +113,9 @@ function Causes({ name, property, ...shown }: Shown & { name: string; property: 
         <div>
           <Blocks of={[causeLine(property, index), checker && muted(checker.text)]} />
           {trace && <TraceButton of={keyOf(name, index, 'simulation')} what={l10n.t('the run')} {...shown} />}{' '}
-          {checker?.trace && <TraceButton of={keyOf(name, index, 'checker')} what={l10n.t('the shorter run')} {...shown} />}
+          {checker?.trace && (
+            <TraceButton of={keyOf(name, index, 'checker')} what={l10n.t('the shorter run')} {...shown} />
+          )}
           {chaos && (
             <details>
               <summary>{l10n.t('The faults as an option')}</summary>

@@ -5,12 +5,14 @@ import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { causeLines } from '../../../server/common/wire/trace/mishaps.js'
 import { errorLinkOf, reasonOf } from '../../../server/common/wire/trace/reason.js'
 import { hasSchedule } from '../../../server/common/wire/trace/schedule/hasSchedule.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { isRepeatable, type Trace } from '../../../server/common/wire/trace/trace.js'
 import { traceTitle } from '../../../server/common/wire/trace/traceTexts.js'
 import type { Charted } from '../chart/charted.js'
+import { useHost } from '../host.js'
 import { Code } from '../report/Code.js'
 import { Details } from '../report/frame/Details.js'
 import type { Subjects } from '../report/frame/Tabs.js'
+import type { Measure } from '../textWidth.js'
 import { useLoaded } from '../useLoaded.js'
 import { useMeasure, useWidth } from '../useSize.js'
 import { Comparison } from './comparison/Comparison.js'
@@ -19,11 +21,12 @@ import type { ScheduleView } from './diagram/scheduleView.js'
 import { KeyHelp } from './navigation/KeyHelp.js'
 import { OptionsBar } from './options/OptionsBar.js'
 import { pageTraces, titleOf } from './pageTraces.js'
-import { SingleTrace } from './SingleTrace.js'
-import { TraceButtons } from './TraceButtons.js'
+import { clockText } from './reading/causality.js'
+import { Screen } from './Screen.js'
+import { StepPanel } from './step/StepPanel.js'
 import { stepSubjects } from './tables/stepSubjects.js'
 import { TraceTable } from './tables/TraceTable.js'
-import { useViewer } from './useViewer.js'
+import { useViewer, type Viewer } from './useViewer.js'
 
 export interface Surroundings {
   /** Warnings of the report, which appear below the diagram. */
@@ -103,5 +106,63 @@ function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => Schedul
         }}
       />
     </section>
+  )
+}
+
+interface SingleTraceProps {
+  readonly viewer: Viewer
+  /** Available width, in CSS pixels. */
+  readonly width: number
+  readonly measure: Measure
+}
+
+/** One trace: its diagram, and the selected step. */
+function SingleTrace({ viewer, width, measure }: SingleTraceProps) {
+  const { reading, view, row, pinned, chain, emphasis, clocks, pickRow, toggleRow, onKeyDown } = viewer
+  const clockNote = (at: number) => {
+    const clock = reading.causality.clockOf(at)
+    return clock ? clockText(clock, reading.trace.nodes) : ''
+  }
+  return (
+    <Screen
+      {...{ reading, view, width, measure, pinned, chain, emphasis, onKeyDown }}
+      schedule={viewer.schedule}
+      selected={row}
+      note={clocks ? clockNote : undefined}
+      onSelect={pickRow}
+      onOpen={toggleRow}
+    >
+      <StepPanel viewer={viewer} />
+    </Screen>
+  )
+}
+
+/** Buttons that open a trace in another view. They are visible without expanding the details. */
+function TraceButtons({ protocol, viewer: { reading, step } }: { protocol: string; viewer: Viewer }) {
+  const { openBeside, debugTrace } = useHost()
+  const { trace } = reading
+  return (
+    <>
+      {openBeside && (
+        <button
+          type="button"
+          title={l10n.t('Open the trace next to the notebook, and follow its steps in the source')}
+          onClick={() => openBeside(protocol, trace, step)}
+        >
+          {l10n.t('Open Beside')}
+        </button>
+      )}
+      {isRepeatable(trace) && debugTrace && (
+        <button
+          type="button"
+          title={l10n.t(
+            'Open the trace in the debugger: step forward and back, set breakpoints, evaluate expressions, try other actions',
+          )}
+          onClick={() => debugTrace(protocol, trace)}
+        >
+          {l10n.t('Debug')}
+        </button>
+      )}
+    </>
   )
 }

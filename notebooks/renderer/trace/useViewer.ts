@@ -3,9 +3,9 @@ import { useMemo, useState } from 'preact/hooks'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import type { ScheduleView } from './diagram/scheduleView.js'
 import { keyed } from './navigation/traceKeys.js'
-import { type Mark, useMark } from './navigation/useMark.js'
 import { type Player, usePlayer } from './navigation/usePlayer.js'
 import { type Selection, useSelection } from './navigation/useSelection.js'
+import { coneOf } from './reading/options.js'
 import { type Reading, readingOf } from './reading/reading.js'
 
 export interface Viewer extends Selection, Mark {
@@ -66,4 +66,29 @@ export function useViewer(
       leave: pinned === undefined ? undefined : () => pin(undefined),
     }),
   }
+}
+
+interface Mark {
+  /** Number of the marked step; `undefined` if there is none. */
+  readonly pinned: number | undefined
+  /** The causal chain between the marked step and the selected step; `undefined` if there is none. */
+  readonly chain: readonly number[] | undefined
+  /** Steps to highlight: those that relate the marked step to the selected one or, with no mark, the causal cone. */
+  readonly emphasis: ReadonlySet<number> | undefined
+  readonly pin: (step: number | undefined) => void
+}
+
+/** The step that the user has marked, to see how it and the selected one are related. */
+function useMark({ trace, causality }: Reading, selected: number): Mark {
+  const [pinned, pin] = useState<number>()
+  const chain = useMemo(
+    () => (pinned === undefined ? undefined : causality.chain(Math.min(pinned, selected), Math.max(pinned, selected))),
+    [causality, pinned, selected],
+  )
+  const cone = useMemo(() => coneOf(trace), [trace])
+  const emphasis = useMemo(
+    () => (pinned === undefined ? cone : new Set([pinned, selected, ...(chain ?? [])])),
+    [cone, chain, pinned, selected],
+  )
+  return { pinned, chain, emphasis, pin }
 }

@@ -8,7 +8,7 @@ import type { CurvesOptions } from './options.js'
 import { PlotError } from './sources.js'
 
 /** Maximum number of points in all curves together, because no screen shows more. */
-const mostPoints = 50_000
+const maxPoints = 50_000
 
 /**
  * Plots curves of numbers that a cell has calculated itself.
@@ -23,9 +23,9 @@ const mostPoints = 50_000
 export function curves(options: CurvesOptions): CurvePlot {
   const { title, x, y, curves } = options
   const count = sumOf(Object.values(curves), (given) => ('points' in given ? given.points : given).length)
-  if (count > mostPoints) {
+  if (count > maxPoints) {
     throw new PlotError(
-      `'${title}' has ${number(count)} points, but the limit is ${number(mostPoints)}. Leave some out: points.filter((_, i) => i % 10 === 0).`,
+      `'${title}' has ${number(count)} points, but the limit is ${number(maxPoints)}. Leave some out: points.filter((_, i) => i % 10 === 0).`,
     )
   }
   return {

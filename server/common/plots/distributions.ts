@@ -22,7 +22,7 @@ interface Distribution {
 const latency: Metric = 'latency'
 
 /** Maximum number of different values that are drawn as steps. More values are drawn as a line. */
-const mostValuesAsSteps = 40
+const maxValuesAsSteps = 40
 /**
  * Ratio of the greatest to the smallest value above which an axis is logarithmic, because a linear axis would squeeze
  * most values into its first part.
@@ -50,7 +50,7 @@ export function cdf(given: Measured, what: string | readonly string[] = latency,
     curves: all.map(
       ({ name, min, upTo }): Curve => ({
         name,
-        drawn: upTo.length > mostValuesAsSteps ? 'line' : 'steps',
+        drawn: upTo.length > maxValuesAsSteps ? 'line' : 'steps',
         x: [min, ...upTo.map(([value]) => value)],
         y: [0, ...upTo.map(([, share]) => 100 * share)],
       }),
@@ -83,7 +83,7 @@ export function percentiles(
     curves: all.map(
       ({ name, count, min, upTo }): Curve => ({
         name,
-        drawn: upTo.length > mostValuesAsSteps ? 'line' : 'steps',
+        drawn: upTo.length > maxValuesAsSteps ? 'line' : 'steps',
         x: [0, ...upTo.map(([, share]) => Math.min(share, last(count)))],
         y: [min, ...upTo.map(([value]) => value)],
       }),

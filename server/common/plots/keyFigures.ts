@@ -26,8 +26,8 @@ export function keyFigures(report: SimulationReport): KeyFigure[] {
   const abandoned = total('operations abandoned')
   const pending = total('operations pending') / invoked
   // By Little's law, with room for chance. It reveals a small share of lost operations in a long run.
-  const mostUnderWay = report.count * (3 + (2 * rate?.mean * report.metrics['latency p99']?.mean) / 1000)
-  const hasBacklog = pending > usuallyPending || total('operations pending') > mostUnderWay
+  const maxUnderWay = report.count * (3 + (2 * rate?.mean * report.metrics['latency p99']?.mean) / 1000)
+  const hasBacklog = pending > usuallyPending || total('operations pending') > maxUnderWay
   const notTaken = total('requests refused') + total('requests without a receiver')
   const share = (label: string, value: number): KeyFigure => ({ label, value: shareText(value) })
   return [

@@ -12,16 +12,16 @@ import { hasEnough } from './points.js'
 import { series, states } from './series.js'
 
 /** Maximum number of lanes in a readable plot. */
-const mostLanes = 16
+const maxLanes = 16
 /** With more curves than this, each gets its own row. */
-const mostCurves = 4
+const maxCurves = 4
 /**
  * A run shorter than this fraction of the duration gets no time series: it has too few samples. Runs of real programs
  * often end early.
  */
 const leastDurationShare = 0.05
 /** A state timeline is readable up to this many spans per lane, on average. */
-const mostSpans = 40
+const maxSpans = 40
 /** With fewer events, a rate or a heat map is only a row of spikes. */
 const leastEvents = 50
 const throughput: Plain = 'operations per second'
@@ -78,10 +78,10 @@ function ofSimulation(report: SimulationReport): readonly Plot[] {
   ]
   const types = Object.keys(report.metrics).filter((name) => metricOf(name).metric === '<message> sent').length
   const isOfOperations = run.heat?.name === ('latency' satisfies Metric)
-  const lanes = changes && nodes > 0 && nodes <= mostLanes ? [states(report)] : []
+  const lanes = changes && nodes > 0 && nodes <= maxLanes ? [states(report)] : []
   // A state timeline is noise if nodes change state on every request, and redundant with the fault bands if they only
   // crash.
-  const isReadable = run.states.length <= mostSpans * nodes && hasOwnChanges(run.states)
+  const isReadable = run.states.length <= maxSpans * nodes && hasOwnChanges(run.states)
   const overTime = [...(isReadable ? lanes : []), ...known('operations answered')]
   const latencies = isMeasured('latency') ? [percentiles(report)] : []
   const isEventful = run.faults.length > 0 || run.violations.length > 0
@@ -116,7 +116,7 @@ function isOnePoint(plot: Plot): boolean {
 }
 
 /** Many curves get a row each. */
-const inRows = (many: CurvePlot): CurvePlot => (many.curves.length > mostCurves ? { ...many, rows: true } : many)
+const inRows = (many: CurvePlot): CurvePlot => (many.curves.length > maxCurves ? { ...many, rows: true } : many)
 
 /** Is the metric one that the author's machines `measure`? */
 const isOwn = (metric: Metric): boolean => formsOf(metric).own === true

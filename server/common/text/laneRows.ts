@@ -20,7 +20,7 @@ export interface Arrow {
 export const arrowColumns = 6
 /** A text that is wrapped gets at least this width, even if it must begin to the left of its lane. */
 const minTextColumns = 24
-const mostLinesOfText = 4
+const maxLinesOfText = 4
 
 export class LaneRows {
   readonly lines: string[] = []
@@ -37,7 +37,7 @@ export class LaneRows {
     readonly count: number,
     readonly width: number,
     readonly margin: number,
-    readonly mostColumns: number,
+    readonly maxColumns: number,
   ) {}
 
   beginStep(number: string): void {
@@ -55,19 +55,19 @@ export class LaneRows {
 
   /** A row that belongs to no lane. */
   across(label: string): void {
-    this.#end([...this.#row().slice(0, this.margin), `── ${cut(label, this.mostColumns - this.margin - 6)} ──`])
+    this.#end([...this.#row().slice(0, this.margin), `── ${cut(label, this.maxColumns - this.margin - 6)} ──`])
   }
 
   /** A label that does not fit on its arrow is written above it. */
   arrow({ from, to, labels, end, remarks }: Arrow): void {
     const [left, right] = [this.#column(Math.min(from, to)), this.#column(Math.max(from, to))]
     const label = fitting(labels, right - left - arrowColumns)
-    const above = fitting(labels, this.mostColumns - this.margin) ?? labels[labels.length - 1]
+    const above = fitting(labels, this.maxColumns - this.margin) ?? labels[labels.length - 1]
     if (from === to) {
       this.#text(`${end} ${above}`, left)
       return
     }
-    if (label === undefined) this.#text(above, left + 2, this.mostColumns)
+    if (label === undefined) this.#text(above, left + 2, this.maxColumns)
     const row = this.#row()
     const rightward = from < to
     row.fill('─', left + 1, right)
@@ -77,17 +77,17 @@ export class LaneRows {
     // Put the label near the sender, so that it never hides the arrowhead.
     if (label !== undefined) write(row, ` ${label} `, rightward ? left + 2 : right - 3 - columnsOf(label))
     const margin = this.#column(this.count - 1) + 3
-    write(row, fitting(remarks, this.mostColumns - margin) ?? '', margin)
+    write(row, fitting(remarks, this.maxColumns - margin) ?? '', margin)
     this.#end(row)
   }
 
   #text(text: string, column: number, leastColumns = minTextColumns): void {
-    const room = Math.min(this.mostColumns - this.margin, Math.max(leastColumns, this.mostColumns - column))
+    const room = Math.min(this.maxColumns - this.margin, Math.max(leastColumns, this.maxColumns - column))
     const all = wrap(text, room)
-    const lines = [...all.slice(0, mostLinesOfText - 1), all.slice(mostLinesOfText - 1).join(' ')]
+    const lines = [...all.slice(0, maxLinesOfText - 1), all.slice(maxLinesOfText - 1).join(' ')]
       .filter(Boolean)
       .map((line) => cut(line, room))
-    const start = Math.min(column, this.mostColumns - Math.max(...lines.map(columnsOf)))
+    const start = Math.min(column, this.maxColumns - Math.max(...lines.map(columnsOf)))
     for (const line of lines) {
       const row = this.#row()
       // The spaces keep the lines of other lanes from touching the text.
@@ -98,7 +98,7 @@ export class LaneRows {
 
   #row(): string[] {
     // What is written beyond the lanes lengthens the row, whose limit may be infinite.
-    const row = Array.from({ length: Math.min(this.mostColumns, this.#column(this.count) + 3) }, () => ' ')
+    const row = Array.from({ length: Math.min(this.maxColumns, this.#column(this.count) + 3) }, () => ' ')
     write(row, this.#number.padStart(this.margin - 2), 0)
     for (let lane = 0; lane < this.count; lane++) row[this.#column(lane)] = this.down.has(lane) ? '┊' : '│'
     return row

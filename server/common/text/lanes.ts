@@ -30,7 +30,7 @@ type Shape = { readonly mark: LaneText } | { readonly across: string } | Arrow
  * @param all steps of the trace, in which consecutive ticks are merged
  * @returns the picture; `undefined` if it would not be legible
  */
-export function laneLines(trace: Trace, all: readonly TraceRow[], mostColumns: number): string[] | undefined {
+export function laneLines(trace: Trace, all: readonly TraceRow[], maxColumns: number): string[] | undefined {
   if (all.length === 0 || all.length > maxDrawnSteps) return undefined
   const lanes = new Lanes(trace)
   const states = { ...trace.initial.nodes }
@@ -50,10 +50,10 @@ export function laneLines(trace: Trace, all: readonly TraceRow[], mostColumns: n
   const margin = Math.max(...all.map((row) => rowNumbers(trace, row).length)) + 2
   const texts = [...starts, ...steps.flatMap(({ notes }) => notes)]
   const stuck = lanes.stuckArrows()
-  const width = widthOf(lanes.names, texts, [...steps.flatMap(({ shapes }) => shapes), ...stuck], mostColumns - margin)
+  const width = widthOf(lanes.names, texts, [...steps.flatMap(({ shapes }) => shapes), ...stuck], maxColumns - margin)
   if (width === undefined) return undefined
 
-  const rows = new LaneRows(lanes.names.length, width, margin, mostColumns)
+  const rows = new LaneRows(lanes.names.length, width, margin, maxColumns)
   rows.texts([...lanes.names.entries()])
   rows.texts(starts)
   const loop = loopTexts(trace)

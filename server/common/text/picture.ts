@@ -4,7 +4,7 @@ import { columnsOf, toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 
 /** Largest number of lines. Larger pictures are left out, because the editor shows them better. */
-const mostLines = 16
+const maxLines = 16
 /** Cell texts longer than this are truncated. */
 const maxCellLength = 60
 
@@ -16,7 +16,7 @@ export function pictureLines(picture: Picture | undefined, title: string, { styl
     ...(figure.title ? [`  ${figure.title}`] : []),
     ...alignedLines(rowsOf(figure)).map((line) => `  ${figure.title ? '  ' : ''}${line}`),
   ])
-  const isSmall = lines.length > 0 && lines.length <= mostLines && lines.every((line) => columnsOf(line) <= width)
+  const isSmall = lines.length > 0 && lines.length <= maxLines && lines.every((line) => columnsOf(line) <= width)
   return isSmall ? [style.bold(title), ...lines] : []
 }
 

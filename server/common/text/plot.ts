@@ -7,10 +7,10 @@ import { columnsOf, cut, tableLines, toLeft, toRight } from './columns.js'
 import { type Layout, linesText, plainLayout, wrap } from './style.js'
 
 /** Maximum number of points in a table. A longer curve is a sparkline. */
-const mostInTable = 16
+const maxInTable = 16
 const maxSparklineColumns = 60
 /** Maximum number of rows in a heat map. */
-const mostRows = 12
+const maxRows = 12
 const levels = '▁▂▃▄▅▆▇█'
 const shades = ' ░▒▓█'
 
@@ -39,7 +39,7 @@ function curveLines(plot: CurvePlot, layout: Layout): string[] {
   const { curves } = plot
   if (curves.every(({ drawn }) => drawn === 'bars')) return barLines(plot, layout)
   if (plot.rows) return sparklinesOf(plot, layout)
-  if (curves.every(({ x }) => x.length <= mostInTable)) return tableOf(plot)
+  if (curves.every(({ x }) => x.length <= maxInTable)) return tableOf(plot)
   if (plot.x.scale === 'share') return tableOf({ ...plot, curves: curves.map(atShares) })
   return sparklinesOf(plot, layout)
 }
@@ -180,13 +180,13 @@ function meansOf(
 /** A small heat map with two named axes becomes a table of numbers; any other is drawn in shades. */
 function heatLines(plot: HeatPlot): string[] {
   const { x, y, xEdges, yEdges, cells, unit } = plot
-  if (x.names && y.names && x.names.length <= mostInTable) return gridTable(x.names, y, x.label, cells)
+  if (x.names && y.names && x.names.length <= maxInTable) return gridTable(x.names, y, x.label, cells)
   const most = Math.max(...cells.map(([, , amount]) => amount))
   const columns = 1 + Math.max(...cells.map(([column]) => column))
   const all = 1 + Math.max(...cells.map(([, row]) => row))
   const step = Math.ceil(columns / maxSparklineColumns)
   // Rows with names are not merged.
-  const height = y.names ? 1 : Math.ceil(all / mostRows)
+  const height = y.names ? 1 : Math.ceil(all / maxRows)
   const rows = Math.ceil(all / height)
   const grid = Array.from({ length: rows }, () => new Array<number>(Math.ceil(columns / step)).fill(0))
   for (const [column, row, amount] of cells)

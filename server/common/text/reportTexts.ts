@@ -8,7 +8,7 @@ import { frontierText } from './frontier.js'
 import { plotsText } from './plot.js'
 import { reportText } from './report.js'
 import { simulationText } from './simulation.js'
-import { type Layout, plainLayout } from './style.js'
+import { type Layout, plainLayout, withText } from './style.js'
 import { sweepText } from './sweep.js'
 import { traceText } from './trace.js'
 
@@ -27,3 +27,8 @@ const texts: { readonly [Kind in OutputKind]: (report: Reports[Kind], layout?: L
 /** Returns a report as text. The text does not end with a line break. */
 export const textOfReport = <Kind extends OutputKind>(kind: Kind, report: Reports[Kind], layout?: Layout): string =>
   texts[kind](report, layout)
+
+/** Makes `String(report)` the text of a report of any kind. */
+export function printable<Report extends Reports[OutputKind] & { readonly type: OutputKind }>(report: Report): Report {
+  return withText(report, () => textOfReport<OutputKind>(report.type, report))
+}

@@ -16,7 +16,7 @@ import { rowNumbers, rulesBefore, type TraceRow } from './traceRows.js'
 const runColumns = { least: 20, most: 64 }
 const border = ' │ '
 /** The list of steps shows the end of a longer trace. */
-const mostRows = 100
+const maxRows = 100
 
 const metrics = { measure: columnsOf, padding: 1.5 }
 
@@ -40,7 +40,7 @@ export function scheduleLines(trace: Trace, all: readonly TraceRow[], layout: La
   const margin = Math.max(1, ...rows.map((row) => rowNumbers(trace, row).length))
   const places = Math.max(0, ...[...entries.keys()].map((step) => columnsOf(placeOf(entries.get(step)))))
   const room = Math.floor((layout.width - margin - border.length - places) / columns.length) - border.length
-  if (room < runColumns.least || rows.length > mostRows) return undefined
+  if (room < runColumns.least || rows.length > maxRows) return undefined
 
   const cellsIn = (step: number, column: number, width: number) =>
     (entries.get(step) ?? []).flatMap((each) =>

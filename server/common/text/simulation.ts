@@ -1,7 +1,14 @@
 /** Reports of simulations as text. */
 
 import { muted } from '../wire/blocks/block.js'
-import { causeLine, causesTitle, coverageGaps, coverageTotals, judgements, simulationSummary } from '../wire/blocks/simulation.js'
+import {
+  causeLine,
+  causesTitle,
+  coverageGaps,
+  coverageTotals,
+  judgements,
+  simulationSummary,
+} from '../wire/blocks/simulation.js'
 import type { CoverageReport } from '../wire/simulation/campaign.js'
 import type { SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
 import { duration, number, plural } from '../wire/text/amounts.js'

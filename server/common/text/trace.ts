@@ -23,7 +23,7 @@ import { rowNumbers, rowsOf, rulesBefore, type TraceRow } from './traceRows.js'
 
 const valueWidth = 60
 /** Unless all steps are requested, a trace longer than this is cut to its last {@link lastSteps} steps. */
-const mostSteps = 100
+const maxSteps = 100
 const lastSteps = 40
 
 /**
@@ -105,7 +105,7 @@ function listLines(trace: Trace, all: readonly TraceRow[], layout: Layout, isWho
 /** Index of the first step that is shown. @param steps lines of each step; empty if the step is folded */
 function firstShown(steps: readonly (readonly string[])[]): number {
   const shown = steps.flatMap((lines, index) => (lines.length > 0 ? [index] : []))
-  return shown.length > mostSteps ? (shown.at(-lastSteps) ?? 0) : 0
+  return shown.length > maxSteps ? (shown.at(-lastSteps) ?? 0) : 0
 }
 
 function titleOf({ purpose, property }: Trace): string {

@@ -377,7 +377,7 @@ export interface CheckProgress {
   readonly queue: number
   readonly statesPerSecond: number
   readonly memoryBytes: number
-  /** Number of workers that share the check; 0 while it waits for the first one. Absent if this machine works alone. */
+  /** Number of workers that share the check; 0 while it waits for the first one. Absent if this computer works alone. */
   readonly workers?: number
   /**
    * The searches that take turns at present, the strongest first. The numbers are those of the largest one. `undefined`

@@ -77,7 +77,8 @@ export async function sweep<R extends Machines, P extends string, const V>(
     for (const name of counted) allCounted.add(name)
     for (const [name, { kind }] of Object.entries(report.properties)) if (kind === 'noUnhandledError') implied.add(name)
     // Other clients stall at each point, but one warning is enough.
-    for (const warning of report.warnings ?? []) warnings.add(warning === loadFell(stalled) ? loadFell(['some clients']) : warning)
+    for (const warning of report.warnings ?? [])
+      warnings.add(warning === loadFell(stalled) ? loadFell(['some clients']) : warning)
     const expectations = expectationsOf(report)
     for (const [name, { asExpected, judgement, expected }] of expectations)
       if (!asExpected) warnings.add(`With ${parameter} ${label}, “${name}” is ${judgement}; expected: ${expected}.`)

@@ -40,10 +40,7 @@ test('the line of the current step says who takes it, and what it is', () => {
   const marks = [taken(1, 'server2', words), taken(4, 'server1', words)]
   assert.equal(wordsText(marks, 4), 'server1: timeout → up.candidate')
   assert.equal(wordsText(marks, 2), '')
-  assert.equal(
-    wordsText([taken(2, 'a', 'vote'), taken(2, 'a', 'always → over')], 2),
-    'a: vote · always → over',
-  )
+  assert.equal(wordsText([taken(2, 'a', 'vote'), taken(2, 'a', 'always → over')], 2), 'a: vote · always → over')
   assert.equal(wordsText([taken(2, 'a', 'when done → over')], 2), 'a: when done → over')
   assert.equal(wordsText([markOf(step('a', 'a crashes'), 5, { kind: 'fault', uri: '', range })], 5), 'a crashes')
 })

@@ -30,14 +30,14 @@ export interface MapLayout {
 }
 
 /** A map with more places than this draws them small, without text. */
-const mostWithWords = 60
-const mostLabels = 48
+const maxWithWords = 60
+const maxLabels = 48
 const maxLabelChars = 30
 
 /** Request for the layout of a map. */
 export function requestOf(graph: MapGraph): GraphRequest {
   const { places, lines } = graph
-  const isLabelled = hasWords(graph) && lines.length <= mostLabels
+  const isLabelled = hasWords(graph) && lines.length <= maxLabels
   return {
     boxes: places.map((place) => sizeOf(place, hasWords(graph))),
     arrows: lines.map((line) => ({
@@ -97,7 +97,7 @@ export function levelByLevel(graph: MapGraph): MapLayout {
   return { spots, arrows, width, height: 22 + filled.length * (box.height + gap.y), words }
 }
 
-const hasWords = ({ places }: MapGraph): boolean => places.length <= mostWithWords
+const hasWords = ({ places }: MapGraph): boolean => places.length <= maxWithWords
 
 function sizeOf({ lines }: Place, words: boolean): { width: number; height: number } {
   if (!words) return { width: 18, height: 18 }

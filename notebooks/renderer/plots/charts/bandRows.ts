@@ -3,7 +3,7 @@ import type { FaultBand } from '../../../../server/common/wire/simulation/spans.
 
 /** Height of a row, in CSS pixels. */
 export const rowHeight = 15
-const mostRows = 4
+const maxRows = 4
 
 /** Row of each fault. If all rows are full, the last one is used. */
 export function placedBands(
@@ -13,7 +13,7 @@ export function placedBands(
   const sorted = [...bands].sort((a, b) => a.from - b.from)
   return sorted.map((band) => {
     const free = ends.findIndex((end) => end <= band.from)
-    const row = free >= 0 ? free : Math.min(ends.length, mostRows - 1)
+    const row = free >= 0 ? free : Math.min(ends.length, maxRows - 1)
     ends[row] = Math.max(ends[row] ?? 0, band.to)
     return { band, row }
   })

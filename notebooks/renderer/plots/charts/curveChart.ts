@@ -10,7 +10,7 @@ import { marksOf } from './markStyles.js'
 import { rowsSide } from './rows.js'
 
 /** Up to this many distinct x values, as in a sweep, each value gets its own tick. */
-const mostPreferred = 12
+const maxPreferred = 12
 
 /** @param hidden names of the curves that the user has hidden */
 export function curveChart(
@@ -41,7 +41,7 @@ export function curveChart(
       x: {
         axis: x,
         domain: across,
-        ...(distinct.size <= mostPreferred && !onPoints && { preferred: [...distinct].sort((a, b) => a - b) }),
+        ...(distinct.size <= maxPreferred && !onPoints && { preferred: [...distinct].sort((a, b) => a - b) }),
       },
       y: plot.rows ? rowsSide(plot) : { axis: y, domain: up, nice: view.y === undefined },
       bands: plot.bands,

@@ -18,7 +18,7 @@ export interface MarksProps<Plot> {
 }
 
 /** A curve with up to this many points gets a marker on each. Longer curves get only a few markers. */
-const mostMarkers = 24
+const maxMarkers = 24
 const sparseMarkers = 5
 
 export function CurveMarks({ plot, chart, hidden, pointed, cursor, measure }: MarksProps<CurvePlot>) {
@@ -77,7 +77,7 @@ function OneCurve({ curve, index, mark: { colour, dash, marker }, alone, chart: 
   const hasInterval = (at: number) => low?.[at] !== null && high?.[at] !== null
   const path = isJoined && line(along, up(curve.y)).defined(has).curve(shape)(points)
   const between = isJoined && low && high && area(along, up(low), up(high)).defined(hasInterval).curve(shape)(points)
-  const few = points.length <= mostMarkers
+  const few = points.length <= maxMarkers
   const marked = curve.drawn === 'points' || few ? points : alone ? [] : spread(points.length, index)
   return (
     <>

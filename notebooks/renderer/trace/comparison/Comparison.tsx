@@ -1,6 +1,6 @@
 /** Two traces side by side. Common steps appear in the same row, and differences are marked. */
 
-import { useRef, useState } from 'preact/hooks'
+import { useMemo, useRef, useState } from 'preact/hooks'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { happeningText } from '../../../../server/common/wire/trace/happening.js'
 import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
@@ -10,13 +10,15 @@ import { useOwnId } from '../../useOwnId.js'
 import { maxHeightPx } from '../diagram/Diagram.js'
 import { Drawing } from '../diagram/Drawing.js'
 import { LaneHeads } from '../diagram/LaneHeads.js'
-import { headsHeight } from '../geometry/layout.js'
+import { headsHeight, type Layout, layoutOf } from '../geometry/layout.js'
 import { moved } from '../navigation/moved.js'
 import { useInView } from '../navigation/useInView.js'
 import { useWindow } from '../navigation/useWindow.js'
-import type { Reading } from '../reading/reading.js'
+import { alignmentOf } from '../reading/alignment.js'
+import { type Reading, readingOf } from '../reading/reading.js'
+import type { Slot } from '../reading/slots.js'
+import { wholeView } from '../reading/view.js'
 import { Differences } from './Differences.js'
-import { rowHeight, type Side, useSides } from './useSides.js'
 
 interface Props {
   readonly reading: Reading
@@ -118,4 +120,34 @@ const stateOf = ({ reading, slots }: Side, row: number) => reading.states[slots[
 const firstOf = (rows: ReadonlySet<number>, from = 0): number | undefined => {
   const following = [...rows].filter((row) => row >= from)
   return following.length ? Math.min(...following) : undefined
+}
+
+/** Two traces, aligned row by row, each with its own drawing. */
+const rowHeight = 42
+
+interface Side {
+  readonly reading: Reading
+  /** Rows. Both sides have the same number of them. */
+  readonly slots: readonly Slot[]
+  readonly layout: Layout
+}
+
+interface Sides {
+  readonly sides: readonly [left: Side, right: Side]
+  readonly differing: ReadonlySet<number>
+}
+
+/** @param width width for both sides, in CSS pixels */
+function useSides(reading: Reading, compared: Trace, width: number, measure: Measure): Sides {
+  const other = useMemo(() => readingOf(compared), [compared])
+  const { left, right, differing } = useMemo(() => alignmentOf(reading, other), [reading, other])
+  const sides = useMemo(() => {
+    const size = { width: (width - 14) / 2, fixedRowHeight: rowHeight }
+    const sideOf = (reading: Reading, slots: readonly Slot[]): Side => {
+      const { trace } = reading
+      return { reading, slots, layout: layoutOf(trace, size, measure, { ...wholeView(trace), slots }) }
+    }
+    return [sideOf(reading, left), sideOf(other, right)] as const
+  }, [reading, other, left, right, width, measure])
+  return { sides, differing }
 }

@@ -28,7 +28,7 @@ export const maxHeightPx = 650
 const walkHeightPx = 450
 const scrollBarPx = 12
 /** A trace with at most this many rows is shown whole, because its cause is often in the first steps. */
-const mostWholeRows = 36
+const maxWholeRows = 36
 
 export interface DiagramProps extends Highlights {
   readonly reading: Reading
@@ -52,7 +52,7 @@ export function Diagram(props: DiagramProps) {
   const box = useRef<HTMLDivElement>(null)
   const id = useOwnId('diagram')
   const [pointed, point] = useState<{ part: Arrow | Mark; x: number; y: number }>()
-  const limit = trace.property === walked ? walkHeightPx : view.slots.length > mostWholeRows ? maxHeightPx : undefined
+  const limit = trace.property === walked ? walkHeightPx : view.slots.length > maxWholeRows ? maxHeightPx : undefined
   const room = limit ? width - scrollBarPx : width
   const layout = useMemo(
     () => schedule?.layoutOf(view, room, measure) ?? layoutOf(trace, { width: room }, measure, view),

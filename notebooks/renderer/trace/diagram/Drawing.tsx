@@ -5,13 +5,14 @@
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
-import { type Extent, meets } from '../geometry/box.js'
+import { type Arrow, isMishap } from '../geometry/arrows.js'
+import { type Extent, meets, partOf } from '../geometry/box.js'
 import type { Layout } from '../geometry/layout.js'
 import { rowAt } from '../geometry/rows.js'
 import { cornersOf, type Shape, shapeOfBox } from '../geometry/shape.js'
-import { Arrows } from './Arrows.js'
+import { ArrowLine } from './ArrowLine.js'
 import { Background } from './Background.js'
-import type { Highlights } from './highlights.js'
+import type { Highlights, StepLooks } from './highlights.js'
 import { FoldedRows, LaneLines } from './LaneLines.js'
 import { LabelText, MarkShape, NoticeBar } from './shapes.js'
 
@@ -95,4 +96,45 @@ function Chain({ layout: { marks, yOf }, steps }: { layout: Layout; steps: reado
     return x === undefined ? [] : [`${x} ${yOf(step)}`]
   })
   return points.length > 1 ? <path class="pn-chain" d={`M${points.join('L')}`} /> : null
+}
+
+/**
+ * Largest number of arrows that cross the visible area without beginning or ending near it. If there
+ * are more, they are not drawn.
+ */
+const maxPassing = 100
+/** Length by which a cut arrow continues beyond the visible area, in CSS pixels, so that the cut is never seen. */
+const overhangPx = 20
+
+interface ArrowsProps extends StepLooks {
+  readonly arrows: readonly Arrow[]
+  readonly extent: Extent
+}
+
+/** Arrows of the messages near the visible area. */
+function Arrows({ arrows, extent, isNow, isDimmed }: ArrowsProps) {
+  const isNear = ({ y1, y2 }: Arrow) => meets(extent, y1, y2)
+  const endsNear = ({ y1, y2 }: Arrow) => meets(extent, y1, y1) || meets(extent, y2, y2)
+  // Arrows that only cross the visible area are drawn if there are few enough to tell them apart.
+  const passing = arrows.filter((arrow) => isNear(arrow) && !endsNear(arrow)).length
+  const isDrawn = (arrow: Arrow) => endsNear(arrow) || (passing <= maxPassing && isNear(arrow))
+  return arrows.map((arrow, index) =>
+    isDrawn(arrow) ? (
+      <ArrowLine
+        {...arrow}
+        {...(arrow.via ? {} : drawnPart(arrow, extent))}
+        index={index}
+        stressed={isMishap(arrow)}
+        selected={isNow(arrow.to) || isNow(arrow.from)}
+        arriving={isNow(arrow.to)}
+        dimmed={isDimmed(arrow.from, arrow.to)}
+      />
+    ) : null,
+  )
+}
+
+/** The part of a long arrow near the visible area. Browsers draw very long dashed lines slowly. */
+function drawnPart(arrow: Arrow, { top, bottom }: Extent) {
+  const { line, cut } = partOf(arrow, { top: top - overhangPx, bottom: bottom + overhangPx })
+  return { ...line, cut }
 }

@@ -36,7 +36,7 @@ export const isMishap = ({ journey: { message }, order }: Arrow): boolean =>
 /** Distances of an arrow's middle from the straight line, in the order of trying. In CSS pixels, as are all sizes. */
 const bowsPx = [0, 8, -8, 15, -15, 22, -22, 32, -32]
 /** An arrow that passes more marks stays straight: it is one of a crowd, or the reader sees only a piece of it. */
-const mostPassedMarks = 16
+const maxPassedMarks = 16
 /** Where the stub of a message in flight may end, from the bottom of its mark, in the order of trying. */
 const stubEnds = [14, 26, 38, 50, 62, 86].flatMap((down) => [46, 26, 70].map((across) => ({ across, down })))
 /** The room that a stub leaves behind its end for a label. */
@@ -63,7 +63,7 @@ export function arrowsOf(
       const start = { x: sender.x, y: yOf(journey.sent) }
       const end = { x: lost ? shortOf(receiver, sender) : receiver.x, y: yOf(step) }
       const [first = 0, last = first] = [firstInRow.get(start.y), firstInRow.get(end.y)]
-      const passed = last - first > mostPassedMarks ? [] : marks.slice(first, last).filter(({ y }) => y > start.y)
+      const passed = last - first > maxPassedMarks ? [] : marks.slice(first, last).filter(({ y }) => y > start.y)
       const bows = start.x === end.x ? loopBows(sender, end.y - start.y) : bowsPx
       const curveWith = (bow: number) => curveOf(start, end, bow, boxAt)
       const curve = curveWith(bows.find((bow) => avoids(curveWith(bow), passed)) ?? bows[0])

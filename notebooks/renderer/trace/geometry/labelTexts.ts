@@ -46,8 +46,8 @@ const leastCutPx = 70
 /** In a very narrow diagram, the beginning of a name is better than nothing. */
 const cutNamesPx = [70, 50, 36]
 /** Lines that one note or message may take, and that a message may take for the sake of details. */
-const mostLines = 3
-const mostDetailedLines = 2
+const maxLines = 3
+const maxDetailedLines = 2
 
 type Draft = Pick<Wording, 'lines' | 'loss'>
 
@@ -100,11 +100,11 @@ function messageDrafts(arrow: Arrow, texts: readonly string[], fates: readonly s
   return [
     ...texts.flatMap((text, shortened) =>
       (fates.length > 0 ? fates : [undefined]).flatMap((fate, vaguer) => {
-        const most = text === shortest ? mostLines + 1 : mostDetailedLines
+        const most = text === shortest ? maxLines + 1 : maxDetailedLines
         return drafts(text, fate, (shortened + vaguer) * losses.detail, most)
       }),
     ),
-    ...drafts(shortest, undefined, losses.note, mostLines),
+    ...drafts(shortest, undefined, losses.note, maxLines),
     ...drafts(type, undefined, deciding?.length ? losses.deciding : 2 * losses.note, 1),
     ...cutNamesPx.map((width) => ({
       lines: [{ text: fitting(type, width, measure), tone } as const],
@@ -143,7 +143,7 @@ function noteDrafts(notes: readonly Note[], measure: Measure): Draft[] {
     )
     const joined = lineOf(kept)
     const forms = [stacked, ...(measure(joined.text) <= wrapsPx[0] ? [[joined]] : []), ...wrapped]
-    const most = Math.max(mostLines + kept.length, mostLines * kept.filter(({ decides }) => decides).length)
+    const most = Math.max(maxLines + kept.length, maxLines * kept.filter(({ decides }) => decides).length)
     return forms.filter(({ length }) => length <= most).map((lines) => ({ lines, loss }))
   })
   const [{ text, brief, tone, decides }] = ranked

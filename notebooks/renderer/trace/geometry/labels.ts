@@ -42,7 +42,7 @@ const blockRows = 32
 const overhangPx = 400
 /** No text reaches further above or below its subject. */
 const furthestPx = 160
-const mostRounds = 3
+const maxRounds = 3
 
 /** Least distances of a text from other things, in CSS pixels. A label is plainly nearer to its arrow than to others. */
 const clearances = { solid: 1.4, fromNote: 2.5, fromAlong: 5, fromLevel: 8 }
@@ -100,7 +100,7 @@ function placed(subjects: readonly Subject[], room: Room): Label[] {
   let labels = new Map<Subject, Label>()
   const lossIn = (found: ReadonlyMap<Subject, Label>) =>
     subjects.reduce((sum, subject) => sum + (found.has(subject) ? 0 : wholeLossOf(subject.of)), 0)
-  for (let round = 0; round < mostRounds; round++) {
+  for (let round = 0; round < maxRounds; round++) {
     const found = new Map<Subject, Label>()
     for (const subject of queue) {
       const others = [...found.values()]

@@ -4,9 +4,9 @@ import type { Journey } from '../reading/journeys.js'
 import { endsOf, type UnplacedLane } from './lanes.js'
 
 /** With more lanes, no order helps much, and a reader looks a node up by its place. */
-const mostLanes = 9
+const maxLanes = 9
 /** The first messages are enough to tell who talks to whom. */
-const mostJourneys = 200
+const maxJourneys = 200
 /** Number of crossings that a lane must save to leave its place. */
 const leastGain = 2
 
@@ -16,13 +16,13 @@ export function untangled(
   journeys: readonly Journey[],
   { steps }: Trace,
 ): readonly UnplacedLane[] {
-  if (lanes.length > mostLanes) return lanes
+  if (lanes.length > maxLanes) return lanes
   const arrows = journeys
-    .slice(0, mostJourneys)
+    .slice(0, maxJourneys)
     .flatMap((journey) => journey.arrivals.map(({ step }) => endsOf(journey, lanes, step)))
   // The wall of a partition is drawn only between neighbours, so a blocked link counts like two arrows.
   const blocked = steps.flatMap(({ action }) => (action.type === 'partition' ? action.blocked : []))
-  const walls = blocked.slice(0, mostJourneys).map((link) => link.map((node) => lanes.find(({ id }) => id === node)))
+  const walls = blocked.slice(0, maxJourneys).map((link) => link.map((node) => lanes.find(({ id }) => id === node)))
   const links = [...arrows, ...walls, ...walls]
   const crossings = (order: readonly UnplacedLane[]) =>
     links.reduce((sum, [from, to]) => sum + (from && to ? Math.abs(order.indexOf(from) - order.indexOf(to)) : 0), 0)

@@ -20,7 +20,7 @@ const limits = [
   { below: Number.POSITIVE_INFINITY, rowPx: 130, factor: 2 },
 ]
 /** Each try places all labels, which takes too long for more rows. Those are high from the start. */
-const mostGrowingRows = 80
+const maxGrowingRows = 80
 /** Bounds the work of all tries. A try costs one for each row, and more for each text that searches in vain. */
 const effort = { total: 1600, perFlaw: 3 }
 
@@ -30,7 +30,7 @@ export function leastHeights(
   count: number,
   given: number | undefined,
 ): number[] {
-  const isSteady = count > mostGrowingRows || property === walked
+  const isSteady = count > maxGrowingRows || property === walked
   const fitting = Math.max(lowestPx, Math.min(highestPx, Math.floor(screenPx / count)))
   const endsInFlight = steps.at(-1)?.sent.some(({ stuck, judged }) => stuck || judged)
   const foot = (loop ?? stall?.round) !== undefined || property === walked || endsInFlight ? 24 : 8
@@ -59,7 +59,7 @@ interface Laid {
 export function withRoom<L extends Laid>(least: readonly number[], layOut: (heights: readonly number[]) => L): L {
   let heights = least
   let best = layOut(heights)
-  if (heights.length > mostGrowingRows + 1) return best
+  if (heights.length > maxGrowingRows + 1) return best
   const tried = new Set<number>()
   let spent = 0
   while (spent < effort.total) {

@@ -24,12 +24,12 @@ const lanePx = 6
 /** A note ends this far before the next lane. */
 const aislePx = 12
 /** Slopes in radians. A label stands along an arrow that is not too steep, and level beside one that is steep enough. */
-const slopes = { leastLevel: 0.75, ratherLevel: 1, mostAlong: 1.25 }
+const slopes = { leastLevel: 0.75, ratherLevel: 1, maxAlong: 1.25 }
 /** How far a note may reach out of its row. */
 const spillPx = 9
 /** Distance between the places that are tried along an arrow, and their largest number. */
 const stridePx = 8
-const mostStrides = 32
+const maxStrides = 32
 
 /** Widths that a note may have to the left and to the right of its lane. */
 const roomBeside = ({ lane }: Mark, width: number): readonly [left: number, right: number] => [
@@ -96,7 +96,7 @@ export function* spotsAlong(arrow: Arrow, size: Size, extent: Extent): Generator
       if (steepness <= slopes.ratherLevel === isFirstChoice) {
         const distance = gapPx + height / 2
         const box = around(x + across * distance, y + down * distance, width, height)
-        if (steepness <= slopes.mostAlong) yield { box, angle: slope }
+        if (steepness <= slopes.maxAlong) yield { box, angle: slope }
       } else if (steepness >= slopes.leastLevel) {
         // A level label has its nearest corner at the arrow.
         yield level(x + Math.sign(across) * (width / 2) + across * gapPx, y + cornerDrop(down, size), width, height)
@@ -120,7 +120,7 @@ const knownAnchors = new WeakMap<Arrow, Anchor[]>()
 function anchorsOf(arrow: Arrow, { top }: Extent): Anchor[] {
   const { x1, y1, x2, y2 } = arrow
   const first = Math.max(0, (top - y1) / (y2 - y1))
-  const strides = Math.min(mostStrides, Math.ceil((Math.hypot(x2 - x1, y2 - y1) * (1 - first)) / stridePx))
+  const strides = Math.min(maxStrides, Math.ceil((Math.hypot(x2 - x1, y2 - y1) * (1 - first)) / stridePx))
   const best = Math.max(0.5, 1 - 90 / (y2 - y1))
   return Array.from({ length: strides - 1 }, (_, index) => first + ((1 - first) * (index + 1)) / strides)
     .flatMap((share) => {

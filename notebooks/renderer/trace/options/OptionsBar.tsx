@@ -3,12 +3,11 @@
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { isRepeatable, type Trace } from '../../../../server/common/wire/trace/trace.js'
 import { useHost } from '../../host.js'
+import { type Player, speeds } from '../navigation/usePlayer.js'
 import { pageTraces, titleOf } from '../pageTraces.js'
+import { colourKeysOf, coneOf } from '../reading/options.js'
 import type { Viewer } from '../useViewer.js'
-import { ColourChoice } from './ColourChoice.js'
 import { Filter } from './Filter.js'
-import { Playback } from './Playback.js'
-import { ScopeChoice } from './ScopeChoice.js'
 
 interface Props {
   readonly protocol: string
@@ -97,5 +96,92 @@ function StepButtons({ viewer: { player, clocks, pinned, toggleClocks, togglePin
         {l10n.t('Clocks')}
       </button>
     </>
+  )
+}
+
+/** Chooses what the colours of the lanes mean: the states of the nodes, or the values of a context key. */
+function ColourChoice({ viewer: { reading, options, setOptions } }: { viewer: Viewer }) {
+  const keys = colourKeysOf(reading)
+  if (keys.length === 0) return null
+  return (
+    <label>
+      {l10n.t('Lanes show')}{' '}
+      <select
+        value={options.colourBy ?? ''}
+        onChange={({ currentTarget: { value } }) => setOptions({ ...options, colourBy: value || undefined })}
+      >
+        <option value="">{l10n.t('state')}</option>
+        {keys.map((key) => (
+          <option value={key}>{key}</option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+/** Plays a trace, step by step. */
+function Playback({ player }: { player: Player }) {
+  return (
+    <span class="pn-playback">
+      <button
+        type="button"
+        title={l10n.t(player.playing ? 'Pause (Space, p)' : 'Play (Space, p)')}
+        onClick={player.toggle}
+      >
+        {l10n.t(player.playing ? 'Pause' : 'Play')}
+      </button>
+      <select
+        aria-label={l10n.t('Speed')}
+        title={l10n.t('Steps per second (+, −)')}
+        value={player.speed}
+        onChange={({ currentTarget }) => player.setSpeed(Number(currentTarget.value))}
+      >
+        {speeds.map((speed) => (
+          <option value={speed}>{speed}×</option>
+        ))}
+      </select>
+    </span>
+  )
+}
+
+/** Chooses the visible steps: all, those in the causal cone, or those that led to a step. */
+function ScopeChoice({ viewer: { reading, options, step, setOptions } }: { viewer: Viewer }) {
+  const { trace, causality } = reading
+  const { scope } = options
+  const limit = typeof scope === 'number' ? scope : undefined
+  const cone = coneOf(trace)
+  const isEvent = step > 0 && !!causality.clockOf(step)
+  return (
+    <label>
+      {l10n.t('Show')}{' '}
+      <select
+        value={scope}
+        onChange={({ currentTarget: { value } }) =>
+          setOptions({
+            ...options,
+            scope: value === 'cone' || value === 'all' ? value : Number(value),
+            opened: new Set(),
+          })
+        }
+      >
+        {cone && (
+          <option value="cone">
+            {l10n.t(
+              trace.stall?.shown
+                ? 'an abridged run ({0} of {1})'
+                : trace.purpose === 'violation'
+                  ? 'steps that led to the violation ({0} of {1})'
+                  : 'steps that led to the end ({0} of {1})',
+              cone.size,
+              trace.steps.length,
+            )}
+          </option>
+        )}
+        <option value="all">{l10n.t('all steps')}</option>
+        {[...new Set([limit, isEvent ? step : undefined])].map(
+          (last) => last !== undefined && <option value={last}>{l10n.t('steps that led to step {0}', last)}</option>,
+        )}
+      </select>
+    </label>
   )
 }

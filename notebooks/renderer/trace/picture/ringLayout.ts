@@ -64,7 +64,7 @@ export function ringLayout({ places }: Ring, card: Card, width: number): RingLay
   const rows = Math.floor(count / 2)
   const down = count < 3 ? 0 : Math.max(card.height + gapPx, leastHeight / rows)
   // With only two cards, reserve space above and below them for the message labels.
-  const room = marginPx + card.height / 2 + (count === 2 ? 4 + mostLines * textHeight : 0)
+  const room = marginPx + card.height / 2 + (count === 2 ? 4 + maxLines * textHeight : 0)
   return {
     width,
     height: rows * down + 2 * room,
@@ -93,7 +93,7 @@ const arrowOffsetPx = 6
 export const textHeight = 16
 const longestLine = 130
 /** Largest number of lines for the texts of an arrow, unless it has more messages. */
-const mostLines = 3
+const maxLines = 3
 
 /** Places one arrow for all messages from one card to another. Their texts appear one below the other. */
 export function placedArrows(
@@ -117,7 +117,7 @@ export function placedArrows(
     const way = Math.max(8, length - 2 * out)
     const isLevel = Math.abs(ahead.x) > 0.95
     const widest = isLevel ? Math.max(longestLine, way - 20) : longestLine
-    const most = Math.max(1, Math.floor(mostLines / messages.length))
+    const most = Math.max(1, Math.floor(maxLines / messages.length))
     const texts = messages.map(({ item }) => wrapped(item.text, widest, measure, most))
     const lines = texts.flat()
     const size = { width: 10 + boldness * Math.max(...lines.map(measure)), height: textHeight * lines.length }

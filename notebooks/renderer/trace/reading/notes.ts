@@ -39,7 +39,7 @@ export interface Note {
 }
 
 /** Largest number of initial values that are noted at a node. */
-const mostStartValues = 2
+const maxStartValues = 2
 
 /** Notes for a node in a step, the most important first. Step 0 is the start. */
 export function notesOf(trace: Trace, step: number, node: NodeId): Note[] {
@@ -184,7 +184,7 @@ function startNotes(trace: Trace, node: NodeId): Note[] {
     peers.some((id) => textAt(id, key) !== text) && !peers.some((id) => text.includes(id))
   return (initial.nodes[node].up ? (matters?.[node] ?? []) : [])
     .filter((key) => tells(key, textAt(node, key)))
-    .slice(0, mostStartValues)
+    .slice(0, maxStartValues)
     .map((key) => ({ text: `${key} = ${textAt(node, key)}`, tone: 'change' }))
 }
 

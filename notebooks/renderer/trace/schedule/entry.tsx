@@ -1,6 +1,7 @@
 /** Entry of the file that draws schedules. Its components have no state, so the Preact of any bundle can render them. */
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { gridsAt, isDatabase } from '../../../../server/common/wire/trace/schedule/contents.js'
+import type { Grid } from '../../../../server/common/wire/trace/schedule/entries.js'
 import { scheduleOf } from '../../../../server/common/wire/trace/schedule/schedule.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import type { ScheduleView } from '../diagram/scheduleView.js'
@@ -9,7 +10,6 @@ import { columnPx, scheduleLayout } from './layout.js'
 import { ScheduleDrawing } from './ScheduleDrawing.js'
 import { scheduleStyle } from './scheduleStyle.js'
 import { scheduleSlots } from './slots.js'
-import { Tables } from './Tables.js'
 
 const usualPlacePx = 55
 
@@ -33,3 +33,31 @@ function viewOf(trace: Trace): ScheduleView {
 }
 
 export const drawing = { viewOf, style: scheduleStyle, translate: l10n.use } as const
+
+/** The tables of a database beside the diagram. Rows that are not in `before` are marked. */
+function Tables({ grids, before }: { grids: readonly Grid[]; before: readonly Grid[] }) {
+  return (
+    <div class="pn-grids">
+      {grids.map(({ title, columns, rows }) => {
+        const known = new Set(before.find((each) => each.title === title)?.rows.map(String))
+        return (
+          <table>
+            <caption>{rows.length > 0 ? title : `${title}: ${l10n.t('no rows')}`}</caption>
+            <tr>
+              {columns.map((column) => (
+                <th scope="col">{column}</th>
+              ))}
+            </tr>
+            {rows.map((row) => (
+              <tr>
+                {row.map((cell) => (
+                  <td class={known.has(String(row)) ? '' : 'pn-changed'}>{cell}</td>
+                ))}
+              </tr>
+            ))}
+          </table>
+        )
+      })}
+    </div>
+  )
+}

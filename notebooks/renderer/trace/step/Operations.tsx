@@ -4,7 +4,7 @@ import type { Trace, TraceOperation } from '../../../../server/common/wire/trace
 import { transactionNames } from '../reading/transactions.js'
 
 /** Up to this many operations, all are shown, including those that are not part of the conflict. */
-const mostShown = 6
+const maxShown = 6
 
 interface Props {
   readonly trace: Trace
@@ -17,7 +17,7 @@ export function Operations({ trace, selected, onSelect }: Props) {
   // Transactions that take one step have no bars to compare, and the diagram marks those of a cycle.
   if (operations.every(({ invoked, responded }) => trace.cycle && invoked === responded)) return null
   const conflict = operations.filter(({ conflicting }) => conflicting)
-  const shown = operations.length > mostShown && conflict.length > 0 ? conflict : operations
+  const shown = operations.length > maxShown && conflict.length > 0 ? conflict : operations
   // The cycle above the diagram says what its transactions did.
   const names = transactionNames(trace)
   const last = Math.max(1, steps.length)

@@ -1,16 +1,17 @@
 /** The selected step: what happens in it, and the state after it. */
 
+import { useMemo } from 'preact/hooks'
 import { moment } from '../../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { awaitLine, awaitsOf } from '../../../../server/common/wire/trace/awaits.js'
 import { happeningText } from '../../../../server/common/wire/trace/happening.js'
-import { startOf, stepOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import { startOf, stateAfter, stepOf } from '../../../../server/common/wire/trace/stepNumbers.js'
 import type { Trace, TraceStep } from '../../../../server/common/wire/trace/trace.js'
 import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { Code } from '../../report/Code.js'
-import { hasPicture, TracePicture } from '../picture/TracePicture.js'
+import { PictureView } from '../picture/PictureView.js'
 import { orderText } from '../reading/orderText.js'
-
+import type { Reading } from '../reading/reading.js'
 import { slotText } from '../reading/slots.js'
 import type { Viewer } from '../useViewer.js'
 import { NodeSummary, type SummaryProps } from './NodeSummary.js'
@@ -86,4 +87,21 @@ export function Happening({ trace, step }: { trace: Trace; step: TraceStep }) {
     const link = links.find(({ place }) => part.endsWith(place))
     return link ? <Code text={part} link={link} /> : part
   })
+}
+
+/** True if the protocol of a trace draws its states. */
+const hasPicture = ({ states }: Reading): boolean => states[0].picture !== undefined
+
+function TracePicture({ reading, step }: SummaryProps) {
+  const { trace, states, colourOf } = reading
+  const pictures = useMemo(() => states.flatMap(({ picture }) => picture ?? []), [states])
+  return (
+    <PictureView
+      pictures={pictures}
+      shown={step}
+      title={stateAfter(trace, step)}
+      colourOf={(id) => colourOf(id, step)}
+      isLost={step > 0 && trace.steps[step - 1].action.type === 'lose'}
+    />
+  )
 }

@@ -17,7 +17,7 @@ export interface Field {
 }
 
 /** Maximum number of context keys shown per node. Halved if there are more than four nodes. */
-const mostKeys = 4
+const maxKeys = 4
 
 /**
  * Context keys by node: those that the verdict depends on at any node of its role, so that the nodes can be compared.
@@ -26,7 +26,7 @@ const mostKeys = 4
 export function tellingKeys({ trace, states }: Reading): ReadonlyMap<NodeId, readonly string[]> {
   const { nodes, matters, steps, property } = trace
   const known = nodes.filter(({ id }) => states[0].nodes[id])
-  const most = known.length > 4 ? mostKeys / 2 : mostKeys
+  const most = known.length > 4 ? maxKeys / 2 : maxKeys
   const readAt = (id: NodeId) => steps.flatMap(({ action, read = [] }) => (actsOn(action) === id ? read : []))
   const ofRoles = new Map(
     [...new Set(known.map(({ role }) => role))].map((role) => {

@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** Largest number of rows before the user asks for more. */
-const mostRows = 60
+const maxRows = 60
 
 export function NetworkTable({ reading, selected, onSelect }: Props) {
   const { journeys, states } = reading
@@ -25,7 +25,7 @@ export function NetworkTable({ reading, selected, onSelect }: Props) {
   const removed = journeys.filter((journey) => journey.removed === selected)
   const [all, showAll] = useState(false)
   const rows = [...removed, ...inFlight]
-  const shown = all ? rows : rows.slice(0, mostRows)
+  const shown = all ? rows : rows.slice(0, maxRows)
   return (
     <section aria-label={l10n.t('The network')}>
       <h5>{l10n.t('Network: {0} in flight', l10n.count(inFlight.length, 'message'))}</h5>

@@ -18,7 +18,7 @@ const maxValueChars = 240
 const previewChars = 160
 
 /** A role's table fits beside the network table up to this many nodes. With more, it goes above. */
-const mostBeside = 4
+const maxBeside = 4
 
 export function StateTables({ reading: { trace, states }, selected }: { reading: Reading; selected: number }) {
   const roles = useMemo(() => {
@@ -28,7 +28,7 @@ export function StateTables({ reading: { trace, states }, selected }: { reading:
       return { role, ids, keys: keysOf(states, ids) }
     })
   }, [trace, states])
-  const isWide = roles.some(({ ids }) => ids.length > mostBeside)
+  const isWide = roles.some(({ ids }) => ids.length > maxBeside)
   const step = selected > 0 ? trace.steps[selected - 1] : undefined
   return (
     <section class={`pn-state${isWide ? ' pn-wide' : ''}`} aria-label={l10n.t('States of the nodes')}>

@@ -23,11 +23,11 @@ interface Props {
 }
 
 /** Largest number of columns, because more could not be drawn quickly. */
-const mostColumns = 60
+const maxColumns = 60
 
 export function TruthTable({ explanation, selected, last, onSelect }: Props) {
   const all = useMemo(() => truthColumns(explanation, last), [explanation, last])
-  const columns = nearColumns(all, selected, mostColumns)
+  const columns = nearColumns(all, selected, maxColumns)
   return (
     <>
       {explanation.expressions.length > 0 && (

@@ -99,7 +99,7 @@ export function boundedInputsText(all: readonly Assumption[]): string {
     ({ type }) => type,
   )
   const bounds = [...byType].flatMap(([type, alike]) => {
-    const most = alike.reduce((sum, each) => sum + mostOf(each), 0)
+    const most = alike.reduce((sum, each) => sum + maxOf(each), 0)
     return most === Number.POSITIVE_INFINITY ? [] : `${most === 0 ? 'no' : `≤ ${most}`} “${type}”`
   })
   return bounds.length > maxNamedBounds ? 'limited inputs' : bounds.join(', ')
@@ -107,7 +107,7 @@ export function boundedInputsText(all: readonly Assumption[]): string {
 
 const maxNamedBounds = 2
 
-const mostOf = ({ events, max }: AssumptionOf<'inputs'>): number =>
+const maxOf = ({ events, max }: AssumptionOf<'inputs'>): number =>
   max === 'unbounded' ? Number.POSITIVE_INFINITY : events.length * max
 
 /** Inputs of one type are listed by their payloads up to these sizes, and counted above them. */

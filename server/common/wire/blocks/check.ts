@@ -1,6 +1,6 @@
 /** The verdicts of a check, and why some are unknown. */
 import { estimateText, growthRemedyText, growthText } from '../estimate.js'
-import type { CheckReport, LimitReport, PropertyReport } from '../report.js'
+import type { CheckReport, FunctionReport, LimitReport, PropertyReport } from '../report.js'
 import { scopeNotes } from '../scope.js'
 import { bytes, capital } from '../text/amounts.js'
 import { mishapNotes } from '../text/established.js'
@@ -13,7 +13,6 @@ import {
   verdictText,
 } from '../text/headline.js'
 import { l10n } from '../text/l10n.js'
-import { resultTexts } from '../text/results.js'
 import { reportAbout, type UnknownSummary } from '../text/unknown/summary.js'
 import { type Block, type Line, line, muted, type Some, section, type Terms } from './block.js'
 
@@ -102,3 +101,15 @@ export const whatRan = ({ functions = [] }: CheckReport): Line[] =>
       return line(`${each.role}: ${text}`, { link: { place, at } })
     }),
   ])
+
+/** How the runs of a handler have ended, with the values in backticks. */
+function resultTexts({ role, returned, threw }: FunctionReport): string[] {
+  const isOne = returned.length + threw.length === 1
+  const [values, errors] = [returned, threw].map((texts) => texts.map((text) => `\`${text}\``).join(', '))
+  if (isOne && values) return [l10n.t('{0}: every run returned {1}', role, values)]
+  if (isOne) return [l10n.t('{0}: every run threw {1}', role, errors)]
+  return [
+    values && l10n.t('{0}: runs returned {1}', role, values),
+    errors && l10n.t('{0}: runs threw {1}', role, errors),
+  ].filter(Boolean)
+}

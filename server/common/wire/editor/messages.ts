@@ -35,7 +35,7 @@ export interface ServerOptions {
   readonly kernelPath?: string
   /** Largest amount of memory that a kernel may use, in bytes. */
   readonly memoryLimit?: number
-  /** Address of the Redis server that connects this machine with workers. Default: `PROTOCOL_NOTEBOOK_REDIS`. */
+  /** Address of the Redis server that connects this computer with workers. Default: `PROTOCOL_NOTEBOOK_REDIS`. */
   readonly redis?: string
   /** Secret that signs the tasks and results of workers. Default: `PROTOCOL_NOTEBOOK_KEY`. */
   readonly key?: string

@@ -64,7 +64,7 @@ export function partsOf(value: JsonValue | undefined): Parts | undefined {
  * Largest length of the changed part of a list. Longer parts are compared index by index, because the time for finding
  * moved items grows with the square of the length.
  */
-const mostDiffedItems = 500
+const maxDiffedItems = 500
 
 /** Returns the items that a Set lost and gained. */
 function setChange(
@@ -96,7 +96,7 @@ function listChange(
   let end = 0
   while (end < Math.min(left.length, right.length) - start && left.at(-1 - end) === right.at(-1 - end)) end++
   const [gone, come] = [left, right].map((items) => items.slice(start, items.length - end))
-  if (Math.max(gone.length, come.length) > mostDiffedItems) return undefined
+  if (Math.max(gone.length, come.length) > maxDiffedItems) return undefined
   const rows = [...aligned(gone, come)]
   const onlyOn = (side: 'left' | 'right', items: readonly JsonValue[]) =>
     rows.filter((row) => row === side || row === 'both').flatMap((row, at) => (row === side ? [items[start + at]] : []))

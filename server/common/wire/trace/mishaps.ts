@@ -7,12 +7,12 @@ import { actionName, messagesOf, writtenStep } from './actions.js'
 import type { Trace, TraceAction, TraceMessage } from './trace.js'
 
 /** A line with more mishaps is no summary. */
-const mostNamed = 6
+const maxNamed = 6
 
 /** The lines between the reason and the diagram, with names of code in backticks. */
 export function causeLines(trace: Trace): string[] {
   const texts = mishapsOf(trace).map(({ step, text }) => `${text} (${l10n.t('step {0}', step)})`)
-  const named = texts.slice(0, mostNamed).join('; ') + (texts.length > mostNamed ? '; …' : '')
+  const named = texts.slice(0, maxNamed).join('; ') + (texts.length > maxNamed ? '; …' : '')
   return [named && l10n.t('What goes wrong: {0}.', named), trace.stall?.text ?? ''].filter(Boolean)
 }
 

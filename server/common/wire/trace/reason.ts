@@ -46,7 +46,7 @@ export function distanceText({ steps, loop, shortest, given }: Trace): string {
 }
 
 /** Maximum number of steps outside the causal cone to list. If there are more, only their count is given. */
-const mostNamed = 3
+const maxNamed = 3
 
 /**
  * Names the steps outside the causal cone in one sentence. Empty if there are none, or if the cone was not computed.
@@ -55,7 +55,7 @@ export function idleText({ steps, purpose, stall }: Pick<Trace, 'steps' | 'purpo
   const idle = steps.flatMap((step, index) => (isNeedless(step) ? [index + 1] : []))
   if (idle.length === 0 || stall?.shown) return ''
   const which =
-    idle.length > mostNamed
+    idle.length > maxNamed
       ? `${plural(idle.length, 'step')} of ${number(steps.length)}`
       : `${idle.length === 1 ? 'Step' : 'Steps'} ${listed(idle.map(String))}`
   // In a run with times, the text must not claim that the steps could be left out: without them, other steps might be

@@ -83,8 +83,8 @@ export class Because {
     if (value.truth === (kind === 'some')) {
       const why = this.returned(last, row)
       return why?.text
- ? { text: `for ${last.label}${why.namesItem ? ',' : ''} ${why.text}`, namesItem: true }
- : { text: `${this.#plain(row, value)} for ${last.label}` }
+        ? { text: `for ${last.label}${why.namesItem ? ',' : ''} ${why.text}`, namesItem: true }
+        : { text: `${this.#plain(row, value)} for ${last.label}` }
     }
     const result = this.#rows.findIndex((each, index) => each.result && each.owner === row && last.values.has(index))
     if (result < 0) return { text: this.#plain(row, value) }

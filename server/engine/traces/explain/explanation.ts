@@ -147,7 +147,7 @@ function sentence(
 ): string {
   const why = (index: number, at: number) => {
     const frame = judged[index].frames[at]
-    return (frame && because[index].returned(frame)) ?? 'of a part that is not known'
+    return (frame && because[index].returned(frame)?.text) ?? 'of a part that is not known'
   }
   const after = (at: number) => (at === 0 ? 'At the start' : `After step ${at}`)
   switch (demand) {

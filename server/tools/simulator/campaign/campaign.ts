@@ -5,10 +5,10 @@
 
 import os from 'node:os'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { stalledClients } from '../account.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/wire/simulation/simulation.js'
 import { now, pure } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
+import { stalledClients } from '../account.js'
 import { OptionError } from '../optionError.js'
 import { reportOf } from '../report.js'
 import { toMillis } from '../run/time.js'

@@ -22,7 +22,7 @@ interface Candidate extends Write {
 const reasons = ['undone', 'judged', 'besideJudged', 'deciding', 'guessed'] as const
 type Reason = (typeof reasons)[number]
 
-const mostPerStep = 2
+const maxPerStep = 2
 /** The budget of a diagram, in characters of notes. */
 const budgetChars = { base: 40, perStep: 11 }
 
@@ -105,7 +105,7 @@ class Ranking {
       if (this.reasonOf(write) === 'deciding' && isNested(write) && (entersState || isOutranked)) return true
       return write !== best && isCount(write) && this.reasonOf(write) !== 'judged'
     }
-    return ranked.filter((write) => !isNeedless(write)).slice(0, mostPerStep)
+    return ranked.filter((write) => !isNeedless(write)).slice(0, maxPerStep)
   }
 
   /** `undefined` if the write explains nothing. */

@@ -20,7 +20,7 @@ export interface Field {
 const payloadChars = { whole: 22, novel: 34, telling: 44 }
 /** An object of at most this many characters is one field. A longer one is ranked member by member. */
 const shortObjectChars = 30
-const mostFields = 3
+const maxFields = 3
 /** A field of this weight is shown. That it decides is not enough, if it is the same in every message. */
 const tellingWeight = 3
 
@@ -53,10 +53,10 @@ function choiceOf(trace: Trace, message: TraceMessage): Choice {
   const ratings = ratingsOf(trace, message.type)
   const ratingOf = ({ path }: Field) => ratings.get(path) ?? { weight: 0, isNovel: false }
   const ranked = [...all].sort((a, b) => ratingOf(b).weight - ratingOf(a).weight)
-  const filled = (first: readonly Field[], mostChars: number, isWanted: (rating: Rating) => boolean) => {
+  const filled = (first: readonly Field[], maxChars: number, isWanted: (rating: Rating) => boolean) => {
     const fields = [...first]
     for (const field of ranked.filter((each) => !first.includes(each) && isWanted(ratingOf(each))))
-      if (fields.length < mostFields && charsOf([...fields, field]) <= mostChars) fields.push(field)
+      if (fields.length < maxFields && charsOf([...fields, field]) <= maxChars) fields.push(field)
     return fields
   }
   // The best field tells which message this is, even if it tells nothing else.

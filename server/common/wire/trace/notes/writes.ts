@@ -28,7 +28,7 @@ export const shortValueChars = 24
 /** A value of more characters is noted only if it must be. */
 const longValueChars = 44
 /** A value of more characters is cut. */
-const mostValueChars = 64
+const maxValueChars = 64
 
 /** Sums up the changes of a node's context in one step, and those of its child actors that decide. */
 export function writesOf(changes: readonly Change[], before: NodeState, after: NodeState): Write[] {
@@ -97,7 +97,7 @@ function shownPart(parts: readonly Part[], { path, before, after }: Change): Par
   return parts.find(isBetter) ?? parts.at(-1) ?? { name: pathText(path), before, after }
 }
 
-const briefText = (value: JsonValue | undefined): string => shortened(itemText(value), mostValueChars)
+const briefText = (value: JsonValue | undefined): string => shortened(itemText(value), maxValueChars)
 
 export const isLong = (write: Write): boolean =>
   !isSetBack(write) && writeText(write).length > `${write.name} = `.length + longValueChars
@@ -106,7 +106,7 @@ export const isLong = (write: Write): boolean =>
 function setBackText({ name, before, after }: Part): string {
   const [was, is] = [before, after].map((value) => partsOf(value)!.items.map(itemText))
   const shared = itemText(before).length > shortValueChars ? was.findIndex((item, at) => item !== is[at]) : 0
-  const end = (items: string[]) => shortened(`[${['…', ...items.slice(shared)].join(', ')}]`, mostValueChars)
+  const end = (items: string[]) => shortened(`[${['…', ...items.slice(shared)].join(', ')}]`, maxValueChars)
   return l10n.t('{0} = {1}, was {2}', name, ...(shared > 0 ? [is, was].map(end) : [after, before].map(briefText)))
 }
 

@@ -16,14 +16,14 @@ export function requestText({ statement, awaited, type, event }: TraceMessage): 
   return values ? sqlText(text, values) : args ? call(text, args) : text
 }
 
-const mostFileCharacters = 14
+const maxFileCharacters = 14
 
 /** Such as `redeem.ts:5`. A long name of a file is cut, because it takes room from the statements. */
 export function placeText(awaited: TraceAwait | undefined): string {
   const line = awaited ? awaitLine(awaited) : ''
   const [, file, number] = /^(.*?)(:\d+)(?::\d+)?$/s.exec(line) ?? []
   if (file === undefined) return line
-  return (file.length > mostFileCharacters ? `${file.slice(0, mostFileCharacters - 1)}…` : file) + number
+  return (file.length > maxFileCharacters ? `${file.slice(0, maxFileCharacters - 1)}…` : file) + number
 }
 
 /** The line of a row. */

@@ -24,10 +24,10 @@ export interface Metrics {
 
 export const isCode = (look: Look): boolean => /^(statement|resumed|result|head|cell)$/.test(look)
 
-const mostRows = 6
+const maxRows = 6
 /** Only a statement may be longer: a value can fill pages. */
-const mostLines = 6
-const mostCellCharacters = 38
+const maxLines = 6
+const maxCellCharacters = 38
 
 /** Spaces at which a line may end: not beside an arrow, after the sign of a row, or inside `line 7`. */
 const gaps = /(?<!→|[+−]|\bline|\bstep) (?!→)/
@@ -45,8 +45,8 @@ export function linesOf(paragraphs: readonly Paragraph[], width: number, metrics
     const indent = isCode(look) ? measure('  ') : 0
     const parts = look === 'statement' ? text.split(clauses) : [text]
     const lines = filled(parts, (line, at) => measure(line) + (at > 0 ? indent : 0) <= width)
-    if (look !== 'statement' && lines.length > mostLines)
-      lines.push(cutTo(lines.splice(mostLines - 1).join(' '), width - indent, measure))
+    if (look !== 'statement' && lines.length > maxLines)
+      lines.push(cutTo(lines.splice(maxLines - 1).join(' '), width - indent, measure))
     return lines.map((line, at) => [{ look, text: line, x: at > 0 ? indent : 0 }])
   })
 }
@@ -109,8 +109,8 @@ function tableLines({ title, columns, rows, ranking }: Grid, width: number, { me
   if (rows.length === 0) return [...heading, note('quiet', l10n.t('no rows'))]
   const ofCell = (text: string) => measure(text, 'cell')
   const rest = ofCell('…') + 2 * padding
-  const widest = Math.min(ofCell('x'.repeat(mostCellCharacters)), width - rest - 3 * padding)
-  const cells = [columns, ...rows.slice(0, mostRows)].map((row) => row.map((text) => cutTo(text, widest, ofCell)))
+  const widest = Math.min(ofCell('x'.repeat(maxCellCharacters)), width - rest - 3 * padding)
+  const cells = [columns, ...rows.slice(0, maxRows)].map((row) => row.map((text) => cutTo(text, widest, ofCell)))
   const widths = columns.map((_, at) => Math.max(...cells.map((row) => ofCell(row[at]))) + 2 * padding)
   const kept = [...ranking]
   const total = () => sumOf(kept, (at) => widths[at]) + (kept.length < columns.length ? rest : 0) + padding / 2
@@ -127,7 +127,7 @@ function tableLines({ title, columns, rows, ranking }: Grid, width: number, { me
       }),
     )
   })
-  const more = rows.length > mostRows ? [note('quiet', l10n.t('{0} of {1} rows', mostRows, rows.length))] : []
+  const more = rows.length > maxRows ? [note('quiet', l10n.t('{0} of {1} rows', maxRows, rows.length))] : []
   return [...heading, ...body, ...more]
 }
 
