@@ -1,6 +1,7 @@
 /** Report of a simulation: the result, a run that is short or shows a violation, and the main plot. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
+import { keyFigures, keyNotes } from '../../../server/common/plots/keyFigures.js'
 import { muted } from '../../../server/common/wire/blocks/block.js'
 import {
   causeLine,
@@ -15,7 +16,11 @@ import {
 } from '../../../server/common/wire/blocks/simulation.js'
 import { coverageOfRuns } from '../../../server/common/wire/chart/chartCoverage.js'
 import { notSimulated } from '../../../server/common/wire/simulation/simulatedText.js'
-import type { SimulatedProperty, SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
+import {
+  firstRunOf,
+  type SimulatedProperty,
+  type SimulationReport,
+} from '../../../server/common/wire/simulation/simulation.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { LazyPlots } from '../plots/LazyPlots.js'
@@ -29,8 +34,6 @@ import { type Shown, TraceButton } from '../report/TraceButton.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
-import { firstKeyOf, firstRunKey, keyOf, propertyOf, tracesOf } from './causes.js'
-import { KeyFigures } from './KeyFigures.js'
 
 export function SimulationView({ report }: { report: SimulationReport }) {
   const traceId = useOwnId('simulation')
@@ -152,3 +155,56 @@ function Violated({ report, traces, open, onOpen, traceId }: ViolatedProps) {
     />
   )
 }
+
+/** The figures with which the report of a simulation begins. */
+function KeyFigures({ report }: { report: SimulationReport }) {
+  const [figures, notes] = [keyFigures(report), keyNotes(report)]
+  if (notes.length === 0) return null
+  return (
+    <div class="pn-key-figures">
+      {figures.length > 0 && (
+        <dl>
+          {figures.map(({ label, value, margin }) => (
+            <div key={label}>
+              <dt>{label}</dt>
+              <dd>
+                {value} {margin && <small title={l10n.t('95% confidence interval')}>{margin}</small>}
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      {notes.map((note) => (
+        <p key={note}>
+          <Code text={note} />
+        </p>
+      ))}
+    </div>
+  )
+}
+
+/** Key of a run. @param cause index of the cause in its property @param by program that found the run */
+const keyOf = (property: string, cause: number, by: 'simulation' | 'checker'): string =>
+  JSON.stringify([property, cause, by])
+
+/** Key of the trace of the whole first run. */
+const firstRunKey = 'the first run'
+
+/** Traces by their keys, in the order of the report. */
+const tracesOf = (report: SimulationReport): Traces =>
+  Object.fromEntries([
+    ...Object.entries<SimulatedProperty>(report.properties).flatMap(([name, { causes }]) =>
+      causes.flatMap(({ trace, checker }, cause) => [
+        ...(trace ? [[keyOf(name, cause, 'simulation'), trace] as const] : []),
+        ...(checker?.trace ? [[keyOf(name, cause, 'checker'), checker.trace] as const] : []),
+      ]),
+    ),
+    ...[firstRunOf(report) ?? []].flat().map((trace) => [firstRunKey, trace] as const),
+  ])
+
+/** Name of the property that the run with this key violates; `undefined` for {@link firstRunKey}. */
+const propertyOf = (key: string): string | undefined => (key === firstRunKey ? undefined : JSON.parse(key)[0])
+
+/** Key of the run that shows the most frequent cause of a violation; `undefined` if there is no such run. */
+const firstKeyOf = (traces: Traces, property: string): string | undefined =>
+  Object.keys(traces).find((key) => propertyOf(key) === property)

@@ -131,5 +131,8 @@ test('each kind of step has its place, in cells and in the files they import', a
     ['fault: restart'],
     ["file transition: { target: 'busy'", "file transition: 'idle'"],
   ])
-  assert.deepEqual(places.steps.flat().flatMap(({ label }) => label ?? []), [])
+  assert.deepEqual(
+    places.steps.flat().flatMap(({ label }) => label ?? []),
+    ['soon → asking', 'work → busy', 'always → idle'],
+  )
 })
