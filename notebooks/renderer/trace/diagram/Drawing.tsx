@@ -144,7 +144,10 @@ interface LaneLinesProps {
   readonly extent: Extent
 }
 
-/** @param hatch id of the pattern that fills crashed nodes */
+/**
+ * Lines of the lanes, coloured by state, with the operations of clients, and breaks where steps are left out.
+ * @param hatch id of the pattern that fills crashed nodes
+ */
 function LaneLines({ layout: { stretches, calls, yOf }, hatch, extent }: LaneLinesProps & { readonly hatch: string }) {
   return (
     <>
