@@ -1,10 +1,10 @@
 /** `cover`: finds a few short traces that take every transition of some machines, and saves them as files. */
 
 import { resolve } from 'node:path'
+import { pick } from 'es-toolkit'
 import type { Machines, Protocol } from '../../../protocols/model/index.js'
 import { call, limit, listOf, nameOf, signal, text } from '../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
-import { SizeAdvisor } from '../../audits/advice/sizeAdvisor.js'
 import { slug } from '../../common/exchange/formats.js'
 import { printable } from '../../common/text/index.js'
 import { assuming } from '../../common/wire/assumptions.js'
@@ -84,8 +84,7 @@ async function coverOf(chosen: Protocol, options: CoverOptions): Promise<CheckRe
   for (const trace of kept) traces.set(trace.name, await again(trace))
   const isStale = [...traces.values()].some(({ verdict }) => verdict !== 'holds')
   const rest = isStale ? [] : missingIn(covering, [...traces.values()], kept.map(titleOf))
-  const searchOptions = { states, signal: stop, progress, advisor: new SizeAdvisor() }
-  const found = rest.length > 0 ? await covering.find(rest, searchOptions) : undefined
+  const found = rest.length > 0 ? await covering.find(rest, { states, signal: stop, progress }) : undefined
   let warning: string | undefined
   for (const { goal, shows, trace } of found?.traces ?? []) {
     const name = freeName(goal, traces)
@@ -144,14 +143,8 @@ function soughtBy({ search, neverTaken, errors }: Found, states: number): Sought
   const limits: LimitReport[] = search.cutByStates
     ? [{ limit: 'states', value: states, cut: search.result.queue, advice }]
     : []
-  const { distinct, generated, depth, outside, localSteps, configurations } = search.result.counts
   const statistics = {
-    distinct,
-    generated,
-    depth,
-    outside,
-    localSteps,
-    configurations,
+    ...pick(search.result.counts, ['distinct', 'generated', 'depth', 'outside', 'localSteps', 'configurations']),
     seconds: 0,
     memoryBytes: search.bytes,
     missProbability: 0,

@@ -1,12 +1,13 @@
 /** Finds a few short traces that together take every transition of the machines of some roles. */
 
 import type { Protocol } from '../../../protocols/model/index.js'
+import { SizeAdvisor } from '../../audits/advice/sizeAdvisor.js'
 import type { Assumption } from '../../common/wire/assumptions.js'
 import type { CheckProgress } from '../../common/wire/report.js'
 import type { Trace, TransitionId } from '../../common/wire/trace/trace.js'
 import { inTask, now, pause, pure, Slices, slice, substitutionsOf } from '../../engine/confinement/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../../engine/properties/index.js'
-import { type Advisor, type CodedStep, Progress, pairOf, pathTo } from '../../engine/search/index.js'
+import { type CodedStep, Progress, pairOf, pathTo } from '../../engine/search/index.js'
 import {
   ActionKind,
   actorOf,
@@ -28,7 +29,6 @@ interface SearchOptions {
   readonly states: number
   readonly signal: AbortSignal | undefined
   readonly progress: ((progress: CheckProgress) => void) | undefined
-  readonly advisor: Advisor
 }
 
 /** Traces that a search has found. */
@@ -89,9 +89,9 @@ export class Covering {
    * @param goals what the traces have to show
    * @throws the reason with which the signal was aborted
    */
-  async find(goals: readonly Goal[], { states, signal, progress, advisor }: SearchOptions): Promise<Found> {
+  async find(goals: readonly Goal[], { states, signal, progress }: SearchOptions): Promise<Found> {
     const search = await inTask(() => pure(() => coveringSearch(this.#model, this.roles, states)))
-    const reports = new Progress(progress, advisor)
+    const reports = new Progress(progress, new SizeAdvisor())
     while (!(await inTask(() => pure(() => search.run(now, now() + slice))))) {
       await pause()
       signal?.throwIfAborted()

@@ -12,10 +12,9 @@ import { ImpureError, inTask, now, pure, tryBriefly } from '../../engine/confine
 import { Followed, hiddenStepsOf } from '../../engine/following/index.js'
 import { Model, showsBug } from '../../engine/semantics/index.js'
 import { Leash } from './code/leash.js'
-import { joined } from './movedBounds.js'
 import { Mutator } from './mutants/mutator.js'
 import { allStatesIn } from './options.js'
-import { type Variation, variationsOf, withOnlyFault } from './variations.js'
+import { joined, type Variation, variationsOf, withOnlyFault } from './variations.js'
 
 const bound = '(within)'
 

@@ -39,8 +39,7 @@ export function frontierReport(
 ): FrontierReport {
   const { protocol, points, upTo } = box
   const properties: Record<string, FrontierProperty> = {}
-  for (const [name, of] of known)
-    properties[name] = judged(box, points, name, of, expect[name] as Budgets[] | undefined)
+  for (const [name, of] of known) properties[name] = judged(box, name, of, expect[name] as Budgets[] | undefined)
   return {
     type: 'frontier',
     version: 1,
@@ -71,16 +70,10 @@ function sharedAssumptions(box: Box, impossible: readonly ImpossibleFault[]): As
   return own.filter((one) => ends.every((others) => others.some((other) => isDeepStrictEqual(one, other))))
 }
 
-function judged(
-  box: Box,
-  points: readonly Point[],
-  name: string,
-  known: Known,
-  expected: readonly Budgets[] | undefined,
-): FrontierProperty {
+function judged(box: Box, name: string, known: Known, expected: readonly Budgets[] | undefined): FrontierProperty {
   const { kind } = box.protocol.properties[name]
   const { least } = known
-  const unknown = points.filter((point) => !known.isKnown(point))
+  const unknown = box.points.filter((point) => !known.isKnown(point))
   const minimal = least.map(({ point, text, trace }) => ({
     budgets: box.budgets(point),
     name: budgetText(box.budgets(point)),

@@ -21,8 +21,7 @@ import { type Model, withIds, withTick } from '../../engine/semantics/index.js'
 import { explains, taken } from '../../tools/replay/claims.js'
 import type { LogNames, LogReading } from '../../tools/replay/logSteps.js'
 import { contentOfList, contentOfLog, type LoggedFact } from '../../tools/replay/logSteps.js'
-import { any, expect } from '../../tools/replay/options.js'
-import { defaultStates, judged, placing, type Task } from '../../tools/replay/replayRun.js'
+import { any, defaultStates, expect, judged, placing, type Task } from '../../tools/replay/replayRun.js'
 import { followLog, type GrowingLog } from './growing/followLog.js'
 
 /** Options for checking a log against a protocol. */

@@ -19,8 +19,7 @@ import { type DriveOptions, defaultDurationMs, drivenOptions, followsModel } fro
 import { Following } from './pace/following.js'
 import { Keeper } from './processes/keeper.js'
 import { answered, drivenReport } from './report.js'
-import { traceOf } from './trace.js'
-import { addDifference, causeOf } from './violations.js'
+import { addDifference, causeOf, traceOf } from './trace.js'
 import { Visible } from './visible.js'
 
 /** Is it a report, and not a single trace? */

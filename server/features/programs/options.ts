@@ -12,7 +12,7 @@ import type { CheckReport } from '../../common/wire/report.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { type Options, pacedOptions } from '../../tools/simulator/index.js'
 import { counterexampleOf, withoutBug } from './counterexample.js'
-import { isWorkload } from './maelstrom.js'
+import { isWorkload } from './names.js'
 import { canEnd } from './pace/pace.js'
 
 /** Name of the verdict on whether the programs conform to their machines. */

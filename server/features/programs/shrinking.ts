@@ -10,7 +10,7 @@ import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { PacedRuns, type Run, shorterLists } from '../../tools/simulator/index.js'
 import { drivenRun, type Place } from './drivenRun.js'
 import { Repeating } from './pace/repeating.js'
-import { causeOf } from './violations.js'
+import { causeOf } from './trace.js'
 import type { Visible } from './visible.js'
 
 /** Traces this short are not shrunk. */
@@ -83,12 +83,12 @@ class Attempts {
 
   /**
    * @param smallest the smallest run so far
-   * @param most number of runs that may be tried
+   * @param maxRuns number of runs that may be tried
    * @param again drives the programs again, and returns the trace up to the violation; `undefined` if there is none
    */
   constructor(
     public smallest: Trace,
-    readonly most: number,
+    readonly maxRuns: number,
     readonly visible: Visible,
     readonly again: (repeating: Repeating) => Promise<Trace | undefined>,
   ) {
@@ -97,7 +97,7 @@ class Attempts {
   }
 
   async all(isStopped: () => boolean): Promise<void> {
-    const isOver = () => isStopped() || this.#runs >= this.most
+    const isOver = () => isStopped() || this.#runs >= this.maxRuns
     // Try ever longer suffixes, because a violation usually depends only on what happened shortly before it.
     for (let count = firstAttemptSteps; !this.#needed && !isOver(); count *= 4) {
       await this.#try(this.#steps.slice(-count))

@@ -5,6 +5,7 @@
 import type { EventObject } from 'xstate'
 import type { NameAbout } from '../../common/wire/actionKinds.js'
 import { appendTo, bisect } from '../../common/wire/collections.js'
+import type { Cause } from '../../common/wire/simulation/campaign.js'
 import { shortened } from '../../common/wire/text/amounts.js'
 import { toJson } from '../../common/wire/text/json.js'
 import { chosenText, stepText } from '../../common/wire/text/steps.js'
@@ -36,6 +37,7 @@ import {
   shownTimer,
 } from '../../engine/traces/writer.js'
 import type { Happening, Run } from '../../tools/simulator/index.js'
+import type { Difference } from './comparison.js'
 import type { Visible } from './visible.js'
 
 /** Maximum number of steps in a trace. For a longer run, the last ones are shown. */
@@ -303,3 +305,16 @@ class Drawing {
 
 const contentOf = (from: number, to: number, message: EventObject): string =>
   `${from}>${to} ${JSON.stringify(toJson(message))}`
+
+/** Adds a difference from the model as a violation of a property. */
+export function addDifference(run: Run, property: string, { event, text }: Difference): void {
+  const recorded = run.log.recorded ?? []
+  run.violations.push({ property, at: recorded[event].at, text, actions: recorded.slice(0, event + 1) })
+}
+
+export function causeOf(run: Run, { property, at, text, actions }: Run['violations'][number], visible: Visible): Cause {
+  const trace = traceOf(run, visible, { purpose: 'violation', property, text }, actions?.length)
+  const { steps, part } = trace
+  const moment = steps.at(-1)?.time ?? at / 1000
+  return { count: 1, seeds: [run.seed], seed: run.seed, at: moment, steps: part?.of ?? steps.length, trace }
+}

@@ -9,7 +9,7 @@ import { type Entry, measuredBy, type Property, type Protocol, ProtocolError } f
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { withNodes } from '../../engine/semantics/index.js'
 import type { Options } from '../../tools/simulator/index.js'
-import { isWorkload, sparingServices } from './maelstrom.js'
+import { isWorkload, sparingServices } from './names.js'
 
 /**
  * Stub machine for a program's node in the simulated network. It changes on every message, so that none looks

@@ -42,5 +42,10 @@ export function writeNew(file: string, content: string): void {
   }
 }
 
+/** Handles an error: a missing file gives `undefined`. */
+export function unlessMissing(error: NodeJS.ErrnoException): undefined {
+  if (error.code !== 'ENOENT') throw error
+}
+
 /** Time of a file's last modification, in milliseconds since 1970; 0 if the file does not exist. */
 export const modifiedTime = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0

@@ -20,7 +20,6 @@ import { type CellRun, codeKeys, filesOf, freshCells, neededCells, planRun } fro
 import type { FromKernel, Outcome, ReadFile, StreamTail, Trial } from './kernel/kernelMessages.js'
 import { type KernelOptions, KernelProcess } from './kernel/kernelProcess.js'
 import { cellName, type NotebookLayout, placeName, withPlaceNames } from './placeNames.js'
-import { withRepeated } from './repeats.js'
 
 export interface SessionOptions extends KernelOptions {
   /** URI or path of the notebook, for messages. */
@@ -267,11 +266,7 @@ export class NotebookSession {
     if (this.#latest?.job !== job) kernel.send({ type: 'layout', layout: job.layout })
     this.#latest = { cell, job, seenChecks: new Set() }
     const trial = this.options.trial?.(cell)
-    kernel.send({
-      type: 'run',
-      cell: compiled,
-      ...(trial && { trial }),
-    })
+    kernel.send({ type: 'run', cell: compiled, ...(trial && { trial }) })
     const ending = await ended
     this.#reportTails()
     this.#running = undefined
@@ -420,4 +415,22 @@ function recordError(thrown: CellError, cell: LinkedCell, { cells, layout, error
   const error = explainError(thrown, cell, cells, layout)
   errors.set(cell.id, error)
   return { type: 'error', error }
+}
+
+/**
+ * Marks a check as `repeated` if an earlier one has violated the same properties with the same kinds of steps, as
+ * in a loop. Its traces start folded.
+ * @param seen keys of the cell's earlier checks; the key of this one is added
+ */
+function withRepeated(output: CellOutput, seen: Set<string>): CellOutput {
+  if (output.type !== 'check') return output
+  const violations = Object.entries(output.report.properties).flatMap(([name, { verdict, trace, asExpected }]) =>
+    verdict === 'violated' && trace
+      ? [name, asExpected, ...new Set(trace.steps.map(({ action }) => action.type).sort())]
+      : [],
+  )
+  const key = violations.join('\n')
+  if (key && seen.has(key)) return { ...output, report: { ...output.report, repeated: true } }
+  seen.add(key)
+  return output
 }

@@ -1,6 +1,7 @@
-/** Finds the actions that are possible in a state, each with the state after it. */
+/** The choices of a walk: its initial states, and the actions that are possible in a state. */
 
 import type { Action, RunStep } from '../../../protocols/model/index.js'
+import type { InitialState } from '../../common/wire/exploring/exploring.js'
 import { nodeOf } from '../../common/wire/text/steps.js'
 import { fitsAction, fitsChoices, fitsState } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
@@ -8,12 +9,14 @@ import {
   actionOf,
   actorOf,
   type CodedAction,
+  chosenAtStart,
   loadedVectors,
   type Model,
   mapSteps,
   type StateVectors,
   type Step,
 } from '../../engine/semantics/index.js'
+import { initialText } from '../../engine/traces/writer.js'
 
 export interface Enabled {
   readonly coded: CodedAction
@@ -65,4 +68,24 @@ export function describes(step: RunStep, enabled: Enabled, model: Model): boolea
   const local = after.locals[node]
   if (step.state === undefined && step.context === undefined) return true
   return local !== undefined && fitsState(step, model, local)
+}
+
+/** Maximum number of initial states from which the user can choose. */
+const maxStarts = 200
+
+/** Initial states from which the user can choose; empty if there is only one. */
+export function initialStatesOf(space: StateSpace): InitialState[] {
+  const { model, successors, initialCount } = space
+  if (initialCount === 1) return []
+  const found = new Map<number, InitialState>()
+  for (const start of successors.starts) {
+    const chosen = chosenAtStart(model, successors.initialise(start))
+    const vectors = loadedVectors(space)
+    const state = space.numberOf(successors)
+    // `within` may exclude an initial state.
+    if (state < 0 || found.has(state)) continue
+    found.set(state, { text: initialText(model, model.starts.inputs(start), chosen, vectors), state })
+    if (found.size === maxStarts) break
+  }
+  return [...found.values()]
 }

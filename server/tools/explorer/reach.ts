@@ -42,14 +42,14 @@ export class Reach {
   /**
    * @param starts states from which the search begins
    * @param faults may faults happen on the path?
-   * @param most largest number of distinct states to search
+   * @param maxStates largest number of distinct states to search
    */
   constructor(
     model: Model,
     readonly starts: readonly StateVectors[],
     readonly goal: Goal,
     readonly faults: boolean,
-    readonly most: number,
+    readonly maxStates: number,
   ) {
     this.#states = new TableStore(new Successors(model))
     const { within } = model.protocol
@@ -87,7 +87,7 @@ export class Reach {
   }
 
   *#run(signal: AbortSignal | undefined): Generator<void, void> {
-    for (let state = 0; this.path === undefined && this.states < this.most && !signal?.aborted; state++) {
+    for (let state = 0; this.path === undefined && this.states < this.maxStates && !signal?.aborted; state++) {
       if (state === this.#states.size) {
         this.complete = true
         return

@@ -12,7 +12,7 @@ import { type Enabled, enabledIn } from './enabled.js'
 
 export interface MapLimits {
   /** Maximum number of distinct states. */
-  readonly most: number
+  readonly maxStates: number
   /** Maximum number of steps from the first state. */
   readonly depth: number
   readonly faults: boolean
@@ -26,7 +26,7 @@ export interface MapLimits {
 export function mapOf(
   states: StateSpace,
   from: number,
-  { most, depth, faults }: MapLimits,
+  { maxStates, depth, faults }: MapLimits,
   violated: (state: number, vectors: StateVectors) => readonly string[],
 ): StateMap {
   const found = new Map<number, MapState>()
@@ -42,7 +42,7 @@ export function mapOf(
       const fault = isFault(each.coded.kind)
       if ((fault && !faults) || !each.inside) continue
       if (!found.has(each.to)) {
-        if (known.depth >= depth || found.size >= most) {
+        if (known.depth >= depth || found.size >= maxStates) {
           more++
           continue
         }

@@ -38,8 +38,7 @@ import {
 import { lanesOf, machinesOf, type Replayed } from '../../engine/traces/index.js'
 import { Replay } from '../../engine/traces/writer.js'
 import { traceOf } from '../replay/index.js'
-import { describes, type Enabled, enabledIn, isStuck } from './enabled.js'
-import { initialStatesOf } from './initialStates.js'
+import { describes, type Enabled, enabledIn, initialStatesOf, isStuck } from './enabled.js'
 import { type Moved, PropertyValues, type ValueWithReason } from './propertyValues.js'
 import { type Goal, type GoalDescription, goalOf, Reach } from './reach.js'
 import { mapOf } from './stateMap.js'
@@ -184,12 +183,11 @@ export class Walk {
    */
   enabled(): EnabledAction[] {
     return pure(() => {
-      const { replay, state } = this.#present
-      const before = vectorsOf(this.#states, state)
+      const before = vectorsOf(this.#states, this.#present.state)
       return this.#possible().map(({ coded, action, actor, to, after, inside }) => {
         const node = this.#states.model.nodes[actor]
         const moment = this.#placeAfter(coded)
-        const { picture: _, ...step } = new Replay(this.#states, this.property, replay).step(state, coded)
+        const { picture: _, ...step } = this.#preview(coded)
         return {
           step,
           ...(node && { node: node.id }),
@@ -276,9 +274,7 @@ export class Walk {
     if (!this.#places[moment]) throw new RangeError(`The walk has no moment ${moment}.`)
     this.#at = moment
     const path = this.pathTo(moment)
-    path.slice(1).forEach((at, index) => {
-      this.#places[path[index]].next = at
-    })
+    for (const [index, at] of path.slice(1).entries()) this.#places[path[index]].next = at
   }
 
   /** Sets the name of a moment. @param name new name; an empty name removes the bookmark */
@@ -300,7 +296,7 @@ export class Walk {
     return pure(() => {
       this.#begin(start ?? startsOf(trace, this.#states, this.property)[0])
       for (const [index, step] of trace.steps.slice(0, upTo).entries()) {
-        const same = this.#possible().find((each) => this.#isSame(each, step))
+        const same = this.#possible().find(({ coded }) => keyOfStep(this.#preview(coded)) === keyOfStep(step))
         if (!same) return index
         this.#take(same)
       }
@@ -338,11 +334,12 @@ export class Walk {
     return { states: reach.states, steps: path.length, text: reach.text }
   }
 
-  /** The whole state space, if it has at most `most` states. Otherwise the states around the current one. */
-  map(depth: number, faults: boolean, most = 200): StateMap {
+  /** The whole state space, if it has at most `maxStates` states. Otherwise the states around the current one. */
+  map(depth: number, faults: boolean, maxStates = 200): StateMap {
     const violated = (state: number, vectors: StateVectors) =>
       this.#properties.violated(vectors, () => isStuck(this.#states, state), undefined)
-    const around = ({ state }: Place, depth: number) => mapOf(this.#states, state, { most, depth, faults }, violated)
+    const around = ({ state }: Place, depth: number) =>
+      mapOf(this.#states, state, { maxStates, depth, faults }, violated)
     return pure(() => {
       const [first] = this.pathTo()
       const whole = around(this.#places[first], Number.POSITIVE_INFINITY)
@@ -494,11 +491,10 @@ export class Walk {
     return this.#properties.of(vectors, () => isStuck(this.#states, state), moved)
   }
 
-  /** Does taking this action now produce the given step of a trace? */
-  #isSame({ coded }: Enabled, step: TraceStep): boolean {
+  /** The step that taking an action now would produce. */
+  #preview(action: CodedAction): TraceStep {
     const { replay, state } = this.#present
-    const replayed = new Replay(this.#states, this.property, replay).step(state, coded)
-    return keyOfStep(replayed) === keyOfStep(step)
+    return new Replay(this.#states, this.property, replay).step(state, action)
   }
 
   /** Id of the last moment that `redo` can reach. */

@@ -2,6 +2,6 @@
 
 export { violatedConsistency } from './consistency.js'
 export { type LoggedFact, type LogNames, type LogReading, UntranslatedEntry } from './logSteps.js'
-export type { ReplayOptions } from './options.js'
+export type { ReplayOptions } from './replayRun.js'
 export { replay } from './replayRun.js'
 export { partOf, traceOf, traceSteps } from './runTrace.js'

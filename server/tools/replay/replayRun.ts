@@ -7,11 +7,20 @@ import {
   type RunStep,
   type RunStepKind,
 } from '../../../protocols/model/index.js'
+import { byName, listOf, type Names, type Shape, whole } from '../../../protocols/model/validation/shape.js'
+import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { printable } from '../../common/text/index.js'
 import type { CheckReport, PropertyReport, Verdict } from '../../common/wire/report.js'
 import { holdingPatches, inTask, now, pure } from '../../engine/confinement/index.js'
-import { Followed, type Following, hiddenStepsOf, refuseFaults, unnoticed } from '../../engine/following/index.js'
-import { withImpliedProperty } from '../../engine/properties/index.js'
+import {
+  Followed,
+  type Following,
+  hiddenStepsOf,
+  refuseFaults,
+  runStep,
+  unnoticed,
+} from '../../engine/following/index.js'
+import { verdict, withImpliedProperty } from '../../engine/properties/index.js'
 import {
   callCarriersOf,
   type Fitted,
@@ -29,13 +38,11 @@ import {
 } from '../../engine/semantics/index.js'
 import { taken, type Written } from './claims.js'
 import { consistencyVerdicts } from './consistency.js'
-import { furthestOf } from './furthest.js'
 import { operationsOfLog } from './loggedOperations.js'
 import { contentOfList, type LogContent, type LoggedStep } from './logSteps.js'
-import { type ReplayOptions, validateReplay } from './options.js'
 import { Precedence } from './precedence.js'
 import { otherViolationsOf, reportOf, violationsOf } from './report.js'
-import { verdictOf } from './runVerdict.js'
+import { furthestOf, verdictOf } from './runVerdict.js'
 import { inSlices } from './slices.js'
 import { SomeOrder } from './someOrder.js'
 
@@ -52,13 +59,14 @@ export async function replay<R extends Machines, P extends string>(
   steps: readonly RunStep[],
   options: ReplayOptions<NoInfer<P>> = {},
 ): Promise<CheckReport> {
-  validateReplay(steps, options as ReplayOptions)
+  validateOptions('replay', { steps }, { steps: { needed: listOf(runStep) } })
+  validateOptions<ReplayOptions>('replay', options as ReplayOptions, { expect, tick: whole(1) })
   // An unordered network with unbounded duplication keeps a copy at every delivery, which traces call `duplicate`.
   const ignoresCopies = protocol.network.order !== 'fifo' && protocol.network.duplication === 'unbounded'
   const how = { hidden: [], ignoresCopies, states: defaultStates, reorders: false }
   const task = { protocol: withTick(protocol as unknown as Protocol, options.tick), how, expect: options.expect ?? {} }
-  const whole: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }
-  return placing(task.protocol, new Error().stack ?? '', () => judged(whole)).then(printable)
+  const run: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }
+  return placing(task.protocol, new Error().stack ?? '', () => judged(run)).then(printable)
 }
 
 export const defaultStates = 200_000
@@ -194,3 +202,17 @@ async function otherOrder(
   await inSlices(order.search(), signal)
   return order
 }
+
+/** Expected verdicts on a run. */
+export interface ReplayOptions<P extends string = string> {
+  /** Expected verdict for each property. Default: the run can be taken, and it violates no property. */
+  readonly expect?: { readonly [K in P | typeof taken | 'no unhandled error']?: Verdict }
+  /** Length of a tick in milliseconds, if the steps are those of a trace with a finer one than the protocol's. */
+  readonly tick?: number
+}
+
+/** Accepts any name. Only the author's log or protocol knows which exist. */
+export const any: Names = { known: undefined, lack: '' }
+
+/** Expected verdicts. Whether the properties exist is checked after the run has been followed. */
+export const expect: Shape<{ readonly [name: string]: Verdict | undefined }> = byName(any, verdict)

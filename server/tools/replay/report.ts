@@ -70,13 +70,8 @@ function compared({ states, name: judgedName, expect, properties: given }: Judge
       throw new ProtocolError(`expect names the property "${name}", which "${protocol.name}" does not have.`)
     if (verdict === undefined) continue
     const { kind } = name === judgedName ? { kind: 'run' as const } : protocol.properties[name]
-    const open = {
-      kind,
-      verdict: 'unknown' as const,
-      text: 'This run does not violate it; others may.',
-      asExpected: false,
-    }
-    const found = properties[name] ?? open
+    const text = 'This run does not violate it; others may.'
+    const found = properties[name] ?? { kind, verdict: 'unknown', text, asExpected: false }
     properties[name] = { ...found, expected: verdict, asExpected: found.verdict === verdict }
   }
   return properties

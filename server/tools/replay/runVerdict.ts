@@ -7,10 +7,9 @@ import { nodeOf } from '../../common/wire/text/steps.js'
 import { shownValue, stateText, valueText } from '../../common/wire/text/values.js'
 import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { inTask, pure } from '../../engine/confinement/index.js'
-import { type Followed, type FollowedRun, writtenStepText } from '../../engine/following/index.js'
+import { Followed, type FollowedRun, type Middle, writtenStepText } from '../../engine/following/index.js'
 import { Replay } from '../../engine/traces/writer.js'
 import type { Written } from './claims.js'
-import type { Furthest } from './furthest.js'
 import type { LoggedStep } from './logSteps.js'
 import { traceSteps } from './runTrace.js'
 import { inSlices } from './slices.js'
@@ -137,4 +136,44 @@ function changesText(changes: TraceStep['changes']): string {
     changed.map(({ path, after }) => `${path.replace(/^context\./, '')} ${valueText(shownValue(path, after))}`),
   )
   return texts.length > 0 ? ` (${texts.slice(0, 4).join(', ')})` : ''
+}
+
+/** The longest part of a log that can be followed. */
+interface Furthest {
+  readonly runs: Followed
+  /** All entries, in the order in which they are followed. */
+  readonly entries: readonly LoggedStep[]
+  /** The first entry that cannot happen. */
+  readonly stuck: LoggedStep
+  /** True if `entries` is not in the order of the log. */
+  readonly reordered: boolean
+}
+
+/**
+ * Follows the log in the order that goes furthest. In the written order, an entry can be stuck although it is correct,
+ * only because another host's entry is written too late.
+ *
+ * @param middle where the log goes on. Default: it begins in an initial state.
+ */
+export async function furthestOf(
+  runs: Followed,
+  entries: readonly LoggedStep[],
+  other: SomeOrder | undefined,
+  signal: AbortSignal | undefined,
+  middle?: Middle,
+): Promise<Furthest> {
+  const written = { runs, entries, stuck: entries[runs.count], reordered: false }
+  if (!other || other.outcome === 'found' || runs.full) return written
+  const { order, next } = other.stuck
+  if (order.length <= runs.count || next.length === 0) return written
+  const done = new Set(order)
+  const rest = entries.flatMap((_, index) => (done.has(index) ? [] : [index]))
+  const reordered = [...order, ...rest].map((index) => entries[index])
+  const again = await inTask(() => pure(() => new Followed(runs.model, reordered, runs.how, middle)))
+  await inSlices(again.follow(order.length), signal)
+  if (again.count < order.length) return written
+  // Prefer to blame an entry whose action is enabled but whose reported state differs. The other entries may just be
+  // waiting for an action that never happens.
+  const stuck = (await inTask(() => next.find((index) => again.almost(entries[index].step).length > 0))) ?? next[0]
+  return { runs: again, entries: reordered, stuck: entries[stuck], reordered: true }
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { unpacked } from '../../../server/features/cluster/workers/sentWork.js'
+import { unpacked } from '../../../server/features/cluster/workers/connector.js'
 import { cli } from '../../bundles.js'
 import { longTest, test } from '../../effort.js'
 import { node } from '../../server/features/programs/programs.js'
@@ -61,7 +61,7 @@ throws(() => createHash('shake256'), /not supported/)`
 })
 
 test('workers on Node.js can read what a later V8 sends them', async () => {
-  const sentWork = new URL('../../../server/features/cluster/workers/sentWork.js', import.meta.url)
+  const sentWork = new URL('../../../server/features/cluster/workers/connector.js', import.meta.url)
   const send = `import('${sentWork}')
     .then(({ packed }) => packed({ keys: new Int32Array([1, -2]), limits: new Map([['depth', Infinity]]) }))
     .then((bytes) => console.log(bytes.toString('base64')))`

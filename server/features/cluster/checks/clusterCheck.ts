@@ -8,7 +8,9 @@
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
+import { sumOf } from '../../../common/wire/collections.js'
+import type { Growing } from '../../../common/wire/estimate.js'
+import type { CheckProgress, CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { hasTies } from '../../../engine/checker/attempts/evidence.js'
 import { noteUntested } from '../../../engine/checker/attempts/merge.js'
 import { adopt, ordersOf } from '../../../engine/checker/attempts/orders.js'
@@ -19,6 +21,7 @@ import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
 import { now, OrderMatters, pure, Slices } from '../../../engine/confinement/index.js'
 import { awaitedNames } from '../../../engine/properties/index.js'
+import { Growth } from '../../../engine/search/growth/growth.js'
 import {
   assertPrepared,
   assertPreparedFor,
@@ -31,6 +34,7 @@ import {
   directSearch,
   type Ended,
   endlessSeconds,
+  estimateOf,
   incidentsOf,
   isOneOf,
   isUnlimited,
@@ -55,11 +59,17 @@ import {
   storeVersion,
 } from './checkpoint.js'
 import { addRun, chosenStates } from './chosenStates.js'
-import { ClusterProgress } from './clusterProgress.js'
-import { learnJudging } from './judging.js'
 import { type End, Levels, type PlacedFinding } from './levels.js'
 import { PartitionWorker } from './partitionWorker.js'
-import type { Cluster, LevelResult, PartitionTask, ResultOf, Task, TaskProgress } from './tasks.js'
+import {
+  type Cluster,
+  type LevelResult,
+  learnJudging,
+  type PartitionTask,
+  type ResultOf,
+  type Task,
+  type TaskProgress,
+} from './tasks.js'
 
 /** Interval at which progress is reported and the limits are checked, in milliseconds. */
 const intervalMs = 250
@@ -436,3 +446,49 @@ const withAdvice = (limit: LimitReport): LimitReport =>
   limit.limit === 'memory'
     ? { limit: 'memory', cut: limit.cut, advice: 'A partition is full. Raise `memory`, or `partitions` of `cluster`.' }
     : limit
+
+/** Progress of a check on many computers: that of the completed levels, and of the tasks that are under way. */
+class ClusterProgress {
+  /** Progress of the current level's tasks, by partition. */
+  readonly tasks = new Map<number, TaskProgress>()
+  /** Value that seems to grow without end. */
+  growing: Growing | undefined
+  readonly #growth: Growth
+  readonly #startedAt = now()
+  /** Number of states restored from the checkpoint. */
+  readonly #given: number
+
+  /** @param model has all local states and mailboxes of the completed levels */
+  constructor(
+    readonly model: Model,
+    readonly levels: Levels,
+  ) {
+    this.#growth = new Growth(model)
+    this.#given = levels.ends.at(-1) ?? 0
+  }
+
+  /** To be called a few times a second. */
+  measure(): CheckProgress {
+    const { levels, model } = this
+    this.#growth.measure()
+    const growing = this.#growth.found
+    this.growing = growing
+    const sum = (name: keyof TaskProgress) => sumOf([...this.tasks.values()], (task) => task[name])
+    const { counts, bytes, levelEnds } = levels.totals({ decidedIn: undefined }, 0)
+    const distinct = Math.max(counts.distinct, (levels.ends.at(-1) ?? 0) + sum('distinct'))
+    // New states come in bursts, at the start of each level. So the speed is the mean of the whole check.
+    const statesPerSecond = Math.round(((distinct - this.#given) / (now() - this.#startedAt)) * 1000)
+    const estimate = growing ? undefined : estimateOf([0, ...levelEnds], distinct, statesPerSecond)
+    return {
+      protocol: model.protocol.name,
+      distinct,
+      statesPerSecond,
+      memoryBytes: bytes,
+      generated: counts.generated + sum('generated'),
+      depth: levels.count + 1,
+      queue: sum('distinct') - sum('expanded'),
+      ...(estimate && { estimate }),
+      ...(growing && { growing }),
+    }
+  }
+}

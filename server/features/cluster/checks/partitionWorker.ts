@@ -19,7 +19,6 @@ import { Model, TickTooLong } from '../../../engine/semantics/index.js'
 import { Partition } from '../search/partition.js'
 import { CheckFolder } from './checkFolder.js'
 import { identityOf } from './checkpoint.js'
-import { judgingOf } from './judging.js'
 import type {
   Answer,
   ChoiceResult,
@@ -37,6 +36,7 @@ import type {
   Task,
   TaskProgress,
 } from './tasks.js'
+import { judgingOf } from './tasks.js'
 
 /** Time between two reports of progress, in milliseconds. */
 const intervalMs = 250

@@ -2,9 +2,16 @@
 
 import type { Orders } from '../../../engine/checker/attempts/orders.js'
 import type { OrderMatters } from '../../../engine/confinement/index.js'
-import type { BorderFacts, Choice, Counts, CutFacts, Incident } from '../../../engine/search/index.js'
+import {
+  type BorderFacts,
+  type Choice,
+  type Counts,
+  type CutFacts,
+  hasInstantSteps,
+  type Incident,
+  type Search,
+} from '../../../engine/search/index.js'
 import type { SharedAction } from '../search/dictionary.js'
-import type { Judging } from './judging.js'
 
 /** Files that all computers can read and write. Names are paths with `/`. */
 export interface Store {
@@ -161,4 +168,33 @@ export type Answer = Choice<SharedState> | undefined
 export interface ChoiceResult extends Pick<Stage, 'orderMatters'> {
   /** Answer to each question; `undefined` if the partition's memory is full, or if an order matters. */
   readonly answers: readonly Answer[] | undefined
+}
+
+/** What the properties have met in a partition. The computer with the notebook judges few states, and needs it for its notes. */
+interface Judging {
+  readonly operations: readonly (readonly [type: string, hasResult: boolean])[]
+  readonly questions: readonly (readonly [json: string, askers: readonly string[]])[]
+  readonly testedObservers: readonly string[]
+  readonly hasRepeatedOperation: boolean
+  readonly hasJudgedStuck: boolean
+  readonly hasInstantSteps?: boolean
+}
+
+export const judgingOf = (search: Search): Judging => ({
+  operations: [...search.model.coverage.operations],
+  questions: [...search.model.coverage.questions.askers].map(([json, askers]) => [json, [...askers]]),
+  testedObservers: [...search.model.coverage.testedObservers],
+  hasRepeatedOperation: search.model.coverage.hasRepeatedOperation,
+  hasJudgedStuck: search.hasJudgedStuck,
+  hasInstantSteps: hasInstantSteps(search),
+})
+
+export function learnJudging(search: Search, judging: Judging): void {
+  const { coverage } = search.model
+  for (const [type, hasResult] of judging.operations) coverage.operation({ type }, hasResult)
+  for (const [json, askers] of judging.questions) for (const name of askers) coverage.questions.askersOf(json).add(name)
+  for (const property of judging.testedObservers) coverage.testedObservers.add(property)
+  coverage.hasRepeatedOperation ||= judging.hasRepeatedOperation
+  search.hasJudgedStuck ||= judging.hasJudgedStuck
+  search.hasInstantStepsElsewhere ||= judging.hasInstantSteps ?? true
 }

@@ -3,8 +3,7 @@ import { sumOf } from '../../../common/wire/collections.js'
 import type { ThreadStart } from '../../../runtime/execution/kernel/workers.js'
 import { type OtherMachines, remoteRunner } from '../../../tools/simulator/index.js'
 import type { Coordinator } from './clusterPackage.js'
-import { connectorTo } from './connector.js'
-import { packed, unpacked } from './sentWork.js'
+import { connectorTo, packed, unpacked } from './connector.js'
 import { missingAddress, settings } from './settings.js'
 
 const pollIntervalMs = 100

@@ -5,7 +5,7 @@ import { dirname, isAbsolute, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { markTemporary, tryToRemove } from '../../../engine/checker/index.js'
-import { makeFolder } from '../../../runtime/execution/files.js'
+import { makeFolder, unlessMissing } from '../../../runtime/execution/files.js'
 import type { Store } from '../checks/tasks.js'
 import { clusterPackage } from './clusterPackage.js'
 import { settings } from './settings.js'
@@ -41,11 +41,6 @@ async function bucketStore(address: string, packages: string): Promise<Store> {
     throw new ProtocolError(`The store ${address} needs keys in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.`)
   const { openBucket } = await clusterPackage(packages)
   return openBucket({ endpoint: address, accessKeyId, secretAccessKey, region })
-}
-
-/** Handles an error: a missing file gives `undefined`. */
-function unlessMissing(error: NodeJS.ErrnoException): undefined {
-  if (error.code !== 'ENOENT') throw error
 }
 
 const maxRenames = 20

@@ -4,6 +4,7 @@
  */
 
 import { types } from 'node:util'
+import { protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import {
   type AnyFunction,
@@ -13,13 +14,13 @@ import {
   sourceOf,
   syntaxOf,
 } from '../../../engine/code/functions.js'
-import { closureOf, scopeWith } from '../../../engine/code/inspector.js'
+import { closureOf, scopeWith, urlOf } from '../../../engine/code/inspector.js'
 import { kindOf } from '../../../engine/code/nodeKind.js'
 import { exportOf, isActorLogic, isMachine, isModule } from '../../../engine/code/objects.js'
-import { positionIn, type ScriptPosition } from '../../../engine/code/scripts.js'
+import { positionIn, type ScriptPosition, stackAt } from '../../../engine/code/scripts.js'
 import { type AnyNode, descendantsOf, type FunctionNode, memberOf, targetsOf } from '../../../engine/code/syntax.js'
 import { type Follow, walk } from '../../../engine/code/walk.js'
-import { isAuthors } from './places.js'
+import { placeOf } from '../../../engine/traces/index.js'
 
 /** A function that can be compiled again. */
 export interface Code {
@@ -193,4 +194,17 @@ function changedBy(parts: ReadonlyMap<unknown, Part>): Set<object> {
     }
   }
   return changed
+}
+
+export type Place = ReturnType<typeof placeOf>
+
+export const placeAt = (position: ScriptPosition): Place => placeOf(stackAt(position))
+
+/** URL of our bundle, or of the library's folder if it is not bundled. */
+let library: string | undefined
+
+function isAuthors(position: ScriptPosition): boolean {
+  library ??= urlOf(closureOf(protocol).script!).replace(/(?<=\/model\/)protocol\.js$/, '')
+  const ours = ['model', 'library/async', 'library/stores'].map((folder) => library!.replace(/model(?=\/$)/, folder))
+  return position.url !== '' && !ours.some((url) => position.url.startsWith(url)) && placeAt(position) !== undefined
 }

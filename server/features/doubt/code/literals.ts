@@ -2,7 +2,7 @@
 import { sourceOfScript } from '../../../engine/code/inspector.js'
 import { after, authorsCode, parseScript, type ScriptPosition } from '../../../engine/code/scripts.js'
 import { type AnyNode, childrenOf } from '../../../engine/code/syntax.js'
-import { type Place, placeAt } from './places.js'
+import { type Place, placeAt } from './graph.js'
 
 /** A value in an object or array literal. `path` has the keys, indices and variable names around it. */
 interface Written {

@@ -8,7 +8,7 @@ import {
   writtenText,
 } from '../../../engine/code/syntax.js'
 import type { Code } from '../code/graph.js'
-import { placeAt } from '../code/places.js'
+import { placeAt } from '../code/graph.js'
 import type { ComparisonMutant } from './mutant.js'
 
 export const operators: Readonly<Record<string, (a: number, b: number) => boolean>> = {

@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate'
 import type { MutantReport } from '../../../common/wire/doubt.js'
 import type { BinaryExpression, CallExpression } from '../../../engine/code/syntax.js'
-import type { Place } from '../code/places.js'
+import type { Place } from '../code/graph.js'
 
 interface Described extends Pick<MutantReport, 'name' | 'role' | 'transition'> {
   readonly place: () => Place

@@ -3,15 +3,23 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { countIn } from '../../../common/wire/collections.js'
 import { kindOf } from '../../../engine/code/nodeKind.js'
-import { isMachine } from '../../../engine/code/objects.js'
+import { exportOf, isMachine } from '../../../engine/code/objects.js'
+import { positionIn } from '../../../engine/code/scripts.js'
+import {
+  type AnyNode,
+  type CallExpression,
+  childrenOf,
+  descendantsOf,
+  stringOf,
+  textOf,
+} from '../../../engine/code/syntax.js'
 import { placeOf } from '../../../engine/traces/index.js'
 import { quoted } from '../code/copy.js'
 import type { Code, CodeGraph } from '../code/graph.js'
+import { placeAt } from '../code/graph.js'
 import { Literals } from '../code/literals.js'
-import { placeAt } from '../code/places.js'
 import { comparisonsIn } from './comparisons.js'
-import { awaitedCallsIn, isolationMutantsOf } from './handlers.js'
-import type { Mutant } from './mutant.js'
+import type { CallMutant, IsolationMutant, Mutant } from './mutant.js'
 import { referenceOf, sitesOf } from './sites.js'
 
 /** A survivor of an earlier kind is more likely to point to a gap in the check. */
@@ -104,3 +112,61 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
 /** In 0.2.0 the bundler gave the guard `stateIn` a number, which a name in `expect` may still have. */
 export const currentName = (expected: string, mutants: readonly Mutant[]): string =>
   mutants.some(({ name }) => name === expected) ? expected : expected.replace(/\bstateIn\d+\b/g, 'stateIn')
+
+/** The calls in an awaited expression: the expression itself, or the members of its `Promise.all`. */
+function callsOf(node: AnyNode): CallExpression[] {
+  if (node.type !== 'CallExpression') return []
+  const [list] = node.arguments
+  const isJoin = /^Promise\.all(Settled)?$/.test(textOf(node.callee)) && list?.type === 'ArrayExpression'
+  return isJoin ? childrenOf(list).flatMap(callsOf) : [node]
+}
+
+/** Only a call whose result is unused is left out. Without any other, the code would merely throw a `TypeError`. */
+function awaitedCallsIn(code: Code, role: string, owner: string): CallMutant[] {
+  return descendantsOf(code.node).flatMap((statement) => {
+    if (statement.type !== 'ExpressionStatement' || statement.expression.type !== 'AwaitExpression') return []
+    return callsOf(statement.expression.argument).map((node) => ({
+      kind: 'call',
+      name: `${role}: ${owner} without ${textOf(node)}`,
+      role,
+      node,
+      place: () => placeAt(positionIn(code.value, node)),
+      quote: () => quoted(`await ${code.text.slice(node.start, node.end)}`),
+    }))
+  })
+}
+
+const weakerLevels = [
+  ['serializable', 'repeatable read'],
+  ['repeatable read', 'read committed'],
+] as const
+
+/** For each row store, a mutant for each isolation level that the author's code names. */
+function isolationMutantsOf({ nodes }: Protocol, graph: CodeGraph): IsolationMutant[] {
+  return Object.entries(nodes).flatMap(([role, { machine }]) => {
+    const weaken = kindOf(machine).source?.weaken
+    if (!weaken) return []
+    const kinds = Object.values(nodes).map((each) => kindOf(each.machine))
+    const codes = kinds.flatMap(({ isReplayed, source }) => (isReplayed ? graph.codeIn(source) : []))
+    return weakerLevels.flatMap(([level, weaker]) => {
+      const [written] = codes.flatMap(({ value, node: root }) =>
+        descendantsOf(root).flatMap((node) => (stringOf(node) === level ? positionIn(value, node) : [])),
+      )
+      const position = written ?? codes.find((code) => constantsOf(code, graph).has(level))?.position
+      if (!position) return []
+      const place = () => placeAt(position)
+      return { kind: 'isolation', name: `${role}: ${weaker} for ${level}`, role, place, makeStore: () => weaken(level) }
+    })
+  })
+}
+
+/** The values of a function's outside variables, and the data inside them. */
+function constantsOf({ variables }: Code, { parts }: CodeGraph): Set<unknown> {
+  const values = new Set(variables.values())
+  for (const value of values) {
+    const part = parts.get(value as object)
+    if (part?.members) for (const member of part.members) values.add(exportOf(value as never, member))
+    else if (part) for (const field of Object.values(Object.getOwnPropertyDescriptors(value))) values.add(field.value)
+  }
+  return values
+}

@@ -1,8 +1,12 @@
-/** Reads the lines of a file while somebody writes it, as `tail -F` does. */
+/** Reads a text file line by line, so that it is never in memory as a whole. */
+
+import { createReadStream } from 'node:fs'
 import { type FileHandle, open, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { TextDecoder } from 'node:util'
+import { decodeFile, EncodingError } from '../../../../notebooks/format/encoding.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
-import { type FileLine, LineDecoder } from './fileLines.js'
+import { unlessMissing } from '../../../runtime/execution/files.js'
 
 /** Lines that are new; none if nothing was written for a moment. */
 export interface NewLines {
@@ -16,11 +20,12 @@ const pollIntervalMs = 100
 const chunkBytes = 1 << 18
 /** Each read repeats this much of the previous one, to detect that the file was rewritten. */
 const overlapBytes = 64
-/** Largest length of a line, in characters. */
-const maxLineLength = 50_000_000
+/** Largest length of a line in a growing file, in characters. */
+const maxGrowingLineLength = 50_000_000
 
 /**
- * Goes on until the signal aborts. Waits for a file that does not exist yet, and for the next one if it is replaced.
+ * Reads the lines of a file while somebody writes it, as `tail -F` does, until the signal aborts.
+ * Waits for a file that does not exist yet, and for the next one if it is replaced.
  *
  * @param name name of the file in error messages
  */
@@ -29,7 +34,7 @@ export async function* growingLines(path: string, name: string, signal: AbortSig
   let isNewFile = false
   try {
     while (!signal.aborted) {
-      file ??= await opened(path, name)
+      file ??= await opened(path, name).catch(unlessMissing)
       const lines = (await file?.read()) ?? []
       if (lines.length > 0) {
         yield { lines, isNewFile }
@@ -53,16 +58,10 @@ export async function* growingLines(path: string, name: string, signal: AbortSig
   }
 }
 
-/** @returns `undefined` if the file does not exist */
-async function opened(path: string, name: string): Promise<OpenFile | undefined> {
-  try {
-    const handle = await open(path, 'r')
-    const { ino, dev } = await handle.stat()
-    return new OpenFile(handle, `${dev} ${ino}`, name)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw error
-  }
+async function opened(path: string, name: string): Promise<OpenFile> {
+  const handle = await open(path, 'r')
+  const { ino, dev } = await handle.stat()
+  return new OpenFile(handle, `${dev} ${ino}`, name)
 }
 
 class OpenFile {
@@ -78,7 +77,7 @@ class OpenFile {
     readonly identity: string,
     name: string,
   ) {
-    this.#lines = new LineDecoder(name, maxLineLength)
+    this.#lines = new LineDecoder(name, maxGrowingLineLength)
   }
 
   /** Lines that are new and complete. Empty at the end of the file. */
@@ -112,13 +111,64 @@ class OpenFile {
   /** Is there another file at the path, or other content in the same file? */
   async isReplaced(path: string): Promise<boolean> {
     if (this.#isOther) return true
+    const found = await stat(path).catch(unlessMissing)
+    // If the path is missing, keep reading the renamed file: the system may write to it until it creates a new one.
+    return found !== undefined && (`${found.dev} ${found.ino}` !== this.identity || found.size < this.#position)
+  }
+}
+
+/** A line that is complete. Its number counts from 1. */
+interface FileLine {
+  readonly text: string
+  readonly number: number
+}
+
+/** Largest length of a line, in characters. */
+const maxLineLength = 400_000_000
+
+/** Turns the pieces of a file in UTF-8 or UTF-16 into its lines. */
+class LineDecoder {
+  /** Start of the line that is not complete yet. */
+  rest = ''
+  /** Number of that line. */
+  number = 1
+  #decoder: TextDecoder | undefined
+
+  /**
+   * @param name name of the file in error messages
+   * @param longest largest length of a line, in characters
+   */
+  constructor(
+    readonly name: string,
+    readonly longest: number,
+  ) {}
+
+  /** The lines that end in the next piece. The first piece needs four bytes, which show the encoding. */
+  of(bytes: Buffer): FileLine[] {
+    const [first, ...others] = this.#decoded(bytes).split('\n')
+    this.rest += first
+    if (this.rest.length > this.longest)
+      throw new EncodingError(`${this.name}, line ${this.number}: the line is too long. Is this a log?`)
+    return others.map((next) => {
+      const line = { text: this.rest, number: this.number++ }
+      this.rest = next
+      return line
+    })
+  }
+
+  #decoded(bytes: Buffer): string {
+    this.#decoder ??= new TextDecoder(decodeFile(bytes.subarray(0, 4)).encoding, { fatal: true })
     try {
-      const { ino, dev, size } = await stat(path)
-      return `${dev} ${ino}` !== this.identity || size < this.#position
-    } catch (error) {
-      // If the path is missing, keep reading the renamed file: the system may write to it until it creates a new one.
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false
-      throw error
+      return this.#decoder.decode(bytes, { stream: true })
+    } catch {
+      throw new EncodingError(`${this.name} is not UTF-8 (after line ${this.number}); write it as UTF-8.`)
     }
   }
+}
+
+/** The lines of a complete file, a few at a time. @param name name of the file in error messages */
+export async function* fileLines(path: string, name: string): AsyncGenerator<FileLine[], void> {
+  const decoder = new LineDecoder(name, maxLineLength)
+  for await (const bytes of createReadStream(path)) yield decoder.of(bytes)
+  yield [{ text: decoder.rest, number: decoder.number }]
 }

@@ -1,4 +1,4 @@
-/** `conforms` for a live log: keeps reading until it finds a violation or is stopped. */
+/** `conforms` for a log that is still being written: keeps reading until it finds a violation or is stopped. */
 
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../../protocols/model/roles/asyncRoles.js'
@@ -16,8 +16,6 @@ import { reportOf } from '../../../tools/replay/report.js'
 import { allEntries } from '../../../tools/replay/runVerdict.js'
 import { GrowingOperations } from './growingOperations.js'
 import { type GrowingOptions, GrowingRun, maxKept } from './growingRun.js'
-
-// A live log: a file that a system is still writing.
 
 /** A batch of entries appended since the last read. */
 export interface LogNews {

@@ -1,4 +1,5 @@
 /** Runs all nodes of a protocol as processes on this computer, routes their messages, and keeps their timers. */
+
 import { rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import type { Keeper } from '../processes/keeper.js'
 import type { Command } from '../processes/launch.js'
 import type { Body } from '../processes/lines.js'
 import { Program } from '../processes/program.js'
+import type { Span } from './alarms.js'
 import { maxWaiting } from './loopback.js'
 
 export interface LocalNetworkOptions {
@@ -59,7 +61,7 @@ export class LocalNetwork {
         catchUp() {},
         finished() {},
         message: (to, body) => void this.#begun.then(() => this.#pass(id, to, body)),
-        timer: (name, after: number | readonly [number, number], request) =>
+        timer: (name, after: number | Span, request) =>
           void this.#begun.then(() => this.#setTimer(member, name, after, request)),
         said: (line) => options.said(id, line),
         failed: (reason) => {
@@ -78,10 +80,7 @@ export class LocalNetwork {
     const first = this.#members.filter(({ presence }) => presence !== 'absent')
     // Starting too many processes at once would make them time out.
     const startNext = async (): Promise<void> => {
-      const next = first.shift()
-      if (!next || this.#isOver) return
-      await this.#start(next)
-      await startNext()
+      while (first.length > 0 && !this.#isOver) await this.#start(first.shift()!)
     }
     await Promise.all(Array.from({ length: 2 * availableParallelism() }, startNext))
     this.#begin()
@@ -166,12 +165,7 @@ export class LocalNetwork {
   }
 
   /** @param after milliseconds, or the shortest and the longest time */
-  #setTimer(
-    { program, timers }: Member,
-    name: string,
-    after: number | readonly [number, number],
-    request: JsonValue | undefined,
-  ): void {
+  #setTimer({ program, timers }: Member, name: string, after: number | Span, request: JsonValue | undefined): void {
     clearTimeout(timers.get(name))
     const [least, most] = typeof after === 'number' ? [after, after] : after
     const fire = () => {

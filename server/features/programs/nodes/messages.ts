@@ -1,7 +1,7 @@
 /** Messages between programs: one JSON object in each line, as nodes for Maelstrom read and print them. */
-import { shortened } from '../../../common/wire/text/amounts.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import { jsonText, parseJson } from '../processes/exactJson.js'
-import { type Body, readLines } from '../processes/lines.js'
+import { type Body, quoted, readLines } from '../processes/lines.js'
 
 export interface WireMessage {
   readonly src: string
@@ -15,23 +15,16 @@ export const outside = 'outside'
 export const snapshotRequest = 'xstate.snapshot'
 export const snapshotAnswer = 'xstate.snapshot_ok'
 
-/** Number of characters that an error quotes. */
-const maxQuoted = 200
-
 export const lineOf = (message: WireMessage): string => `${jsonText(message)}\n`
 
 /** @returns a sentence that says what is wrong if the line is not a message */
 function messageIn(line: string): WireMessage | string {
   const form = 'A message is one line, such as {"src": "client", "dest": "server1", "body": {"type": "read"}}.'
-  const fault = `${JSON.stringify(shortened(line, maxQuoted))} is not a message. ${form}`
-  try {
-    const message = parseJson(line) as Partial<WireMessage> | null
-    const isMessage =
-      typeof message?.src === 'string' && typeof message.dest === 'string' && typeof message.body?.type === 'string'
-    return isMessage ? (message as WireMessage) : fault
-  } catch {
-    return fault
-  }
+  const fault = `${JSON.stringify(quoted(line))} is not a message. ${form}`
+  const message = unlessThrown(() => parseJson(line) as Partial<WireMessage> | null)
+  const isMessage =
+    typeof message?.src === 'string' && typeof message.dest === 'string' && typeof message.body?.type === 'string'
+  return isMessage ? (message as WireMessage) : fault
 }
 
 /** Reads messages from a stream. @param fail is called for each line that is not a message */

@@ -1,15 +1,20 @@
 /**
- * Starts a program so that it can be killed together with the processes that it starts. On POSIX systems it leads a
- * process group. Windows has no such groups and no signals: there `taskkill` follows the tree of processes.
+ * Starts a program so that it can be killed and measured together with the processes that it starts. On POSIX systems
+ * it leads a process group. Windows has no such groups and no signals: there `taskkill` follows the tree of processes.
  */
+
 import {
   type ChildProcess,
   type ChildProcessWithoutNullStreams,
+  execFile,
   type SpawnOptionsWithoutStdio,
   spawnSync,
 } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { win32 } from 'node:path'
+import { promisify } from 'node:util'
 import spawn from 'cross-spawn'
+import { sumOf } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 
 /** A program and its arguments, or one line for the system's shell. */
@@ -79,4 +84,28 @@ export function signalGroup(pid: number, name: NodeJS.Signals): void {
 /** @returns false if the process has already exited, or if the system forbids the signal */
 function signal(pid: number, name: NodeJS.Signals): boolean {
   return unlessThrown(() => process.kill(pid, name)) ?? false
+}
+
+/**
+ * Memory of processes with all their descendants, in bytes. It is 0 for a process that has ended, and for all processes
+ * on Windows.
+ */
+export async function memoryOf(pids: readonly number[]): Promise<readonly number[]> {
+  if (process.platform === 'linux') return pids.map(memoryInTree)
+  if (process.platform === 'win32') return pids.map(() => 0)
+  // Each program is a process group leader, so sum the memory by group id.
+  const { stdout } = await promisify(execFile)('ps', ['-A', '-o', 'pgid=,rss='])
+  const rows = stdout.split('\n').map((line) => line.trim().split(/\s+/).map(Number))
+  return pids.map((pid) => sumOf(rows, ([group, kilobytes]) => (group === pid ? 1024 * kilobytes : 0)))
+}
+
+function memoryInTree(pid: number): number {
+  try {
+    const [, kilobytes = 0] = /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean)
+    return children.reduce((sum, child) => sum + memoryInTree(Number(child)), 1024 * Number(kilobytes))
+  } catch {
+    // The process has ended.
+    return 0
+  }
 }

@@ -1,4 +1,5 @@
 /** The errors of cells as the author sees them: at their line, and in the words of their code. */
+
 import { readFileSync } from 'node:fs'
 import ts from 'typescript'
 import { columnsOf } from '../../../common/text/index.js'
@@ -6,13 +7,13 @@ import { fileAddress, filePath } from '../../../common/wire/editor/fileAddress.j
 import { unlessThrown } from '../../../common/wire/errors.js'
 import type { CellError } from '../../../common/wire/output.js'
 import type { SourcePosition } from '../../../common/wire/sourcePosition.js'
+import { runFunctions } from '../../language/cellFacts.js'
 import { analyseCells, type LinkedCell, type ParsedCell } from '../../language/cells.js'
-import { nodeAt } from '../../language/syntax.js'
+import { calledName, nodeAt, nodesIn } from '../../language/syntax.js'
 import { syntaxFaultOf } from '../../language/syntaxFault.js'
 import { cellName, type NotebookLayout } from '../placeNames.js'
 import { inAuthorsWords } from './authorsWords.js'
 import { culpritOf, subjectIn } from './culprit.js'
-import { missingAwaitAt } from './missingAwait.js'
 
 /** The first syntax error of a cell. */
 export function syntaxErrorOf(cell: LinkedCell): CellError | undefined {
@@ -119,4 +120,18 @@ const syntaxError = (message: string, position: SourcePosition): CellError => ({
 function positionAt(uri: string, text: string, offset: number): SourcePosition {
   const before = text.slice(0, offset).split(lineBreak)
   return { uri, line: before.length - 1, column: before.at(-1)?.length ?? 0 }
+}
+
+/** A message, if the code that threw reads a member of a run's promise, as in `check(raft).properties`. */
+export function missingAwaitAt(thrownAt: ts.Node, cells: readonly LinkedCell[]): string | undefined {
+  const above = cells.slice(0, cells.findIndex(({ tree }) => tree === thrownAt.getSourceFile()) + 1)
+  const variables = above.flatMap(({ tree }) => nodesIn(tree).filter(ts.isVariableDeclaration))
+  const failed = ts.findAncestor(thrownAt, (node) => !ts.isIdentifier(node)) ?? thrownAt
+  for (const { expression, name } of nodesIn(failed).filter(ts.isPropertyAccessExpression)) {
+    const source = variables.findLast((each) => each.name.getText() === expression.getText())?.initializer ?? expression
+    if (!ts.isCallExpression(source) || !runFunctions.includes(calledName(source)) || name.text in Promise.prototype)
+      continue
+    return `\`${calledName(source)}(...)\` returns a promise, which has no \`${name.text}\`. Add \`await\` before the call.`
+  }
+  return undefined
 }

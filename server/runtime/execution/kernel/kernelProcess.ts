@@ -152,7 +152,7 @@ export class KernelProcess {
   }
 
   #killAfter(milliseconds: number): void {
-    const { timer: before, latest = performance.now() + graceMs.most } = this.#deadline ?? {}
+    const { timer: before, latest = performance.now() + graceMs.max } = this.#deadline ?? {}
     clearTimeout(before)
     // If this process was busy, unread messages may lift the deadline. `setImmediate` lets them arrive first.
     const timer = setTimeout(() => setImmediate(kill), Math.min(milliseconds, latest - performance.now())).unref()

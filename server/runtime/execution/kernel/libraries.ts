@@ -12,9 +12,9 @@ import { plot } from '../../../common/plots/index.js'
 import { type ToolName, toolNames } from '../../../common/wire/tools.js'
 import { withoutEffects } from '../../../engine/checker/index.js'
 import { checkHistory } from '../../../engine/history/index.js'
-import { assertExpected } from '../assertExpected.js'
 import type { Exports } from '../modules/packages.js'
 import { replaceModule } from '../modules/replaceModule.js'
+import { assertExpected } from './display.js'
 
 /** @param call does the work of every tool @returns the modules by their specifiers */
 export function librariesWith(

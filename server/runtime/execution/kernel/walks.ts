@@ -22,15 +22,12 @@ export class Walks {
   /** Remembered protocols, the newest last. */
   #protocols: Protocol[] = []
   readonly #open = new Map<string, Open>()
-  /** Returns the values that all cells declare, by name, because a walk's conditions may use them. */
-  readonly #names: () => Exports
   /** Prefix of the ids of `explore` sessions. It differs from kernel to kernel. */
   readonly #kernel = `${process.pid.toString(36)}${Date.now().toString(36)}`
   #count = 0
 
-  constructor(names: () => Exports) {
-    this.#names = names
-  }
+  /** @param names returns the values that all cells declare, by name, because a walk's conditions may use them */
+  constructor(readonly names: () => Exports) {}
 
   /** Remembers a value if it is a protocol. */
   remember(value: unknown): void {
@@ -113,7 +110,7 @@ export class Walks {
         open.stop?.abort()
         const stop = new AbortController()
         open.stop = stop
-        const goal = readGoal(request.condition, walk.protocol, this.#names())
+        const goal = readGoal(request.condition, walk.protocol, this.names())
         const { steps, text } = await walk.reach(goal, { faults: request.faults, signal: stop.signal })
         return { exploration: await inTask(() => walk.exploration(id)), said: text, failed: steps === undefined }
       }

@@ -18,7 +18,7 @@ export const graceMs = {
   /** Grace period after each progress report, while a call is still saving its checkpoint or its results. */
   working: 5000,
   /** Overall limit, because a write to a broken disk may never return. */
-  most: 600_000,
+  max: 600_000,
 }
 
 // Source of the watchdog thread. It is a string, because the thread needs nothing else from the kernel's bundle.
@@ -55,7 +55,7 @@ setInterval(() => {
     deadline = now + (isWorking ? graceMs.working : graceMs.silent)
     if (excess > 0) parentPort.postMessage('memory')
   }
-  if (doomedAt && (now > deadline || now > doomedAt + graceMs.most)) kill(excess > 0)
+  if (doomedAt && (now > deadline || now > doomedAt + graceMs.max)) kill(excess > 0)
 }, 200)
 `
 

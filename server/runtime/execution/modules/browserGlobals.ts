@@ -3,12 +3,12 @@
  * Node.js for a browser.
  */
 
+import { Console } from 'node:console'
 import { availableParallelism } from 'node:os'
 import { clockOfNode } from '../../../../protocols/model/index.js'
 import { noteOpaque } from '../../../common/wire/text/instances.js'
-import { globalScopes, placeholders } from '../../../engine/checker/index.js'
+import { globalScopes, isInspecting, placeholders } from '../../../engine/checker/index.js'
 import { browserStorages, isProvided } from '../../../engine/confinement/index.js'
-import { takeConsole } from './fileConsole.js'
 import { createPlaceholder } from './placeholder.js'
 
 const explain = (path: string): string =>
@@ -135,4 +135,24 @@ export function createBrowserScope(needed: readonly string[], note: (name: strin
   }
   globalScopes.add(scope)
   return scope
+}
+
+/** A search runs a step many times, and its prints would bury the report. */
+const maxPrintsInSteps = 5
+let prints = 0
+
+/** A console that does not even format its arguments, which can take longer than the step. */
+export const silence: object = Object.fromEntries(Object.keys(Console.prototype).map((name) => [name, () => {}]))
+
+/** Call this before each cell. */
+export function resetPrints(): void {
+  prints = 0
+}
+
+/** The `console` of imported code. Each call counts as a print. */
+function takeConsole(): object {
+  if (!(clockOfNode in globalThis) || isInspecting() || ++prints <= maxPrintsInSteps) return console
+  if (prints === maxPrintsInSteps + 1)
+    console.warn('Imported files print more during steps. That is left out; globalThis.console always prints.')
+  return silence
 }

@@ -1,11 +1,15 @@
 /** Loads installed packages with the loaders of Node.js. */
+
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
+import { compileFunction } from 'node:vm'
+import { projectFolder } from '../../../../protocols/drivers/project.js'
 import { clockOfNode } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import type { IdFormat } from '../../../common/wire/idFormat.js'
+import { driversScript } from '../../../engine/code/scripts.js'
 import { importerIn } from '../bundles.js'
-import { withoutTransports } from './pino.js'
 
 /** Exports of a module, by name. */
 export type Exports = Record<string, unknown>
@@ -132,4 +136,49 @@ export function withRepeatableIds(specifier: string, module: Record<string, unkn
   }
   const whole = module.default
   return { ...wrapped(module), ...(typeof whole === 'object' && whole && { default: wrapped(whole as never) }) }
+}
+
+/**
+ * A transport of pino runs in a worker thread, which loads its file without the kernel's compiler and stand-ins. It may
+ * send logs to a real server, and its failure ends the process. So pino writes to its default destination instead.
+ */
+interface Pino {
+  (...args: unknown[]): unknown
+  destination(): unknown
+}
+
+function withoutTransports(module: Record<string, unknown>): Record<string, unknown> {
+  const original = module.default as Pino
+  function pino(...args: unknown[]): unknown {
+    const { transport, ...options } = Object(args[0])
+    return transport ? original(options, ...args.slice(1)) : original(...args)
+  }
+  const changed = { default: pino, pino, transport: () => original.destination() }
+  Object.assign(pino, original, changed)
+  return { ...module, ...changed, ...('module.exports' in module && { 'module.exports': pino }) }
+}
+
+let drivers: Exports | undefined
+
+/**
+ * Loads `protocol-notebook/drivers`. It is a bundle of its own, so that other notebooks do not pay for it.
+ * @param own the kernel's libraries, which the bundle gets in place of the installed ones
+ * @param folder where the project's packages are found
+ */
+export async function loadDrivers(own: ReadonlyMap<string, Exports>, folder: string): Promise<Exports> {
+  Reflect.set(globalThis, projectFolder, folder)
+  if (drivers) return drivers
+  const filename = join(import.meta.dirname, 'drivers.cjs')
+  // The kernel of a checkout may run from its compiled modules.
+  if (!existsSync(filename))
+    return viewOf(await importerIn(import.meta.dirname)('../../../../protocols/drivers/index.js'))
+  const module = { exports: {} }
+  const require = (specifier: string): unknown =>
+    own.get(specifier === './api.cjs' ? 'protocol-notebook' : specifier) ?? createRequire(filename)(specifier)
+  const names = { module, exports: module.exports, require, __filename: filename, __dirname: dirname(filename) }
+  compileFunction(readFileSync(filename, 'utf8'), Object.keys(names), { filename: driversScript() })(
+    ...Object.values(names),
+  )
+  drivers = module.exports
+  return drivers
 }

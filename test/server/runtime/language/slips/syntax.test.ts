@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Random } from '../../../../../server/engine/search/random.js'
-import { missingAwaitAt } from '../../../../../server/runtime/execution/errors/missingAwait.js'
+import { missingAwaitAt } from '../../../../../server/runtime/execution/errors/cellErrors.js'
 import { analyseCells, parseCell } from '../../../../../server/runtime/language/cells.js'
 import { nodeAt } from '../../../../../server/runtime/language/syntax.js'
 import { syntaxFaultOf } from '../../../../../server/runtime/language/syntaxFault.js'
