@@ -5,7 +5,7 @@ import { LogError } from '../../../common/exchange/logs/logError.js'
 import { operationText } from '../../../common/wire/text/values.js'
 import type { HistoryEvent } from '../../../engine/history/index.js'
 import { JepsenEntries, type JepsenEntry } from '../formats/jepsenEntries.js'
-import { fileLines } from './growingFile.js'
+import { fileLines } from './fileLines.js'
 import { isTransaction, type JepsenModel } from './jepsenModels.js'
 
 /** An event, with the line on which its entry begins. */

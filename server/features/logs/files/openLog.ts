@@ -8,7 +8,7 @@ import type { SystemLog } from '../../../common/wire/log.js'
 import { GrowingEntries } from '../formats/growingEntries.js'
 import { readLog } from '../formats/readLog.js'
 import type { GrowingLog } from '../growing/followLog.js'
-import { growingLines } from './growingFile.js'
+import { growingLines } from './fileLines.js'
 
 /** Options of `openLog`. */
 export interface OpenOptions {

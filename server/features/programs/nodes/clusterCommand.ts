@@ -6,8 +6,8 @@ import { listed } from '../../../common/wire/text/amounts.js'
 import { fault } from '../../../frontends/terminal/ending/fault.js'
 import { loadProtocol } from '../../../runtime/execution/loadedProtocol.js'
 import type { ClusterCommand } from '../arguments.js'
-import { type CommandOptions, commandEnd, type EndCode, Prompt, separateStreams } from './commandEnd.js'
 import { NetworkShell } from './networkShell.js'
+import { type CommandOptions, commandEnd, type EndCode, Prompt, separateStreams } from './terminal.js'
 
 /** @returns the exit code */
 export async function runCluster(

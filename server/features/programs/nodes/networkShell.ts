@@ -12,10 +12,10 @@ import { jsonText } from '../processes/exactJson.js'
 import { Keeper } from '../processes/keeper.js'
 import type { Command } from '../processes/launch.js'
 import type { Body } from '../processes/lines.js'
-import type { EndCode, Prompt } from './commandEnd.js'
 import { LocalNetwork, type Presence } from './localNetwork.js'
 import { LoopbackServer } from './loopback.js'
 import { outside, snapshotAnswer, snapshotRequest } from './messages.js'
+import type { EndCode, Prompt } from './terminal.js'
 
 /** Name of the person at the prompt. No node has it, because the names of nodes end in a number. */
 const you = 'you'

@@ -4,10 +4,10 @@ import { holdingPatches } from '../../../engine/confinement/index.js'
 import { fault } from '../../../frontends/terminal/ending/fault.js'
 import { loadProtocol } from '../../../runtime/execution/loadedProtocol.js'
 import type { NodeCommand } from '../arguments.js'
-import { type CommandOptions, commandEnd, type EndCode, separateStreams } from './commandEnd.js'
 import { LoopbackServer, Peer } from './loopback.js'
 import { MachineProgram } from './machineProgram.js'
 import { lineOf, readMessages, type WireMessage } from './messages.js'
+import { type CommandOptions, commandEnd, type EndCode, separateStreams } from './terminal.js'
 
 /** Connects the program with its driver or its peers. */
 interface Wire {
