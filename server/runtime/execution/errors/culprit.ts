@@ -30,7 +30,7 @@ export function culpritOf(
   const machine = entriesIn(code, subject.role)
     .flatMap((entry) => entriesIn(nodesIn(entry), 'machine'))
     .at(0)
-  const action = cure && 'action' in cure ? cure.action : undefined
+  const action = cure && 'action' in cure ? String(cure.action) : undefined
   return machine && culpritInMachine(codeOf(machine, cells), { name: action, ...subject })
 }
 
