@@ -4,8 +4,7 @@ import type { AnyStateMachine, EventObject } from 'xstate'
 import { sumOf } from '../../common/wire/collections.js'
 import { type CheckReport, type ExercisedRole, unknownVacuity } from '../../common/wire/report.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
-import { kindOf } from '../../engine/code/nodeKind.js'
-import { type AnyTransition, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
+import type { AnyTransition } from '../../engine/confinement/index.js'
 import { raisedBy, sentBy } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import {
@@ -15,6 +14,7 @@ import {
   prefixOf,
   snapshotKey,
   transitionId,
+  transitionsIn,
   transitionText,
 } from '../../engine/semantics/index.js'
 
@@ -37,12 +37,12 @@ export function exercisedBy({ model, storage, reductions }: Search): ExercisedRo
   }
   return Object.keys(model.protocol.nodes).map((role) => {
     const own = model.nodes.flatMap((node, index) => (node.role === role ? [index] : []))
-    const [first] = own
+    const declared = own.length > 0 ? transitionsIn(model.nodes[own[0]].stepper.machine) : []
     return {
       role,
       nodes: own.length,
       localStates: sumOf(own, (node) => reached[node].size),
-      transitions: declaredIn(model.nodes[first]?.stepper.machine).map((transition) => ({
+      transitions: declared.map((transition) => ({
         ...transitionId(transition),
         words: transitionText(transition),
         steps: counts.get(transition) ?? 0,
@@ -50,9 +50,6 @@ export function exercisedBy({ model, storage, reductions }: Search): ExercisedRo
     }
   })
 }
-
-const declaredIn = (machine: AnyStateMachine | undefined): AnyTransition[] =>
-  machine && !kindOf(machine).hidesTransitions ? stateNodes(machine.root).flatMap(transitionsOf) : []
 
 /** Key of a local state without the time left on its timers and without its unsynced writes. */
 function localKey({ localStates, clock, values, protocol }: Model): (local: number) => number | string {

@@ -91,7 +91,7 @@ export const assignedIn = (nodes: readonly AnyNode[]): string[] =>
 
 /** Does an action of a machine name a key as one that it writes? A ready-made store may write all of its keys. */
 export function mayWriteKey(machine: AnyStateMachine, key: string): boolean {
-  if (kindOf(machine).hidesTransitions) return true
+  if (kindOf(machine).hidden) return true
   const actions = [...actionsOf(machine), ...Object.values(machine.implementations.actions)]
   if (actions.some((action) => key in Object(Object(action).assignment))) return true
   const nodes = functionsReachedBy(actions).flatMap((each) => nodesIn(each))

@@ -21,7 +21,7 @@ export function limitsMet(
   isDiskFull = false,
 ): LimitReport[] {
   const met: LimitReport[] = []
-  const { counts } = search.result
+  const { counts, queue: cut } = search.result
   const { depth, states, inFlight, memory = defaultMemory } = options
   const seconds = secondsOf(search, options)
   if (counts.cutByDepth) {
@@ -33,9 +33,8 @@ export function limitsMet(
   }
   if (search.cutByStates) {
     const advice = `Raise \`states\` above ${states}, or bound the model with \`within\`.`
-    met.push({ limit: 'states', value: states, cut: search.result.queue, advice })
+    met.push({ limit: 'states', value: states, cut, advice })
   }
-  const cut = search.result.queue
   if (ended === 'seconds' || ended === 'endless') {
     const value = ended === 'endless' ? endlessSeconds : seconds
     met.push({ limit: 'seconds', value, cut, advice: `Raise \`seconds\` above ${value}.` })

@@ -76,8 +76,10 @@ export function pathVerdict(
   }
   // Only `within` excuses runs: the other bounds may not even be the author's.
   const isExcused = owed?.isOutside === false && !boundsOf(search)
-  if (search.outside > 0 && !isExcused)
-    return { verdict: 'unknown', text: beyondBound(search), ...hintsBeyondBound(search) }
+  if (search.outside > 0 && !isExcused) {
+    const hint = setNetwork({ search })
+    return { verdict: 'unknown', text: beyondBound(search), ...(hint && { hints: [hint] }) }
+  }
   const paid = isUncut() ? '' : ', and no run is truncated while its goal is pending'
   return {
     verdict: 'holds',
@@ -145,11 +147,6 @@ function beyondBound(search: Search): string {
   ]
   if (settings.length === 0) return `${cut}. Remove \`within\`, or replace it with a guard in a machine.`
   return `${cut}. Remove \`within\`: the number of states may be finite with ${settings.join(', or with ')}.`
-}
-
-function hintsBeyondBound(search: Search): Pick<PropertyReport, 'hints'> {
-  const hint = setNetwork({ search })
-  return hint ? { hints: [hint] } : {}
 }
 
 const timeStandsStill =

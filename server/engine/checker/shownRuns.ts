@@ -51,7 +51,7 @@ export const secondsForChoosing = (limit: number, searched: number): number =>
 function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
   if (search.store.isIndexed) return yield* new Minimiser(search, runs).run()
   // Minimising without a state index needs a second search, which would more than double the cost of a small check.
-  if (search.result.counts.distinct <= Minimiser.mostStates || !search.shortest || search.reductions) return
+  if (search.result.counts.distinct <= Minimiser.maxStates || !search.shortest || search.reductions) return
   const { model, limits, complete, findings } = search
   const near = findings.filter((finding) => Minimiser.reaches(search, finding)).map(({ property }) => property)
   yield* minimiseFirstLevels(directSearch(model, { ...limits, complete }), near, runs)

@@ -10,10 +10,8 @@ export interface NodeKind {
   readonly isReadyMade?: boolean
   /** Its context records the runs of a function, which each step replays. */
   readonly isReplayed?: boolean
-  /** Its transitions mean nothing to the user, so reports and coverage skip them. */
-  readonly hidesTransitions?: boolean
-  /** Keys of the context that only the library reads. */
-  readonly hiddenKeys?: readonly string[]
+  /** Set if its transitions, and these keys of its context, mean nothing to the user. Reports and coverage skip them. */
+  readonly hidden?: { readonly keys: readonly string[] }
   /** Set if it only answers calls, which it keeps by the name of the caller. */
   readonly methods?: readonly string[]
   /** The event of the timers that only delete keys of its `values`. */

@@ -7,7 +7,7 @@ const slack = 4
 
 /**
  * The time limit of searches and probes that run the user's code in states which no run may reach. It applies to each
- * slice of their work, and adapts to slow steps, large tables and a busy machine.
+ * slice of their work, and adapts to slow steps, large tables and a busy computer.
  */
 export class Speculation {
   /** @param secondsLeft of the check, which a slice overruns by at most a second */

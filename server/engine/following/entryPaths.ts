@@ -43,7 +43,7 @@ export class EntryPaths {
    */
   leftOut = false
   /** Largest number of messages in flight after a hidden step that sends one. */
-  readonly #mostSent: number
+  readonly #maxSent: number
   readonly #mayHoldWrites: boolean
 
   /**
@@ -58,7 +58,7 @@ export class EntryPaths {
     readonly ignoresCopies: boolean,
     most: number,
   ) {
-    this.#mostSent = Math.max(100, Math.floor(Math.sqrt(most)))
+    this.#maxSent = Math.max(100, Math.floor(Math.sqrt(most)))
     this.#mayHoldWrites = model.nodes.some(({ breaksOff, durable }) => breaksOff && durable.length > 0)
   }
 
@@ -107,7 +107,7 @@ export class EntryPaths {
     this.expand(state, undefined, (action, was) => {
       if (!anytime.has(actionOf(this.model, action, was).type)) return
       const after = successors.inFlight()
-      if (after > before && after > this.#mostSent) {
+      if (after > before && after > this.#maxSent) {
         this.leftOut = true
         return
       }

@@ -35,7 +35,7 @@ export function disagreementOf(
       if (disagree(others)) answers = others
     }
     // Two differing reads already show the violation, so the writes are listed only for a single read.
-    const reasons = answers.length === 1 && writes.length <= mostNamed ? writes : []
+    const reasons = answers.length === 1 && writes.length <= maxNamed ? writes : []
     const conflict = [...reasons, ...answers].map(({ operation }) => operation)
     return { conflict, text: textOf(reasons, answers) }
   }
@@ -45,7 +45,7 @@ export function disagreementOf(
 type Named = readonly { readonly operation: Operation }[]
 
 /** Maximum number of writes that the explanation lists. */
-const mostNamed = 4
+const maxNamed = 4
 
 /** "reader1's read() returns 0 again and again, although writer1 did write(1)." */
 function textOf(writes: Named, answers: Named): string {

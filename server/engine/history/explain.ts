@@ -142,27 +142,26 @@ export function alternativesOf(sequential: Sequential, operations: readonly Oper
 }
 
 /** Longer lists of results and of operations are cut. */
-const mostNamed = 4
+const maxNamed = 4
 
 /** "Only 1 was possible. Until then, this order fits: a's write(0), a's write(1)." */
 function alternativesText({ operation }: Operation, { possibleResults, fittingOrder }: Alternatives): string {
   const results = possibleResults.map((result) => resultText(operation, result))
   const named =
-    results.length > mostNamed
-      ? [...results.slice(0, mostNamed - 1), plural(results.length - mostNamed + 1, 'other result')]
+    results.length > maxNamed
+      ? [...results.slice(0, maxNamed - 1), plural(results.length - maxNamed + 1, 'other result')]
       : results
   const possible = results.length > 0 ? `Only ${listed(named, 'or')} was possible.` : 'No result was possible.'
   if (fittingOrder.length < 2) return possible
-  const order = fittingOrder.slice(-mostNamed).map(({ process, operation, result }) => {
+  const order = fittingOrder.slice(-maxNamed).map(({ process, operation, result }) => {
     return `${process}'s ${operationText(operation)}${result === undefined ? '' : ` → ${resultText(operation, result)}`}`
   })
-  const earlier =
-    fittingOrder.length > mostNamed ? `${plural(fittingOrder.length - mostNamed, 'operation')}, then ` : ''
+  const earlier = fittingOrder.length > maxNamed ? `${plural(fittingOrder.length - maxNamed, 'operation')}, then ` : ''
   return `${possible} Until then, this order fits: ${earlier}${order.join(', ')}.`
 }
 
 /** Conflicts with more operations are not spelled out: the sentence would be unreadable. */
-export const mostListedOperations = 8
+export const maxListedOperations = 8
 
 /** Text of a conflict: "client2's read() returned 0, although client1's write(1) was over before it began." */
 export function conflictText(
@@ -186,7 +185,7 @@ export function conflictText(
   const lastOperation = operations[last.operation]
   const happened = last.answered ? `returned ${valueText(lastOperation.result)}` : 'took effect'
   const instead = alternatives && alternativesText(lastOperation, alternatives)
-  if (conflict.length > mostListedOperations) {
+  if (conflict.length > maxListedOperations) {
     if (instead) return `${name(last)} ${happened}. ${instead}`
     return `${name(last)} ${happened}, and no order of the ${operations.length} operations until then allows that.`
   }

@@ -57,7 +57,7 @@ export function checkHistory(spec: SequentialSpec, events: readonly HistoryEvent
 }
 
 /** Work after which the search gives up. It bounds the memory, too. A long history gets more for each operation. */
-const mostWork = 100_000_000
+const maxWork = 100_000_000
 const workPerOperation = 1000
 /** Work of one part, before the next one has its turn. */
 const workPerTurn = 20_000
@@ -72,7 +72,7 @@ const workPerTurn = 20_000
 export function judge(
   sequential: Sequential,
   operations: readonly Operation[],
-  work = mostWork + workPerOperation * operations.length,
+  work = maxWork + workPerOperation * operations.length,
 ): HistoryReport {
   const parts = [...groupBy(operations, ({ operation }) => sequential.keyOf(operation)).values()]
   const orders: Operation[][] = parts.map(() => [])
@@ -104,7 +104,7 @@ const searchOf = (sequential: Sequential, operations: readonly Operation[]): Lin
 
 /** The shortest prefix that is not linearizable, or a longer one if finding it takes too long. */
 function failingPrefix(sequential: Sequential, part: readonly Operation[], { reached }: Linearization): Operation[] {
-  const work = { left: mostWork / 10 + workPerOperation * part.length }
+  const work = { left: maxWork / 10 + workPerOperation * part.length }
   return shortestFailing(part, (some) => searchOf(sequential, some).search(work) === false, reached)
 }
 

@@ -6,7 +6,7 @@ import {
   breaksCausality,
   isIsolationLevel,
   judges,
-  mostWork,
+  maxWork,
   type Recorded,
   type Sequential,
   sequentialOf,
@@ -14,7 +14,7 @@ import {
   tooManyOrders,
   type Work,
 } from '../semantics/index.js'
-import { demandOf, mostListedOperations, removeRanges } from './explain.js'
+import { demandOf, maxListedOperations, removeRanges } from './explain.js'
 import { judge as judgeLinearizable } from './history.js'
 import { type Operation, shortestFailing, UnjudgedOperations } from './operations.js'
 import { type Anomaly, anomalyOf, type CycleEdge } from './transactions/anomalies.js'
@@ -59,13 +59,13 @@ export function violationOf(
   const recordedOf = (some: readonly Operation[], free: ReadonlySet<number> = new Set()) =>
     some.map((operation, index) => recorded(sequential, operation, free.has(index)))
   const all = recordedOf(operations)
-  const verdict = judges[promise](sequential, all, { left: mostWork })
+  const verdict = judges[promise](sequential, all, { left: maxWork })
   if (verdict === undefined) throw unjudged()
   if (verdict) return undefined
   const isAcausal = promise === 'sequentiallyConsistent' && breaksCausality(sequential, all)
   const judge = judges[isAcausal ? 'causallyConsistent' : promise]
   // If this budget runs out, the conflict may not be minimal.
-  const work: Work = { left: mostWork }
+  const work: Work = { left: maxWork }
   const isBroken = (...some: Parameters<typeof recordedOf>) => judge(sequential, recordedOf(...some), work) === false
   const failing = shortestFailing(operations, isBroken)
   const conflict = conflictOf(failing, work, (free) => isBroken(failing, free))
@@ -85,12 +85,12 @@ function violatedIsolation(
   failed: readonly Operation[],
 ): Violation | undefined {
   const single = singleOf(sequential)
-  const verdict = judgeIsolation(level, single, operations, failed, { left: mostWork })
+  const verdict = judgeIsolation(level, single, operations, failed, { left: maxWork })
   if (verdict === undefined) throw unjudged(' Or let them append unique values to the lists of a listMap().')
   if (verdict === true) return undefined
   if (verdict) return anomalyOf(single, verdict)
   // If this budget runs out, the conflict may not be minimal.
-  const work: Work = { left: mostWork }
+  const work: Work = { left: maxWork }
   const conflict = conflictOf(operations, work, (free) => {
     work.left -= workPerTransaction * operations.length
     const some = operations.map((one, index) => (free.has(index) ? { ...one, responded: undefined } : one))
@@ -145,7 +145,7 @@ function textOf(promise: WeakPromise | IsolationLevel, sequential: Sequential, c
   const happened = isAnswer(last) ? `returned ${valueText(last.result)}` : 'took effect'
   const start = `${last.process}'s ${operationText(last.operation)} ${happened}`
   if (rest.length === 0) return `${start}, which no operation so far explains.`
-  if (rest.length >= mostListedOperations)
+  if (rest.length >= maxListedOperations)
     return `${start}, which is inconsistent with the earlier operations. ${demands[promise]}`
   const ofProcess = (process: string) => rest.filter((one) => one.process === process).map(did)
   const own = ofProcess(last.process)

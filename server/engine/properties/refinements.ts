@@ -12,7 +12,7 @@ type RefinesProperty = Extract<Property<never>, { kind: 'refines' }>
 type Mapped = AbstractState<StateValue, object>
 
 /** Limit on the steps of the abstract machine that a message lists. */
-const mostListed = 5
+const maxListed = 5
 
 /** Judge of one `refines` property. It remembers the abstract state of each configuration. */
 export class RefinementJudge {
@@ -60,8 +60,8 @@ export class RefinementJudge {
   whyNot(before: StateVectors, after: StateVectors): string {
     const from = this.#mapped(before)
     const steps = [...this.#refinement.steps(from)].filter(([to]) => to !== this.#refinement.unordered(from))
-    const listed = steps.slice(0, mostListed).map(([to, event]) => `to ${this.#text(to)} on ${eventText(event)}`)
-    const more = steps.length > mostListed ? [`${steps.length - mostListed} more`] : []
+    const listed = steps.slice(0, maxListed).map(([to, event]) => `to ${this.#text(to)} on ${eventText(event)}`)
+    const more = steps.length > maxListed ? [`${steps.length - maxListed} more`] : []
     const may = steps.length ? `it can only go ${[...listed, ...more].join(', or ')}` : 'it cannot go anywhere'
     return `The last step takes the abstract machine from ${this.#text(from)} to ${this.#text(this.#mapped(after))}; from there ${may}.`
   }

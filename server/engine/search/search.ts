@@ -158,7 +158,7 @@ export class Search<
       kind: 'fingerprints',
       bits: fingerprintBits,
       bytesPerState: store.fingerprintBytes / states.size,
-      diskBytes: store.files.mostBytes,
+      diskBytes: store.files.peakBytes,
       missProbability: missProbability(states.size),
       ...(exactUntil !== 'asked' && { exactUntil }),
     }

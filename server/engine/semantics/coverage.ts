@@ -242,8 +242,8 @@ export class Coverage {
 }
 
 /** The transitions that the author answers for. Nobody needs every command of a ready-made store. */
-const transitionsIn = (machine: AnyStateMachine): AnyTransition[] =>
-  kindOf(machine).hidesTransitions ? [] : stateNodes(machine.root).flatMap(transitionsOf)
+export const transitionsIn = (machine: AnyStateMachine): AnyTransition[] =>
+  kindOf(machine).hidden ? [] : stateNodes(machine.root).flatMap(transitionsOf)
 
 /** Types of the events for which machines have transitions, without wildcards and XState's own events. */
 function awaitedBy(machines: readonly AnyStateMachine[]): string[] {

@@ -37,7 +37,7 @@ export { UnknownAccess } from './consistency/accesses.js'
 export { Agreements, finalStates, isResultIn } from './consistency/agreements.js'
 export { Histories, tooManyOrders } from './consistency/histories.js'
 export { breaksCausality, judges } from './consistency/judges.js'
-export { mostWork, type Work } from './consistency/order.js'
+export { maxWork, type Work } from './consistency/order.js'
 export { byKey, type Change, type Move, Moves, type Part, SpecifiedPart } from './consistency/transactions/moves.js'
 export { serialOrder, type Task } from './consistency/transactions/serialOrder.js'
 export {
@@ -55,6 +55,7 @@ export {
   operatorOf,
   transitionId,
   transitionParts,
+  transitionsIn,
   transitionText,
 } from './coverage.js'
 export { blocksOf } from './displacement/blocks.js'

@@ -7,11 +7,11 @@ import type { StateVectors, Views } from '../semantics/index.js'
 import { placeIn } from './sourcePlaces.js'
 
 /** Largest number of cells, items, things and arrows in one picture. */
-const mostParts = 500
+const maxParts = 500
 /**
  * Limit on the drawn elements (cells, items, arrows) in all pictures of a trace, because the report contains them all.
  */
-const mostPartsInTrace = 100_000
+const maxPartsInTrace = 100_000
 /** Hard limit on a label's length. Renderers may truncate further to fit. */
 const maxLabelChars = 200
 
@@ -60,11 +60,11 @@ export class Pictures {
       for (const { cells } of figure.rows) parts += 1 + cells.length
       if (figure.kind === 'ring') parts += figure.messages.length
     }
-    if (parts > mostParts)
-      return `The picture has ${number(parts)} parts, but at most ${number(mostParts)} are drawn: show less of the state`
+    if (parts > maxParts)
+      return `The picture has ${number(parts)} parts, but at most ${number(maxParts)} are drawn: show less of the state`
     this.#parts += parts
-    if (this.#parts <= mostPartsInTrace) return undefined
-    return `The pictures up to here have ${number(mostPartsInTrace)} parts, and no more are drawn in one trace: show less of each state`
+    if (this.#parts <= maxPartsInTrace) return undefined
+    return `The pictures up to here have ${number(maxPartsInTrace)} parts, and no more are drawn in one trace: show less of each state`
   }
 }
 

@@ -54,7 +54,7 @@ const listed = (clocks: readonly Shown[]): string => clocks.map(({ id, time }) =
 // Says in words in which of several initial states a run begins.
 
 /** Largest number of nodes whose inputs are named. */
-const mostNamed = 8
+const maxNamed = 8
 
 type Chosen = Trace['initial']['chosen']
 
@@ -95,8 +95,8 @@ function inputsText({ nodes }: Model, choices: readonly number[], chosen: Chosen
     const chooses = chosen?.[id] ? ` chooses ${chosen[id].map(valueText).join(' and ')}` : ''
     return given || chooses ? [`${id}${given}${chooses}`] : []
   })
-  const more = texts.length > mostNamed ? [`and ${plural(texts.length - mostNamed, 'more node')}`] : []
-  return [...texts.slice(0, mostNamed), ...more].join(', ')
+  const more = texts.length > maxNamed ? [`and ${plural(texts.length - maxNamed, 'more node')}`] : []
+  return [...texts.slice(0, maxNamed), ...more].join(', ')
 }
 
 /** Formats only those fields of `input` that vary among `all` possible inputs. */

@@ -1,7 +1,14 @@
-import { obstacleText } from '../../common/wire/assumptions.js'
+import { type AnyMessagesObstacle, attemptText, obstacleText, withAssumptions } from '../../common/wire/assumptions.js'
+import { appendTo } from '../../common/wire/collections.js'
+import type { Rule } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { alsoHoldsText } from '../../engine/checker/sentences.js'
+import { pure } from '../../engine/confinement/index.js'
+import { isImplied, propertiesOf } from '../../engine/properties/index.js'
 import { optionForAllStates } from '../../engine/search/index.js'
-import { noteForBoth, obstacleToSets } from './scope.js'
+import { noteForBoth, obstacleToSets, scopeOf } from './scope.js'
+import { CopiesMatter } from './task.js'
 
 /** Decides safety with any number of messages. Either search may be endless where the other is not. */
 export const messageSets: Strategy = {
@@ -27,3 +34,40 @@ export const messageSets: Strategy = {
   gives: 'all',
   begin: async (attempt) => new (await import('./contender.js')).MessageSets(attempt),
 }
+
+/** Says of each property that holds under a bound on messages what is known without that bound. */
+export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
+  amend(report) {
+    if (!evidence.borders.read) return report
+    const properties = { ...report.properties }
+    let scope: readonly string[] | undefined
+    const isInScope = (name: string) => (scope ??= pure(() => scopeOf(protocol))).includes(name)
+    const bounded = new Map<AnyMessagesObstacle | undefined, string[]>()
+    for (const [name, property] of propertiesOf(protocol)) {
+      const known = properties[name]
+      if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
+      // Liveness without `bounds` is from a search that nothing has cut. With time, a finer tick may still reach the bound.
+      const isUncut = report.statistics.outside === 0 || (property.decidedBy === 'path' && !known.bounds)
+      if (isUncut && protocol.timing.kind === 'asynchronous') {
+        const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text
+        properties[name] = { ...known, text, anyMessages: true }
+        continue
+      }
+      const notTried = obstacleToSets(protocol, options) ?? (isInScope(name) ? undefined : 'property')
+      properties[name] = {
+        ...known,
+        text: `${known.text} A proof for any number of messages ${attemptText(notTried)}.`,
+      }
+      appendTo(bounded, notTried, name)
+    }
+    return withAssumptions(
+      mergeVerdicts(report, properties),
+      [...bounded].map(([notTried, names]) => ({ kind: 'messageBound', properties: names, notTried })),
+    )
+  },
+})
+
+/** The search has noted in its task which copies to count from now on. */
+export const countCopies: Rule = () => ({
+  retry: (error, searched) => (error instanceof CopiesMatter ? searched : undefined),
+})

@@ -56,7 +56,7 @@ export class Reach {
     /**
      * Largest {@link effort}. A limit is necessary because a machine that counts has infinitely many local states.
      */
-    readonly mostEffort: number,
+    readonly maxEffort: number,
   ) {
     const { nodes, mailboxes, localStates } = actions.model
     this.#computedBefore = localStates.computed
@@ -99,7 +99,7 @@ export class Reach {
             this.#take({ node, local, action })
         }
         for (const at of local === undefined ? [...this.#locals[node].keys()] : [local]) {
-          if (this.effort > this.mostEffort) return 'unknown'
+          if (this.effort > this.maxEffort) return 'unknown'
           for (const envelope of message === undefined ? [...this.#messages[node].keys()] : [message])
             this.#take({ node, local: at, action: actions.of(ActionKind.deliver, envelope) })
         }

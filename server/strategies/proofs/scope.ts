@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
-import type { Obstacles } from '../../engine/checker/attempts/obstacles.js'
+import type { Obstacles } from '../../engine/checker/attempts/evidence.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { incidentsOf } from '../../engine/search/incidents.js'
 import { prefixOf } from '../../engine/semantics/index.js'

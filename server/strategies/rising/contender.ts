@@ -6,12 +6,12 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { isUnknownIn, mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { unfinished } from '../../engine/checker/attempts/obstacles.js'
 import { isFound, type Standing } from '../../engine/checker/attempts/scheduler/standing.js'
 import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
+import { isHarmless } from '../../engine/checker/attempts/walk.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
@@ -19,7 +19,6 @@ import {
   defaultMemory,
   incidentsOf,
   isOfPathsIn,
-  NewIncident,
   nodeWithDeadLetters,
   pairOf,
   prepared,
@@ -148,7 +147,7 @@ export class Rising implements Contender {
       if (climb.found) this.#guesses = new Guesses(protocol, climb.found)
     } catch (error) {
       // The walks may get further than the check needs to.
-      if (!(error instanceof ProtocolError || error instanceof NewIncident)) throw error
+      if (!isHarmless(error)) throw error
       this.#hasEnded = true
     }
   }

@@ -11,18 +11,18 @@ const perSeed = 3
 /** @returns the disagreement with a search in one thread, and the call that repeats it; `undefined` if there is none */
 export async function tryFarViolations(seed: number): Promise<string | undefined> {
   for (let each = perSeed * seed; each < perSeed * (seed + 1); each++) {
-    const { mostStates } = Minimiser
+    const { maxStates } = Minimiser
     try {
       await compareChosenOn(each)
       // Random protocols are too small for runs that are chosen by their content.
-      if (each % 2 === 0) Minimiser.mostStates = 0
+      if (each % 2 === 0) Minimiser.maxStates = 0
       await compareOn(each, withFarProperties)
     } catch (error) {
       // The reference cannot follow a trace with such a history.
       if (error instanceof TooManyOrders) continue
       return `${error instanceof Error ? error.stack : error}\n\nTo repeat it: await tryFarViolations(${seed})`
     } finally {
-      Minimiser.mostStates = mostStates
+      Minimiser.maxStates = maxStates
     }
   }
   return undefined

@@ -1,10 +1,10 @@
 import type { Faults, Protocol } from '../../../../protocols/model/index.js'
+import type { Obstacle, StrongerSearch } from '../../../common/wire/obstacles.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import { exhaustive } from './merge.js'
-import { Obstacles } from './obstacles.js'
 
 /** What the searches of one variant of a protocol have found out, besides their reports. Rules decide by it. */
 export interface Evidence {
@@ -101,4 +101,32 @@ function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates 
       Object.values(causesSteps).some(Boolean) ||
       protocol.membership,
   )
+}
+
+export { unfinished } from '../../../common/wire/obstacles.js'
+
+/** Where rules note why a stronger search is of no help. An `unknown` shows this: see `strategies/sayWhy.ts`. */
+export class Obstacles {
+  readonly #notes: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
+
+  /**
+   * The first reason for a search and a property counts.
+   *
+   * @param reason a clause or a sentence
+   * @param names of the properties that it concerns. Default: all.
+   */
+  note(search: StrongerSearch, reason: string, names?: readonly string[]): void {
+    this.#notes.push({ search, reason: reason.replace(/\.$/, ''), names })
+  }
+
+  /** @param open names of the undecided properties */
+  to(search: StrongerSearch, open: readonly string[]): Obstacle[] {
+    const reasonFor = (name: string | undefined) =>
+      this.#notes.find((note) => note.search === search && (note.names?.includes(name!) ?? true))?.reason
+    const reasons = new Set(open.length > 0 ? open.map(reasonFor) : [reasonFor(undefined)])
+    return [...reasons].flatMap((reason) => {
+      const properties = open.filter((name) => reasonFor(name) === reason)
+      return reason ? { search, reason, ...(properties.length < open.length && { properties }) } : []
+    })
+  }
 }

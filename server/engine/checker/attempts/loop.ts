@@ -20,7 +20,7 @@ import { EarnedVerdicts } from './earned.js'
 import { forgottenOf } from './orders.js'
 import { PathJudging } from './pathJudging.js'
 import { JointProgress } from './progress.js'
-import { retryTimeout } from './rules/retryTimeout.js'
+import { retryTimeout } from './rules/beginAgain.js'
 import { Scheduler } from './scheduler/scheduler.js'
 import { takeTurns } from './scheduler/turns.js'
 import { growthOfTime } from './shortHorizon.js'
@@ -79,17 +79,13 @@ class OpenAttempt {
     readonly attempt: Attempt,
     readonly proposer?: OpenAttempt,
   ) {
+    const secondsLeft = () => this.secondsLeft
     const timeoutMs = needsTimeout(attempt) ? uncalibratedTimeoutMs : undefined
-    this.speculation = proposer?.speculation ?? new Speculation(() => this.secondsLeft, timeoutMs)
+    this.speculation = proposer?.speculation ?? new Speculation(secondsLeft, timeoutMs)
     const rules = [takeTurns, retryTimeout, ...purposes[attempt.purpose].rules]
-    const scheduler = new Scheduler(
-      strategies,
-      attempt,
-      () => this.secondsLeft,
-      () => this.isOverdue,
-    )
+    const scheduler = new Scheduler(strategies, attempt, secondsLeft, () => this.isOverdue)
     this.scheduler = scheduler
-    this.followUps = [...rules.flatMap((rule) => rule(attempt, () => this.secondsLeft, scheduler) ?? []), scheduler]
+    this.followUps = [...rules.flatMap((rule) => rule(attempt, secondsLeft, scheduler) ?? []), scheduler]
   }
 
   get #spentSeconds(): number {
@@ -191,7 +187,11 @@ export class AttemptLoop {
         }
         top.open.hasProposed = true
         if ('probe' in request) await top.open.runProbe(request.probe, request.hasGrace)
-        else stack.push(...(takeOut(waiting, request) ?? [begin(top.open.accept(request), request, top.open)]))
+        else {
+          stack.push(...(waiting.get(request) ?? [begin(top.open.accept(request), request, top.open)]))
+          // An attempt that has ended must not keep its states in memory.
+          waiting.delete(request)
+        }
       } catch (error) {
         result = { error }
       }
@@ -312,13 +312,6 @@ export class AttemptLoop {
 /** Partial order tries steps that no run may take, even if the author has asked for it. */
 const needsTimeout = ({ isSpeculative, options: { reductions } }: Attempt): boolean =>
   isSpeculative || (typeof reductions === 'object' && Boolean(reductions.partialOrder))
-
-/** An attempt that has ended must not keep its states in memory. */
-function takeOut<Value>(waiting: Map<Proposal, Value>, proposal: Proposal): Value | undefined {
-  const value = waiting.get(proposal)
-  waiting.delete(proposal)
-  return value
-}
 
 /** A rule may take steps between its proposals. */
 function inTasks<T>(proposals: Proposals<T>): AsyncIterable<Request, T, CheckReport | undefined> {

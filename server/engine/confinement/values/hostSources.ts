@@ -55,7 +55,7 @@ const forwarding = replaced.flatMap(([global, owner, key]) => {
   return wrapping(owner, [key], named).map((patch) => ({ ...patch, isInPlace: () => isInStep() || patch.isInPlace() }))
 })
 
-/** Functions that measure time or the load of the machine. A model has nothing in their place. */
+/** Functions that measure time or the load of the computer. A model has nothing in their place. */
 const meters = [
   ['process', process, 'availableMemory cpuUsage hrtime memoryUsage resourceUsage threadCpuUsage uptime'],
   ['process.hrtime', process.hrtime, 'bigint'],

@@ -42,7 +42,7 @@ const anomalyOfFault = {
 } as const
 
 /** A cycle with more transactions is told only in part. */
-const mostToldEdges = 8
+const maxToldEdges = 8
 
 /** @param single specification of the single operations */
 export function anomalyOf(
@@ -61,7 +61,7 @@ export function anomalyOf(
       const text = `${teller.name(from)} comes before ${teller.name(to)}: ${teller.reason(arrow)}.`
       return { from: from.recorded, to: to.recorded, kind, text }
     })
-    const told = cycle.slice(0, mostToldEdges).map(({ text }) => text)
+    const told = cycle.slice(0, maxToldEdges).map(({ text }) => text)
     if (told.length < cycle.length) told.push(`${cycle.length - told.length} more dependencies lead back to T1.`)
     const anomaly = anomalyOfCycle(arrows)
     const edges = arrows.map((arrow) => ({
@@ -103,7 +103,7 @@ class Teller {
   }
 
   report(anomaly: Anomaly, sentences: string): { anomaly: Anomaly; text: string; conflict: Operation[] } {
-    const legend = this.transactions.slice(0, mostToldEdges + 1).map((transaction) => {
+    const legend = this.transactions.slice(0, maxToldEdges + 1).map((transaction) => {
       const { name, transaction: text, place } = this.described(transaction)
       return `${name} is ${text}${place ? ` (${place})` : ''}.`
     })

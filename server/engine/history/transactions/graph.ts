@@ -52,7 +52,7 @@ export class Graph<Label> {
     const lengthOf = (cycle: readonly Edge<Label>[]) => cycle.filter(({ label }) => label !== undefined).length
     const tried = new Set([node])
     let best = this.#shortestCycle(node)
-    while (tried.size < mostStarts) {
+    while (tried.size < maxStarts) {
       const start = best.find(({ from, label }) => label !== undefined && !tried.has(from))?.from
       if (start === undefined) break
       tried.add(start)
@@ -92,4 +92,4 @@ export interface Edge<Label> {
 const isFree = ({ label }: Edge<unknown>): boolean => label === undefined
 
 /** From this many nodes of a cycle, the search looks for a shorter one. */
-const mostStarts = 16
+const maxStarts = 16

@@ -190,11 +190,11 @@ export class Survey {
     const known = getOrMake(this.#names, role, () => new Map<Step['effects'], Names>())
     return getOrMake(known, step.effects, () => {
       // The transitions of an async function are ours. Its steps differ in their calls, and in how many they make.
-      const transitions = (kind.hidesTransitions ? [] : step.transitions).map(
+      const transitions = (kind.hidden ? [] : step.transitions).map(
         (each) => `${role}: ${branchText({ ...transitionId(each), words: transitionText(each) })}`,
       )
       const sent = [...groupBy(step.sent, (envelope) => envelopes.all[envelope].sent.type)].map(
-        ([type, { length }]) => `${role}: sending ${kind.hidesTransitions && length > 1 ? `${length} × ` : ''}${type}`,
+        ([type, { length }]) => `${role}: sending ${kind.hidden && length > 1 ? `${length} × ` : ''}${type}`,
       )
       return { transitions, all: [...transitions, ...sent] }
     })

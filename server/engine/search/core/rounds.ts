@@ -20,7 +20,7 @@ export interface Round {
 
 export class Rounds {
   readonly #threads: Threads
-  /** Number of states per thread in a batch. It adapts to the speed of the machine. */
+  /** Number of states per thread in a batch. It adapts to the speed of the computer. */
   #size = roundSize.first
   /** New states per expanded state in the last batch. */
   #growth = 1

@@ -16,7 +16,7 @@ export class RecordFiles {
   /** Largest size of all files together, in bytes. Tests set a smaller one to see what happens when the disk is full. */
   static roomBytes = Number.POSITIVE_INFINITY
   /** Largest size that the files have had together, in bytes. */
-  mostBytes = 0
+  peakBytes = 0
   readonly folder = new TemporaryFolder()
   readonly #files = new Map<number, OpenFile>()
   #bytes = 0
@@ -33,7 +33,7 @@ export class RecordFiles {
         at += unguarded(() => writeSync(open.descriptor, record, at, record.length - at, position + at))
       open.bytes += more
       this.#bytes += more
-      this.mostBytes = Math.max(this.mostBytes, this.#bytes)
+      this.peakBytes = Math.max(this.peakBytes, this.#bytes)
     })
   }
 

@@ -4,7 +4,7 @@ import { nothingOpen, unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { accessesOf } from './accesses.js'
 import { judges, type Timeless } from './judges.js'
-import { mostWork } from './order.js'
+import { maxWork } from './order.js'
 import { isIsolationLevel } from './transactions/transactions.js'
 
 export const tooManyOrders =
@@ -78,7 +78,7 @@ export class Histories {
     if (operation === undefined) throw nothingOpen(process)
     const answered = [...past, ...entriesOf(operation)]
     const operations = this.#with(state, { process, past: answered, waiting: undefined }).flatMap(operationsOf)
-    const isKept = judges[this.promise](this.sequential, operations, { left: mostWork })
+    const isKept = judges[this.promise](this.sequential, operations, { left: maxWork })
     if (isKept === undefined) throw new ProtocolError(tooManyOrders)
     if (!isKept) return unexplained
     const sessions = this.#with(state, { process, past: this.#remembered(answered), waiting: undefined })

@@ -7,7 +7,7 @@ export interface Work {
 }
 
 /** Budget for checking one history, in operations examined. */
-export const mostWork = 10_000_000
+export const maxWork = 10_000_000
 
 /** Maximum size of the visited set of one backtracking search. */
 export const maxPoints = 300_000

@@ -119,7 +119,7 @@ export class Starts {
   }
 
   /** Largest number of outcomes that the start of a node has. */
-  #mostOutcomes(node: number): number {
+  #maxOutcomes(node: number): number {
     let most = 1
     for (let setting = 0; setting < this.#settings[node]; setting++) {
       most = Math.max(most, this.#step(node, setting).outcomes?.steps.length ?? 1)
@@ -181,7 +181,7 @@ export class Starts {
   #find(isInitial: (combination: number) => boolean): readonly number[] {
     const { name } = this.localStates.protocol
     const { isSampled } = this.localStates
-    if (!isSampled) this.choices = this.#settings.map((settings, node) => settings * this.#mostOutcomes(node))
+    if (!isSampled) this.choices = this.#settings.map((settings, node) => settings * this.#maxOutcomes(node))
     const hasOutcomes = this.choices.some((choices, node) => choices > this.#settings[node])
     if (this.fits && this.areTooMany) this.#fitting = this.choices.map((_, node) => this.#fittingDigits(node))
     const count = productOf(this.#fitting?.map(({ length }) => length) ?? this.choices)

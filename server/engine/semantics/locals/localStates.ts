@@ -174,9 +174,9 @@ export class LocalStates {
     make: (this: StepMaker, local: number, cause: C) => Step,
     local: number,
     cause: C,
-    mostOutcomes?: number,
+    maxOutcomes?: number,
   ): Step {
-    const step = unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, mostOutcomes)
+    const step = unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, maxOutcomes)
     const before = make === this.#maker.initial ? undefined : this.all[local]
     const node = before?.node ?? local
     const { kind } = this.nodes[node]
@@ -197,7 +197,7 @@ export class LocalStates {
     make: (this: StepMaker, local: number, cause: C) => Step,
     local: number,
     cause: C,
-    mostOutcomes?: number,
+    maxOutcomes?: number,
   ): Step {
     const run = () => {
       const reads = clockReads()
@@ -206,7 +206,7 @@ export class LocalStates {
       this.dependsOnClock(reads)
       return step
     }
-    const fork = forkOf(run, this.isSampled, mostOutcomes)
+    const fork = forkOf(run, this.isSampled, maxOutcomes)
     this.#outcomes += fork.outcomes!.steps.length
     return fork
   }

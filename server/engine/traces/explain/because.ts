@@ -2,7 +2,7 @@
 import type { Frame, Recorded, Recording, Row } from './recording.js'
 
 /** Maximum number of reasons to list. The rest are summarised as a count. */
-const mostReasons = 4
+const maxReasons = 4
 
 interface Reason {
   readonly text: string
@@ -70,8 +70,8 @@ export class Because {
   #joined(rows: readonly number[], frame: Frame): Reason {
     const all = rows.map((row) => this.#why(row, frame))
     const reasons = [...new Set(all.map(({ text }) => text))]
-    const more = reasons.length - mostReasons
-    return { ...all[0], text: [...reasons.slice(0, mostReasons), ...(more > 0 ? [`${more} more`] : [])].join(', and ') }
+    const more = reasons.length - maxReasons
+    return { ...all[0], text: [...reasons.slice(0, maxReasons), ...(more > 0 ? [`${more} more`] : [])].join(', and ') }
   }
 
   #quantified(row: number, frame: Frame): Reason {
@@ -101,7 +101,7 @@ export class Because {
       return `${quoted(this.#rows[operand].text)} is ${frame.values.get(operand)!.text}`
     })
     const plain = this.#plain(row, value)
-    return { text: operands.length ? `${plain} (${operands.slice(0, mostReasons).join(', ')})` : plain }
+    return { text: operands.length ? `${plain} (${operands.slice(0, maxReasons).join(', ')})` : plain }
   }
 
   /** Operands of a comparison, and the lists or declared names from which they are computed. */

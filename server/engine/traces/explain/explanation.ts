@@ -217,7 +217,7 @@ function expressionsOf({ recording, frames, role }: Judged, because: Because, fi
 }
 
 /** Maximum number of collection elements named in an expression's value. The rest are summarised as a count. */
-const mostLabels = 6
+const maxLabels = 6
 
 type Value = Omit<ExplainedValue, 'state'>
 
@@ -250,9 +250,9 @@ function valueIn(recording: Recording, row: number, frame: Frame): Value | undef
   if (texts.length === 1) return { text: `${texts[0]} for all ${found.length}`, ...truth }
   const groups = texts.map((text) => {
     const labels = found.flatMap((each) => (each.text === text ? [each.label] : []))
-    return found.length > mostLabels ? `${text} (${labels.length} times)` : `${text} for ${labels.join(', ')}`
+    return found.length > maxLabels ? `${text} (${labels.length} times)` : `${text} for ${labels.join(', ')}`
   })
-  return { text: groups.length > mostLabels ? `${groups.length} values` : groups.join('; ') }
+  return { text: groups.length > maxLabels ? `${groups.length} values` : groups.join('; ') }
 }
 
 interface Occurrence {

@@ -77,16 +77,16 @@ export class Minimiser {
    * Largest number of states that are expanded, so that minimising takes seconds. It is a count rather than a time
    * limit so that every machine finds the same run. Tests set a smaller number.
    */
-  static mostStates = 100_000
+  static maxStates = 100_000
   readonly #judge: Judge
   readonly #views: Views
   readonly #targets: Target[]
   readonly #order: ContentOrder
   readonly #edges: RecordedEdges | undefined
 
-  /** True if the finding is shallow enough to minimise within {@link mostStates}. */
+  /** True if the finding is shallow enough to minimise within {@link maxStates}. */
   static reaches(search: Search, finding: Finding): boolean {
-    return (search.levelEnds[search.lastLevelOf(finding)] ?? 0) <= Minimiser.mostStates
+    return (search.levelEnds[search.lastLevelOf(finding)] ?? 0) <= Minimiser.maxStates
   }
 
   /** @param runs gets the minimal runs, by property. A property is missing if its minimisation was not finished. */

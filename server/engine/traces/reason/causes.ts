@@ -22,8 +22,8 @@ import { StepTrials } from './stepTrials.js'
 import type { Story } from './story.js'
 
 /** Work limits: steps examined at the end of the cone, and trials in total. */
-const mostSteps = 60
-const mostTrials = 1500
+const maxSteps = 60
+const maxTrials = 1500
 
 /**
  * The trace with `matters` and `judged`, and with its deciding changes and fields marked.
@@ -105,7 +105,7 @@ class Slice {
     const read = () => new Map(trace.nodes.map(({ id }) => [id, new Set(keysRead(facts, id))]))
     this.keys = read()
     this.#live = read()
-    this.#others = new OtherValues(replayed, mostSteps * 2)
+    this.#others = new OtherValues(replayed, maxSteps * 2)
     const types = facts.flatMap(({ kind, name }) => (kind === 'message' ? name.split(/[( ]/)[0] : []))
     for (const message of messagesOf(trace).values()) if (types.includes(message.type)) this.#addAllFields(message)
   }
@@ -116,7 +116,7 @@ class Slice {
       for (const [id, changes] of Object.entries(step.changes))
         for (const change of changes) if (this.#live.get(id)!.has(keyOfChange(change)!)) this.#lasting.add(change)
       // Without trials, the keys that decide after a step also do before it.
-      if (age < mostSteps && this.#trials < mostTrials) this.#examine(index, step)
+      if (age < maxSteps && this.#trials < maxTrials) this.#examine(index, step)
     }
   }
 
@@ -160,7 +160,7 @@ class Slice {
       const read = step.taken?.some(({ on }) => on === 'always') ? trials.keysReadByAlways() : undefined
       for (const key of changed) if (key && read?.has(key)) this.keys.get(id)!.add(key)
       for (const key of Object.keys(model.localStates.all[local].context)) {
-        if ((live.has(key) && !changed.includes(key)) || kind.hiddenKeys?.includes(key)) continue
+        if ((live.has(key) && !changed.includes(key)) || kind.hidden?.keys.includes(key)) continue
         if (this.#others.ofKey(index, node, key).some((value) => trials.turnsWithKey(key, value))) {
           live.add(key)
           this.keys.get(id)!.add(key)
@@ -176,7 +176,7 @@ class Slice {
     }
     const count = unlessThrown(() => tryBriefly(examine))
     // The next step would probably hang, too.
-    this.#trials = count === undefined ? mostTrials : this.#trials + count
+    this.#trials = count === undefined ? maxTrials : this.#trials + count
   }
 
   #addRead(step: TraceStep, local: number, event: EventObject, fieldsOfType: (type: string) => string[]): void {

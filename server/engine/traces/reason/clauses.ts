@@ -20,7 +20,7 @@ import {
   few,
   groupsOf,
   isLong,
-  mostNames,
+  maxNames,
   placeKey,
   placeText,
   shortValue,
@@ -46,7 +46,7 @@ interface Said {
 }
 
 /** Maximum number of clauses about nodes in a sentence. Further nodes are summarised as a count. */
-const mostClauses = 3
+const maxClauses = 3
 
 /** The facts as the body of a sentence. Empty if there is nothing to say. */
 export function clausesOf(facts: readonly Fact[], scene: Scene): string {
@@ -79,11 +79,11 @@ export function clausesOf(facts: readonly Fact[], scene: Scene): string {
       ]),
   )
   const clauses = [
-    ...groups.slice(0, mostClauses).map(clauseOf),
+    ...groups.slice(0, maxClauses).map(clauseOf),
     ...nobody.map(({ role, lacked }) => `no ${role} ${scene.tense === 'for ever' ? 'is ever' : 'is'} ${lacked[0]}`),
     ...networkClauses(facts, scene),
   ]
-  const others = groups.slice(mostClauses).flat().length
+  const others = groups.slice(maxClauses).flat().length
   if (others > 0) clauses.push(`${plural(others, 'more node plays', 'more nodes play')} a part`)
   return clauses.join(clauses.length === 2 ? ', while ' : '; ')
 }
@@ -96,7 +96,7 @@ function clauseOf(group: readonly (Said & { readonly node: NodePlace })[]): stri
     const verb = ids.length === 1 ? one : index > 0 ? many : many === 'are' ? `are ${all}` : `${all} ${many}`
     return `${verb} ${rest}`.trim()
   })
-  const stated = few(values.map((words) => words.join(' '))) + (values.length > mostNames ? ' keys matter' : '')
+  const stated = few(values.map((words) => words.join(' '))) + (values.length > maxNames ? ' keys matter' : '')
   if (texts.length === 0) return ids.length === 1 ? `${ids[0]}'s ${stated}` : `${stated} at ${few(ids)}`
   const lead = `${few(ids)} ${listed(texts)}`
   if (values.length === 0) return lead
@@ -140,7 +140,7 @@ function saidOf(own: readonly Fact[], all: readonly Fact[], scene: Scene): Said 
   const compared = ({ name }: Fact) => namesakes.get(name)!.map((other) => shownValue(other, last))
   const kept = once.filter((fact) => isValue(fact) && !changed.includes(fact) && !isUnfinished(fact, scene))
   // If there are too many values to list, prefer those that differ between nodes.
-  const differing = kept.length > mostNames ? kept.filter((fact) => new Set(compared(fact).map(keyOf)).size > 1) : []
+  const differing = kept.length > maxNames ? kept.filter((fact) => new Set(compared(fact).map(keyOf)).size > 1) : []
   const parts = (differing.length > 0 ? differing : kept)
     .sort((one, other) => Number(wanted?.has(one) ?? 0) - Number(wanted?.has(other) ?? 0))
     .map((fact) => {

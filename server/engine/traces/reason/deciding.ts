@@ -23,11 +23,11 @@ export interface Decision {
 /**
  * Work limits: predicate evaluations, facts read, evaluations per alternative value, alternative values, and states.
  */
-const mostRuns = 1500
-const mostReads = 200_000
-const mostTrials = 24
-const mostValues = 6
-const mostStates = 60
+const maxRuns = 1500
+const maxReads = 200_000
+const maxTrials = 24
+const maxValues = 6
+const maxStates = 60
 /** Fraction of the work budget during which trials may change several facts at once. */
 const thoroughShare = 0.3
 
@@ -43,7 +43,7 @@ export function decisionOf(
   run: readonly StateView[],
   lasting: readonly StateView[] = [],
 ): Decision | undefined {
-  const trials = unlessThrown(() => tryBriefly(() => new Trials(predicate, given, run.slice(-mostStates))))
+  const trials = unlessThrown(() => tryBriefly(() => new Trials(predicate, given, run.slice(-maxStates))))
   if (!trials?.isFaithful) return undefined
   const facts = unlessThrown(() => tryBriefly(() => trials.deciding(lasting)))
   return {
@@ -69,7 +69,7 @@ class Trials {
    * Cap on reads per evaluation, far above normal: substituted values may create a cycle that the predicate follows
    * forever.
    */
-  #mostReadsInRun = 2000
+  #maxReadsInRun = 2000
 
   constructor(
     readonly predicate: Predicate,
@@ -92,7 +92,7 @@ class Trials {
     const isNeeded = (fact: Fact) => {
       const kind = `${fact.node?.role} ${fact.argument} ${fact.kind} ${fact.name} ${keyOf(this.#proxies.actual(fact))}`
       const known = answers.get(kind) ?? []
-      const isSettled = known.length >= mostValues && known.every((answer) => answer === known[0])
+      const isSettled = known.length >= maxValues && known.every((answer) => answer === known[0])
       if (isSettled && fact.node !== this.read.at(-1)?.node) return known[0]
       answers.set(kind, [...known, this.#isNeeded(fact, kept, opposites)])
       return answers.get(kind)!.at(-1)
@@ -136,7 +136,7 @@ class Trials {
   #turnsWithMore(first: Changes, kept: ReadonlySet<Fact>): boolean {
     const open = [first]
     const seen = new Set(this.read)
-    for (let left = mostTrials; left > 0 && open.length > 0; left--) {
+    for (let left = maxTrials; left > 0 && open.length > 0; left--) {
       const changes = open.shift()!
       const { result, read } = this.#try(changes)
       if (result === !this.#result) return true
@@ -144,7 +144,7 @@ class Trials {
       for (const fact of read) seen.add(fact)
       const more = read
         .filter((fact) => !kept.has(fact) && !changes.has(fact))
-        .slice(-mostValues)
+        .slice(-maxValues)
         .reverse()
         .flatMap((fact) => this.#otherValues(fact).map((value): Changes => new Map([...changes, [fact, value]])))
       open.splice(isFurther ? 0 : open.length, 0, ...more)
@@ -158,12 +158,12 @@ class Trials {
    */
   #try(changes: Changes, kept?: ReadonlySet<Fact>, base?: StateView): { result: boolean | undefined; read: Fact[] } {
     const read = new Set<Fact>()
-    this.#spent += 1 / mostRuns
+    this.#spent += 1 / maxRuns
     let reads = 0
     this.#proxies.answer = (fact) => {
-      if (changes.size > 0 && ++reads > this.#mostReadsInRun) throw new Error('It does not end.')
-      if (changes.size === 0) this.#mostReadsInRun += 10
-      this.#spent += 1 / mostReads
+      if (changes.size > 0 && ++reads > this.#maxReadsInRun) throw new Error('It does not end.')
+      if (changes.size === 0) this.#maxReadsInRun += 10
+      this.#spent += 1 / maxReads
       read.add(fact)
       if (changes.has(fact)) return changes.get(fact)
       return base && !kept?.has(fact) ? fact.valueIn(base) : this.#proxies.actual(fact)
@@ -182,9 +182,9 @@ class Trials {
       const isLike = (value: unknown) => typeof value === typeof actual && isTime(value) === isTime(actual)
       const groups = [
         this.run.map((other) => unlessThrown(() => fact.valueIn(other))).reverse(),
-        peers.slice(0, mostStates).map((peer) => unlessThrown(() => fact.valueIn(state, peer))),
+        peers.slice(0, maxStates).map((peer) => unlessThrown(() => fact.valueIn(state, peer))),
         this.read
-          .slice(-mostStates)
+          .slice(-maxStates)
           .map((other) => this.#proxies.actual(other))
           .filter((value) => typeof value !== 'object' && isLike(value)),
         typeof actual === 'number' ? [actual - 1, actual + 1] : [],
@@ -195,11 +195,11 @@ class Trials {
   }
 }
 
-/** Up to `mostValues` distinct values other than `except`, as `[key, value]` pairs. */
+/** Up to `maxValues` distinct values other than `except`, as `[key, value]` pairs. */
 export function distinct(values: readonly unknown[], except: unknown): [string, unknown][] {
   const byKey = new Map([...new Set(values)].map((value) => [keyOf(value), value]))
   byKey.delete(keyOf(except))
-  return [...byKey].slice(0, mostValues)
+  return [...byKey].slice(0, maxValues)
 }
 
 // Runs user code on hypothetical values. They may be unreachable in the protocol, so the code may throw or hang.

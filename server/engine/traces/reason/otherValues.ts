@@ -7,7 +7,7 @@ import type { Replayed } from '../explain/replayed.js'
 import { distinct } from './deciding.js'
 
 /** Largest number of values that are taken from the run. */
-const mostValues = 3
+const maxValues = 3
 /** A step that crosses most thresholds, such as a timeout in milliseconds. */
 const far = 1000
 
@@ -67,7 +67,7 @@ export class OtherValues {
 
 const some = (values: readonly unknown[], except: unknown): unknown[] =>
   distinct(values, except)
-    .slice(0, mostValues)
+    .slice(0, maxValues)
     .map(([, value]) => value)
 
 /** A value with all its numbers moved. */

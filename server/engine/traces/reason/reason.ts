@@ -176,7 +176,7 @@ function lastStep(story: Story, predicate: Extract<KnownProperty, { kind: 'step'
   return text ? { text, facts } : undefined
 }
 
-const mostGroups = 4
+const maxGroups = 4
 
 /** Says in which state each node waits. */
 function waitingText({ states, last }: Story): string {
@@ -193,7 +193,7 @@ function waitingText({ states, last }: Story): string {
     if (!group[0].up) return `${ids} ${isOne ? 'is' : 'are'} ${place}`
     return `${ids} ${isOne ? 'waits' : 'wait'}${place === 'up' ? '' : ` in ${place}`}`
   })
-  return [...clauses.slice(0, mostGroups), ...(clauses.length > mostGroups ? ['and so on'] : [])].join('; ')
+  return [...clauses.slice(0, maxGroups), ...(clauses.length > maxGroups ? ['and so on'] : [])].join('; ')
 }
 
 /**

@@ -18,7 +18,7 @@ export interface Told {
 }
 
 /** Largest number of constants that are tried as the right value of a fact. */
-const mostConstants = 20
+const maxConstants = 20
 
 /** A trace with the states of its run, as properties see them. */
 export class Story {
@@ -95,7 +95,7 @@ export class Story {
     const stated = facts.map((fact) => fact.valueIn(view))
     const constants = [...new Set(texts.flatMap((text) => text?.match(/(?<![\w.])\d+(?![\w.])/g) ?? []).map(Number))]
       .filter((constant) => !stated.includes(constant))
-      .slice(0, mostConstants)
+      .slice(0, maxConstants)
     const hasChanged = (fact: Fact) => !isSameIn(fact, this.states[0], view)
     const numbers = facts.filter((fact, index) => fact.kind === 'context' && typeof stated[index] === 'number')
     const [fact, ...others] = numbers.length > 1 ? numbers.filter(hasChanged) : numbers

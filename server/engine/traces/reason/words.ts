@@ -7,7 +7,7 @@ import type { InnerNodeView } from '../../semantics/index.js'
 
 const maxValueChars = 48
 const maxErrorChars = 120
-export const mostNames = 4
+export const maxNames = 4
 
 /** Collapses a text to one line, and replaces backticks, which would end a code span. */
 const inline = (text: string): string => text.replaceAll('`', "'").replace(/\s+/g, ' ')
@@ -37,13 +37,13 @@ export function sizeText(key: string, value: unknown): string | undefined {
       ? value.size
       : undefined
   if (size === 0 || valueText(value) === '{}') return `nothing in ${code(key)}`
-  const isCounted = size !== undefined && size > mostNames && isLong(value)
+  const isCounted = size !== undefined && size > maxNames && isLong(value)
   return isCounted ? `${plural(size, 'item')} in ${code(key)}` : undefined
 }
 
 /** Joins names, abbreviating a long list: `a, b and 5 more`. */
 export const few = (names: readonly string[], last = 'and'): string =>
-  listed(names.length > mostNames ? [...names.slice(0, 2), `${number(names.length - 2)} more`] : names, last)
+  listed(names.length > maxNames ? [...names.slice(0, 2), `${number(names.length - 2)} more`] : names, last)
 
 /** Groups items by the key that `textOf` returns, in order of first occurrence. */
 export function groupsOf<T>(items: readonly T[], textOf: (item: T) => string): T[][] {

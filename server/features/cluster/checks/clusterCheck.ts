@@ -286,7 +286,7 @@ class ClusterCheck {
 
   /** Do few enough states precede a finding for the minimiser to handle it? */
   #isNear({ foundIn }: PlacedFinding): boolean {
-    return this.#levels.ends[foundIn - 1] <= Minimiser.mostStates
+    return this.#levels.ends[foundIn - 1] <= Minimiser.maxStates
   }
 
   /** Calls `Levels.end`. If that throws, the check cannot be resumed, so its folder is removed. */

@@ -7,13 +7,14 @@ import type { CheckReport, FunctionReport, UnrunLines } from '../../../common/wi
 import { valueText } from '../../../common/wire/text/values.js'
 import type { Untested } from '../../../common/wire/untested.js'
 import { exhaustive, noteUntested } from '../../../engine/checker/attempts/merge.js'
+import { nodesIn } from '../../../engine/code/functions.js'
 import { stackAt } from '../../../engine/code/scripts.js'
+import { type AnyNode, type CallExpression, operandsOf, textOf } from '../../../engine/code/syntax.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import type { AsyncStep, Model, Step } from '../../../engine/semantics/index.js'
 import { placeOf } from '../../../engine/traces/index.js'
-import { idleRetriesIn } from './errorHandling.js'
+import { catchesIn, idleRetriesIn, isInside } from './errorHandling.js'
 import { isLoopUpdate, mentions, type Statement, statementsOf } from './statements.js'
-import { isVariantOfRunCall } from './wrappers.js'
 import { writesIn } from './writes.js'
 
 const maxResults = 8
@@ -156,4 +157,41 @@ function linesOf(gap: readonly Statement[]): UnrunLines {
     place: `${lines[0]?.[0] ?? gap[0].owner.name}${first ? `:${first}` : ''}${last > first ? `–${last}` : ''}`,
     starts: places.flatMap(({ at }, index) => (at && numbers.indexOf(numbers[index]) === index ? at : [])),
   }
+}
+
+// A wrapper of a client spells one command in several ways, by its options. No caller needs them all.
+
+const variablesOf = (node: AnyNode): string[] =>
+  node.type === 'Identifier' ? [node.name] : operandsOf(node).flatMap(variablesOf)
+
+function returnedCall(node: AnyNode): CallExpression | undefined {
+  const value = node.type === 'ReturnStatement' ? node.argument : undefined
+  const call = value?.type === 'AwaitExpression' ? value.argument : value
+  return call?.type === 'CallExpression' ? call : undefined
+}
+
+/**
+ * Has its function returned the same command for the same parameter, such as `client.set(key, ...)`, on another branch?
+ * Only the parameters may decide between the branches, and no result of a call or error.
+ */
+function isVariantOfRunCall({ owner, node }: Statement, all: readonly Statement[]): boolean {
+  if (!returnedCall(node) || catchesIn(owner).some(({ handler }) => isInside(node, handler))) return false
+  const around = nodesIn(owner).findLast((each) => 'params' in each && isInside(node, each))
+  const patterns = around && 'params' in around ? around.params : []
+  const parameters = patterns.map((each) => textOf(each.type === 'AssignmentPattern' ? each.left : each))
+  const commandOf = (statement: AnyNode) => {
+    const call = around && isInside(statement, around) ? returnedCall(statement) : undefined
+    const key = call?.arguments[0]
+    return call && key?.type === 'Identifier' && parameters.includes(key.name) && `${textOf(call.callee)} ${key.name}`
+  }
+  const command = commandOf(node)
+  if (!command || !around) return false
+  const conditions = nodesIn(owner).flatMap((each): AnyNode[] => {
+    if (!isInside(each, around)) return []
+    return each.type === 'SwitchStatement' ? [each.discriminant] : 'test' in each && each.test ? [each.test] : []
+  })
+  return (
+    conditions.flatMap(variablesOf).every((name) => name === 'undefined' || parameters.includes(name)) &&
+    all.some((each) => each.owner === owner && each.hasRun && commandOf(each.node) === command)
+  )
 }

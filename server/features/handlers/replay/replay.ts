@@ -11,13 +11,13 @@ import type {
   Settlement,
   SharedClient,
 } from '../../../../protocols/model/roles/asyncRuntime.js'
-import type { AnyFunction } from '../../../engine/code/functions.js'
+import { type AnyFunction, isNative, mayContain } from '../../../engine/code/functions.js'
+import { type AnyNode, assignedBy } from '../../../engine/code/syntax.js'
 import { ImpureError } from '../../../engine/confinement/values/purity.js'
 import { sourcesOfNode } from '../../../engine/confinement/values/running.js'
 import { Bookkeeping, ormCalling } from './bookkeeping.js'
 import { type ClientState, statefulClient } from './clientState.js'
 import { copy, copyEqualsStored, holdsFunction, isMistake } from './data.js'
-import { changesNothing } from './idleTick.js'
 import { viewOf, withKnownMembers } from './knownMembers.js'
 import type { Lines } from './lines.js'
 import { isResponse, readResponse, summarize } from './results.js'
@@ -291,3 +291,26 @@ export function describe(entry: HistoryEntry): string {
   if ('sleepMs' in entry) return `sleeps for ${entry.sleepMs} ms`
   return 'source' in entry ? `uses ${entry.source}` : 'waits'
 }
+
+// A tick of `setInterval` that leaves its run as it was need not enter the history.
+
+/** Syntax that runs other code, such as an iterator. */
+const runningOthers =
+  /^(Await|Yield|New|TaggedTemplate|Import)Expression$|^(ForOfStatement|SpreadElement|ArrayPattern)$/
+
+/** A replay notices what these do. */
+const noticed = ['console', 'clearInterval', 'clearTimeout']
+
+const rootOf = (node: AnyNode): string =>
+  node.type === 'MemberExpression' ? rootOf(node.object) : node.type === 'Identifier' ? node.name : ''
+
+/**
+ * Can a callback only read, print and clear timers?
+ * @param ignore the variables whose changes the user has declared harmless
+ */
+const changesNothing = (callback: AnyFunction, ignore: readonly string[]): boolean =>
+  !isNative(callback) &&
+  !mayContain(callback, (node) => {
+    if (node.type === 'CallExpression') return ![...noticed, ...ignore].includes(rootOf(node.callee))
+    return runningOthers.test(node.type) || assignedBy(node).length > 0
+  })

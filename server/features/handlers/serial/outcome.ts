@@ -1,10 +1,11 @@
 /** What a state says of the runs that have ended, and of what the services hold. */
+
+import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import { type NodeView, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { HandlerRecord, RunEnd, ServiceRecord } from '../../../../protocols/model/roles/serialRuns.js'
 import { ignoringOrders, partsOf } from '../../../engine/confinement/index.js'
-import { countedRowsIn, rowsIn } from './countedRows.js'
 import { type GeneratedIds, leavesWith, type Sequence } from './generated.js'
 import { compound, constant, entriesOf, type Term, termOf } from './terms.js'
 
@@ -174,4 +175,38 @@ function sequencesOf({ id: node, machine, traits, context }: AsyncNode): Sequenc
     const held = partsOf(context.tables[table]).map((row) => String(Object(row)[column]))
     return { ...numbered, node, first, last, held }
   })
+}
+
+// A collection whose ids a service counts up is compared like a table with a sequence.
+
+type Row = { readonly id: number }
+
+const keyedIn = (collection: object): (readonly [unknown, unknown])[] =>
+  types.isMap(collection) ? [...Map.prototype.entries.call(collection)] : entriesOf(collection)
+
+function rowsIn(collection: unknown): readonly unknown[] {
+  if (typeof collection !== 'object' || collection === null) return []
+  if (Array.isArray(collection)) return partsOf(collection)
+  const entries = keyedIn(collection)
+  // Any other key says something that its row does not.
+  return entries.every(([key, row]) => String(key) === String(Object(row).id)) ? entries.map(([, row]) => row) : []
+}
+
+/**
+ * The rows, if the greatest `id` is their number, or if a counter of the service has passed it. Other ids may have come
+ * from the requests, and must be equal.
+ */
+function countedRowsIn(collection: unknown, initial: object, state: object): readonly Row[] | undefined {
+  const rows = rowsIn(collection) as readonly Row[]
+  if (rows.length === 0 || !rows.every((row) => Number.isInteger(Object(row).id))) return undefined
+  // Any other order of a list is data.
+  if (Array.isArray(collection) && rows.some(({ id }, at) => at > 0 && id < rows[at - 1].id)) return undefined
+  const last = Math.max(...rows.map(({ id }) => id))
+  const hasPassed = ([key, start]: readonly [string, unknown]): boolean => {
+    const now = Reflect.get(state, key)
+    return (
+      typeof start === 'number' && /id|next|last|seq|count/i.test(key) && start < now && start <= last && last <= now
+    )
+  }
+  return last === rows.length || entriesOf(initial).some(hasPassed) ? rows : undefined
 }

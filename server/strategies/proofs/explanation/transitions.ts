@@ -23,7 +23,7 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
   successors.initialise([...successors.starts][0])
   for (const node of fact.kind === 'budget' ? [] : words.nodesOf(fact.of)) {
     // The transitions of an async function are ours, not the user's.
-    if (words.model.nodes[node].kind.hidesTransitions) break
+    if (words.model.nodes[node].kind.hidden) break
     for (const edge of sample(words, node, edgesOf(words, fact, node)))
       for (const transition of retake(words, successors, node, edge)) found.add(transition)
     if (found.size > 0) break

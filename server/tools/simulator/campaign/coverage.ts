@@ -167,7 +167,7 @@ export class RunCoverage {
         if (node !== stepper.machine.root && node.type !== 'history') {
           this.#stateNumbers.set(node, numberIn(states, `${role}: ${node.path.join('.')}`))
         }
-        if (kindOf(stepper.machine).hidesTransitions) continue
+        if (kindOf(stepper.machine).hidden) continue
         for (const transition of transitionsOf(node)) {
           const text = branchText({ ...transitionId(transition), words: transitionText(transition) })
           this.#transitionNumbers.set(transition, numberIn(transitions, `${role}: ${text}`))

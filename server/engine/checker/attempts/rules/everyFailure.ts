@@ -1,6 +1,8 @@
 /** The option `everyFailure`: adds a run for each other place that throws, hangs or breaks an invariant. No verdict changes. */
 
+import type { StateValue } from 'xstate'
 import { withAssumptions } from '../../../../common/wire/assumptions.js'
+import { getOrMake } from '../../../../common/wire/collections.js'
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { plural } from '../../../../common/wire/text/amounts.js'
 import { withOpenLimits } from '../../../../common/wire/text/smallPrint.js'
@@ -8,7 +10,7 @@ import { nodesAfter } from '../../../../common/wire/trace/presentState.js'
 import { sentencesOf } from '../../../../common/wire/trace/reason.js'
 import type { Trace } from '../../../../common/wire/trace/trace.js'
 import { pure, substitutionsOf } from '../../../confinement/index.js'
-import { propertiesOf } from '../../../properties/index.js'
+import { propertiesOf, propertyOf } from '../../../properties/index.js'
 import {
   FailureSearch,
   type FoundFailure,
@@ -17,10 +19,9 @@ import {
   stepFactsOf,
   unprepared,
 } from '../../../search/index.js'
-import { Model } from '../../../semantics/index.js'
-import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
+import { actionOf, actorOf, localEventOf, Model, transitionId } from '../../../semantics/index.js'
+import { loadTraceWriter, placeOf, traceWriter } from '../../../traces/index.js'
 import { withCauses } from '../../failureCauses.js'
-import { FailurePlaces } from '../../failurePlaces.js'
 import { withWarnings } from '../../report.js'
 import { roundingText, searchedSteps, sentenceOf } from '../../sentences.js'
 import type { Attempt, Proposals, Rule } from '../attempt.js'
@@ -104,4 +105,57 @@ function lastTransitionsOf(trace: Trace): string {
   const { action, taken } = trace.steps.at(-1)!
   const role = trace.nodes.find(({ id }) => 'node' in action && id === action.node)?.role
   return JSON.stringify([role, taken ?? action.type])
+}
+
+// Decides which unhandled errors, deadlocks and broken invariants differ enough to get a run of their own.
+
+/** One assertion may catch several bugs, so a place gets a run for each transition that leads to it, up to this many. */
+const maxWaysPerPlace = 3
+
+/** The failures of one property. */
+class FailurePlaces {
+  /** The first failure, by its place and the way to that place. */
+  readonly #found = new Map<string, Map<string, FoundFailure>>()
+
+  constructor(readonly model: Model) {}
+
+  add(failure: FoundFailure): void {
+    const [place, way] = this.#locate(failure)
+    const ways = getOrMake(this.#found, place, () => new Map<string, FoundFailure>())
+    if (!ways.has(way) && ways.size < maxWaysPerPlace) ways.set(way, failure)
+  }
+
+  /** One failure for each place, and then the other ways to these places. */
+  get failures(): FoundFailure[] {
+    const byPlace = [...this.#found.values()].map((ways) => [...ways.values()])
+    return [...byPlace.map(([first]) => first), ...byPlace.flatMap((ways) => ways.slice(1))]
+  }
+
+  #locate({ property, locals, last }: FoundFailure): [place: string, way: string] {
+    const { nodes, localStates } = this.model
+    const chartOf = (node: number) => localStates.all[locals[node]].chart
+    if (!last) {
+      const states = nodes.map(({ role }, node) => JSON.stringify([role, chartOf(node)?.status, chartOf(node)?.value]))
+      return [[...new Set(states)].sort().join(), '']
+    }
+    const node = actorOf(this.model, last.action.kind, last.action.a)
+    if (propertyOf(this.model.protocol, property)!.kind !== 'noUnhandledError') {
+      const { type } = actionOf(this.model, last.action, last.before[last.action.a])
+      return [JSON.stringify([nodes[node]?.role, last.step?.transitions.map(transitionId) ?? type]), '']
+    }
+    const { actor, stack } = last.step!.failure!
+    // XState does not report a transition that throws.
+    const before = localStates.all[last.before[node]].chart
+    const type = localEventOf(this.model, last.action, last.before)?.event.type ?? ''
+    const source = before?._nodes.findLast(({ transitions }) => transitions.has(type))
+    const way = source ? `${source.id} on ${type}` : outerStateOf(before?.value)
+    return [`${nodes[node].role} ${placeOf(stack)?.text ?? `${actor} ${way}`}`, way]
+  }
+}
+
+/** The active state, down to the first parallel one: its regions would show one error in all their combinations. */
+function outerStateOf(value: StateValue = ''): string {
+  if (typeof value === 'string') return value
+  const keys = Object.keys(value)
+  return keys.length === 1 ? `${keys[0]}.${outerStateOf(value[keys[0]])}` : ''
 }

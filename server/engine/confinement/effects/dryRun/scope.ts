@@ -1,4 +1,4 @@
-// biome-ignore lint/style/noRestrictedImports: the inspector has made this URL from a path of this machine
+// biome-ignore lint/style/noRestrictedImports: the inspector has made this URL from a path of this computer
 import { fileURLToPath } from 'node:url'
 import { type AnyFunction, sourceOf } from '../../../code/functions.js'
 import { type Closure, scopeWith, urlOf } from '../../../code/inspector.js'

@@ -18,10 +18,10 @@ import { compareChosenOn } from './chosenInThreads.js'
 import { withFarProperties } from './farProperties.js'
 
 function minimisingAtMost(context: TestContext, states: number): void {
-  const before = Minimiser.mostStates
-  Minimiser.mostStates = states
+  const before = Minimiser.maxStates
+  Minimiser.maxStates = states
   context.after(() => {
-    Minimiser.mostStates = before
+    Minimiser.maxStates = before
   })
 }
 

@@ -93,7 +93,7 @@ for (const [name, protocol, mostCombinations, isExact] of [
     ]) {
       await searchedCompactly(protocol as unknown as Protocol, run, (search) => {
         assert.deepEqual(outcome(search), expected, JSON.stringify(run))
-        assert.ok(search.store.memory.files.mostBytes > 0)
+        assert.ok(search.store.memory.files.peakBytes > 0)
         if (isExact || run.from === 0) assert.equal(search.storage === undefined, isExact)
         assert.equal(search.shortest, search.storage === undefined)
       })

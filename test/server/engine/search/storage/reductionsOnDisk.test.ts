@@ -55,7 +55,7 @@ async function outcome(plan: Partial<Plan>, interrupt: (search: CoreSearch, imag
       await new Slices().run(search.chooseRun(search.findings[0]!)),
     )
     replay(declared, trace)
-    return { states: search.states.size, generated: search.generated, usedDisk: search.store.files.mostBytes > 0 }
+    return { states: search.states.size, generated: search.generated, usedDisk: search.store.files.peakBytes > 0 }
   } finally {
     search.expander.stopThreads()
     search.store.files.close()

@@ -33,7 +33,7 @@ test('its words leave the memory, and the folder goes with its files', () => {
   const spool = new Spool(files, 0)
   spool.push(new Int32Array(1_000_000))
   assert.ok(spool.bytes < 100_000)
-  assert.ok(files.mostBytes > 3_000_000)
+  assert.ok(files.peakBytes > 3_000_000)
   const path = dirname(files.folder.file('records-0'))
   assert.ok(existsSync(path))
   files.close()
