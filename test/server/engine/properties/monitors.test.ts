@@ -312,9 +312,11 @@ test('in a simulation, a monitor may stay pending only as long as `liveness` all
     nodes: { worker: { machine: worker } },
     properties: ({ monitor }) => ({ ends: monitor(ends) }),
   })
-  const judged = async (liveness: number) =>
-    (await simulate(working, { duration: 200, liveness, shortest: 0 })).properties.ends
-  assert.equal((await judged(40)).judgement, 'not violated')
+  const judged = async (liveness: number, duration = 200) =>
+    (await simulate(working, { duration, liveness, shortest: 0 })).properties.ends
+  // The worker rests from 205 to 210 ms.
+  assert.equal((await judged(40, 207)).judgement, 'not violated')
+  assert.equal((await judged(40)).judgement, 'not judged')
   const late = await judged(20)
   assert.deepEqual([late.judgement, late.at], ['violated', 20])
   assert.match(late.text, /has waited since the start, and may wait for only 20 ms/)
