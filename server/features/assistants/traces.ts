@@ -3,7 +3,7 @@ import { shortText } from '../../common/text/laneTexts.js'
 import { plural } from '../../common/wire/text/amounts.js'
 import { nodeChangesTexts } from '../../common/wire/text/values.js'
 import { reasonedText } from '../../common/wire/trace/explanation.js'
-import { causeLines } from '../../common/wire/trace/mishaps.js'
+import { mishapsOf } from '../../common/wire/trace/mishaps.js'
 import { verdictText } from '../../common/wire/trace/reason.js'
 import { isShown } from '../../common/wire/trace/shownSteps.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
@@ -23,6 +23,8 @@ export interface Violation {
   /** Place of the property. */
   readonly at: string
   readonly why: string
+  /** The faults, late messages and early timeouts of the run. */
+  readonly mishaps?: readonly string[]
   /** Steps that matter, each with its place. */
   readonly steps?: readonly string[]
   /** Name of the trace, for explain_protocol_trace. */
@@ -70,7 +72,8 @@ export class Traces {
       const known = { trace, places: steps.map((step) => placeText(notebook, step.place)) }
       const name = `t${++this.#count}`
       this.#known.set(name, known)
-      return { ...described, steps: shownSteps(known), trace: name }
+      const mishaps = mishapsOf(trace).map(({ step, text }) => `${step}. ${text}`)
+      return { ...described, ...(mishaps.length > 0 && { mishaps }), steps: shownSteps(known), trace: name }
     }
   }
 }
@@ -95,7 +98,7 @@ function shownSteps(known: KnownTrace): string[] {
     ...(left > 0 ? [`(${plural(left, 'earlier step is', 'earlier steps are')} in explain_protocol_trace)`] : []),
     ...texts.slice(-maxSteps),
     ...(repeats ? [`(${repeats.ends})`] : []),
-    ...causeLines(trace).map((line) => `(${line})`),
+    ...(trace.stall ? [`(${trace.stall.text})`] : []),
   ]
 }
 
