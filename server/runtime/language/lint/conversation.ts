@@ -84,7 +84,7 @@ export const areAllMessagesKnown = (roles: readonly KnownRole[]): boolean =>
       !hasActors(machine) &&
       !/\b(effects|parent)\s*[:,}]/.test(body.node.getText()) &&
       !plainActionsOf(machine).some(({ node }) => /\.send\(/.test(node.getText())) &&
-      allSendingsOf(machine).every(({ complete }) => complete),
+      allSendingsOf(machine).every(({ complete, forwarded }) => complete || forwarded),
   )
 
 /** True if the machine has a transition for an event type. */

@@ -128,7 +128,7 @@ function sending(reader: Reader, how: SendKind, call: Value): Sending {
     kind: 'send-message',
     how,
     ...reader.code(call.node),
-    ...(forwarded ? { forwarded, messages: [], complete: true } : messagesOf(reader, argumentOf(call, message))),
+    ...(forwarded ? { forwarded, messages: [], complete: false } : messagesOf(reader, argumentOf(call, message))),
     receiver: reader.name(argumentOf(call, to)),
     uses: delay?.form === 'string' ? [{ kind: 'delay', name: delay }] : [],
   }
