@@ -99,15 +99,21 @@ module.exports = {
       from: { path: '^(server/\\w+(?:/\\w+/|[/.]))', pathNot: folder(leaves) },
       to: {
         path: engines,
-        pathNot: ['^$1', '^server/\\w+/\\w+/index\\.ts$', folder('server/engine/(code|interning|confinement)'),
-// Second entries, so that a check loads only the part of these engines that it needs.
-'^server/engine/(traces/writer|following/writtenSteps)\\.ts$'],
+        pathNot: [
+          '^$1',
+          '^server/\\w+/\\w+/index\\.ts$',
+          folder('server/engine/(code|interning|confinement)'),
+          // Second entries, so that a check loads only the part of these engines that it needs.
+          '^server/engine/(traces/writer|following/writtenSteps)\\.ts$',
+        ],
       },
     },
     {
       name: 'only-semantics-looks-into-confinement',
       severity: 'error',
-      from: { pathNot: [folder('server/engine/(confinement|semantics)'), folder('server/features/handlers'), '^test/'] },
+      from: {
+        pathNot: [folder('server/engine/(confinement|semantics)'), folder('server/features/handlers'), '^test/'],
+      },
       to: { path: folder('server/engine/confinement'), pathNot: '/index\\.ts$' },
     },
     ...Object.entries({

@@ -9,6 +9,7 @@ import type { Protocol } from '../../../../../protocols/model/index.js'
 import { reportText } from '../../../../../server/common/text/index.js'
 import { type CheckOptions, check } from '../../../../../server/engine/checker/index.js'
 import { now } from '../../../../../server/engine/confinement/index.js'
+import { readContent } from '../../../../../server/engine/search/checkpoint/fileFormat.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 import { effort, longTest, scaledTest, test } from '../../../../effort.js'
@@ -19,6 +20,13 @@ const root = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-notebook-mishaps-')
 after(() => fs.rmSync(root, { recursive: true }))
 const newFile = () => path.join(fs.mkdtempSync(path.join(root, 'case')), 'search')
 const filesBeside = (file: string) => fs.readdirSync(path.dirname(file))
+
+function secondsIn(file: string): number {
+  const descriptor = fs.openSync(file, 'r')
+  const { header } = readContent<{ seconds: number }>(descriptor)
+  fs.closeSync(descriptor)
+  return header.seconds
+}
 
 /** Takes many slices of time. */
 const large = twoPhaseCommit(10)
@@ -33,9 +41,11 @@ for (const [limit, options] of Object.entries(stops)) {
     const checkpoint = newFile()
     const first = await check(large, { ...options, checkpoint, threads: 1 })
     assert.deepEqual([first.limits[0].limit, filesBeside(checkpoint)], [limit, ['search']])
+    const saved = secondsIn(checkpoint)
     const second = await check(large, { checkpoint, seconds: 0, threads: 1 })
     assert.ok(second.statistics.generated > first.statistics.generated)
-    assert.ok(second.statistics.seconds > first.statistics.seconds)
+    // The first report also counts the time after saving, so the comparison is with the file.
+    assert.ok(saved > 0 && second.statistics.seconds > saved)
   })
 }
 
