@@ -24,7 +24,7 @@ export const attemptText = (notTried: AnyMessagesObstacle | undefined): string =
 export const quoted = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`))
 export const targets = (nodes: readonly string[] | undefined): string => (nodes ? ` of ${nodes.join(', ')}` : '')
 export const briefTargets = (nodes: readonly string[] | undefined): string =>
-  nodes ? ` (${nodes.length > 1 ? 'some nodes' : nodes[0]} only)` : ''
+  nodes ? ` (${nodes.length > 1 ? 'some nodes' : `${nodes[0]} only`})` : ''
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`)
 
 export const atMost = (max: number | 'unbounded', noun: string): string =>
