@@ -1,4 +1,5 @@
 /** Pairs the invocations and responses in a log into operations. */
+import { about } from '../../../protocols/model/errorSubject.js'
 import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
 import { checkEventType, type HistoryEvent, type Operation } from '../../engine/history/index.js'
 
@@ -74,9 +75,8 @@ function joined(events: readonly LoggedEvent[], file: string | undefined): Joine
     }
     const operation = open.get(process)
     if (!operation) {
-      throw new ProtocolError(
-        `${where()}: ${process} gets an answer, but has no open operation. Log the call before it.`,
-      )
+      const fault = `${process} gets an answer, but has no open operation. Log the call before it.`
+      throw about(new ProtocolError(`${where()}: ${fault}`), { log: file })
     }
     open.delete(process)
     operation.answer = index

@@ -165,6 +165,23 @@ test('a kept trace that is no run any more says where, and how to renew it', asy
   )
 })
 
+test('a malformed trace is reported with its line, and the other traces are still replayed', async () => {
+  const place = join(folder, 'malformed')
+  const whole = await cover(counting(), { roles: ['counter'], folder: place })
+  const lines = {
+    cut: '{"deliver":',
+    stranger: '{"deliver":"read","to":"nobody"}',
+    unasked: '{"process":"client1","type":"respond"}',
+  }
+  for (const [name, line] of Object.entries(lines)) writeFileSync(join(place, `${name}.jsonl`), `${line}\n`)
+  const { properties } = await cover(counting(), { roles: ['counter'], folder: place })
+  for (const name of Object.keys(lines)) {
+    assert.equal(properties[name]?.verdict, 'violated')
+    assert.ok(properties[name].text.startsWith(`${name}.jsonl, line 1: `), properties[name].text)
+  }
+  for (const name of Object.keys(whole.properties)) assert.equal(properties[name]?.verdict, 'holds')
+})
+
 test('a search that ends early says so', async () => {
   const report = await cover(counting(), { states: 2 })
   assert.deepEqual(
