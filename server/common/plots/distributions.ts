@@ -5,9 +5,12 @@ import type { Curve, CurvePlot, HeatPlot } from '../wire/simulation/plot.js'
 import type { Histogram, SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
 import { capital, outOf } from '../wire/text/amounts.js'
 import { axis, type PlotOptions, timeAxis } from './axes.js'
+import { quantileOf } from './points.js'
 import { missing, type Named, namedReports, oneUnit, PlotError, sourceText, valueInRun } from './sources.js'
 
 type Measured = SimulationReport | SweepReport | Named<SimulationReport>
+
+type Ranked = readonly [value: number, share: number]
 
 /** Values in ascending order, each with the share of all values that are not greater. */
 interface Distribution {
@@ -16,7 +19,9 @@ interface Distribution {
   /** Number of values. Runs without a value are included, as if their values were greater than all others. */
   readonly count: number
   readonly min: number
-  readonly upTo: readonly (readonly [value: number, share: number])[]
+  readonly upTo: readonly Ranked[]
+  /** The report's percentiles, which are finer than the buckets of a wide histogram. */
+  readonly reported?: readonly Ranked[]
 }
 
 const latency: Metric = 'latency'
@@ -73,22 +78,31 @@ export function percentiles(
 ): CurvePlot {
   const { title, x, y } = options
   const { all, unit, label, source, scale } = distributionsOf('percentiles', given, what)
-  // The maximum is p100, which lies at infinity on this axis. Draw it at 1 - 0.5 / count instead.
-  const last = (count: number) => 1 - 0.5 / count
   return {
     ...{ type: 'plot', version: 1, kind: 'curves', source },
     title: title ?? `${capital(label)} at percentiles`,
-    x: axis('percentile', '', { from: 0, to: Math.max(...all.map(({ count }) => last(count))), ...x }, 'share'),
+    x: axis('percentile', '', { from: 0, to: Math.max(...all.map(({ count }) => lastShare(count))), ...x }, 'share'),
     y: axis(label, unit, scale === 'log' ? y : { from: 0, ...y }, scale),
-    curves: all.map(
-      ({ name, count, min, upTo }): Curve => ({
-        name,
-        drawn: upTo.length > maxValuesAsSteps ? 'line' : 'steps',
-        x: [0, ...upTo.map(([, share]) => Math.min(share, last(count)))],
-        y: [min, ...upTo.map(([value]) => value)],
-      }),
-    ),
+    curves: all.map(percentileCurve),
     bands: [],
+  }
+}
+
+/** The maximum is p100, which lies at infinity on the axis. It is drawn half a rank earlier. */
+const lastShare = (count: number): number => 1 - 0.5 / count
+
+function percentileCurve({ name, count, min, upTo, reported = [] }: Distribution): Curve {
+  const drawn = upTo.length > maxValuesAsSteps ? 'line' : 'steps'
+  const points: Ranked[] =
+    drawn === 'steps'
+      ? upTo.flatMap((end, index): Ranked[] => [[end[0], upTo[index - 1]?.[1] ?? 0], end])
+      : [[min, 0], ...[...reported, ...upTo].sort(([, one], [, other]) => one - other)]
+  return {
+    name,
+    drawn,
+    samples: count,
+    x: points.map(([, share]) => Math.min(share, lastShare(count))),
+    y: points.map(([value]) => value),
   }
 }
 
@@ -145,14 +159,15 @@ function inSimulation(report: SimulationReport, name: string): Distribution {
 /** Text for a histogram in which some runs have no value: ` (3 of 10 runs)`. */
 const arrivals = ({ count, never }: Histogram): string => (never ? ` (${outOf(count, count + never, 'run')})` : '')
 
-function ofHistogram({ name, unit, count: measured, never = 0, min, buckets }: Histogram): Distribution {
+function ofHistogram({ name, unit, count: measured, never = 0, min, buckets, percentiles }: Histogram): Distribution {
   const count = measured + never
   let cumulative = 0
   const upTo = buckets.map(([value, inside]) => {
     cumulative += inside
     return [value, cumulative / count] as const
   })
-  return { name, unit: shownUnit(unit), count, min, upTo }
+  const reported = Object.entries(percentiles).map(([key, value]): Ranked => [value, quantileOf(key)])
+  return { name, unit: shownUnit(unit), count, min, upTo, reported }
 }
 
 // Plots of grids whose cells show amounts.

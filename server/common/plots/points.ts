@@ -151,6 +151,12 @@ function valueAt(buckets: Histogram['buckets'], rank: number): number | undefine
   return undefined
 }
 
+/** The percentiles that tables show. */
+export const usualPercentiles: readonly string[] = ['p50', 'p90', 'p99', 'p99.9', 'p99.99']
+
+/** `p99.9` is 0.999, which a division by 100 would miss by a rounding error. */
+export const quantileOf = (percentile: string): number => Number(`${percentile.slice(1)}e-2`)
+
 /** Minimum sample size for at least one value to lie beyond a percentile. @param percentile such as `p99.9` */
 export function leastValues(percentile: string): number {
   const percent = Number(percentile.slice(1))

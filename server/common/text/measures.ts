@@ -1,7 +1,7 @@
 /** Measurements of a simulation as text: the most important numbers, or all of them. */
 import { amountText, rangeText } from '../plots/amounts.js'
 import { keyFigures, keyNotes } from '../plots/keyFigures.js'
-import { leastValues } from '../plots/points.js'
+import { leastValues, usualPercentiles } from '../plots/points.js'
 import { formsOf, type Metric, metricOf, nameOf, titleOf, unitOfNumber } from '../wire/simulation/metrics.js'
 import type { Histogram, Interval, SimulationReport } from '../wire/simulation/simulation.js'
 import { number, outOf, percent, plural } from '../wire/text/amounts.js'
@@ -175,7 +175,7 @@ function momentText(name: string, { run, count }: SimulationReport): string {
 }
 
 /** Percentiles, each with the smallest number of values for which it is shown. */
-const percentiles = ['p50', 'p90', 'p99', 'p99.9', 'p99.99'].map((name) => [name, leastValues(name)] as const)
+const percentiles = usualPercentiles.map((name) => [name, leastValues(name)] as const)
 
 function tableOf(histograms: readonly Histogram[]): string[] {
   if (histograms.length === 0) return []

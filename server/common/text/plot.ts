@@ -1,5 +1,6 @@
 /** Plots as text: sparklines where there are many values, tables where there are few. */
 import { amountText, axisTitle, displayOf, placesText, placeText, rangeText } from '../plots/amounts.js'
+import { leastValues, quantileOf, usualPercentiles } from '../plots/points.js'
 import type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot, PlotGroup } from '../wire/simulation/plot.js'
 import type { FaultBand } from '../wire/simulation/spans.js'
 import { number, plural } from '../wire/text/amounts.js'
@@ -39,18 +40,26 @@ function curveLines(plot: CurvePlot, layout: Layout): string[] {
   const { curves } = plot
   if (curves.every(({ drawn }) => drawn === 'bars')) return barLines(plot, layout)
   if (plot.rows) return sparklinesOf(plot, layout)
+  if (plot.x.scale === 'share') return percentileTable(plot)
   if (curves.every(({ x }) => x.length <= maxInTable)) return tableOf(plot)
-  if (plot.x.scale === 'share') return tableOf({ ...plot, curves: curves.map(atShares) })
   return sparklinesOf(plot, layout)
 }
 
-/** Values of a percentile curve at the usual percentiles. */
-function atShares({ name, drawn, x, y }: Curve): Curve {
-  const last = x.at(-1) ?? 0
-  const wanted = [0.5, 0.9, 0.99, 0.999, 0.9999].filter((share) => share <= last)
-  const at = (share: number) => y[x.findIndex((place) => place >= share)]
-  return { name, drawn, x: wanted, y: wanted.map(at) }
+function percentileTable(plot: CurvePlot): string[] {
+  const isShort = plot.curves.every(({ x }) => new Set(x).size <= maxInTable)
+  const curves = plot.curves.map((curve): Curve => {
+    const { x, y } = curve
+    const shares = isShort ? x : usualShares(curve)
+    return { ...curve, x: shares, y: shares.map((share) => y[x.findIndex((place) => place >= share)]) }
+  })
+  return tableOf({ ...plot, curves })
 }
+
+const usualShares = ({ x, samples = Number.POSITIVE_INFINITY }: Curve): number[] =>
+  usualPercentiles
+    .filter((percentile) => leastValues(percentile) <= samples)
+    .map(quantileOf)
+    .filter((share) => share <= (x.at(-1) ?? 0))
 
 /** Table with a row for each position on the x axis, and a column for each curve. */
 function tableOf({ x, y, curves }: CurvePlot): string[] {

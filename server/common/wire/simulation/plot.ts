@@ -38,6 +38,8 @@ export interface Curve {
   readonly high?: readonly (number | null)[]
   /** Meaning of `low` and `high`: "95% confidence", "least and greatest". */
   readonly interval?: string
+  /** Number of values behind a curve of percentiles. */
+  readonly samples?: number
   /** A name for each point. */
   readonly labels?: readonly string[]
   /** True if the curve is a reference for the others, such as the ideal speed-up. It is drawn behind them. */

@@ -4,7 +4,9 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { plot, plotsOf } from '../../../../server/common/plots/index.js'
 import { plotsText } from '../../../../server/common/text/index.js'
+import { number } from '../../../../server/common/wire/text/amounts.js'
 import { outputOf } from '../../../../server/runtime/execution/kernel/display.js'
+import { HdrHistogram } from '../../../../server/tools/simulator/metrics/histogram.js'
 import { histogramOf, simulationOf, sweepOf } from './samples.js'
 
 test('a distribution gives the share of values that are not greater than a value', () => {
@@ -18,6 +20,43 @@ test('a distribution gives the share of values that are not greater than a value
     }),
     { seed: 1 },
   )
+})
+
+test('the steps of a percentile plot are drawn at the value of the nearest rank', () => {
+  const values = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 200 })
+  fc.assert(
+    fc.property(values, (all) => {
+      const [{ drawn, x, y }] = plot.percentiles(simulationOf([histogramOf('latency', all)])).curves
+      assert.equal(drawn, 'steps')
+      const heights = all.map((_, rank) => y[x.findLastIndex((share) => share <= (rank + 0.25) / all.length)])
+      assert.deepEqual(
+        heights,
+        all.toSorted((a, b) => a - b),
+      )
+    }),
+    { seed: 1 },
+  )
+})
+
+test('the table of a percentile plot has the figures of the report, and only those with enough values', () => {
+  const expected = { 30: 2, 99: 2, 100: 3, 999: 3, 1000: 4, 10000: 5 }
+  for (const [count, rows] of Object.entries(expected)) {
+    const latencies = new HdrHistogram('latency')
+    for (let rank = 1; rank <= Number(count); rank++) latencies.add(500 ** (rank / Number(count)))
+    const histogram = latencies.toJSON()
+    const text = plotsText({ type: 'plots', version: 1, plots: [plot.percentiles(simulationOf([histogram]))] })
+    assert.deepEqual(
+      [...text.matchAll(/^ +(p[\d.]+) +(\S+)$/gm)].map(([, name, value]) => [name, value]),
+      ['p50', 'p90', 'p99', 'p99.9', 'p99.99']
+        .slice(0, rows)
+        .map((name) => [name, number(histogram.percentiles[name])]),
+    )
+  }
+})
+
+test('the table of a few different values has the share up to which each reaches', () => {
+  const plots = [plot.percentiles(simulationOf([histogramOf('latency', [1, 7, 7, 7, 9])]))]
+  assert.match(plotsText({ type: 'plots', version: 1, plots }), /p20 +1\n +p80 +7\n +p90 +9$/)
 })
 
 test('the line of best trade-offs has exactly the points that no other point beats in both quantities', () => {
