@@ -4,7 +4,8 @@
  * Only the rows and rules of the strategies are loaded here; `searches.ts` loads their searches on demand.
  */
 
-import { type FollowUp, forReader, type Rule } from '../engine/checker/attempts/attempt.js'
+import type { SearchKind } from '../common/wire/report.js'
+import { type Attempt, type FollowUp, forReader, type Rule } from '../engine/checker/attempts/attempt.js'
 import { dropPremise, prepareForIncident } from '../engine/checker/attempts/rules/beginAgain.js'
 import { lookBeyondBound } from '../engine/checker/attempts/rules/beyondBound.js'
 import { seekErrorsBeyondGoals } from '../engine/checker/attempts/rules/beyondGoals.js'
@@ -14,6 +15,7 @@ import { drawFiner, roundLess } from '../engine/checker/attempts/rules/lessRound
 import { reuseIds } from '../engine/checker/attempts/rules/reuseIds.js'
 import { liftBound } from '../engine/checker/attempts/rules/withoutBound.js'
 import type { SearchOptions } from '../engine/search/index.js'
+import { isLoosened } from '../engine/semantics/index.js'
 import { drawStarts, hunt, mishaps } from './hunts/strategy.js'
 import { deadMessages, heedRefusal, macroSteps, repeatInOneThread } from './macroSteps/strategy.js'
 import { ignoreMessageBound } from './messageSets/ignoreMessageBound.js'
@@ -130,4 +132,35 @@ export const purposes: Readonly<Record<string, Traits>> = {
   symmetryGain: { rules: [], inherits: [], isSpeculative: true },
   // This thread's part of a hunt in several threads.
   ownThread: { rules: [dropPremise] },
+}
+
+/** The strongest first. */
+const searchKinds: readonly SearchKind[] = [
+  'proofs',
+  'messageSets',
+  'macroSteps',
+  'growing',
+  'looserModel',
+  'finerTick',
+  'partialOrder',
+  'symmetry',
+  'hunt',
+  'walks',
+  'allStates',
+]
+
+/** The names by which a progress report lists the open attempts. */
+export const kindsOf = (attempts: readonly Attempt[]): SearchKind[] =>
+  searchKinds.filter((kind) => attempts.some((attempt) => kindOf(attempt) === kind))
+
+function kindOf({ purpose, protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
+  const named = searchKinds.find((kind) => kind === purpose)
+  if (named) return named
+  if (order === 'hunt') return 'hunt'
+  if (order === 'random' || order === 'priority') return 'walks'
+  if (protocol.growing !== declared.growing) return 'growing'
+  if (purpose === 'refinedTick' || purpose === 'lessRounding') return 'finerTick'
+  if (purpose === 'withoutBound' || isLoosened(protocol)) return 'looserModel'
+  const { partialOrder, symmetry } = typeof reductions === 'object' ? reductions : {}
+  return partialOrder ? 'partialOrder' : symmetry ? 'symmetry' : 'allStates'
 }

@@ -7,7 +7,8 @@ import type { Attempt, Rule } from '../engine/checker/attempts/attempt.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
 import { TimedOut } from '../engine/confinement/index.js'
 import { declaredNames } from '../engine/properties/index.js'
-import { planOf, ReductionRefused, refusePartialOrder, SavesTooLittle, severalOf } from '../engine/search/index.js'
+import { planOf, ReductionRefused, SavesTooLittle, severalOf } from '../engine/search/index.js'
+import { refusePartialOrder } from './partialOrder/refusal.js'
 import { whyNeeded } from './variants/variants.js'
 
 export const sayWhy: Rule = (attempt) =>

@@ -2,6 +2,7 @@
 
 import type { Extension } from '../engine/search/assemble.js'
 import type { Plan, SearchOptions } from '../engine/search/plan.js'
+import type { Model } from '../engine/semantics/index.js'
 import { MacroTask } from './macroSteps/task.js'
 import { SetTask } from './messageSets/task.js'
 import { ProofTask } from './proofs/task.js'
@@ -35,3 +36,7 @@ export const searches: readonly Row[] = [
   },
   { isNeeded: (plan) => plan.order === 'hunt', load: async () => (await import('./hunts/search.js')).hunts },
 ]
+
+/** What tests a strategy's assumptions after a complete search; `undefined` if the model needs no such probe. */
+export const loadProbe = async ({ times, protocol }: Model) =>
+  times || protocol.growing ? (await import('./rising/probes.js')).probeNumbers : undefined

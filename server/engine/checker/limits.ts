@@ -1,7 +1,6 @@
 /** The limits that a search has met, and the sentences of the verdicts that they leave unknown. */
 
 import type { Hint } from '../../common/wire/hints.js'
-import { coveredText } from '../../common/wire/hunt.js'
 import type { LimitReport } from '../../common/wire/report.js'
 import { number, plural, rounded } from '../../common/wire/text/amounts.js'
 import type { KnownProperty } from '../properties/index.js'
@@ -76,10 +75,8 @@ export function setNetwork({ search: { model } }: { readonly search: Search }): 
 }
 
 export function unknownText(search: Search, limits: readonly LimitReport[], { isGoal }: KnownProperty): string {
+  if (search.schedule.unknownText) return search.schedule.unknownText(isGoal === true)
   const found = isGoal ? 'No such state was found' : 'No violation was found'
-  if (search.schedule.hunt) {
-    return coveredText(isGoal === true, search.schedule.hunt, search.result.counts.distinct)
-  }
   if (search.sampled) {
     return `${found} on walks through ${number(search.result.counts.distinct)} different states. Random walks cannot prove that there is none.`
   }

@@ -61,7 +61,9 @@ export function reportOf(
       ...judged,
       ...(untested.length > 0 && { untested }),
       ...(proof && { proof }),
-      ...(judged.verdict === 'unknown' && search.sampled && !search.schedule.hunt && { hints: [{ kind: 'walks' }] }),
+      ...(judged.verdict === 'unknown' &&
+        search.sampled &&
+        !search.schedule.unknownText && { hints: [{ kind: 'walks' }] }),
       ...(judged.verdict === 'unknown' && search.model.starts.areDrawn && { hints: [{ kind: 'drawnStarts' }] }),
       ...(judged.verdict === 'unknown' && isUnjudged && { hints: [{ kind: 'partlyJudged', states: judgedStates }] }),
       ...(expected && { expected }),
@@ -138,7 +140,7 @@ function statisticsOf(search: Search, seconds: number, complete: boolean): Check
     ...(search.result.endedInLevel && { wholeLevels: true }),
     ...(search.storage && { storage: search.storage }),
     ...(search.reductions && { reductions: search.reductions }),
-    ...(search.schedule.hunt && { hunt: search.schedule.hunt }),
+    ...search.schedule.statistics,
   }
 }
 

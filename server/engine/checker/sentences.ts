@@ -1,4 +1,5 @@
 import type { Protocol } from '../../../protocols/model/index.js'
+import { guaranteesOf } from '../../common/wire/guarantees.js'
 import type { PropertyReport, Restriction } from '../../common/wire/report.js'
 import { listed, number, plural } from '../../common/wire/text/amounts.js'
 import { keyText } from '../../common/wire/text/source.js'
@@ -15,14 +16,14 @@ import { prefixOf, vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
 
 export const allVisited = (search: Search): string =>
-  search.reductions?.messageSets
+  guaranteesOf(search).states === 'covering'
     ? `It holds with any number of messages: ${covering(search)}`
     : search.result.counts.distinct === 1
       ? `The only ${visitedBy(search, '')} was visited`
       : `All ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} were visited`
 
 export const noneSatisfies = (search: Search): string =>
-  search.reductions?.messageSets
+  guaranteesOf(search).states === 'covering'
     ? `No state satisfies it, with any number of messages: ${covering(search)}`
     : search.result.counts.distinct === 1
       ? `The only ${visitedBy(search, '')} does not satisfy it`
@@ -66,14 +67,12 @@ export const probedText = ({ growing }: Protocol): string =>
     : 'This assumes that machines and properties only add, subtract and compare times, which was probed, not proved.'
 
 /** @param s plural ending of the noun */
-const visitedBy = ({ reductions, model }: Search, s: '' | 's'): string =>
-  reductions?.partialOrder || reductions?.macroSteps
-    ? `${reductions.symmetry ? `orbit${s} of states` : `state${s}`} ${reductions.macroSteps ? 'between macro steps' : 'that the partial-order reduction leaves'}`
-    : reductions?.symmetry
-      ? `orbit${s} of reachable states`
-      : prefixOf(model.protocol)
-        ? `state${s} that \`from\` leads to`
-        : `reachable state${s}`
+function visitedBy(search: Search, s: '' | 's'): string {
+  const { hasOrbits, visits } = guaranteesOf(search)
+  if (visits) return hasOrbits ? `orbit${s} of states ${visits}` : `state${s} ${visits}`
+  if (hasOrbits) return `orbit${s} of reachable states`
+  return prefixOf(search.model.protocol) ? `state${s} that \`from\` leads to` : `reachable state${s}`
+}
 
 /** Does every trace of a search begin with given steps? */
 export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)

@@ -1,4 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
+import { guaranteesOf } from '../../common/wire/guarantees.js'
 import { now, TimedOut } from '../confinement/index.js'
 import {
   directSearch,
@@ -28,9 +29,9 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
     }
   }
   const maxSeconds = secondsOf(search, options)
-  // The runs of hunts, macro steps and partial-order reduction may be far too long, so they are always replaced.
+  // The runs of a search that samples or skips interleavings may be far too long, so they are always replaced.
   const until =
-    maxSeconds === undefined || search.sampled || search.reductions?.partialOrder || search.reductions?.macroSteps
+    maxSeconds === undefined || search.sampled || guaranteesOf(search).skipsOrders
       ? undefined
       : secondsForChoosing(maxSeconds, runner.seconds)
   await complete(minimise(search, runs))

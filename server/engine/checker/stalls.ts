@@ -1,7 +1,7 @@
 /** What a search in good weather adds to its report: the scope that it has covered, and what it suspects. */
 
 import { type Assumption, withAssumptions } from '../../common/wire/assumptions.js'
-import { type Established, mishapHorizon } from '../../common/wire/established.js'
+import type { Established } from '../../common/wire/established.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { plural } from '../../common/wire/text/amounts.js'
 import { establishedAbout } from '../../common/wire/text/established.js'
@@ -20,7 +20,7 @@ export function withStalls(report: CheckReport, search: Search): CheckReport {
     rising ? [rising.keys.length > 0 ? { kind: 'probedGrowth', keys: rising.keys } : { kind: 'probedDate' }] : [],
   )
   const suspicions = [...stuck.suspicions].map(([name, stem]) => {
-    const stall = `“${name}” stays unmet for ${mishapHorizon.calmWaits} timeouts, although nothing else goes wrong`
+    const stall = `“${name}” stays unmet for ${stuck.maxWaits} timeouts, although nothing else goes wrong`
     const trace = traceWriter().plainTraceOf(search, name, stem, `From here on, ${stall}.`)
     const since = trace.steps.length > 0 ? `after ${plural(trace.steps.length, 'step')}` : 'from the start'
     const warning = `The system may be stuck: ${since}, ${stall}. No loop was proved, so it may only be slow.`
@@ -31,19 +31,8 @@ export function withStalls(report: CheckReport, search: Search): CheckReport {
 
 export const establishedBy = ({ model, schedule }: Search): Established => ({
   properties: awaitedNames(model.protocol),
-  ...schedule.mishaps,
-  randomRuns: schedule.hunt?.runs ?? 0,
+  ...(schedule.scope ?? { randomRuns: 0 }),
 })
-
-const notes = [
-  'A mishap is a declared fault, a late message, an isolated node, an early timer or an untimely input. A cut splits the network in two.',
-  `Horizon: a run ends ${mishapHorizon.waits} timeouts after its last mishap, input or recovery. A pending goal is awaited for ${mishapHorizon.calmWaits} timeouts.`,
-  'Fixed: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
-]
-
-/** A stored report has to say what its own search meant by a mishap. */
-export const withNotes = (established: Established): Established =>
-  established.mishaps === undefined ? established : { ...established, notes }
 
 /** Adds one for each property that is unknown and has none yet. */
 export function withSuspicions(report: CheckReport, found: NonNullable<CheckReport['suspicions']>): CheckReport {

@@ -77,9 +77,7 @@ export {
   DatesMatter,
   mayReorderSends,
   ReductionRefused,
-  refusePartialOrder,
   SavesTooLittle,
-  SendOrderMatters,
   type ShortHorizon,
   severalOf,
 } from './reductions/refusal.js'

@@ -39,7 +39,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   isDirect: [],
   task: [],
   takesTurns: [],
-  countsMishaps: [],
+  isSystematic: [],
   spentSeconds: [],
 }
 

@@ -1,10 +1,9 @@
 /** The four parts of a search. `plan.ts` chooses them, and `assemble.ts` builds them. */
 
 import type { ProtocolError } from '../../../protocols/model/index.js'
-import type { MishapCounts } from '../../common/wire/established.js'
-import type { HuntReport } from '../../common/wire/hunt.js'
+import type { Established } from '../../common/wire/established.js'
 import type { ProofReport } from '../../common/wire/proof.js'
-import type { ReductionReport } from '../../common/wire/report.js'
+import type { CheckReport, ReductionReport } from '../../common/wire/report.js'
 import type { Finding, ReplayableStates } from '../properties/index.js'
 import type { CodedAction, MovableNumbers, States, SuccessorSink, VectorPair, Vectors } from '../semantics/index.js'
 import type { RecordFiles } from './storage/recordFiles.js'
@@ -97,6 +96,8 @@ export interface StuckPath extends Required<StoredPath> {
 export interface Stalls {
   /** If so, its model also has local states that no run reaches. */
   readonly hasGoals: boolean
+  /** Number of timeouts for which a goal is awaited. */
+  readonly maxWaits: number
   readonly violations: ReadonlyMap<string, StuckPath>
   /** The states of a run after which good weather has neither met the goal, nor shown a loop. */
   readonly suspicions: ReadonlyMap<string, readonly number[]>
@@ -190,8 +191,10 @@ export interface Schedule {
   readonly levelCounts?: Counts | undefined
   /** Error of a machine or predicate that is thrown at the end of the level. */
   readonly deferredError?: ProtocolError | undefined
-  readonly hunt?: HuntReport
-  readonly mishaps?: MishapCounts
+  /** What it adds to the report. */
+  readonly statistics?: Partial<CheckReport['statistics']>
+  /** The runs that a sample has covered so far. */
+  readonly scope?: Omit<Established, 'properties'>
   readonly stuck?: Stalls | undefined
   /** Memory that it needs beside the store. */
   readonly ownBytes?: number
@@ -201,6 +204,8 @@ export interface Schedule {
   readonly proved?: ReadonlyMap<string, ProofReport>
   /** In a search for proofs: the budgets that no step draws on, as values of `slot`. */
   readonly unspent?: ReadonlySet<number>
+  /** The text of a property without a finding, if it can say more than that of random walks. */
+  unknownText?(isGoal: boolean): string
   /** Does a few milliseconds of work. */
   advance(): void
 }

@@ -3,6 +3,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
 import { sumOf } from '../../common/wire/collections.js'
+import type { CheckProgress } from '../../common/wire/report.js'
 import { propertiesOf, propertyOf, seesLivingKeys } from '../properties/index.js'
 import { type Model, mayJump, prefixOf } from '../semantics/index.js'
 import { incidentsOf } from './incidents.js'
@@ -38,8 +39,8 @@ export interface SearchTask {
   readonly overapproximates?: boolean
   /** Properties that it has given up. Its report says nothing reliable about them. */
   readonly abandoned?: ReadonlySet<string>
-  /** Does a search for proofs get most of its turns at present? */
-  readonly isProving?: boolean
+  /** Shown in place of the search's progress, while other work gets most of its turns. */
+  readonly stage?: CheckProgress['stage']
 }
 
 /** Options of one search of a check. */
@@ -49,8 +50,8 @@ export interface SearchOptions extends CheckOptions {
   readonly task?: SearchTask
   /** Pauses a hunt after a budget of steps, so that it can take turns with another search. */
   readonly takesTurns?: true
-  /** Makes a hunt search all runs with few mishaps, in place of random ones. */
-  readonly countsMishaps?: true
+  /** Makes a sample cover all runs of a stated scope, in place of random ones. That needs all starts and real states. */
+  readonly isSystematic?: true
   /** The part of `seconds` that earlier searches of the check have used up. */
   readonly spentSeconds?: number
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
@@ -218,15 +219,15 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
   // Good weather knows messages by their contents.
   const needsRealStates =
-    options.countsMishaps || (options.takesTurns && has.liveness && model.protocol.growing?.apart === undefined)
+    options.isSystematic || (options.takesTurns && has.liveness && model.protocol.growing?.apart === undefined)
   return {
     order,
     jumps,
     couldJump,
     partialOrder,
     symmetry: symmetry || undefined,
-    // A scope of mishaps, a symmetry and `from` are about all initial states.
-    drawsStarts: Boolean(has.hunt) && !options.countsMishaps && !symmetry && !has.from,
+    // A systematic scope, a symmetry and `from` are about all initial states.
+    drawsStarts: Boolean(has.hunt) && !options.isSystematic && !symmetry && !has.from,
     engine: isDirect ? 'direct' : 'core',
     // A check with a checkpoint ends when memory is full, so that it can continue with more memory and stay exact.
     disk: has.fingerprints

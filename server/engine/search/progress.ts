@@ -39,12 +39,12 @@ export const progressOf = ({ model, states, generated, schedule, bytes }: Search
 export function establishedByDraws(search: Search): Established | undefined {
   const { model, schedule, findings } = search
   const { starts, protocol } = model
-  if (!starts.areDrawn || !schedule.hunt) return undefined
+  if (!starts.areDrawn || !schedule.scope) return undefined
   const refutable = propertiesOf(protocol).filter(([, { demand, isGoal }]) => demand !== 'possible' && !isGoal)
   const decided = [...findings.map(({ property }) => property), ...(schedule.stuck?.violations.keys() ?? [])]
   const open = awaitedNames(protocol).filter((name) => !decided.includes(name))
   const properties = refutable.map(([name]) => name).filter((name) => open.includes(name))
-  return properties.length > 0 ? { properties, randomRuns: schedule.hunt.runs } : undefined
+  return properties.length > 0 ? { properties, ...schedule.scope } : undefined
 }
 
 export class Progress {

@@ -370,8 +370,8 @@ export class SearchRunner {
     if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
     // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.
     if (signal?.aborted && (isConsistent || !(checkpoint || search.findings.length))) return 'cancelled'
-    const isProving = options.task?.isProving
-    await inTask(() => progress.report(search, isProving ? () => ({ doing: 'proving' }) : undefined))
+    const stage = options.task?.stage
+    await inTask(() => progress.report(search, stage && (() => stage)))
     return undefined
   }
 }

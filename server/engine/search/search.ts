@@ -1,4 +1,5 @@
 import type { ProtocolError } from '../../../protocols/model/index.js'
+import { guaranteesOf } from '../../common/wire/guarantees.js'
 import type { ReductionReport, StorageReport } from '../../common/wire/report.js'
 import { workDone } from '../../common/wire/workDone.js'
 import { type Finding, JudgedStates, propertyOf } from '../properties/index.js'
@@ -133,9 +134,7 @@ export class Search<
 
   /** Is the run to a finding a shortest one? */
   get shortest(): boolean {
-    return (
-      this.schedule.kind === 'levels' && !this.reductions?.partialOrder && !this.reductions?.macroSteps && !this.storage
-    )
+    return this.schedule.kind === 'levels' && !guaranteesOf(this).skipsOrders && !this.storage
   }
 
   /** Does a stored state also stand for its copies with shifted times or terms? See {@link Reduction.shiftsNumbers}. */
@@ -143,7 +142,7 @@ export class Search<
     return this.reducers.some(({ shiftsNumbers }) => shiftsNumbers)
   }
 
-  /** Report on the symmetry and partial-order reductions in use; `undefined` if there is neither. */
+  /** Report on the reductions in use; `undefined` if there is none. */
   get reductions(): ReductionReport | undefined {
     const reports = this.reducers.flatMap(({ report }) => report ?? [])
     return reports.length > 0 ? Object.assign({}, ...reports.reverse()) : undefined
@@ -328,11 +327,11 @@ export class Search<
   runTo(finding: Finding): ShownRun {
     const unfolding = [this.expander, ...this.reducers].find(({ runTo }) => runTo)
     if (unfolding) return unfolding.runTo!(finding)
-    const symmetry = this.reducers.find(({ orbitOf }) => orbitOf)
-    if (!symmetry && this.store.isIndexed) return { run: this, finding }
+    const renaming = this.reducers.find(({ orbitOf }) => orbitOf)
+    if (!renaming && this.store.isIndexed) return { run: this, finding }
     const states = pathTo(this.states, finding.state).map((state) => pairOf(this, state))
-    if (!symmetry) return runOf(this, states, finding)
-    const orbits = states.map((state) => symmetry.orbitOf!(state))
+    if (!renaming) return runOf(this, states, finding)
+    const orbits = states.map((state) => renaming.orbitOf!(state))
     return runThroughOrbits(this, orbits, finding, this.schedule.deferredError)
   }
 

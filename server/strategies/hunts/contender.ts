@@ -1,13 +1,13 @@
 /** Hunts beside the search of all states. They only add runs: no `holds` rests on them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
-import type { Established } from '../../common/wire/established.js'
+import { type Established, mishapHorizon } from '../../common/wire/established.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
-import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
+import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { establishedBy } from '../../engine/checker/stalls.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
@@ -26,6 +26,12 @@ import {
 
 /** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
 const maxMemory = 2 ** 27
+
+const notes = [
+  'A mishap is a declared fault, a late message, an isolated node, an early timer or an untimely input. A cut splits the network in two.',
+  `Horizon: a run ends ${mishapHorizon.waits} timeouts after its last mishap, input or recovery. A pending goal is awaited for ${mishapHorizon.calmWaits} timeouts.`,
+  'Fixed: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
+]
 
 export class Hunts implements Contender {
   growing: Growing | undefined
@@ -49,6 +55,14 @@ export class Hunts implements Contender {
 
   get established(): Established[] {
     return this.turns.flatMap(({ search, report }) => (search ? establishedBy(search) : (report?.established ?? [])))
+  }
+
+  get notes(): readonly string[] {
+    return this.established.some(({ mishaps }) => mishaps !== undefined) ? notes : []
+  }
+
+  get scouting(): Scouting {
+    return { work: 0, progress: this.established.at(-1)?.mishaps ?? 0 }
   }
 
   get suspicions(): NonNullable<CheckReport['suspicions']> {
@@ -117,7 +131,7 @@ export class Hunts implements Contender {
     const proposal: Proposal = {
       purpose: 'sharedHunt',
       protocol,
-      options: this.countsMishaps ? { ...options, countsMishaps: true } : options,
+      options: this.countsMishaps ? { ...options, isSystematic: true } : options,
       evidence: noEvidence(protocol),
     }
     return new Turns(this.attempt, proposal, (error) => this.#goOnAfter(error))

@@ -4,9 +4,9 @@ import { shorterRun } from './hunt/shorterRun.js'
 import { MishapSearch } from './mishaps/mishapSearch.js'
 
 export const hunts: Extension = {
-  extend: (_successors, _plan, { countsMishaps, seed = 1, milestones, takesTurns }) => ({
+  extend: (_successors, _plan, { isSystematic, seed = 1, milestones, takesTurns }) => ({
     schedule: (search, expander) =>
-      countsMishaps ? new MishapSearch(search, expander) : new Hunt(search, expander, seed, milestones, takesTurns),
+      isSystematic ? new MishapSearch(search, expander) : new Hunt(search, expander, seed, milestones, takesTurns),
     chooseRun: shorterRun,
   }),
 }

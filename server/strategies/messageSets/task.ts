@@ -12,7 +12,7 @@ export class SetTask implements SearchTask {
   hasDoubtfulCuts = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0
-  isProving = false
+  stage: SearchTask['stage']
 
   /** @param within the declared bound */
   constructor(readonly within: Protocol['within']) {}

@@ -19,10 +19,10 @@
  * action that has to come before this conflict joins the set, and all is followed again.
  */
 
-import { refusePartialOrder } from '../../engine/search/reductions/refusal.js'
 import { ActionKind, type Model, mayHit, slot } from '../../engine/semantics/index.js'
 import { LocalActions } from './localActions.js'
 import { type Event, type NodeAction, Reach, type Region } from './reach.js'
+import { refusePartialOrder } from './refusal.js'
 
 /**
  * Limits on {@link Reach.effort}: `once` for one attempt; for all together, `first` plus `more` for each state in which

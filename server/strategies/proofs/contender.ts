@@ -40,9 +40,9 @@ export class Proofs implements Contender {
   *takeTurn({ isOpen, hasRun }: Known): Proposals<void> {
     const search = waitingIn(this.turns, () => this.#begin(this.scopeIn().filter(isOpen)))
     this.#task.skipped = new Set(this.#provable.filter(hasRun))
-    this.#sets.isProving = search.work < advanceOfProofs(this.attempt)
+    this.#sets.stage = search.work < advanceOfProofs(this.attempt) ? { doing: 'proving' } : undefined
     yield* search.give()
-    this.#sets.isProving &&= !search.hasEnded
+    if (search.hasEnded) this.#sets.stage = undefined
   }
 
   merge(ofSets: CheckReport, isReplaced: boolean): CheckReport {

@@ -1,6 +1,7 @@
 import type { Faults, Protocol } from '../../../../protocols/model/index.js'
 import type { Obstacle, StrongerSearch } from '../../../common/wire/obstacles.js'
 import type { CheckReport } from '../../../common/wire/report.js'
+import { loadProbe } from '../../../strategies/searches.js'
 import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
@@ -24,6 +25,8 @@ export interface Evidence {
   grain?: number
   /** The levels of the last search, if it was breadth-first and kept all states in memory as they are. */
   levelEnds?: readonly number[]
+  /** The properties that an even finer tick has decided, because of random delays. */
+  drawnFiner?: readonly string[]
   /** The properties that a strategy has decided, whose attempt has looked beyond the bound itself. */
   probedBeyond?: readonly string[]
 }
@@ -78,9 +81,8 @@ export async function gatherEvidence(
   if (open.length === 0) return
   evidence.isRelative ||= search.isRelative
   evidence.hasTies ||= hasTies(model)
-  if (!model.times && !model.protocol.growing) return
-  const { probeNumbers } = await import('../../../strategies/rising/probes.js')
-  Object.assign(evidence, await probeNumbers(runner, open, evidence.grain, speculate))
+  const probe = await loadProbe(model)
+  Object.assign(evidence, await probe?.(runner, open, evidence.grain, speculate))
 }
 
 /** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */

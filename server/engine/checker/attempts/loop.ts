@@ -2,7 +2,7 @@
 
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
-import { purposes, strategies } from '../../../strategies/index.js'
+import { kindsOf, purposes, strategies } from '../../../strategies/index.js'
 import {
   type ForgottenOrders,
   inTask,
@@ -151,7 +151,7 @@ export class AttemptLoop {
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
   #keptCheckpoint: SearchRunner['checkpoint']
   readonly #earned = new EarnedVerdicts()
-  readonly #progress = new JointProgress()
+  readonly #progress = new JointProgress(kindsOf)
 
   constructor(readonly helpers: Helpers) {}
 
@@ -257,7 +257,7 @@ export class AttemptLoop {
         new AttemptLoop({ warnings }).run({ ...attempt, purpose: 'ownThread', options: own }),
       )
     // Good weather fills a collection in few orders, so ignoring them would cost more than it saves.
-    const forgotten = options.countsMishaps ? undefined : forgottenOf(protocol, premises.ignoredOrders)
+    const forgotten = options.isSystematic ? undefined : forgottenOf(protocol, premises.ignoredOrders)
     const { started, followUps } = open
     if (cluster) {
       const report = await cluster.run({ ...attempt, options }, forgotten, started, warnings)

@@ -2,6 +2,8 @@
  * Judges the liveness properties of one search: in its first levels while it goes on, and in all states at its end. The
  * early passes only add violations, so a `holds` rests on the last pass alone.
  */
+
+import { guaranteesOf } from '../../../common/wire/guarantees.js'
 import { invariant } from '../../../common/wire/invariant.js'
 import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
 import { inTask } from '../../confinement/index.js'
@@ -53,7 +55,7 @@ export class PathJudging {
   get #mayJudgeEarly(): boolean {
     const { search, options, checkpoint } = this.runner
     const hasRoom = search.store.isIndexed && search.bytes < (options.memory ?? defaultMemory) / 2
-    const hasPaths = search.shortest || search.reductions?.macroSteps !== undefined
+    const hasPaths = search.shortest || guaranteesOf(search).keepsPaths
     return hasPaths && hasRoom && !checkpoint && !search.complete && new Liveness(search).isNeeded
   }
 

@@ -2,23 +2,7 @@
 import { clearInterval, setInterval } from 'node:timers'
 import type { CheckProgress, SearchKind } from '../../../common/wire/report.js'
 import { progressOf, type Search } from '../../search/index.js'
-import { isLoosened } from '../../semantics/index.js'
 import type { Attempt } from './attempt.js'
-
-/** The strongest first. */
-const searchKinds: readonly SearchKind[] = [
-  'proofs',
-  'messageSets',
-  'macroSteps',
-  'growing',
-  'looserModel',
-  'finerTick',
-  'partialOrder',
-  'symmetry',
-  'hunt',
-  'walks',
-  'allStates',
-]
 
 /** The originals, because a check patches the timers. */
 const timers = { setInterval, clearInterval }
@@ -34,6 +18,8 @@ export class JointProgress {
   #largest: CheckProgress | undefined
   #isSilent = true
   #failure: { readonly error: unknown } | undefined
+
+  constructor(readonly kindsOf: (attempts: readonly Attempt[]) => SearchKind[]) {}
 
   /** Reports for all work that does not do so itself, such as hunts, proofs and probes, between two of its slices. */
   async during<T>({ options: { progress } }: Attempt, work: () => Promise<T>): Promise<T> {
@@ -84,9 +70,8 @@ export class JointProgress {
 
   #joint(): CheckProgress {
     const { established, growing } = this.answer
-    const kinds = [...this.#open.keys()].map(kindOf)
-    const searches = searchKinds.filter((kind) => kinds.includes(kind))
-    const isPlain = kinds.every((kind) => kind === 'allStates')
+    const searches = this.kindsOf([...this.#open.keys()])
+    const isPlain = searches.every((kind) => kind === 'allStates')
     return {
       ...(growing && { growing }),
       ...this.#largest!,
@@ -99,16 +84,4 @@ export class JointProgress {
   #rethrow(): void {
     if (this.#failure) throw this.#failure.error
   }
-}
-
-function kindOf({ purpose, protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
-  const named = searchKinds.find((kind) => kind === purpose)
-  if (named) return named
-  if (order === 'hunt') return 'hunt'
-  if (order === 'random' || order === 'priority') return 'walks'
-  if (protocol.growing !== declared.growing) return 'growing'
-  if (purpose === 'refinedTick' || purpose === 'lessRounding') return 'finerTick'
-  if (purpose === 'withoutBound' || isLoosened(protocol)) return 'looserModel'
-  const { partialOrder, symmetry } = typeof reductions === 'object' ? reductions : {}
-  return partialOrder ? 'partialOrder' : symmetry ? 'symmetry' : 'allStates'
 }

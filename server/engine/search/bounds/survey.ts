@@ -5,6 +5,7 @@
  */
 import type { BoundReport } from '../../../common/wire/bounds.js'
 import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { guaranteesOf } from '../../../common/wire/guarantees.js'
 import type { ReductionReport } from '../../../common/wire/report.js'
 import { branchText } from '../../../common/wire/text/transitions.js'
 import type { ReplayableStates } from '../../properties/index.js'
@@ -17,14 +18,12 @@ import {
   transitionId,
   type VectorPair,
 } from '../../semantics/index.js'
-import type { Schedule } from '../parts.js'
 import { pairOf } from '../vectorPairs.js'
 import { type Cuts, timerBound, unlessFailing } from './cuts.js'
 
 /** What a survey reads of a search. */
 export interface SurveyedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
   readonly states: States
-  readonly schedule: Pick<Schedule, 'kind' | 'proved'>
   readonly reductions: ReductionReport | undefined
 }
 
@@ -68,13 +67,13 @@ export class Survey {
 
   /** Surveys the states that are new since the last call. All must be expanded. Yields often. */
   *run(mayCut: boolean): Generator<void, void> {
-    const { states, schedule, model, successors } = this.search
+    const { states, model, successors } = this.search
     const [from, to] = [this.#next, states.size]
     this.#next = to
     if (mayCut) yield* this.#findOpenSteps()
     let timers = this.#openTimers()
-    // A proof has no states, and macro steps skip some, so every budget may have cut a run.
-    if (schedule.proved || this.search.reductions?.macroSteps)
+    // If not all states are stored, every budget may have cut a run.
+    if (['none', 'sparse'].includes(guaranteesOf(this.search).states))
       this.facts.timers.push(...timers.splice(0).map(({ bound }) => bound))
     let count = 0
     for (const state of spread(from, to)) {
@@ -102,8 +101,9 @@ export class Survey {
   }
 
   *#findOpenSteps(): Generator<void, void> {
-    const { model, states, reductions } = this.search
-    const hasRealStates = !reductions?.messageSets && !reductions?.proofs && !reductions?.macroSteps
+    const { model, states } = this.search
+    const stored = guaranteesOf(this.search).states
+    const hasRealStates = stored === 'real'
     const cached = [...model.localStates.origins()]
     const expanded = new Set(cached.map(({ local }) => local))
     const { configuration: start } = pairOf(this.search, 0)
@@ -111,7 +111,7 @@ export class Survey {
     const ownBoundOf = (local: number) => {
       const state = this.cuts().withoutMessages(start.with(model.localStates.all[local].node, local))
       const bound = this.cuts().excluding(state)
-      if (bound && reductions?.proofs) this.cuts().note(state)
+      if (bound && stored === 'none') this.cuts().note(state)
       // Numbers are apart only in comparison with those of the other nodes.
       return bound?.kind === 'apart' ? undefined : bound
     }

@@ -1,4 +1,6 @@
 /** Parts of a complete state space from which there is no way to what a safety property judges. */
+
+import { guaranteesOf } from '../../../common/wire/guarantees.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import type { Untested } from '../../../common/wire/untested.js'
 import { propertiesOf, type StatePredicate } from '../../properties/index.js'
@@ -40,9 +42,9 @@ export function* blindSpotsOf(search: Search, report: CheckReport): Generator<vo
   return found
 }
 
-/** Only symmetry keeps the way from each state to a goal, if no renaming changes the goal. Other reductions omit steps. */
+/** Orbits keep the way from each state to a goal, if no renaming changes the goal. */
 function hasAllSteps({ store, reductions, distributedResult, states }: Search): boolean {
-  const omitsSteps = Object.keys(reductions ?? {}).some((name) => name !== 'symmetry')
+  const omitsSteps = !guaranteesOf({ reductions }).hasAllSteps
   return store.isIndexed && !distributedResult && !omitsSteps && states.size <= (reductions ? maxOrbits : maxStates)
 }
 

@@ -1,6 +1,6 @@
 import { type Faults, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { number, plural } from '../../../common/wire/text/amounts.js'
-import { heldIn, type Model } from '../../semantics/index.js'
+import type { Model } from '../../semantics/index.js'
 import type { CheckOptions } from '../options.js'
 
 /** Error of a reduction that would not preserve the verdicts. */
@@ -33,28 +33,11 @@ export class SavesTooLittle extends Error {
 }
 
 /**
- * With `crash.midStep`, the order of a broadcast tells its receivers apart: the first may be the only one to get it.
- */
-export class SendOrderMatters extends ReductionRefused {}
-
-/**
  * May a check allow every order of sending? Timed models order the waiting messages by their turns. Checkpoints and
  * hunting threads know only the declared model.
  */
 export const mayReorderSends = ({ timing }: Protocol, { checkpoint, order }: CheckOptions): boolean =>
   timing.kind === 'asynchronous' && checkpoint === undefined && order !== 'hunt'
-
-/** @throws SendOrderMatters if two local states of a node are about to send to the same nodes, but in another order */
-export function refuseSendOrder({ localStates, nodes }: Model, local: number, other: number): void {
-  const { id, sendsInAnyOrder } = nodes[localStates.all[local].node]
-  const [one, two] = [local, other].map((each) => heldIn(localStates.all[each].timers).map(({ to }) => to))
-  if (sendsInAnyOrder || `${one}` === `${two}` || `${one.toSorted()}` !== `${two.toSorted()}`) return
-  throw new SendOrderMatters(
-    'symmetry',
-    `${id} sends to ${one.join(', then ')}, and with \`faults.crash.midStep\` this order tells them apart. ` +
-      'Such a protocol needs `reductions: { symmetry: true }`, asynchronous timing, no checkpoint and no hunt.',
-  )
-}
 
 /** Restarts a search with a new store and the same model, because a reduction has had to revise its assumptions. */
 export class NextRound extends Error {}
@@ -83,7 +66,7 @@ export interface ShortHorizon {
 // What rules out the option `reductions`, whatever the machines do.
 
 /** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
-const maxNodes = 31
+export const maxNodes = 31
 
 /** Roles with several nodes. */
 export const severalOf = ({ nodes }: Protocol): string[] =>
@@ -125,28 +108,4 @@ function refuseNamedNodes({ faults, network, membership }: Protocol, ids: readon
   refuseNamed('network.connections.between', network.connections?.between?.flat())
   refuseNamed('network.connections.overlap', [network.connections?.overlap].flat())
   refuseNamed('network.links', linked)
-}
-
-/** Why a fault rules out the reduction; `false` if persistent sets allow for it. */
-const refusedFaults: Record<keyof Faults, string | false> = {
-  crash: false,
-  partition: false,
-  storage: false,
-  clockSkew: false,
-  byzantine: 'byzantine nodes may send at any time and to anyone, so no node is independent.',
-}
-
-export function refusePartialOrder({ protocol, clock, nodes, mailboxes }: Model): void {
-  const refuse = (why: string): never => {
-    throw new ReductionRefused('partialOrder', why)
-  }
-  if (clock) refuse('in a protocol with timing, a tick of the clock depends on every node and every message.')
-  for (const [fault, why] of Object.entries(refusedFaults))
-    if (why && protocol.faults[fault as keyof Faults]) refuse(why)
-  if (protocol.faults.crash?.losesMessages && protocol.faults.crash.max !== 0)
-    refuse('with `faults.crash.losesMessages`, it matters whether a message is sent before its receiver restarts.')
-  if (protocol.membership) refuse('nodes join and leave, and share the limits on that.')
-  if (mailboxes.marksArrivals)
-    refuse("with `duplication: 'unbounded'`, a deadlock or a fair path depends on the order of sending and delivering.")
-  if (nodes.length > maxNodes) refuse(`it works with at most ${maxNodes} nodes.`)
 }

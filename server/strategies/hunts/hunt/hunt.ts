@@ -1,5 +1,6 @@
 import { sumOf } from '../../../common/wire/collections.js'
 import type { HuntMilestone, HuntReport } from '../../../common/wire/hunt.js'
+import { coveredText } from '../../../common/wire/hunt.js'
 import { grown } from '../../../engine/interning/index.js'
 import { propertiesOf, propertyOf, type StatePredicate } from '../../../engine/properties/index.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
@@ -142,8 +143,19 @@ export class Hunt implements Schedule {
     )
   }
 
-  /** What the hunt has covered. */
-  get hunt(): HuntReport {
+  get statistics(): { readonly hunt: HuntReport } {
+    return { hunt: this.#covered }
+  }
+
+  get scope(): Schedule['scope'] {
+    return { randomRuns: this.#covered.runs }
+  }
+
+  unknownText(isGoal: boolean): string {
+    return coveredText(isGoal, this.#covered, this.search.result.counts.distinct)
+  }
+
+  get #covered(): HuntReport {
     const members = this.#hunters.map(({ member: { name }, runs, steps, found }) => ({ name, runs, steps, found }))
     const milestones = this.#milestones.report
     return {

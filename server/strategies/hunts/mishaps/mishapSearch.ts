@@ -65,6 +65,10 @@ export class MishapSearch implements Schedule {
     return this.#open.reduce((sum, { ladder }) => sum + ladder.bytes, this.stuck.bytes)
   }
 
+  get scope(): Schedule['scope'] {
+    return { ...this.mishaps, randomRuns: 0 }
+  }
+
   advance(): void {
     const { search, work } = this
     // A calm answers for all ladders, so none may complete a level before it has ended.

@@ -25,6 +25,7 @@ export const randomLuck = (random: Random): Luck => ({
 })
 
 export class StuckRuns implements Stalls {
+  readonly maxWaits = mishapHorizon.calmWaits
   readonly violations = new Map<string, StuckPath>()
   readonly suspicions = new Map<string, readonly number[]>()
   readonly #calms: Calms

@@ -123,8 +123,8 @@ export const reductions = {
   },
   drawnStartsCountAsAll: {
     file: 'server/engine/search/plan.ts',
-    replace: 'Boolean(has.hunt) && !options.countsMishaps',
-    by: '!options.countsMishaps',
+    replace: 'Boolean(has.hunt) && !options.isSystematic',
+    by: '!options.isSystematic',
     trap: 'test/server/engine/checker/world/drawnStarts.test.ts',
     test: 'does not make do',
   },

@@ -1,5 +1,6 @@
 /** Adds to a report the violations that lie beyond its bound: as verdicts, or as warnings if the bound excuses them. */
 import { withAssumptions } from '../../../../common/wire/assumptions.js'
+import { guaranteesOf } from '../../../../common/wire/guarantees.js'
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { plural } from '../../../../common/wire/text/amounts.js'
 import { distanceText } from '../../../../common/wire/trace/reason.js'
@@ -67,16 +68,16 @@ function withUntraced(report: CheckReport, name: string): CheckReport {
 /** @param judged the properties for which another attempt has looked beyond the bound */
 function taskOf(report: CheckReport, borders: Borders, judged: readonly string[]): BeyondTask {
   const { properties, statistics } = report
-  const { distinct, reductions } = statistics
+  const { distinct } = statistics
+  const { skipsOrders, states } = guaranteesOf(statistics)
   const holding = propertiesOf(borders.protocol).filter(
     ([name, { decidedBy, isGoal }]) =>
       properties[name].verdict === 'holds' && decidedBy !== 'path' && !isGoal && !judged.includes(name),
   )
   const names = holding.map(([name]) => name)
   const sought = holding.flatMap(([name, { decidedBy }]) => {
-    // These reductions preserve only what a property reads inside the bound.
-    const isReduced = reductions?.partialOrder || reductions?.macroSteps
-    const isUnjudged = decidedBy === 'step' || (decidedBy === 'state' && isReduced)
+    // Such a search preserves only what a property reads inside the bound.
+    const isUnjudged = decidedBy === 'step' || (decidedBy === 'state' && skipsOrders)
     return isUnjudged || borders.has('unjudged', name) || borders.has('violated', name) ? name : []
   })
   const statesFor = (purpose: keyof typeof stateBudgets) => {
@@ -85,8 +86,8 @@ function taskOf(report: CheckReport, borders: Borders, judged: readonly string[]
   }
   const countsMessages = borders.read === 'count'
   const needsMessages = countsMessages && names.some((name) => !properties[name].anyMessages)
-  // What message sets meet may have no real run, and the states that they stand for may be endless.
-  const isViolated = !reductions?.messageSets && names.some((name) => borders.has('violated', name))
+  // What covering states meet may have no real run, and the states that they stand for may be endless.
+  const isViolated = states !== 'covering' && names.some((name) => borders.has('violated', name))
   return {
     names,
     sought,

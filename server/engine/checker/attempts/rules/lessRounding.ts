@@ -94,10 +94,11 @@ export const drawFiner: Rule = (attempt) => ({
     const evidence = noEvidence(protocol)
     const finer = yield* catchProtocolError(propose({ purpose: 'lessRounding', protocol, options, evidence }))
     if (finer instanceof ProtocolError) return first
+    attempt.evidence.drawnFiner = open.filter((name) => finer.properties[name].verdict !== 'unknown')
     const verdicts = open.flatMap((name) => {
       const found = finer.properties[name]
       if (found.verdict === 'unknown') return nextTickOf(found) ? [[name, found] as const] : []
-      const isFinest = !found.text.includes(drawnFinerText)
+      const isFinest = !evidence.drawnFiner?.includes(name)
       const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${drawnFinerText}.` : found.text
       return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
     })

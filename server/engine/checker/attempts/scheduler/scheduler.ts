@@ -4,14 +4,14 @@
  */
 
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
-import type { Established } from '../../../../common/wire/established.js'
+import { type Established, joinEstablished } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
 import { now } from '../../../confinement/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { isUnlimited, recordsOfSearch, type Search, type SearchOptions } from '../../../search/index.js'
 import { searchedSteps } from '../../sentences.js'
-import { withNotes, withSuspicions } from '../../stalls.js'
+import { withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling } from '../attempt.js'
 import { walk } from '../extraSearches.js'
 import { isUnknownIn } from '../merge.js'
@@ -93,13 +93,7 @@ export class Scheduler implements Scheduling {
   /** What the searches for bugs have covered so far. @param open names of the properties that are not decided */
   establishedFor(open: readonly string[]): Established | undefined {
     const all = this.#entries.flatMap(({ contender }) => contender.established ?? [])
-    const properties = open.filter((name) => all.length > 0 && all.every((each) => each.properties.includes(name)))
-    if (properties.length === 0) return undefined
-    const counts = (['mishaps', 'faults', 'cuts'] as const).flatMap((name) => {
-      const reached = all.flatMap((each) => each[name] ?? [])
-      return reached.length > 0 ? [[name, Math.max(...reached)]] : []
-    })
-    return { properties, ...Object.fromEntries(counts), randomRuns: sumOf(all, ({ randomRuns }) => randomRuns) }
+    return joinEstablished(all, open)
   }
 
   /** Comes after all rules, which may still decide properties. */
@@ -108,9 +102,13 @@ export class Scheduler implements Scheduling {
     const established = this.establishedFor(
       Object.keys(properties).filter((name) => properties[name].verdict === 'unknown'),
     )
+    const notes = this.#entries.flatMap(({ contender }) => contender.notes ?? [])
     const suspicions = this.#entries.flatMap(({ contender }) => contender.suspicions ?? [])
     // If the check has begun again, the report has what the later searches have established.
-    return withSuspicions(established ? { established: withNotes(established), ...report } : report, suspicions)
+    return withSuspicions(
+      established ? { established: notes.length > 0 ? { ...established, notes } : established, ...report } : report,
+      suspicions,
+    )
   }
 
   enlist(name: string): FollowUp | undefined {
@@ -249,7 +247,7 @@ export class Scheduler implements Scheduling {
       effort,
       isEndNear: () => this.#isEndNear(standing, provers, effort),
       valuesRise: this.#valuesRise,
-      progress: entry.contender.scouting?.progress ?? entry.contender.established?.at(-1)?.mishaps ?? 0,
+      progress: entry.contender.scouting?.progress ?? 0,
     }
   }
 

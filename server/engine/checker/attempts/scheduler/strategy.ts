@@ -45,7 +45,7 @@ export interface Field {
   isEndNear(): boolean
   /** Has some strategy met a value that rises without end? Then no search can visit all states. */
   readonly valuesRise: boolean
-  /** See {@link Scouting.progress}; or the number of mishaps that it has covered. */
+  /** See {@link Scouting.progress}. */
   readonly progress: number
 }
 
@@ -72,10 +72,12 @@ export interface Contender {
   readonly growing?: Growing | undefined
   /** What each of its attempts has covered, if it only looks for bugs. */
   readonly established?: readonly Established[]
+  /** Sentences that define what it has established, so that a stored report keeps its meaning. */
+  readonly notes?: readonly string[]
   readonly suspicions?: CheckReport['suspicions']
   /** Has a value grown more often in its latest long run than it can in this many steps, and up to the end? */
   outgrows?(steps: number): boolean
-  /** What it has done before its first attempt, to find out whether one is worth while. */
+  /** Its work outside of attempts, and the signs that another turn is worthwhile. */
   readonly scouting?: Scouting
   /** The properties that it may still decide. None once it has ended. */
   scopeIn(standing: Standing): readonly string[]

@@ -1,5 +1,5 @@
 /**
- * Expands a state in macro steps, which `reductions/macroSteps/macroLists.ts` records.
+ * Expands a state in macro steps, which `strategies/macroSteps/macroLists.ts` records.
  *
  * The block has a memo for each request. A *slice* is the local state and the mailbox of a node,
  * and the surroundings. A *question* is an envelope and a bit; see `questionOf`.

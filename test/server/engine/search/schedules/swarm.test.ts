@@ -27,7 +27,7 @@ import { directSearch } from '../../../strategies/searches.js'
 /** A hunt that has taken only its first steps, which belong to swarm walks. */
 function walked(model: Model, steps: number, seed = 1): Search {
   const search = directSearch(model, { seed, complete: true, inFlight: 12 }, { order: 'hunt' })
-  while (search.schedule.hunt!.steps < steps && !search.run(now, 0));
+  while (search.schedule.statistics!.hunt!.steps < steps && !search.run(now, 0));
   return search
 }
 
@@ -44,7 +44,7 @@ for (const mistake of deepMistakes) {
 
 test('a swarm walk lets machines run only for about as many steps as it takes, and a seed gives one result', () => {
   const [one, again] = [0, 1].map(() => pure(() => walked(new Model(deepRaft()), 300)))
-  const { steps, members } = one.schedule.hunt!
+  const { steps, members } = one.schedule.statistics!.hunt!
   assert.equal(members[0].steps, steps)
   assert.ok(one.model.localStates.computed < 1.5 * steps, `${one.model.localStates.computed} for ${steps}`)
   assert.deepEqual(again.countsNow(), one.countsNow())
