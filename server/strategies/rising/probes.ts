@@ -1,12 +1,23 @@
 import { inTask, type SliceRunner, TimedOut } from '../../engine/confinement/index.js'
-import type { SearchRunner } from '../../engine/search/index.js'
+import type { Search } from '../../engine/search/search.js'
 import { type Counters, coarsestTick } from '../../engine/semantics/index.js'
 import { Grain, readsOnTicksOnly } from './grain.js'
 import { untakenBranchIn } from './untakenBranch.js'
 
+/** What a probe needs of the `SearchRunner`. */
+interface Runner {
+  readonly search: Search
+  complete(
+    work: ReturnType<Grain['probe']>,
+    stage: () => undefined,
+    isOver: undefined,
+    run: SliceRunner,
+  ): Promise<unknown>
+}
+
 /** Probes how the code uses counters and clocks, after a search. @returns the `Evidence` about clocks */
 export async function probeNumbers(
-  runner: SearchRunner,
+  runner: Runner,
   open: readonly string[],
   knownGrain: number | undefined,
   speculate: SliceRunner,
@@ -25,7 +36,7 @@ export async function probeNumbers(
 }
 
 /** @returns whether the probe was cut, by a limit or because the user's code does not end with other times */
-async function probeGrain(runner: SearchRunner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
+async function probeGrain(runner: Runner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
   try {
     return (await runner.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
   } catch (error) {
