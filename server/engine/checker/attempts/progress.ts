@@ -26,7 +26,9 @@ export class JointProgress {
     if (!progress) return work()
     const pulse = timers.setInterval(() => {
       try {
-        if (this.#isSilent && this.#largest) progress({ ...this.#joint(), statesPerSecond: 0 })
+        // A task's own search may get no turn in which it could report its stage.
+        const [stage] = [...this.#open.keys()].flatMap(({ options }) => options.task?.stage ?? [])
+        if (this.#isSilent && this.#largest) progress({ ...this.#joint(), statesPerSecond: 0, ...(stage && { stage }) })
       } catch (error) {
         this.#failure ??= { error }
       }
