@@ -23,6 +23,7 @@ import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/r
 import { replay } from '../../../../oracles/reference/replay.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 import { described } from '../../checker/described.js'
+import { checkAt } from '../../checker/withThresholds.js'
 import { searchedCompactly } from './compactSearches.js'
 
 /** Parts of a result that depend neither on the storage nor on the number of threads. */
@@ -148,7 +149,12 @@ longTest('after memory was full, a run is real and the shortest, and paths are n
       path: eventually(allCommit),
     }),
   })
-  const { properties, limits } = await check(protocol, { memory: 4 * 2 ** 20, threads: 2 })
+  const options = { memory: 4 * 2 ** 20, threads: 2 }
+  // The searches for bugs need no state graph to find the run that aborts.
+  const hunted = (await check(protocol, options)).properties.path!
+  assert.equal(hunted.verdict, 'violated')
+  replay(protocol, hunted.trace!)
+  const { properties, limits } = await checkAt({ idle: ['hunt', 'mishaps'] }, protocol, options)
   const { verdict, trace } = properties.state!
   assert.deepEqual([verdict, trace?.steps.length, trace?.shortest], ['violated', 19, true])
   replay(protocol, trace!)
