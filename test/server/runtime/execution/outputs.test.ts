@@ -100,7 +100,7 @@ await frontier(pingPong, { upTo: { loss: 1 }, expect: { 'never done': [{ loss: 1
     [true, true, true, false, false],
   )
   assert.equal(notebook.texts[2], '[ { loss: 0, inputs: { pinger: { go: 1 } } } ]')
-  assert.match(notebook.texts[1] ?? '', /never done +0 +1 {2}break it/)
+  assert.match(notebook.texts[1] ?? '', /never done +0 +1 {2}violated/)
   assert.match(notebook.errors[0]?.message ?? '', /^frontier\(\) takes a protocol/)
 })
 
