@@ -25,7 +25,7 @@ export function documentAt(program: NotebookProgram, path: string): { uri: strin
   if (cell) return { uri: cell.id, text: cell.text }
   const imported = program.importedAt(path)
   if (imported) return { uri: fileAddress(imported.notebook), text: imported.code }
-  const text = program.isFile(path) ? program.read(path) : undefined
+  const text = program.isFile(path) ? program.analysedText(path) : undefined
   return text === undefined ? undefined : { uri: fileAddress(path), text }
 }
 

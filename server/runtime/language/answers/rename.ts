@@ -58,7 +58,7 @@ function occurrencesOf(
       const { fileName, textSpan } = location
       const cell = program.moduleAt(fileName)?.cell
       if (cell && !isOwn(cell.text, textSpan)) continue
-      const name = program.read(fileName)?.slice(textSpan.start, textSpan.start + textSpan.length) ?? ''
+      const name = program.analysedText(fileName)?.slice(textSpan.start, textSpan.start + textSpan.length) ?? ''
       if (!cell && !program.isAuthored(fileName)) {
         return { refusal: `'${name}' is declared in ${libraryOf(fileName)}, which cannot be changed.` }
       }

@@ -279,6 +279,16 @@ export class NotebookProgram {
     return this.#textInMemory(path) ?? this.system.readFile(path)
   }
 
+  /**
+   * The text to which the offsets in an answer refer. The disk may have a newer one that no watcher has reported, and an
+   * edit at these offsets would damage it.
+   */
+  analysedText(path: string): string | undefined {
+    if (this.#isInstalled(path)) return this.read(path)
+    const tree = this.sources.trees.get(path) ?? this.#service?.getProgram()?.getSourceFile(path)
+    return tree?.text ?? this.read(path)
+  }
+
   /** @returns the program of TypeScript 7, for the caller to dispose */
   close(): NativeProject | undefined {
     this.#service?.dispose()
