@@ -7,7 +7,7 @@ export const reportStyle = `
 .pn-headline:has(> svg) { padding-left: 26px; } .pn-headline > svg { position: absolute; top: 4px; left: 0; stroke-width: 2.2; }
 .pn-headline > span, .pn-headline h3 { min-width: 0; color: var(--pn-fg); } .pn-headline h3 { font-size: 15px; line-height: 22px; }
 .pn-headline > p { min-width: 0; font-size: 12px; color: var(--pn-muted); }
-.pn .pn-reason { font-size: 14px; line-height: 21px; margin: 2px 0 8px; }
+.pn .pn-reason { font-size: 14px; line-height: 21px; margin: 0 0 8px; }
 .pn .pn-aftermath { margin: 2px 0 6px; }
 .pn .pn-reason + .pn-aftermath { margin-top: -7px; }
 .pn code { font: .92em var(--pn-code); color: inherit; padding: 1px 3px; border-radius: 3px; background: var(--vscode-textCodeBlock-background, #8882); }

@@ -15,6 +15,8 @@ scene('the first minute with Raft', async (code, page) => {
     .first()
     .waitFor()
   await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
+  // The lens comes late, and pushes the output down.
+  await page.locator('.codelens-decoration', { hasText: 'Check' }).first().waitFor()
   for (const part of ['h1', '.pn-reason', '.pn-selectedrow'])
     assert.ok(await isOnScreen(page, outputs.locator(part).first()), part)
   await walkCounterexample(page, outputs)
