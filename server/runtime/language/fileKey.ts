@@ -1,5 +1,6 @@
 /** Normalises paths and URIs, so that files can be compared. */
 import { realpathSync } from 'node:fs'
+import { sep } from 'node:path'
 import ts from 'typescript'
 import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
 import { unlessThrown } from '../../common/wire/errors.js'
@@ -15,3 +16,8 @@ export function fileKey(file: string): string {
 
 /** Like {@link fileKey} for a path, but a symbolic link has the key of its target. */
 export const realFileKey = (path: string): string => fileKey(unlessThrown(() => realpathSync(path)) ?? path)
+
+/** A path with forward slashes, as TypeScript writes it on every system. */
+export function withSlashes(path: string): string {
+  return sep === '/' ? path : path.replaceAll(sep, '/')
+}

@@ -3,12 +3,12 @@
  * precedence over those of the extension. `protocol-notebook` itself always comes from the extension.
  */
 import { isBuiltin } from 'node:module'
-import { dirname, join, sep } from 'node:path'
+import { dirname, join } from 'node:path'
 import ts from 'typescript'
 import { isSupported } from '../../../../protocols/model/validation/xstateVersions.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { driversSpecifier, isOwnModule } from '../../../common/wire/ownModules.js'
-import { fileKey } from '../fileKey.js'
+import { fileKey, withSlashes } from '../fileKey.js'
 import { findImport, resolvingOptions } from '../project/findImport.js'
 import { systemFor, tsconfigOf } from '../project/tsconfigs.js'
 import { isXState, xstateAt } from '../project/xstateCopy.js'
@@ -37,14 +37,14 @@ export class ModuleResolver {
     this.#notebook = notebook
     this.#layout = layout
     const folders = [libraryFolder(layout), join(layout.packages, 'node_modules'), layout.lib]
-    this.#bundledFolders = folders.map((folder) => `${folder.replaceAll(sep, '/')}/`)
+    this.#bundledFolders = folders.map((folder) => `${withSlashes(folder)}/`)
     this.#libraryKey = `${fileKey(libraryFolder(layout))}/`
   }
 
   resolve(specifier: string, from: string, mode: ts.ResolutionMode): ts.ResolvedModuleFull | undefined {
     if (isOwnModule(specifier)) {
       const api = specifier === driversSpecifier ? driversTypes(this.#layout) : this.#layout.api
-      return ts.sys.fileExists(api) ? { resolvedFileName: api, extension: ts.Extension.Dts } : undefined
+      return ts.sys.fileExists(api) ? { resolvedFileName: withSlashes(api), extension: ts.Extension.Dts } : undefined
     }
     // Our own library does not count as a third-party package, although npm also installs it in `node_modules`.
     const isOfPackage = () => from.includes('/node_modules/') && !this.isInside(fileKey(from))
@@ -55,7 +55,7 @@ export class ModuleResolver {
     // machine of a cell would have another type than a machine of the library.
     this.#hasXState ??= isSupported(xstateAt(dirname(this.#notebook))?.version ?? '0.0.0')
     const own = this.#hasXState ? this.#find(specifier, this.#notebook, mode) : undefined
-    return own ?? this.#find(specifier, join(this.#layout.packages, 'node_modules/x.ts'), mode)
+    return own ?? this.#find(specifier, `${withSlashes(this.#layout.packages)}/node_modules/x.ts`, mode)
   }
 
   /** Main files of the libraries that every notebook has, by their import names. */

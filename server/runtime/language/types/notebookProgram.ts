@@ -1,10 +1,10 @@
 /** A notebook as a TypeScript program. Each cell is a virtual module beside the notebook's file. */
 import { createHash } from 'node:crypto'
-import { dirname, posix, resolve, sep } from 'node:path'
+import { dirname, posix, resolve } from 'node:path'
 import ts from 'typescript'
 import type { API, APIRequestGenerator, RawCompilerOptions } from 'typescript-native/sync'
 import { analyseCells, type CellSource, type LinkedCell, moduleText, tooDeep } from '../cells.js'
-import { fileKey } from '../fileKey.js'
+import { fileKey, withSlashes } from '../fileKey.js'
 import { isNotebook } from '../notebookFile.js'
 import { stampOf } from '../project/fileStamp.js'
 import { findImport } from '../project/findImport.js'
@@ -353,9 +353,4 @@ function notebookPath(specifier: string, importer: string): string {
 /** Suffix of a cell's module path. It depends only on the cell's id, so that it stays the same when the cell moves. */
 function cellSuffix(id: string): string {
   return `.cell-${createHash('sha1').update(id).digest('hex').slice(0, 12)}`
-}
-
-/** A path with forward slashes, as TypeScript writes it on every system. */
-function withSlashes(path: string): string {
-  return sep === '/' ? path : path.replaceAll(sep, '/')
 }
