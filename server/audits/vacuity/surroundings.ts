@@ -155,5 +155,4 @@ export const untestedByNodes = ({ protocol, values }: Model): Untested[] => [
   ...[
     ...new Set([values.loss, ...Object.values(protocol.nodes).map(({ machine }) => lossIn(machine.config.context))]),
   ].flatMap((text) => (text ? ({ kind: 'lostParts', text } as const) : [])),
-  ...(values.hasFilledHoles ? [{ kind: 'filledHoles' } as const] : []),
 ]

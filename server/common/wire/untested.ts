@@ -170,7 +170,7 @@ export type Untested =
   | { readonly kind: 'timedWaits'; readonly name: string }
   /** A handler or a method names a global or a member of a client that does not exist, and may go on without it. */
   | { readonly kind: 'missingGlobals'; readonly name: string }
-  /** An array has had a hole, which `every` and `forEach` would skip. */
+  /** Only in the stored reports of releases that filled the holes of arrays. */
   | { readonly kind: 'filledHoles' }
   /** The list `except` of the property has these states. */
   | { readonly kind: 'acceptedEnds' | 'acceptedUnreachable'; readonly states: readonly string[] }

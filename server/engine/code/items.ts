@@ -27,3 +27,20 @@ export function refill(object: object, items: readonly unknown[]): void {
     for (let at = 0; at < items.length; at += 2) Map.prototype.set.call(object, items[at], items[at + 1])
   }
 }
+
+/** Do two arrays have the same length and the same holes? */
+export function haveSameIndices(one: readonly unknown[], other: readonly unknown[]): boolean {
+  if (one.length !== other.length) return false
+  for (let at = 0; at < one.length; at++) if (at in one !== at in other) return false
+  return true
+}
+
+/** Like `map`, but the result is a plain array whatever the class of the list is. Holes stay holes. */
+export function mapItems(list: readonly unknown[], change: (item: unknown, at: number) => unknown): unknown[] {
+  const made: unknown[] = []
+  for (let at = 0; at < list.length; at++) {
+    if (at in list) made.push(change(list[at], at))
+    else made.length++
+  }
+  return made
+}

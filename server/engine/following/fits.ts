@@ -114,7 +114,7 @@ function fitsSpecial(pattern: unknown, value: unknown): boolean {
 
 function same(a: unknown, b: unknown): boolean {
   if (Array.isArray(a)) {
-    return Array.isArray(b) && a.length === b.length && a.every((inner, index) => fitsValue(inner, b[index]))
+    return Array.isArray(b) && a.length === b.length && [...a].every((inner, index) => fitsValue(inner, b[index]))
   }
   if (a instanceof Set || a instanceof Map) {
     if (a.constructor !== b?.constructor || a.size !== (b as Set<unknown>).size) return false

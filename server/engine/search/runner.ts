@@ -280,7 +280,11 @@ export class SearchRunner {
     this.checkpoint = pure(() => new Checkpoint(this.search, this.options))
     this.checkpoint.orderRead = orderRead
     this.checkpoint.shortHorizon = shortHorizon
-    const change = outdatedBy === 'ids' ? 'generated other ids' : 'modelled its stores differently'
+    const change = {
+      ids: 'generated other ids',
+      stores: 'modelled its stores differently',
+      aliases: 'kept no aliases or holes in its states',
+    }[outdatedBy!]
     this.checkpoint.warnings.add(
       `The checkpoint "${file}" is of a release that ${change}, which led to other states. The search began again.`,
     )

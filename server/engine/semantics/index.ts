@@ -23,6 +23,7 @@ export {
 } from './actions.js'
 export { CallFreeStates } from './actors/callFreeStates.js'
 export { carriersOf } from './actors/callNumbers.js'
+export { aliasingIn } from './actors/changeable.js'
 export { exceedsDeclaredMax } from './actors/children.js'
 export { type Logic, Logics, missingActors, type Origin } from './actors/logics.js'
 export { outcomeValue } from './actors/relays.js'
@@ -73,6 +74,7 @@ export {
   type LinkQueues,
   refuseConnections,
 } from './environment/connections.js'
+export { withoutAliasing } from './environment/durableAliases.js'
 export { messagesView } from './environment/messagesView.js'
 export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
 export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'

@@ -41,7 +41,8 @@ export function erasedKey(value: unknown, erase: (text: string) => string | unde
   if (opaque !== undefined) return `<${JSON.stringify(opaque)}${numberOf(value)}>`
   const instance = instanceOf(value as object)
   if (instance) return `<${numberOf(Object.getPrototypeOf(value))}>${erasedKey(instance.fields, erase)}`
-  if (Array.isArray(value)) return `[${value.map((item) => erasedKey(item, erase)).join()}]`
+  if (Array.isArray(value))
+    return `[${Array.from(value, (item, at) => (at in value ? erasedKey(item, erase) : 'hole')).join()}]`
   if (value instanceof Map) {
     const entries = [...value].map(([key, item]) => `${erasedKey(key, erase)}:${erasedKey(item, erase)}`)
     return `M[${entries.sort().join()}]`

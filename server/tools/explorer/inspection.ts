@@ -16,7 +16,7 @@ import { codeText, eventText, nodeChangesTexts, stateText } from '../../common/w
 import type { ExplainedExpression } from '../../common/wire/trace/explanation.js'
 import type { NodeId, Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { pure, TimedOut, withTimeout } from '../../engine/confinement/index.js'
-import { faultBudgets, slot, Views } from '../../engine/semantics/index.js'
+import { faultBudgets, slot, Views, withoutAliasing } from '../../engine/semantics/index.js'
 import type { Replayed } from '../../engine/traces/index.js'
 import { partsAlong } from '../../engine/traces/writer.js'
 import { Walk } from './walk.js'
@@ -178,7 +178,7 @@ export class Inspection {
   /** Possible values of a node's durable keys after a crash. */
   #afterCrash(local: number, durable: readonly string[]): ShownValue[] {
     const { context, survivors } = this.#replayed.model.localStates.all[local]
-    if (survivors) return survivors.map(({ value }) => shownTree(value))
+    if (survivors) return survivors.map(({ value }) => shownTree(withoutAliasing(value as object)))
     const keys = durable.map((key) => [key, (context as Record<string, unknown>)[key]])
     return [shownTree(Object.fromEntries(keys))]
   }

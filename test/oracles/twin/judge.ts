@@ -132,8 +132,8 @@ export class Living {
       status,
       output,
       emitted: this.#emitted,
-      sent: this.#sent,
-      timers: this.#pending().map(([, { timer }]) => timer),
+      sent: snapshotOf(this.#sent),
+      timers: this.#pending().map(([, { timer }]) => snapshotOf(timer)),
     }
     this.#emitted = []
     this.#sent = []
@@ -142,7 +142,7 @@ export class Living {
   }
 
   give(event: EventObject): Moment {
-    this.#actor.send(event)
+    this.#actor.send(snapshotOf(event))
     return this.moment()
   }
 
@@ -194,10 +194,10 @@ export class Living {
 }
 
 /** A copy that no later change in place reaches. */
-function snapshotOf(value: unknown): unknown {
+function snapshotOf<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return value.map(snapshotOf)
-  if (value instanceof Map) return new Map([...value].map(snapshotOf) as [unknown, unknown][])
-  if (value instanceof Set) return new Set([...value].map(snapshotOf))
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, snapshotOf(part)]))
+  if (Array.isArray(value)) return value.map(snapshotOf) as T
+  if (value instanceof Map) return new Map([...value].map(snapshotOf)) as T
+  if (value instanceof Set) return new Set([...value].map(snapshotOf)) as T
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, snapshotOf(part)])) as T
 }

@@ -1,17 +1,18 @@
 /**
  * Tries many random machines: `node out/test/oracles/twin/run.js --machines 1000000 --seed 1 --jobs 2`. With `--actors`, they
- * invoke and spawn. If the run is stopped, its last line gives the seed to continue with. The exit code is 1 if there
+ * invoke and spawn, and with `--in-place`, they change their context in place.
+ * If the run is stopped, its last line gives the seed to continue with. The exit code is 1 if there
  * was a difference.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { parseArgs } from 'node:util'
-import { families, statecharts } from './seeds.js'
+import { changers, families, statecharts } from './seeds.js'
 
 /** Seeds that a job tries at a time. */
 interface Portion {
   readonly from: number
   readonly to: number
-  readonly actors: boolean
+  readonly kind: keyof typeof kinds
   /** Should the job find a small machine that shows the difference? */
   readonly tell: boolean
 }
@@ -20,6 +21,7 @@ interface Tried extends Portion {
   readonly differences: readonly string[]
 }
 
+const kinds = { statecharts, families, changers }
 const portionSize = 200
 /** Limit on the differences that are shown with a small machine, because it takes time to find one. */
 const mostTold = 10
@@ -35,7 +37,7 @@ if (process.send) process.on('message', (portion: Portion) => process.send?.(tri
 else await runAll()
 
 function tried(portion: Portion): Tried {
-  const trials = portion.actors ? families : statecharts
+  const trials = kinds[portion.kind]
   const differences: string[] = []
   for (let seed = portion.from; seed < portion.to; seed++) {
     try {
@@ -53,7 +55,9 @@ function tried(portion: Portion): Tried {
 async function runAll(): Promise<void> {
   const option = (value: string) => ({ type: 'string', default: value }) as const
   const options = { machines: option('10000'), seed: option('1'), jobs: option('1') }
-  const { values } = parseArgs({ options: { ...options, actors: { type: 'boolean', default: false } } })
+  const { values } = parseArgs({
+    options: { ...options, actors: { type: 'boolean' }, 'in-place': { type: 'boolean' } },
+  })
   const [machines, first, jobs] = [values.machines, values.seed, values.jobs].map((value) => {
     if (/^[1-9]\d*$/.test(value)) return Number(value)
     throw new Error(`${value} is no number from 1 on.`)
@@ -82,7 +86,7 @@ async function runAll(): Promise<void> {
         const portion = {
           from: next,
           to: Math.min(next + portionSize, end),
-          actors: values.actors,
+          kind: values.actors ? 'families' : values['in-place'] ? 'changers' : 'statecharts',
           tell: found < mostTold,
         }
         next = portion.to

@@ -6,7 +6,7 @@ import { textOf } from './term.js'
 export function same(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
-  if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, i) => same(item, b[i]))
+  if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && same({ ...a }, { ...b })
   if (a instanceof Map) return b instanceof Map && same([...a], [...b])
   if (a instanceof Set) return b instanceof Set && same([...a], [...b])
   if (Array.isArray(b) || b instanceof Map || b instanceof Set) return false

@@ -7,6 +7,7 @@ import { randomFamily } from './actors/randomFamily.js'
 import type { Case } from './case.js'
 import { compare } from './compare.js'
 import type { Difference } from './holding.js'
+import { randomInPlaceCase, runOf } from './inPlaceMachine.js'
 import { randomCase } from './randomMachine.js'
 import { smallest } from './smaller.js'
 import { made, textOf } from './term.js'
@@ -50,6 +51,12 @@ const ways = ['search', 'step', 'simulation', 'step', 'search', 'step', 'simulat
 export const statecharts = new Trials(randomCase, (seed, term) =>
   compare(made(term, words) as Case, ways[seed % ways.length]),
 )
+
+/** Machines that change their context in place. */
+export const changers = new Trials(randomInPlaceCase, (seed, term) => {
+  const run = runOf(seed, term)
+  return compare(run, 'step') ?? compare(run, 'simulation') ?? compare(run, seed % 2 ? 'search' : 'search in any order')
+})
 
 /** Machines with actors. */
 export const families = new Trials(randomFamily, (seed, term) => compareFamily(term, seed % 16 ? 'step' : 'search'))

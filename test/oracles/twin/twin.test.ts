@@ -6,11 +6,12 @@ import assert from 'node:assert/strict'
 import { asOneCheck } from '../../../server/engine/code/perCheck.js'
 import { effort, scaledTest } from '../../effort.js'
 import { seedsFrom } from '../../seeded.js'
-import { families, statecharts } from './seeds.js'
+import { changers, families, statecharts } from './seeds.js'
 
 for (const [machines, kind, generator] of [
   [effort(160, 2000), 'statecharts', statecharts],
   [effort(32, 500), 'machines with actors', families],
+  [effort(50, 5000), 'machines that change their context in place', changers],
 ] as const) {
   scaledTest(`${machines} random ${kind} do here what they do in XState`, async () => {
     const seeds = seedsFrom(1, machines)

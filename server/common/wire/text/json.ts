@@ -18,7 +18,8 @@ export function toJson(value: unknown): JsonValue {
   if (value === null) return null
   const $opaque = opaqueName(value)
   if ($opaque !== undefined) return { $opaque }
-  if (Array.isArray(value)) return value.map(toJson)
+  // JSON has no holes, and would write them as `null`.
+  if (Array.isArray(value)) return Array.from(value, toJson)
   if (value instanceof Map) return { $map: [...value].map(([key, item]) => [toJson(key), toJson(item)]) }
   if (value instanceof Set) return { $set: [...value].map(toJson) }
   const instance = shownInstance(value as object)

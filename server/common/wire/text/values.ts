@@ -17,7 +17,7 @@ export function valueText(value: unknown): string {
   if (typeof value === 'string') return withShortIds(ambiguous.test(value) ? JSON.stringify(value) : value)
   const special = specialText(value, valueText)
   if (special !== undefined) return special
-  if (Array.isArray(value)) return `[${value.map(itemText).join(', ')}]`
+  if (Array.isArray(value)) return `[${Array.from(value, itemText).join(', ')}]`
   if (value instanceof Set) return `Set{${[...value].map(itemText).join(', ')}}`
   if (value instanceof Map) return `Map{${[...value].map(mapEntry).join(', ')}}`
   if (typeof value === 'bigint') return `${value}n`

@@ -15,7 +15,11 @@ export const isUtility = (callee: object, url: string): boolean =>
   /\/node_modules\/(lodash([-.]\w+)?|es-toolkit|underscore)\/(?!(.*\/)?fp\/)/.test(url) && !('placeholder' in callee)
 
 /** Many of these functions are anonymous. So it is the last word of `_.merge`, or of a compiler's `merge_1.default`. */
-export const utilityName = ({ text }: Call): string => /([a-z]*)[_\d]*(\.default)?$/i.exec(text)?.[1] ?? ''
+export const utilityName = ({ text }: Pick<Call, 'text'>): string =>
+  /([a-z]*)[_\d]*(\.default)?$/i.exec(text)?.[1] ?? ''
+
+/** Does a utility that is called by this text change its first argument? */
+export const changesArgument = (text: string): boolean => changing.test(utilityName({ text }))
 
 /** Does the call wrap its argument, as `_(list)` and `_.chain(list)` do? */
 export const startsChain = (callee: { name: string }, name: string): boolean =>

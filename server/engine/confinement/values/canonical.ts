@@ -59,6 +59,8 @@ export const isTrue = new Primitive(true)
 export const isFalse = new Primitive(false)
 export const isNull = new Primitive(null)
 export const isUndefined = new Primitive(undefined)
+/** A missing index of an array, which `every` and `filter` skip. */
+export const hole = new Primitive(undefined, 'hole')
 
 /** The opaque constants and classes of one table. Those that share a name are numbered to keep them apart. */
 export class Opaques {
@@ -189,7 +191,7 @@ function primitiveText(value: unknown): string {
 function textOfObject(value: object, isOrdered: boolean, opaques: Opaques): string {
   const text = (part: unknown) => textOf(part, isOrdered, opaques)
   const joined = (parts: string[]) => (isOrdered ? parts : parts.sort()).join()
-  if (Array.isArray(value)) return `[${value.map(text).join()}]`
+  if (Array.isArray(value)) return `[${Array.from(value, (item, at) => (at in value ? text(item) : hole.key)).join()}]`
   if (value instanceof Map) return `M[${joined(Array.from(entriesIn(value), ([k, v]) => `${text(k)}:${text(v)}`))}]`
   if (value instanceof Set) return `S[${joined(Array.from(itemsIn(value), text))}]`
   const names = isOrdered ? keysIn(value) : keysIn(value).sort()

@@ -1,5 +1,5 @@
 import { isOpaque } from '../../../common/wire/text/instances.js'
-import { entriesIn, itemsIn } from '../../code/items.js'
+import { entriesIn, haveSameIndices, itemsIn } from '../../code/items.js'
 import { isPlainObject } from '../../code/objects.js'
 import type { LastingObjects } from './identity/aliases.js'
 import { hasSymbolKeys, keysIn } from './orders.js'
@@ -32,7 +32,7 @@ export const isRecord = (object: object): boolean => isPlainObject(object) && !i
 
 function hasSameParts(value: object, canonical: object, lasting: LastingObjects | undefined): boolean {
   if (Array.isArray(value)) {
-    if (!Array.isArray(canonical) || value.length !== canonical.length) return false
+    if (!Array.isArray(canonical) || !haveSameIndices(value, canonical)) return false
     for (let i = 0; i < value.length; i++) if (!isSame(value[i], canonical[i], lasting)) return false
     return true
   }

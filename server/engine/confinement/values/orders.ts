@@ -405,8 +405,8 @@ function copied(value: unknown, showsOrder: boolean): unknown {
   }
   const fill = (part: unknown): unknown => {
     if (Array.isArray(part)) {
-      const made = keep<unknown[]>(part, [])
-      for (const item of part) made.push(copy(item))
+      const made = keep<unknown[]>(part, new Array(part.length))
+      for (let at = 0; at < part.length; at++) if (at in part) made[at] = copy(part[at])
       return made
     }
     if (part instanceof natives.Set) {

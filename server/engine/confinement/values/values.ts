@@ -18,6 +18,7 @@ import {
   type Canonical,
   Composite,
   Hash,
+  hole,
   isFalse,
   isNull,
   isTrue,
@@ -69,8 +70,8 @@ export class CanonicalValues {
   readonly hidden = new WatchedConstants()
   /** False once any value has held an instance or an opaque constant. Cached code paths are then not safe to replay. */
   arePlain = true
-  /** True once an array had a hole, which its representative fills with `undefined`. */
-  hasFilledHoles = false
+  /** True once an array has had a hole. An old checkpoint may then have other states. */
+  hasHoles = false
   /** What the representative of some collection lacks: see {@link lossOf}. */
   loss: string | undefined
   /** The composite values, by the first of their hashes. */
@@ -256,9 +257,11 @@ export class CanonicalValues {
     for (let i = first.length; i < length; i++) {
       this.#places[depth] = i
       const part = this.#visit(value[i])
-      if (part === isUndefined && !(i in value)) this.hasFilledHoles = true
-      hash.take(part)
-      added.push(part.value)
+      const isHole = part === isUndefined && !(i in value)
+      this.hasHoles ||= isHole
+      hash.take(isHole ? hole : part)
+      if (isHole) added.length++
+      else added.push(part.value)
     }
     const parts = before ? first.concat(added) : added
     const isSame = (other: object) =>
@@ -461,6 +464,7 @@ function isBeginning(items: readonly unknown[], of: readonly unknown[]): boolean
   for (let i = 0; i < items.length; i++) {
     const item = items[i]
     if ((item !== of[i] || item === 0) && !Object.is(item, of[i])) return false
+    if (item === undefined && i in items !== i in of) return false
   }
   return true
 }

@@ -8,7 +8,7 @@ import { type Protocol, ProtocolError } from '../../../../protocols/model/index.
 import { portableDigestOf } from '../../code/digest.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { inTask, OrderMatters, type OrderRead, pure } from '../../confinement/index.js'
-import { haveMadeIds, prefixOf } from '../../semantics/index.js'
+import { aliasingIn, haveMadeIds, prefixOf } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { OtherSteps } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
@@ -57,6 +57,8 @@ interface Header {
   readonly hasRealisticIds?: true
   /** See {@link storesVersion}. `undefined` in files of 0.4.0 and earlier. */
   readonly storesVersion?: number
+  /** `undefined` in files of 0.6.0 and earlier, whose states have neither aliases nor holes. */
+  readonly keepsAliases?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
   readonly orderRead?: OrderRead
@@ -81,10 +83,11 @@ export class Checkpoint {
   /** Likewise, why it keeps dates. */
   shortHorizon: ShortHorizon | undefined
   /** Set if the file's states differ from this model's because of its release. The search then has to begin again. */
-  outdatedBy: 'ids' | 'stores' | undefined
+  outdatedBy: 'ids' | 'stores' | 'aliases' | undefined
   /** True if the file is of a release that generated numbered ids, and never reused the numbers of calls. */
   hasNumberedIds = false
   #hasOtherStores = false
+  #lacksAliases = false
   readonly #resumable: Resumable
   readonly #identity: Required<Omit<Header, 'fingerprint' | 'orderRead' | 'shortHorizon' | 'seconds' | 'scalars'>>
 
@@ -106,6 +109,7 @@ export class Checkpoint {
       incidents: incidentsOf(model.protocol),
       hasRealisticIds: true,
       storesVersion,
+      keepsAliases: true,
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
     }
@@ -130,6 +134,7 @@ export class Checkpoint {
       if (!this.#continues(header)) return undefined
       this.hasNumberedIds = !header.hasRealisticIds
       this.#hasOtherStores = header.storesVersion !== storesVersion
+      this.#lacksAliases = !header.keepsAliases
       const isRecognised = header.protocol === this.#identity.protocol
       await inTask(() => pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised)))
       return header.seconds
@@ -154,13 +159,15 @@ export class Checkpoint {
 
   #noteOutdated(error: unknown): boolean {
     if (!(error instanceof OtherSteps)) return false
-    const { nodes, protocol } = this.search.model
+    const { nodes, protocol, values, localStates } = this.search.model
     const hasStore = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).isReadyMade)
     if (this.hasNumberedIds && haveMadeIds(nodes)) {
       this.outdatedBy = 'ids'
       // That release reused ids, so the file may fit a search that does.
       assertPreparedFor(protocol, ['manyIds'])
     } else if (this.#hasOtherStores && hasStore) this.outdatedBy = 'stores'
+    else if (this.#lacksAliases && (values.hasHoles || localStates.all.some(({ chart }) => aliasingIn(chart))))
+      this.outdatedBy = 'aliases'
     return this.outdatedBy !== undefined
   }
 

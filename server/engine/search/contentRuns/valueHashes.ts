@@ -3,7 +3,7 @@
  * and never decide whether two are equal.
  */
 import { mix, textHashes } from '../../interning/index.js'
-import { beyondContext, type Model, snapshotKey, treeOf, withoutData } from '../../semantics/index.js'
+import { aliasingIn, beyondContext, type Model, snapshotKey, treeOf, withoutData } from '../../semantics/index.js'
 
 /** Hash of 64 bits. */
 type Hash = readonly [low: number, high: number]
@@ -35,7 +35,7 @@ export class ValueHashes {
     const hashes = (value: unknown) => [values.of(value).a, values.of(value).b]
     // Leave the output out of the key, because its interned name depends on thread timing.
     const key = chart && snapshotKey(withoutData(chart), values).key
-    const hasMore = chart?.error !== undefined || treeOf(chart) !== undefined
+    const hasMore = chart?.error !== undefined || treeOf(chart) !== undefined || aliasingIn(chart) !== undefined
     return [
       [node, shape.input, key, hashes(context), hashes(hasMore ? beyondContext(chart) : chart?.output)],
       timers.map(({ id, to, forgotten, held, event, left, owner }) => [

@@ -16,6 +16,7 @@ import {
   type Step,
   type SuccessorSink,
   type Successors,
+  timerIdentity,
 } from '../../semantics/index.js'
 import { Level } from './fairGraph.js'
 import { ByUnshift, type FairLabels, type Unshift } from './fairLabels.js'
@@ -216,7 +217,13 @@ export class Obligations implements SuccessorSink {
       changeTimers(origins, step.timers, () => -1)
       return before.flatMap((timer, place) => {
         const later = after[origins.indexOf(place)]
-        return later && later.forgotten === timer.forgotten ? [] : this.labels.ofTimer(node, timer, this.#unshift)
+        // A change in place can give a timer another event, and with it another label.
+        const { values } = this.successors.model
+        const isSame =
+          later &&
+          later.forgotten === timer.forgotten &&
+          (later.event === timer.event || timerIdentity(later, values) === timerIdentity(timer, values))
+        return isSame ? [] : this.labels.ofTimer(node, timer, this.#unshift)
       })
     })
   }

@@ -1,67 +1,88 @@
-/** The data of a node's machine and of its children, as one value that a step may change in place. */
+/** The data of a node's machine, of its children and of its timers, as one value that a step may change in place. */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
-import { isReadOnly } from '../../code/objects.js'
 import type { Substitutions } from '../../confinement/substitutions.js'
+import type { Aliasing } from '../../confinement/values/inPlace/aliasing.js'
 import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
-import { copyOf } from '../../confinement/values/inPlace/places.js'
-import type { Pending } from '../timers/timers.js'
-import type { Children } from './children.js'
+import { Likenesses } from '../../confinement/values/inPlace/likenesses.js'
+import type { Pending, Timer } from '../timers/timers.js'
 import { isOutcomeEvent, isRelay } from './relays.js'
+import { type ActorState, isStoredRef, treeOf } from './tree.js'
 
-/**
- * Collects the data of a machine and its children. Children are grouped by logic, because their paths depend on the
- * order in which they were spawned.
- */
-function dataOf({ context }: AnyMachineSnapshot, children: Children): { own: object; of: Record<string, object[]> } {
-  const of: Record<string, object[]> = {}
-  for (const { logic, actor } of children.all) {
-    // An actor whose `systemId` is taken gets no snapshot.
-    const { context, output } = actor._snapshot ?? {}
-    if (logic.runs) of[logic.key] = [...(of[logic.key] ?? []), { context, output }]
-  }
-  return { own: context, of }
+/** `undefined` if the node has no aliases, or does not record them. */
+export const aliasingIn = (snapshot: AnyMachineSnapshot | undefined): Aliasing | undefined =>
+  (snapshot as { readonly aliasing?: Aliasing } | undefined)?.aliasing
+
+interface NodeData {
+  readonly $context: object
+  readonly $children?: readonly (object | undefined)[]
+  /** A Set, because the order of timers depends on their contents. */
+  readonly $timers?: ReadonlySet<readonly [id: Timer['id'], to: Timer['to'], event: EventObject]>
 }
 
-/** The timers' events, except actor outcomes: an outcome comes from outside and shares no objects with the node. */
-const eventsOf = (timers: readonly Pending[]): EventObject[] =>
-  timers.map(({ timer }) => timer.event).filter((event) => !isOutcomeEvent(event))
+const dataOf = (snapshot: AnyMachineSnapshot, timers: readonly Timer[]): NodeData => ({
+  $context: snapshot.context,
+  $children: treeOf(snapshot)?.actors.map(dataOfChild),
+  $timers: timers.length > 0 ? new Set(timers.map(({ id, to, event }) => [id, to, event] as const)) : undefined,
+})
 
-/** Gives each child a mutable copy of its data. @returns the node's snapshot and the event, also as mutable copies */
-export function withCopies(
-  inPlace: InPlace,
-  snapshot: AnyMachineSnapshot,
-  children: Children,
-  given: EventObject,
-  timers: readonly Pending[],
-): [AnyMachineSnapshot, EventObject] {
-  const { context: data, event } = inPlace.copies(dataOf(snapshot, children), given, eventsOf(timers))
-  for (const { logic, actor } of children.all)
-    if (logic.runs) actor._snapshot = { ...actor._snapshot, ...data.of[logic.key].shift() }
-  return [{ ...snapshot, context: data.own } as AnyMachineSnapshot, event]
+/** Other kinds of actors run no code. An actor whose `systemId` is taken has no snapshot. */
+const dataOfChild = ({ kind, snapshot }: ActorState): object | undefined =>
+  snapshot && (kind === 'machine' || kind === 'transition')
+    ? { context: snapshot.context, output: snapshot.output }
+    : undefined
+
+/** The outcome of an actor comes from outside, and a message that waits to leave has been copied. */
+const mayShare = ({ outcome, held }: Timer): boolean => outcome === undefined && held === undefined
+
+const sharingTimers = (timers: readonly Pending[]): Timer[] => timers.map(({ timer }) => timer).filter(mayShare)
+
+/** What a step starts from. */
+export interface StepInput {
+  readonly snapshot: AnyMachineSnapshot
+  readonly event: EventObject
+  readonly timers: readonly Pending[]
 }
 
-/** Also copies the parts of an actor's outcome that have stayed frozen because they equal another object. */
-export function withOwnParts(event: EventObject, substitutions: Substitutions): EventObject {
-  if (!isRelay(event) || !isOutcomeEvent(event.event)) return event
-  const outcome = copyOf(event.event, (part, _, make) => {
-    if (isReadOnly(part)) substitutions.note({ kind: 'separateOutcomes' })
-    return make()
+/** Mutable copies of all that a step gets. @param fired the timer that has the event, if one does */
+export function withCopies(inPlace: InPlace, { snapshot, event, timers }: StepInput, fired?: Timer): StepInput {
+  const aliasing = aliasingIn(snapshot)
+  const mayHaveAliases = aliasing !== undefined || !inPlace.recordsAliases
+  const firing = fired && mayShare(fired) ? [{ ...fired, event }] : []
+  const copied = [...firing, ...(mayHaveAliases ? sharingTimers(timers) : [])]
+  const { $context: context, $children, $timers } = inPlace.copyOfData(dataOf(snapshot, copied), aliasing)
+  const events = Array.from($timers ?? [], (timer) => timer[2])
+  const tree = treeOf(snapshot)
+  const actors = tree?.actors.map((actor, at) =>
+    $children?.[at] ? { ...actor, snapshot: { ...actor.snapshot, ...$children[at] } } : actor,
+  )
+  let next = firing.length
+  const withEvent = ({ timer, from }: Pending): Pending => ({
+    timer: mayShare(timer) ? { ...timer, event: events[next++] } : timer,
+    from,
   })
-  return { ...event, event: outcome } as EventObject
+  return {
+    snapshot: { ...snapshot, context, ...(tree && { tree: { ...tree, actors } }) } as AnyMachineSnapshot,
+    event: firing.length > 0 ? events[0] : inPlace.copyOfEvent(event),
+    timers: mayHaveAliases ? timers.map(withEvent) : timers,
+  }
 }
 
-/** A copy of the durable keys with which a node starts again. */
-export const durableCopy = (inPlace: InPlace, own: object): object => inPlace.copies({ own }, {}, []).context.own
+/** Equal parts of an actor's outcome become separate copies, although the real actor may give one object twice. */
+export function noteSeparateOutcome(event: EventObject, substitutions: Substitutions): void {
+  if (!isRelay(event) || !isOutcomeEvent(event.event)) return
+  const likenesses = new Likenesses()
+  likenesses.of(event.event)
+  if (likenesses.repeated.size > 0) substitutions.note({ kind: 'separateOutcomes' })
+}
 
-/** Records which objects the data shares after a step that ran on mutable copies. */
-export function noteChanged(
-  inPlace: InPlace,
-  snapshot: AnyMachineSnapshot,
-  children: Children,
-  timers: readonly Pending[],
-  substitutions: Substitutions,
-): void {
-  inPlace.note(dataOf(snapshot, children), eventsOf(timers))
-  if (inPlace.getter) substitutions.note({ kind: 'fixedGetters', names: [inPlace.getter] })
+/** The snapshot after a step that has run on copies, with the record of its aliases. */
+export function withAliasing(inPlace: InPlace, { snapshot, timers }: Omit<StepInput, 'event'>): AnyMachineSnapshot {
+  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharingTimers(timers)), (object, top) => {
+    if (isStoredRef(object)) return 'separate'
+    if (object === snapshot.context || !inPlace.isConstant(object)) return undefined
+    // Each timer has its own copy of an event that the machine declares.
+    return top === '$timers' && ('type' in object || !inPlace.constants.has(object)) ? 'separate' : 'fixed'
+  })
+  return aliasing || aliasingIn(snapshot) ? Object.assign({ ...snapshot }, { aliasing }) : snapshot
 }

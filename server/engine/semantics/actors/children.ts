@@ -15,7 +15,7 @@ import { running } from '../../confinement/values/running.js'
 import { timerName } from '../machine/delays.js'
 import { origin } from '../machine/machineError.js'
 import type { Action } from '../machine/runAction.js'
-import type { Timer } from '../timers/timers.js'
+import type { Pending, Timer } from '../timers/timers.js'
 import { type Child, freePath, type LiveActor, phaseOf, phases } from './child.js'
 import type { Logic, Logics, Origin } from './logics.js'
 import type { Names } from './names.js'
@@ -59,6 +59,8 @@ export class Children {
   readonly registered = new Map<string, object>()
   readonly #byActor = new Map<object, Child>()
   readonly #byPath = new Map<string, Child>()
+  /** What {@link live} has made of each object in this step. */
+  readonly #live = new Map<object, unknown>()
   /** The stored child that is being restored right now. */
   #restoring: ActorState | undefined
   /** True if the event of the step has gone to a child. */
@@ -85,6 +87,7 @@ export class Children {
     this.#refused = undefined
     this.isRouting = false
     this.dropsAnswer = false
+    if (this.#live.size > 0) this.#live.clear()
     if (this.all.length === 0) return
     this.#failed = []
     this.withoutHandler = []
@@ -195,12 +198,21 @@ export class Children {
   /** Replaces the refs in a stored value with live actors. */
   live<T>(value: T): T {
     if (!this.mayHoldRefs) return value
-    return exchanged(value, (part) => {
+    const actorFor = (part: object): object | undefined => {
       if (!isStoredRef(part)) return undefined
       const actor = part.$actor === '' ? this.host.self : this.at(part.$actor)?.actor
       if (actor) return actor
       throw new ImpureError(`the ref of the actor "${part.$actor}" belongs to no child of this node: pass on its id.`)
-    })
+    }
+    return exchanged(value, actorFor, this.#live)
+  }
+
+  /** Like {@link live}, for timers whose events may share objects with a context. */
+  liveTimers(timers: readonly Pending[]): Pending[] {
+    return timers.map(({ timer, from }) => ({
+      timer: timer.outcome ? timer : { ...timer, event: this.live(timer.event) },
+      from,
+    }))
   }
 
   /** Takes over an actor that is being constructed, before its logic has done anything. */

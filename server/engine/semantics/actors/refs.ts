@@ -1,10 +1,10 @@
 /** Finds and replaces actor refs inside values. */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { isOpaque } from '../../../common/wire/text/instances.js'
+import { type Fields, isOpaque } from '../../../common/wire/text/instances.js'
 import { isPlainObject, isReadOnly } from '../../code/objects.js'
 import { changeableWith, hasItems, partsOf, withParts } from '../../confinement/values/identity/parts.js'
-import { fieldsOf } from '../../confinement/values/instances/classes.js'
+import { changeable, fieldsOf } from '../../confinement/values/instances/classes.js'
 import { isActor } from '../../confinement/values/instances/opaque.js'
 import { isStoredRef } from './tree.js'
 
@@ -29,9 +29,13 @@ export function walk(value: unknown, visit: (part: unknown) => boolean, seen = n
  * Copies a value, replacing some of the objects in it. Unaffected parts are shared with the original.
  *
  * @param otherFor returns `undefined` for an object that stays
+ * @param done results so far. Calls that share it preserve the aliases between their values.
  */
-export function exchanged<T>(value: T, otherFor: (part: object) => object | undefined): T {
-  const done = new Map<object, unknown>()
+export function exchanged<T>(
+  value: T,
+  otherFor: (part: object) => object | undefined,
+  done = new Map<object, unknown>(),
+): T {
   const exchange = (part: unknown): unknown => {
     if (!isObject(part)) return part
     if (done.has(part)) return done.get(part)
@@ -49,7 +53,11 @@ function replacedParts(container: object, otherFor: (part: unknown) => unknown):
   const parts = partsOf(container)
   const others = parts.map(otherFor)
   if (others.every((each, i) => Object.is(each, parts[i]))) return container
-  if (!hasItems(container) && fieldsOf(container)) return withParts(container, others)
+  const fields = hasItems(container) ? undefined : fieldsOf(container)
+  if (fields)
+    return isReadOnly(container)
+      ? withParts(container, others)
+      : changeable(container, changeableWith(fields, others) as Fields)
   const ordered = inSeenOrder(container)
   const inOrder = ordered === container ? others : partsOf(ordered).map(otherFor)
   // A step may change its own copy.

@@ -40,15 +40,18 @@ export function stored(
   const kept = reachable(children, step.snapshot, timers)
   const paths = settlePaths(kept)
   let holdsRefs = false
-  const storeRefs = <T>(value: T): T =>
-    exchanged(value, (part) => {
-      const ref = part === self ? { $actor: '', id: (self as { id: string }).id } : children.of(part)?.ref
-      holdsRefs ||= ref !== undefined
-      return ref
-    })
-  const store: Store = children.mayHoldRefs ? storeRefs : (value) => value
+  const refFor = (part: object): object | undefined => {
+    const ref = part === self ? { $actor: '', id: (self as { id: string }).id } : children.of(part)?.ref
+    holdsRefs ||= ref !== undefined
+    return ref
+  }
+  const done = new Map<object, unknown>()
+  const store: Store = (value) => (children.mayHoldRefs ? exchanged(value, refFor, done) : value)
   const own = store(dataOf(step.snapshot))
-  const pending = timers.map(({ timer, from }) => ({ timer: from < 0 ? moved(timer, paths, store) : timer, from }))
+  const pending = timers.map(({ timer, from }) => ({
+    timer: from < 0 ? moved(timer, paths, store) : storedAgain(timer, store),
+    from,
+  }))
   const actors = kept.map((child) => stateOf(children, child, store)).sort((a, b) => byPath(a, b))
   const observed = store(step.observed)
   const held = [own, items, pending.map(({ timer }) => timer.event), actors.map(({ snapshot }) => snapshot)]
@@ -155,6 +158,12 @@ function moved(timer: Timer, paths: ReadonlyMap<string, string>, store: Store): 
   const owner = timer.owner === undefined ? undefined : paths.get(timer.owner)
   if (owner === undefined) return { ...timer, event }
   return { ...timer, event, owner, id: timer.id && idAmongAll(owner, JSON.parse(timer.id)[1]) }
+}
+
+/** A timer of an earlier step. It has live actors only if the step has run on a copy of it. */
+function storedAgain(timer: Timer, store: Store): Timer {
+  const event = timer.outcome ? timer.event : store(timer.event)
+  return event === timer.event ? timer : { ...timer, event }
 }
 
 const childrenOf = ({ children }: AnyMachineSnapshot, store: Store): StoredChildren =>

@@ -115,12 +115,3 @@ export function withSameChoices<T>(variant: () => T): T {
   const { chooser } = running
   return new Tape(pickerOf(), chooser instanceof Tape ? [...chooser.choices] : []).play(variant)
 }
-
-/** Returns a function that runs the current step again with the same choices, also in the middle of another step. */
-export function repeatable<T>(step: () => T): () => T {
-  const { chooser } = running
-  return () => {
-    if (chooser instanceof Tape) chooser.reopen()
-    return during('chooser', chooser, step)
-  }
-}

@@ -96,8 +96,9 @@ export class DisplacedSteps {
     const rest = beyondContext(shape.snapshot)
     const own = rest ? { ...shape, snapshot: { ...shape.snapshot, ...moved(rest) } as AnyMachineSnapshot } : shape
     const there = new LocalState(before.node, own, moved(context), timerList, undefined)
-    if (mayFollow) return this.#codePaths.step(node, there, event, pending)
-    return node.stepper.step(there.snapshot as AnyMachineSnapshot, event, pending)
+    const fired = typeof cause === 'number' ? timers[cause] : undefined
+    if (mayFollow) return this.#codePaths.step(node, there, event, pending, fired)
+    return node.stepper.step(there.snapshot as AnyMachineSnapshot, event, pending, fired)
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { getOrMake } from '../../../common/wire/collections.js'
 import type { Fields } from '../../../common/wire/text/instances.js'
+import { haveSameIndices } from '../../code/items.js'
 import { isPlainObject } from '../../code/objects.js'
 import { hasItems, isObject, partsOf, withParts } from '../../confinement/values/identity/parts.js'
 import { fieldsOf, withFields } from '../../confinement/values/instances/classes.js'
@@ -115,7 +116,7 @@ export class MovableNumbers {
   }
 
   #areMoved(one: readonly unknown[], other: readonly unknown[], by: Displacement, isInside: boolean): boolean {
-    if (one.length !== other.length) return false
+    if (!haveSameIndices(one, other)) return false
     for (let i = 0; i < one.length; i++) if (!this.#isMoved(one[i], other[i], by, isInside)) return false
     return true
   }

@@ -9,6 +9,7 @@ import type { Canonical } from '../../confinement/values/canonical.js'
 import { partsOf } from '../../confinement/values/identity/parts.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import type { LocalStep } from '../machine/localStep.js'
+import { canonicalSurvivor } from './durableAliases.js'
 import { inOrder, type SavePoint, type Storage } from './storage.js'
 
 type Survivors = readonly Canonical[]
@@ -85,4 +86,4 @@ export const writeEventOf = ({ survivors }: HeldWrite, observed: readonly EventO
 })
 
 export const survivorsIn = ({ survivors }: WriteEvent, values: CanonicalValues): Survivors | undefined =>
-  survivors && inOrder(partsOf(survivors).map((value) => values.of(value)))
+  survivors && inOrder(partsOf(survivors).map((value) => canonicalSurvivor(value as object, values)))

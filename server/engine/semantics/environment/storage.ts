@@ -1,6 +1,8 @@
 /** Explicitly synced storage: what a crash may leave of the durable keys. The rules are at `sync` in the library. */
 import type { Canonical } from '../../confinement/values/canonical.js'
+import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
+import { savedWithAliases } from './durableAliases.js'
 
 /** A moment in a step: a `sync()`, or the end of a macrostep. */
 export interface SavePoint {
@@ -20,6 +22,7 @@ export class Storage {
     readonly durable: readonly string[],
     /** True if a lost write may be torn: some of its keys have the new value, others the old one. */
     readonly torn: boolean,
+    readonly inPlace: InPlace | undefined,
   ) {}
 
   /** The durable keys of a context. */
@@ -56,7 +59,7 @@ export class Storage {
   /** @param isOld true for the keys that keep their old value */
   #pick(context: object, old: object, isOld: (key: string) => boolean): Canonical {
     const value = (key: string) => ((isOld(key) ? old : context) as Record<string, unknown>)[key]
-    return this.values.of(Object.fromEntries(this.durable.map((key) => [key, value(key)])))
+    return savedWithAliases(Object.fromEntries(this.durable.map((key) => [key, value(key)])), this.inPlace, this.values)
   }
 }
 

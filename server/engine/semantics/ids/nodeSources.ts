@@ -5,6 +5,7 @@ import type { IdFormat } from '../../../common/wire/idFormat.js'
 import type { Items } from '../../confinement/effects/storedItems.js'
 import type { Substitutions } from '../../confinement/substitutions.js'
 import type { Aliases } from '../../confinement/values/identity/aliases.js'
+import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import { noteDraw, type SourceOptions, type Sources } from '../../confinement/values/running.js'
 import type { Names } from '../actors/names.js'
 import { distinctRandom, idPrefixOf } from './formats.js'
@@ -18,6 +19,7 @@ export interface NodeOptions extends SourceOptions {
   readonly notesSavePoints?: boolean
   readonly idMode?: IdMode
   readonly aliases?: Aliases
+  readonly inPlace?: InPlace
 }
 
 /** Key of the count of distinct random numbers among the floors of a node. */
@@ -61,7 +63,9 @@ export class NodeSources implements Sources {
   }
 
   clonesAgain(object: object): boolean {
-    if (this.options.isGenerated || !this.options.aliases?.areSeparate(object)) return false
+    const { isGenerated, aliases, inPlace } = this.options
+    // A copy that occurs twice is a true alias.
+    if (isGenerated || !aliases?.areSeparate(object) || (inPlace?.isOn && !inPlace.isConstant(object))) return false
     this.substitutions.note({ kind: 'separateClones' })
     return true
   }

@@ -135,9 +135,15 @@ export class IdentityChecks {
     if (hasNoObjects || !this.runs.checksIdentities) return
     const { all } = this.table
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
-    if (this.#byNode[all[before].node].note(heldBy(all[before]), event, heldBy(all[step.next]), isCopied)) {
-      this.#verify(before, event, source, step, userCalls)
-    }
+    const { node } = all[before]
+    const mayDepend = this.#byNode[node].note(heldBy(all[before]), event, heldBy(all[step.next]), isCopied)
+    if (mayDepend && !this.#hadTrueIdentities(node)) this.#verify(before, event, source, step, userCalls)
+  }
+
+  /** Has the node's latest step run on nothing but copies with their recorded aliases? */
+  #hadTrueIdentities(node: number): boolean {
+    const { isOn, hasKept } = this.table.nodes[node].stepper.inPlace!
+    return isOn && !hasKept
   }
 
   #verify(before: number, event: EventObject, source: Source, step: Step, userCalls: CodePath | undefined): void {
@@ -162,6 +168,7 @@ export class IdentityChecks {
         { ...chart, ...partsHeld(context, this.table.values.trapsWrites) } as AnyMachineSnapshot,
         event as EventObject,
         pending,
+        typeof source === 'number' ? local.timers[source] : undefined,
       )
       const snapshot = { ...other.snapshot, context: restore(other.snapshot.context) } as AnyMachineSnapshot
       return this.#areAlike(step, this.maker.record(before, { ...other, snapshot }))
@@ -179,7 +186,7 @@ export class IdentityChecks {
     if (this.table.nodes[node].kind.isGenerated) return
     const identities = this.#byNode[node]
     const found = durable ?? nothing
-    if (!identities.note(found, nothing, heldBy(this.table.all[step.next]))) return
+    if (!identities.note(found, nothing, heldBy(this.table.all[step.next])) || this.#hadTrueIdentities(node)) return
     const placed = (error: Error) =>
       new MachineError(this.maker.where(node, undefined, { text: 'at its start' }), error)
     identities.verify(found, nothing, (other) => this.#areAlike(step, run(other)), placed)

@@ -4,11 +4,13 @@ import type { AnyMachineSnapshot } from 'xstate'
 import { getOrMake, numberIn } from '../../../common/wire/collections.js'
 import { clockStart } from '../../../common/wire/text/times.js'
 import type { Canonical, Hashed } from '../../confinement/values/canonical.js'
+import { canonicalAliasing } from '../../confinement/values/inPlace/aliasing.js'
 import { hasSameFields } from '../../confinement/values/isSame.js'
 import { withoutClocks } from '../../confinement/values/nodeClock.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { mixPair } from '../../interning/hash.js'
 import { HashIndex } from '../../interning/pairMemo.js'
+import { aliasingIn } from '../actors/changeable.js'
 import { treeOf } from '../actors/tree.js'
 import type { Coverage } from '../coverage.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
@@ -229,6 +231,8 @@ export class LocalStateTable {
       let own = tree ? Object.assign({ ...snapshot }, { tree: this.values.of(tree).value }) : snapshot
       // Only a canonical error can be taken apart, renamed and compared.
       if (own.error !== undefined) own = Object.assign({ ...own }, { error: this.values.of(own.error).value })
+      const aliasing = aliasingIn(own)
+      if (aliasing) own = Object.assign({ ...own }, { aliasing: canonicalAliasing(aliasing, this.values).value })
       return { number: this.#shapes.size, family, snapshot: own, isAbsent: false, numbers: [], input }
     })
   }

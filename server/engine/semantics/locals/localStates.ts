@@ -6,6 +6,7 @@
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { withoutItems } from '../../confinement/effects/storedItems.js'
+import type { Aliasing } from '../../confinement/values/inPlace/aliasing.js'
 import { clockReads } from '../../confinement/values/nodeClock.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { PairMemo } from '../../interning/pairMemo.js'
@@ -14,6 +15,7 @@ import { maxStarts } from '../choices/everyOutcome.js'
 import { forkOf, unlessChoosing } from '../choices/outcomes.js'
 import { pickerOf, Tape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
+import { canonicalSurvivor, durableAliasingIn } from '../environment/durableAliases.js'
 import { isNextToReceiver } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { inOrder } from '../environment/storage.js'
@@ -492,7 +494,9 @@ export class LocalStates {
     const { snapshot, timers, context, survivors, shape, timerList, isAbsent } = this.all[local]
     if (!snapshot) {
       const isFresh = Object.keys(withoutItems(withoutFloors(this.#maker.survived(local))) as object).length === 0
-      const durable = isFresh ? this.values.of({}) : this.#maker.durableOf(node, renamed.context(context))
+      const $aliasing = renamed.value(durableAliasingIn(this.#maker.survived(local))) as Aliasing | undefined
+      const keys = isFresh ? {} : this.#maker.durableOf(node, renamed.context(context))
+      const durable = canonicalSurvivor({ ...keys, $aliasing }, this.values)
       const kept = this.#maker.withItemsOf(local, durable, (items) => renamed.value(items))
       return this.#maker.down(node, this.#maker.withFloorsOf(local, kept), shape.input, clock, isAbsent)
     }
@@ -500,7 +504,7 @@ export class LocalStates {
     if (timers.length === 0 && survivors === undefined && rest === undefined && clock === timerList)
       return this.table.withContext(local, node, this.values.of(renamed.context(context)))
     const moved = { ...snapshot, context: renamed.context(context), ...(renamed.value(rest) as object) }
-    const surviving = survivors?.map(({ value }) => this.values.of(renamed.context(value as object)))
+    const surviving = survivors?.map(({ value }) => canonicalSurvivor(renamed.context(value as object), this.values))
     const others = timers.map((timer): Timer => {
       const event = renamed.value(timer.event) as EventObject
       // Drop the name of an outcome's timer: it includes the outcome's value, which the renaming may change.

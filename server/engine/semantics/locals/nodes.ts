@@ -16,6 +16,7 @@ import { refuseClientsOfProperties } from '../../confinement/outside/machines.js
 import { Aliases } from '../../confinement/values/identity/aliases.js'
 import { type Constants, constantsOf } from '../../confinement/values/identity/constants.js'
 import { InPlace } from '../../confinement/values/inPlace/inPlace.js'
+import { changesInPlace } from '../../confinement/values/inPlace/writers.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { Logics } from '../actors/logics.js'
 import type { Coverage } from '../coverage.js'
@@ -71,7 +72,9 @@ export const movedTo = (values: CanonicalValues, nodes: readonly Node[]): Node[]
   // Only nodes with a storage refer to the table. Copying the others would change their hidden class in V8, and slow
   // steps down.
   nodes.map((node) =>
-    node.storage ? { ...node, storage: new Storage(values, node.durable, node.storage.torn) } : node,
+    node.storage
+      ? { ...node, storage: new Storage(values, node.durable, node.storage.torn, node.stepper.inPlace) }
+      : node,
   )
 
 /** @throws ProtocolError if a machine cannot be explored */
@@ -93,7 +96,11 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   })
   coverage.machines(machines)
   const aliases = mapRoles(() => new Aliases())
-  const inPlace = mapRoles(({ machine }) => new InPlace(machine, constantsOf(machine)))
+  const inPlace = mapRoles(({ machine, input, actors }, role) => {
+    // Handlers and services make their own copies.
+    const isWriter = !kindOf(machine).isGenerated && changesInPlace(machine, input)
+    return new InPlace(machine, constantsOf(machine), isWriter, [protocol.inputs[role], actors])
+  })
   const logics = mapRoles(({ actors = {}, parent, system }, role) => {
     const prepare: Logics['prepare'] = (machine, name) => prepareMachine(machine, delays, rulesOf(machines[role]), name)
     return new Logics(actors, parent, prepare, system)
@@ -121,6 +128,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       protocol,
       idMode: idModeOf(protocol),
       aliases: aliases[role],
+      inPlace: inPlace[role],
     }
     return {
       id,
@@ -130,7 +138,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, byRole) : own),
       durable,
-      storage: isSynced ? new Storage(values, durable, storage.torn ?? false) : undefined,
+      storage: isSynced ? new Storage(values, durable, storage.torn ?? false, inPlace[role]) : undefined,
       byzantine: mayHit(byzantine?.nodes ?? [], node),
       breaksOff: mayHit(midStep.nodes, node),
       sendsInAnyOrder: midStep.inAnyOrder === true,

@@ -11,14 +11,15 @@ import { workDone } from '../../../common/wire/workDone.js'
 import { rulesOf } from '../../confinement/effects/effectRules.js'
 import { type Items, itemsIn, withItems } from '../../confinement/effects/storedItems.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
-import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import { type CanonicalValues, NotPlainError } from '../../confinement/values/values.js'
+import { aliasingIn, withAliasing, withCopies } from '../actors/changeable.js'
 import { floorsIn, withCarriedCalls, withFloors } from '../actors/names.js'
 import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
 import { firstOutcome } from '../choices/everyOutcome.js'
-import { beginRun, forgetRuns, isOnTape, repeatable } from '../choices/tape.js'
+import { beginRun, forgetRuns, isOnTape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
+import { aliasedContext, savedWithAliases } from '../environment/durableAliases.js'
 import { mayTakeBack, survivorsIn, type WriteEvent, type Writes, writesOf } from '../environment/heldWrites.js'
 import { heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
@@ -159,19 +160,28 @@ export class StepMaker {
 
   /** Step when a pending timer fires. @param place index of the timer */
   fire(local: number, place: number): Step {
-    const { node, timers } = this.all[local]
+    const { node, timers, survivors, shape } = this.all[local]
     const { event, to } = timers[place]
     if (isHeldWrite(timers[place])) return this.#write(local, place)
     if (to === undefined) return this.#react(local, event, place)
     const left = afterFiring(timers, place)
     const { list, pending } = this.arranged(node, left, this.#clockOf(local))
     const sent = [this.#envelope(node, to, event)]
-    return this.#step(this.table.withTimers(local, list), {
+    const next = this.table.up(node, this.#withFewerTimers(local, event, left), list, survivors, shape.input)
+    return this.#step(next, {
       ...nothingElse,
       timers: timerChange(timers.length, pending),
       sent,
       observations: this.#observe(node, none, sent),
     })
+  }
+
+  /** The snapshot after a delayed message has left, which may have shared objects with the context. */
+  #withFewerTimers(local: number, event: EventObject, timers: readonly Pending[]): AnyMachineSnapshot {
+    const { node, snapshot } = this.all[local]
+    if (!aliasingIn(snapshot)) return snapshot!
+    const inPlace = this.nodes[node].stepper.inPlace!
+    return withAliasing(inPlace, withCopies(inPlace, { snapshot: snapshot!, event, timers }))
   }
 
   /** Completes a write in the middle of a step. @param place index of its timer */
@@ -202,8 +212,7 @@ export class StepMaker {
   }
 
   #started(node: number, start: Start): Step {
-    const { inPlace } = this.nodes[node].stepper
-    return inPlace?.isWatching ? watched(inPlace, () => this.#start(node, start)) : this.#start(node, start)
+    return this.nodes[node].stepper.inPlace!.take(() => this.#start(node, start), forgetRuns)
   }
 
   #start(node: number, start: Start): Step {
@@ -228,7 +237,7 @@ export class StepMaker {
     const { node, context, chart, survivors, shape } = this.all[local]
     this.#checkDurable(node, context, chart)
     const clock = this.#clockOf(local)
-    return (survivors ?? [this.durableOf(node, context)]).map((survivor) =>
+    return (survivors ?? [this.#saved(local)]).map((survivor) =>
       this.down(node, this.withFloorsOf(local, this.withItemsOf(local, survivor)), shape.input, clock),
     )
   }
@@ -237,7 +246,7 @@ export class StepMaker {
   left(local: number): number {
     const { node, up, context, chart, survivors, shape } = this.all[local]
     if (up) this.#checkDurable(node, context, chart)
-    const kept = up ? this.durableOf(node, context) : (survivors as readonly Canonical[])[0]
+    const kept = up ? this.#saved(local) : (survivors as readonly Canonical[])[0]
     const found = this.nodes[node].keepsStorage ? this.withItemsOf(local, kept) : this.values.of({})
     return this.down(node, this.withFloorsOf(local, found), shape.input, this.#clockOf(local), true)
   }
@@ -274,12 +283,7 @@ export class StepMaker {
   #react(local: number, event: EventObject, source: Source): Step {
     const { node, chart } = this.all[local]
     if (isIgnored(chart, event, source)) return this.#ignore(local)
-    const { inPlace } = this.nodes[node].stepper
-    return inPlace?.isWatching ? this.#watched(inPlace, local, event, source) : this.#reaction(local, event, source)
-  }
-
-  #watched(inPlace: InPlace, local: number, event: EventObject, source: Source): Step {
-    return watched(inPlace, () => this.#reaction(local, event, source))
+    return this.nodes[node].stepper.inPlace!.take(() => this.#reaction(local, event, source), forgetRuns)
   }
 
   #reaction(local: number, event: EventObject, source: Source): Step {
@@ -316,10 +320,11 @@ export class StepMaker {
     const step = this.#taken(node, where, () => {
       beginRun()
       const pending = typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers)
-      const cached = codePaths?.step(this.nodes[node], before, event, pending)
+      const fired = typeof source === 'number' ? timers[source] : undefined
+      const cached = codePaths?.step(this.nodes[node], before, event, pending, fired)
       codePath = cached?.codePath
       const { stepper } = this.nodes[node]
-      return this.#record(node, local, cached ?? stepper.step(before.snapshot as AnyMachineSnapshot, event, pending))
+      return this.#record(node, local, cached ?? stepper.step(before.snapshot!, event, pending, fired))
     })
     // If the cache has no code path for the step, the fast path need not try to record one.
     if (codePath || !codePaths) this.#fastPath.learn(local, event, cause, step, codePath)
@@ -410,11 +415,14 @@ export class StepMaker {
     const { context, survivors } =
       before === undefined
         ? { context: stepper.freshContext(inputs[input], durable), survivors: undefined }
-        : this.all[before]
+        : {
+            context: aliasedContext(this.all[before].context, this.all[before].chart),
+            survivors: this.all[before].survivors,
+          }
     this.#checkDurable(node, context, step.snapshot)
     const whole = storage?.after(survivors ?? [storage.of(context)], context, step.synced, step.snapshot.context)
     if (!step.savePoints) return { survivors: whole, held: none }
-    const disk = storage ?? new Storage(this.values, this.nodes[node].durable, false)
+    const disk = storage ?? new Storage(this.values, this.nodes[node].durable, false, stepper.inPlace)
     return writesOf(disk, { context, survivors }, step, whole)
   }
 
@@ -483,10 +491,17 @@ export class StepMaker {
     throw missingDurable(id, missing, context)
   }
 
-  durableOf(node: number, context: object): Canonical {
+  /** The durable keys of a node that is up. */
+  #saved(local: number): Canonical {
+    const { node, context, chart } = this.all[local]
+    const durable = this.durableOf(node, aliasedContext(context, chart))
+    return savedWithAliases(durable, this.nodes[node].stepper.inPlace, this.values)
+  }
+
+  durableOf(node: number, context: object): object {
     const durable: Record<string, unknown> = {}
     for (const key of this.nodes[node].durable) durable[key] = (context as Record<string, unknown>)[key]
-    return this.values.of(durable)
+    return durable
   }
 
   #contextAfterCrash(node: number, value: unknown): Canonical {
@@ -503,5 +518,3 @@ const none: readonly never[] = []
 
 const isIgnored = (chart: AnyMachineSnapshot | undefined, event: EventObject, source: Source): boolean =>
   typeof source !== 'number' && (chart?.status !== 'active' || ignores(chart, event))
-
-const watched = (inPlace: InPlace, step: () => Step): Step => inPlace.take(step, repeatable(step))

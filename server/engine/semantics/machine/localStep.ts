@@ -17,15 +17,15 @@ import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { itemsIn, withoutItems } from '../../confinement/effects/storedItems.js'
 import { Substitutions } from '../../confinement/substitutions.js'
 import { asUserCode } from '../../confinement/timeouts.js'
+import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { type InPlace, lendBytes } from '../../confinement/values/inPlace/inPlace.js'
-import { faithfulCopyOf } from '../../confinement/values/inPlace/places.js'
 import { checkWrites, takeWrite } from '../../confinement/values/inPlace/traps.js'
 import { mayHoldBytes } from '../../confinement/values/instances/classes.js'
 import { given } from '../../confinement/values/instances/opaque.js'
 import { showClock } from '../../confinement/values/nodeClock.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import { nextRun, running } from '../../confinement/values/running.js'
-import { durableCopy, noteChanged, withCopies, withOwnParts } from '../actors/changeable.js'
+import { noteSeparateOutcome, type StepInput, withAliasing, withCopies } from '../actors/changeable.js'
 import { type Child, type LiveActor, phases } from '../actors/child.js'
 import { Logics } from '../actors/logics.js'
 import { floorsIn, Names, withoutFloors } from '../actors/names.js'
@@ -34,6 +34,7 @@ import { routed } from '../actors/routing.js'
 import { stored } from '../actors/storing.js'
 import { NodeSystem, type Sending } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
+import { durableAliasingIn, withoutAliasing } from '../environment/durableAliases.js'
 import type { SavePoint } from '../environment/storage.js'
 import { type NodeOptions, NodeSources } from '../ids/nodeSources.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
@@ -219,7 +220,10 @@ export class LocalStepper {
 
   #prepareStart(survived: object | undefined): void {
     const durable = withoutItems(withoutFloors(survived))
-    this.#self.durable = durable && this.inPlace?.isOn ? durableCopy(this.inPlace, durable) : durable
+    this.#self.durable =
+      durable && this.inPlace?.isOn
+        ? this.inPlace.copyOfDurable(withoutAliasing(durable), durableAliasingIn(durable))
+        : durable
     const items = itemsIn(survived)
     this.#held = [durable, items]
     if (this.#sources) this.#sources.items = items
@@ -264,38 +268,39 @@ export class LocalStepper {
   /**
    * Runs the machine on one event until it has nothing more to do.
    * @param timers timers that are pending before the step
+   * @param fired the timer whose event this is, if any
    */
-  step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
-    const step = this.#heedingStep(snapshot, cause, timers)
+  step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[], fired?: Timer): LocalStep {
+    const step = this.#heedingStep({ snapshot, event, timers }, fired)
     if (!this.#sources?.ids.areInUse) return step
     return withIdFloor(step, snapshot.context, this.#sources, (substitute) => {
-      const [data, event, pending] = substitute([dataIn(snapshot), cause, timers] as const)
-      return this.#heedingStep({ ...snapshot, ...data }, event, pending)
+      const [data, other, pending, timer] = substitute([dataIn(snapshot), event, timers, fired] as const)
+      return this.#heedingStep({ snapshot: { ...snapshot, ...data }, event: other, timers: pending }, timer)
     })
   }
 
-  #heedingStep(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+  #heedingStep(given: StepInput, fired: Timer | undefined): LocalStep {
     try {
-      return asUserCode(() => heedingRefusals(() => this.#step(snapshot, cause, timers)))
+      return asUserCode(() => heedingRefusals(() => this.#step(given, fired)))
     } catch (error) {
-      return this.#hung(error, () => snapshot, timers)
+      return this.#hung(error, () => given.snapshot, given.timers)
     }
   }
 
-  #step(snapshot: AnyMachineSnapshot, cause: EventObject, timers: readonly Pending[]): LocalStep {
+  #step(given: StepInput, fired: Timer | undefined): LocalStep {
     workDone.xstateRuns++
-    let event = cause
-    this.#reset(timers)
+    this.#reset(given.timers)
+    this.#held = [given.snapshot.context, treeOf(given.snapshot), given.event, given.timers]
+    const { snapshot, event, timers } = this.inPlace?.isOn ? withCopies(this.inPlace, given, fired) : given
+    if (this.inPlace?.isOn) noteSeparateOutcome(event, this.substitutions)
     const { children, logics } = this.#system
     const tree = treeOf(snapshot)
-    this.#held = [snapshot.context, tree, event, timers]
     this.names.begin(tree?.floors)
     if (this.#sources) this.#sources.items = tree?.items
     this.#sources?.ids.begin()
     this.#snapshot = tree ? children.restore(snapshot, tree) : snapshot
+    if (timers !== given.timers) this.#system.timers = tree ? children.liveTimers(timers) : [...timers]
     if (snapshot.status !== 'active') this.#self._processingStatus = stoppedPhase
-    if (this.inPlace?.isOn) [this.#snapshot, event] = withCopies(this.inPlace, this.#snapshot, children, event, timers)
-    if (this.inPlace?.isOn) event = withOwnParts(event, this.substitutions)
     this.#system.event = event
     this.#isIdle = true
     const isRouted = logics.areUsed && routed(children, event, this.ids, this.#sources?.options.connected)
@@ -448,7 +453,8 @@ export class LocalStepper {
   }
 
   #lasting(context: object): object {
-    return this.inPlace?.isOn ? faithfulCopyOf(context) : context
+    const { inPlace } = this
+    return inPlace?.isOn ? faithfulCopyOf(context, (part) => inPlace.isConstant(part)) : context
   }
 
   #sync(context: object): void {
@@ -484,13 +490,20 @@ export class LocalStepper {
   }
 
   #end(hadTree: boolean): LocalStep {
+    const step = this.#result(hadTree)
+    if (!this.inPlace?.isOn) return step
+    const snapshot = withAliasing(this.inPlace, step)
+    if (this.inPlace.getter) this.substitutions.note({ kind: 'fixedGetters', names: [this.inPlace.getter] })
+    return { ...step, snapshot }
+  }
+
+  #result(hadTree: boolean): LocalStep {
     if (mayHoldBytes()) lendBytes(this.#held)
     checkWrites()
     this.#system.checkOutsiders()
     const { children, logics, sent, observed, timersSet, timers, transitions, handled = false } = this.#system
     children.throwRefusal()
     const snapshot = this.#snapshot as AnyMachineSnapshot
-    if (this.inPlace?.isOn) noteChanged(this.inPlace, snapshot, children, timers, this.substitutions)
     const [synced, savePoints, turned] = [this.#synced, this.#savePoints, running.clockTurned]
     const step: LocalStep = {
       snapshot,

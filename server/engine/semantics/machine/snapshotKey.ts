@@ -2,7 +2,9 @@ import type { AnyMachineSnapshot } from 'xstate'
 import { memoize } from '../../code/syntax.js'
 import type { AnyStateNode } from '../../confinement/effects/stateNodes.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
+import { canonicalAliasing } from '../../confinement/values/inPlace/aliasing.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
+import { aliasingIn } from '../actors/changeable.js'
 import { treeOf } from '../actors/tree.js'
 import { isWhole, matches } from './descriptors.js'
 
@@ -24,6 +26,8 @@ export function snapshotKey(
   const tree = treeOf(snapshot)
   if (tree) after += `|${values.of(tree, 'children').name}`
   if (snapshot.error !== undefined) after += `|error ${values.of(snapshot.error, 'error').name}`
+  const aliasing = aliasingIn(snapshot)
+  if (aliasing) after += `|aliasing ${canonicalAliasing(aliasing, values).name}`
   return { key: before + context.name + after, before, context, after }
 }
 
@@ -31,12 +35,21 @@ export function snapshotKey(
 export function beyondContext(snapshot: AnyMachineSnapshot | undefined): object | undefined {
   const { output, error } = snapshot ?? {}
   const tree = treeOf(snapshot)
+  const aliasing = aliasingIn(snapshot)
+  if (aliasing) return { output, error, tree, aliasing }
   return output === undefined && error === undefined && !tree ? undefined : { output, error, tree }
 }
 
 /** Strips a snapshot down to its status, active states and history. */
 export const withoutData = (snapshot: AnyMachineSnapshot): AnyMachineSnapshot =>
-  ({ ...snapshot, context: undefined, output: undefined, error: undefined, tree: undefined }) as never
+  ({
+    ...snapshot,
+    context: undefined,
+    output: undefined,
+    error: undefined,
+    tree: undefined,
+    aliasing: undefined,
+  }) as never
 
 /** Text of the active states and of the history of a snapshot. */
 export const chartText = ({ _nodes, historyValue }: AnyMachineSnapshot): string =>

@@ -287,7 +287,7 @@ function contrasted(part: Part, all: readonly unknown[]): Part {
 
 /** Members of a collection or plain object, keyed by their accessor: `[2]`, `.get(a)`, `.term`. */
 function membersOf(value: unknown): Map<string, unknown> | undefined {
-  if (Array.isArray(value)) return new Map(value.map((item, index) => [`[${index}]`, item]))
+  if (Array.isArray(value)) return new Map(Array.from(value, (item, index) => [`[${index}]`, item]))
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [`.get(${valueText(key)})`, item]))
   if (value instanceof Set) return new Map([...value].map((item) => [`.has(${valueText(item)})`, true]))
   const isPlain = typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype

@@ -127,7 +127,7 @@ export class StateProxies {
         if (isOpen && hasMembers(value)) return members(value, inner)
         return ask('context', pathText(inner), ({ context }) => inner.reduce((part, key) => part?.[key], context))
       }
-      return new Proxy(Array.isArray(object) ? [...object] : { ...object }, { ...readTraps(asWhole), get })
+      return new Proxy(Array.isArray(object) ? object.slice() : { ...object }, { ...readTraps(asWhole), get })
     }
     // A child's description omits its context, so each context key that is read becomes a separate fact.
     const childOf = ([id, child]: [string, Children[string]]) => {

@@ -2,10 +2,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isTemporalValue } from '../../../../protocols/model/temporal.js'
 import { classNameOf, isOpaque } from '../../../common/wire/text/instances.js'
-import { entriesIn } from '../../../engine/code/items.js'
+import { entriesIn, haveSameIndices, mapItems } from '../../../engine/code/items.js'
 import { isBytes, untrapped } from '../../../engine/code/objects.js'
 import { hasItems, isObject, partsOf } from '../../../engine/confinement/values/identity/parts.js'
-import { copyOf } from '../../../engine/confinement/values/inPlace/places.js'
+import { copyOf } from '../../../engine/confinement/values/inPlace/copies.js'
 import { changeable, fieldsOf, mayHoldTemporal } from '../../../engine/confinement/values/instances/classes.js'
 import { isActor, isOnlyData } from '../../../engine/confinement/values/instances/opaque.js'
 import { lossOf } from '../../../engine/confinement/values/losses.js'
@@ -29,7 +29,7 @@ function copyBelow(value: unknown, path: object[]): unknown {
   if (isOrdinary(value)) {
     const bare = untrapped(value)
     const copyPart = (part: unknown) => copyBelow(part, path)
-    if (Array.isArray(bare)) return inside(value, path, () => Array.from(partsOf(bare), copyPart))
+    if (Array.isArray(bare)) return inside(value, path, () => mapItems(partsOf(bare), copyPart))
     const keys = keysIn(bare)
     if (!keys.includes('__proto__'))
       return inside(value, path, () => {
@@ -38,8 +38,8 @@ function copyBelow(value: unknown, path: object[]): unknown {
         return made
       })
   }
-  const copies = copyOf([value], (part, _place, make) => withOwnBytes(inside(part, path, make)))
-  return (withOwnBytes(copies) as unknown[])[0]
+  const copyObject = (part: object): object => withOwnBytes(inside(part, path, () => copyOf(part, copyObject)))
+  return (withOwnBytes(copyOf([value], copyObject)) as unknown[])[0]
 }
 
 /** Makes the copy of an object, with that object at the end of the path. */
@@ -68,10 +68,12 @@ function withOwnBytes(made: object): object {
 export const equalsStored = (value: unknown, stored: unknown): boolean =>
   ignoringOrders(() => {
     const copied = copy(stored)
-    return isDeepStrictEqual(value, copied) && (!mayHoldTemporal() || isDeepStrictEqual(spelt(value), spelt(copied)))
+    return (
+      isDeepStrictEqual(value, copied) && (!mayHoldTemporal() || isDeepStrictEqual(spelt([value]), spelt([copied])))
+    )
   })
 
-/** Like {@link equalsStored}, for a result of {@link copy}, which has no holes, getters or symbols as keys. */
+/** Like {@link equalsStored}, for a result of {@link copy}, which has no getters or symbols as keys. */
 export function copyEqualsStored(copied: unknown, stored: unknown): boolean {
   if (Object.is(copied, stored)) return true
   if (!isObject(copied) || !isObject(stored) || !isOrdinary(copied) || !isOrdinary(stored))
@@ -80,7 +82,7 @@ export function copyEqualsStored(copied: unknown, stored: unknown): boolean {
     return (
       Array.isArray(copied) &&
       Array.isArray(stored) &&
-      copied.length === stored.length &&
+      haveSameIndices(copied, stored) &&
       copied.every((item, at) => copyEqualsStored(item, stored[at]))
     )
   const keys = keysIn(copied)
@@ -90,8 +92,7 @@ export function copyEqualsStored(copied: unknown, stored: unknown): boolean {
 }
 
 /** A copy with the fields of each value of Temporal in its place. */
-const spelt = (value: unknown): unknown =>
-  copyOf([value], (part, _place, make) => (isTemporalValue(part) ? { ...fieldsOf(part) } : make()))
+const spelt = (object: object): object => (isTemporalValue(object) ? { ...fieldsOf(object) } : copyOf(object, spelt))
 
 /** The classes of those instances in a value that are data, but existed before the check. `copy` leaves them as they are. */
 export function constantsIn(value: unknown): string[] {

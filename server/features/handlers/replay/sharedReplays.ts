@@ -69,6 +69,6 @@ function objectText(object: object): string | undefined {
 }
 
 function joined(values: readonly unknown[]): string | undefined {
-  const texts = Array.from(values, textOf)
+  const texts = Array.from(values, (value, at) => (at in values ? textOf(value) : 'hole'))
   return texts.includes(undefined) ? undefined : texts.join()
 }

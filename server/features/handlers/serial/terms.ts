@@ -50,7 +50,7 @@ export function termOf(value: unknown, leaves: Leaves, path: readonly string[]):
   if (value instanceof Date) return constant(`Date ${value.getTime()}`)
   if (isBytes(value)) return compound([constant('bytes'), leaves(hexOf(value), path)])
   if (Array.isArray(value) || value instanceof Set || value instanceof Map) {
-    const parts = partsOf(value).map((part) => termOf(part, leaves, path))
+    const parts = Array.from(partsOf(value), (part) => termOf(part, leaves, path))
     if (!(value instanceof Map)) return compound(parts, value instanceof Set)
     return compound(
       parts.flatMap((part, at) => (at % 2 ? [] : compound([part, parts[at + 1]]))),

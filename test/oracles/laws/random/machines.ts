@@ -155,6 +155,8 @@ export interface Context {
   readonly data: unknown
   /** Changed in place, if the machine {@link Traits.write writes}. */
   readonly box?: { data: unknown }
+  /** Has the same box under the node's id, behind a hole. */
+  readonly shelves?: ReadonlyMap<string, readonly { data: unknown }[]>
   readonly votes: ReadonlySet<string>
   /** Types of the last timers that fired; `d` and `e` for an actor that is done or has an error. */
   readonly fired: string
@@ -233,7 +235,7 @@ export function machineOf(spec: MachineSpec, common: Traits): AnyStateMachine {
       data: dataOf(traits.data).initial(input.start ?? 0),
       ...{ votes: new Set(), fired: '', fuel: traits.fuel ?? 1 },
       ...{ value: 0, asked: undefined, hasWritten: false, turn: {} },
-      ...(traits.write && { box: { data: 0 } }),
+      ...(traits.write && boxOf(input.id)),
     }),
     initial: 's0',
     entry: [...(traits.usesStorage ? [storeFirst] : []), ...actionsOf(spec.entry, 'start', traits)],
@@ -254,10 +256,14 @@ const store = update(({ context }) => {
   localStorage.setItem('data', context.data)
   return {}
 })
-/** The data, unless the write is lost. */
-function throughBox({ box }: Context, data: unknown, { write }: Traits): unknown {
+function boxOf(id: string): Pick<Context, 'box' | 'shelves'> {
+  const box = { data: 0 }
+  return { box, shelves: new Map([[id, Object.assign([], { 1: box })]]) }
+}
+/** The data, unless the write, the alias or the hole is lost. */
+function throughBox({ id, box, shelves }: Context, data: unknown, { write }: Traits): unknown {
   if (!box || !write || typeof data !== 'number') return data
-  write(box, data % 2)
+  write(Object.values(shelves!.get(id)!)[0], data % 2)
   return box.data === data % 2 ? data : 0
 }
 const count = createCount('machines.ts')

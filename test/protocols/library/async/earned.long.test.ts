@@ -97,7 +97,6 @@ test('the line of a verdict names what the declaration keeps a handler from doin
       {},
       'missingGlobals',
     ],
-    [serving(service({ n: 0, acks: new Array(2) }, { go: (state) => ++state.n })), {}, 'filledHoles'],
   ]
   for (const [model, changes, kind] of cases) assert.ok((await untestedOf(model.with(changes))).includes(kind), kind)
   const { functions } = await check(serving(counter).with({ nodes: { api: { machine: parsing } }, inputs } as never))

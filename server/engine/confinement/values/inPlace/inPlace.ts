@@ -1,105 +1,85 @@
 /**
- * Machines that change their context in place, as in `context.items.push(item)`. Contexts are frozen, so the first such
- * step fails. From then on, all steps of the role run on copies. The earlier steps run again, because only their
- * results show which objects a copy must share: see `Sharing`.
+ * Machines that change their context in place, as in `context.items.push(item)`. States share their values, so the steps
+ * of such a machine run on copies, and each of its states records its aliases: see aliasing.ts.
+ *
+ * That has to begin with the first state, so the machine's source decides it. A write that the source did not show fails
+ * on the frozen context. Steps run on copies from then on, but whatever may be an alias stays frozen.
  */
 import type { AnyStateMachine } from 'xstate'
-import { defer, unwind } from '../../../../../protocols/model/cleanups.js'
-import { ProtocolError } from '../../../../../protocols/model/index.js'
-import { isBytes, isReadOnly } from '../../../code/objects.js'
+import { visitReached } from '../../../code/graph/graph.js'
+import { isBuiltIn, isBytes, isReadOnly } from '../../../code/objects.js'
+import { ingredientsOf } from '../../effects/sharedState.js'
 import { objectsIn } from '../../outside/constants.js'
 import type { Constants } from '../identity/constants.js'
 import { isObject, partsOf } from '../identity/parts.js'
 import { isActor, isOnlyData, uniquesIn } from '../instances/opaque.js'
 import { entanglementsOf } from '../losses.js'
 import { running } from '../running.js'
-import { copyOf, faithfulCopyOf, groupsOf, type Placed, Places } from './places.js'
+import { type Aliasing, aliasedCopyOf, aliasingOf, type Treatment } from './aliasing.js'
+import { addDeeply, faithfulCopyOf } from './copies.js'
+import { Likenesses } from './likenesses.js'
 import { lend, refusals } from './traps.js'
 
-/** Maximum number of steps kept for rerunning. A machine whose first in-place change comes later is rejected. */
-const maxKept = 20_000
+/** Takes the place of a run's number for an object that outlives all runs. */
+const lasting = -1
 
-/** Tracks in-place changes. One instance is shared by all nodes of a role. */
+/** One instance is shared by all nodes of a role. */
 export class InPlace {
   /** True if steps run on copies. */
-  isOn = false
+  isOn: boolean
+  /** True if the latest copies have left some object as it is. Only such objects can be confused with equal ones. */
+  hasKept = false
   /** The key of a getter in a context, which the copies have turned into a constant. */
   getter: string | undefined
-  readonly #sharing = new Sharing()
-  /** All steps so far; `undefined` if they were too many. */
-  #steps: (() => unknown)[] | undefined = []
-  #isRepeating = false
-  /** Value of `Sharing.revisions` when the kept steps last ran. */
-  #revisions = 0
-  /** For each object, the run that first put it into a context. */
+  /** For each object, the run that first put it into a state. */
   readonly #runs = new WeakMap<object, number>()
+  /** Counts the objects that were found to be constants only because a second run has returned them. */
+  #discoveries = 0
   /** True until a start has shown whether the machine mutates its literal initial context, which is not frozen. */
   #isUntried: boolean
   /** The parts of that context which the user has frozen. A copy would allow a change that XState does not. */
   readonly #frozen: readonly object[]
   /** Has the latest start changed its copy of the initial context? */
   #isChanged = () => false
+  /** The objects that the machine names, and that its inputs or its actors may also bring. */
+  #brought: readonly object[] | undefined
+  #reached: ReadonlySet<object> | undefined
 
-  /** @param machine as the user made it */
+  /**
+   * @param machine as the user made it
+   * @param recordsAliases true if its source shows a change in place
+   * @param sources the declarations of the events that no node sends
+   */
   constructor(
-    machine: AnyStateMachine,
+    readonly machine: AnyStateMachine,
     readonly constants: Constants,
+    readonly recordsAliases: boolean,
+    readonly sources: readonly unknown[],
   ) {
     const { context } = machine.config
-    this.#isUntried = typeof context === 'object' && partsOf(context).some(isObject)
-    const parts = this.#isUntried ? new Places().of(context as object) : []
-    this.#frozen = parts.map(({ object }) => object).filter(Object.isFrozen)
+    const hasObjects = typeof context === 'object' && partsOf(context).some(isObject)
+    const parts = hasObjects ? [...addDeeply(new Set(), context)].slice(1) : []
+    this.#frozen = parts.filter(Object.isFrozen)
+    this.isOn = recordsAliases
+    this.#isUntried = hasObjects && !recordsAliases
   }
 
-  /** Do steps have to pass through {@link take}? */
-  get isWatching(): boolean {
-    return !this.#isRepeating && (this.isOn || this.#steps !== undefined)
-  }
-
-  /** Takes a step of a node, or a start. @param again takes it once more, with the same choices */
-  take<T>(step: () => T, again: () => T): T {
-    let result: T
+  /** Takes a step of a node, or a start. @param rewind prepares to take it again, with the same choices */
+  take<T>(step: () => T, rewind: () => void): T {
+    const discoveries = this.#discoveries
     try {
-      result = this.#isUntried ? this.#tried(step, again) : step()
+      const result = step()
+      if (!this.#isUntried && discoveries === this.#discoveries) return result
+      this.isOn ||= this.#isChanged()
     } catch (error) {
-      if (this.isOn || !isChangeInPlace((error as Error | undefined)?.cause)) throw error
+      const isFirstWrite = !this.isOn && isChangeInPlace((error as Error | undefined)?.cause)
+      // After a discovery, two runs of the step have recorded different states.
+      if (!isFirstWrite && discoveries === this.#discoveries) throw error
       this.isOn = true
-      this.#revisions = -1
-      this.#repeatAll()
-      result = again()
     }
-    if (this.#steps && this.#steps.push(again) > maxKept) this.#steps = undefined
-    if (this.#revisions !== this.#sharing.revisions) this.#repeatAll()
-    return result
-  }
-
-  /** Runs the role's first start on a copy of the initial context, so that it cannot mutate the user's object. */
-  #tried<T>(step: () => T, again: () => T): T {
-    step()
     this.#isUntried = false
-    this.isOn = this.#isChanged()
-    return again()
-  }
-
-  #repeatAll(): void {
-    if (!this.#steps) {
-      throw new ProtocolError(
-        'A machine changes its context in place, and its steps share objects in a way that a check cannot track. ' +
-          'Use assign with a copy.',
-      )
-    }
-    this.#isRepeating = true
-    const level = defer(() => {
-      this.#isRepeating = false
-    })
-    try {
-      while (this.#revisions !== this.#sharing.revisions) {
-        this.#revisions = this.#sharing.revisions
-        for (const step of this.#steps) step()
-      }
-    } finally {
-      unwind(level)
-    }
+    rewind()
+    return discoveries === this.#discoveries ? this.take(step, rewind) : step()
   }
 
   /** The initial context for one start, copied if necessary: nodes are separate processes and share no objects. */
@@ -108,152 +88,83 @@ export class InPlace {
     if (this.isOn) this.getter ??= entanglementsOf(fresh).getter
     const uniques = [...uniquesIn(fresh)].filter((unique) => !isActor(unique) && !isOnlyData(unique))
     const held = objectsIn([...uniques, ...this.#frozen])
-    for (const object of held) this.#runs.set(object, -1)
+    for (const object of held) this.#runs.set(object, lasting)
     const copy = faithfulCopyOf(fresh, (part) => held.has(part) || (this.isOn && this.constants.has(part)))
-    const places = new Places()
-    this.#isChanged = () => places.likenessOf(copy) !== places.likenessOf(fresh)
+    const likenesses = new Likenesses()
+    this.#isChanged = () => likenesses.of(copy) !== likenesses.of(fresh)
     return copy
   }
 
-  /** See {@link Sharing.copies}. */
-  copies<C extends object, E extends object>(context: C, event: E, outside: object): { context: C; event: E } {
-    return this.#sharing.copies(context, event, outside)
+  /** A copy of a node's data, aliased as it would be in XState. */
+  copyOfData<T extends object>(data: T, aliasing: Aliasing | undefined): T {
+    const mayBeAlias = this.recordsAliases ? undefined : this.#mayBeAliasIn(data)
+    this.hasKept = false
+    return aliasedCopyOf(
+      data,
+      aliasing,
+      (part, isFixed) => (isFixed || mayBeAlias?.(part) === true) && this.#keep(part),
+    )
   }
 
-  /** Records the context after a step that has run on copies. @param outside the other values of the node */
-  note(context: object, outside: object): void {
-    this.getter ??= entanglementsOf(context).getter
-    this.#sharing.note(context, outside, (object) => {
-      const run = this.#runs.get(object)
-      if (run === undefined) this.#runs.set(object, running.run)
-      return (run !== undefined && run !== running.run) || this.constants.has(object)
-    })
+  /** A copy of the durable keys with which a node starts again. */
+  copyOfDurable(durable: object, aliasing: Aliasing | undefined): object {
+    return this.copyOfData({ $context: durable }, aliasing).$context
+  }
+
+  /** A copy of an event from outside the node. A message is the receiver's own, but an input may bring a constant. */
+  copyOfEvent<T extends object>(event: T): T {
+    if ('from' in event || !partsOf(event).some(isObject)) return aliasedCopyOf(event, undefined)
+    this.#brought ??= [...reachedFrom(this.sources)].filter((object) => this.constants.has(object))
+    const likenesses = new Likenesses()
+    const brought = new Set(this.#brought.map((object) => likenesses.of(object)))
+    const isBrought = (part: object) => brought.size > 0 && brought.has(likenesses.of(part))
+    return aliasedCopyOf(event, undefined, (part) => isBrought(part) && this.#keep(part))
+  }
+
+  /** The aliases in a node's data after a step. */
+  aliasingOf(data: object, treatmentOf: Treatment): Aliasing | undefined {
+    this.getter ??= entanglementsOf(data).getter
+    return this.recordsAliases ? aliasingOf(data, treatmentOf) : undefined
+  }
+
+  /** May something outside the node hold this object, which the current run has returned? */
+  isConstant(object: object): boolean {
+    const run = this.#runs.get(object)
+    if (run === lasting || isReadOnly(object) || this.#existing.has(object)) return true
+    const isNew = run === undefined || run === running.run
+    this.#runs.set(object, isNew ? running.run : lasting)
+    if (!isNew) this.#discoveries++
+    return !isNew
+  }
+
+  #keep(object: object): true {
+    for (const part of addDeeply(new Set(), object)) this.#runs.set(part, lasting)
+    return (this.hasKept = true)
+  }
+
+  /** The objects that the machine can reach before any step. */
+  get #existing(): ReadonlySet<object> {
+    return (this.#reached ??= reachedFrom([this.machine]))
+  }
+
+  /** Without a record, an object may be an alias of any equal one in the data or among the constants. */
+  #mayBeAliasIn(data: object): (part: object) => boolean {
+    const likenesses = new Likenesses()
+    const named = this.constants.reached.filter((each) => this.constants.has(each))
+    likenesses.of([data, ...named, ...ingredientsOf(this.machine, isBuiltIn)])
+    const repeated = new Set(likenesses.repeated)
+    const held = objectsIn([...uniquesIn(data)].filter((unique) => !isOnlyData(unique)))
+    for (const object of [...held, ...this.#frozen]) repeated.add(likenesses.of(object))
+    // The fields of the data only group its objects.
+    const fields = partsOf(data)
+    return (part) => !fields.includes(part) && repeated.has(likenesses.of(part))
   }
 }
 
-const holdsObjects = (value: object): boolean => partsOf(value).some(isObject)
-
-const pairOf = (one: string, other: string): string => JSON.stringify([one, other].sort())
-
-/**
- * Learns which objects in a machine's contexts are aliases. A state only says which objects are equal, but an in-place
- * change is visible through all aliases and nowhere else. So the results of all steps are tracked, for each pair of
- * paths (*places*). If equal objects there were sometimes aliases and sometimes not, or if something outside the
- * context may hold the object, the place stays frozen and changing it is an error.
- */
-class Sharing {
-  /** How often new aliasing facts have invalidated the copies on which earlier steps ran. */
-  revisions = 0
-  /** For each pair of places: are equal objects there aliases? */
-  readonly #areOne = new Map<string, boolean>()
-  #hasAliases = false
-  readonly #frozen = new Set<string>()
-
-  /**
-   * Mutable copies of a context and an event, aliased as they would be in XState.
-   *
-   * @param outside the other values of the node
-   */
-  copies<C extends object, E extends object>(context: C, event: E, outside: object): { context: C; event: E } {
-    const places = new Places()
-    // Without aliases, each place gets a copy of its own.
-    const all = this.#hasAliases || holdsObjects(event) ? places.of(context) : []
-    const unseen = this.#unseen(all)
-    const frozen = unseen.length > 0 ? new Set([...this.#frozen, ...unseen]) : this.#frozen
-    const likenesses = new Map(all.map(({ object, likeness }) => [object, likeness]))
-    const made = new Map<unknown, Map<string, object>>()
-    const ofContext = copyOf(context, (part, place, make) => {
-      if (frozen.size > 0 && frozen.has(place)) return part
-      if (!this.#hasAliases) return make()
-      const equal = made.get(likenesses.get(part)) ?? new Map<string, object>()
-      made.set(likenesses.get(part), equal)
-      const [, copy = make()] = [...equal].find(([other]) => this.#areOne.get(pairOf(place, other))) ?? []
-      equal.set(place, copy)
-      return copy
-    })
-    if (!holdsObjects(event)) return { context: ofContext as C, event: copyOf(event, (part) => part) as E }
-    // The event of a timer may hold an object that the node holds elsewhere, too.
-    const held = [...all.filter(({ place }) => isWithin(place, frozen)), ...places.of(outside), ...places.of(event)]
-    const repeated = new Set<unknown>(
-      groupsOf(held, 'likeness').flatMap((equal) => (equal.length > 1 ? equal[0].likeness : [])),
-    )
-    const ofEvent = copyOf(event, (part, _, make) => (repeated.has(places.likenessOf(part)) ? part : make()))
-    return { context: ofContext as C, event: ofEvent as E }
-  }
-
-  /**
-   * Places with equal objects whose aliasing no step has shown. This can happen after symmetry has renamed the context.
-   */
-  #unseen(all: readonly Placed[]): string[] {
-    if (!this.#hasAliases) return []
-    return groupsOf(all, 'likeness').flatMap((equal) =>
-      pairsOf(equal.map(({ place }) => place)).flatMap((pair) => (this.#areOne.has(pairOf(...pair)) ? [] : pair)),
-    )
-  }
-
-  /**
-   * Records the context after a step.
-   *
-   * @param outside the other values of the node
-   * @param isConstant may something outside the node hold an object?
-   */
-  note(context: object, outside: object, isConstant: (object: object) => boolean): void {
-    const places = new Places()
-    const all = places.of(context)
-    if (places.hasEqual) for (const equal of groupsOf(all, 'likeness')) if (equal.length > 1) this.#noteEqual(equal)
-    const fixed = all.filter(
-      ({ object, place }) =>
-        (this.#frozen.size > 0 && this.#frozen.has(place)) ||
-        isReadOnly(object) ||
-        isBytes(object) ||
-        isConstant(object),
-    )
-    if (fixed.length === 0 && !holdsObjects(outside)) return
-    const held = new Set(
-      [...fixed, ...places.of([outside, fixed.map(({ object }) => object)])].map(({ object }) => object),
-    )
-    for (const { object, place } of all) if (held.has(object)) this.#freeze(place)
-  }
-
-  #noteEqual(equal: readonly Placed[]): void {
-    // A frozen object was not copied, so it says nothing about aliasing.
-    const objects = groupsOf(
-      equal.filter(({ place }) => !isWithin(place, this.#frozen)),
-      'object',
-    )
-    const lists = objects.map((same) => same.map(({ place }) => place))
-    for (const list of lists) for (const pair of pairsOf(list)) this.#notePair(pair, true)
-    for (const pair of pairsOf(lists.map((list) => JSON.stringify([...new Set(list)])))) {
-      const [ones, others] = pair.map((text): string[] => JSON.parse(text))
-      for (const one of ones) for (const other of others) this.#notePair([one, other], false)
-    }
-  }
-
-  #notePair(pair: readonly [string, string], isOne: boolean): void {
-    const known = this.#areOne.get(pairOf(...pair))
-    if (known === undefined) this.#areOne.set(pairOf(...pair), isOne)
-    else if (known !== isOne) for (const place of pair) this.#freeze(place)
-    if (isOne && !this.#hasAliases) this.revisions++
-    this.#hasAliases ||= isOne
-  }
-
-  #freeze(place: string): void {
-    if (!this.#frozen.has(place)) this.revisions++
-    this.#frozen.add(place)
-  }
-}
-
-const isWithin = (place: string, places: ReadonlySet<string>): boolean =>
-  [...places].some((outer) => place.startsWith(outer) && /^($|[.[])/.test(place.slice(outer.length)))
-
-/** All distinct pairs of the strings. A string that occurs twice is also paired with itself. */
-function pairsOf(texts: readonly string[]): [string, string][] {
-  const distinct = [...new Set(texts)]
-  return distinct.flatMap((one, at) =>
-    distinct
-      .slice(texts.indexOf(one) === texts.lastIndexOf(one) ? at + 1 : at)
-      .map((other): [string, string] => [one, other]),
-  )
+function reachedFrom(roots: readonly unknown[]): Set<object> {
+  const reached = new Set<object>()
+  visitReached(roots, ({ value }) => void reached.add(value))
+  return reached
 }
 
 /** Matches the errors that V8 throws when a frozen value is changed. */
@@ -266,7 +177,7 @@ export const isChangeInPlace = (error: unknown): boolean =>
 /** Why a change in place is refused even on a copy. */
 export const sharedObject =
   'A check follows a change in place only in the context of a node, and only if nothing else may hold the same ' +
-  'object, such as a constant, a timer or a child. Use assign with a copy.'
+  'object, such as a constant or a closure. Store a copy, or use assign with one.'
 
 /** Says that a step has had the binary data in a value. It cannot be frozen, so it is compared after any code. */
 export function lendBytes(value: unknown): void {

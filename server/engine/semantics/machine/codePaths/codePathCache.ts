@@ -8,7 +8,7 @@ import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { getOrMake } from '../../../../common/wire/collections.js'
 import type { LocalState } from '../../locals/localStateTable.js'
 import type { Node } from '../../locals/nodes.js'
-import type { Pending } from '../../timers/timers.js'
+import type { Pending, Timer } from '../../timers/timers.js'
 import type { LocalStep } from '../localStep.js'
 import { statesText } from '../snapshotKey.js'
 import { type CodePath, recordCodePath, retrace } from './codePath.js'
@@ -36,6 +36,7 @@ export class CodePathCache {
    * Runs a step of a node that is up, on a cached code path if one fits.
    *
    * @param timers timers that are pending before the step
+   * @param fired the timer whose event this is, if any
    * @returns the step, with the cached code path if it followed one
    */
   step(
@@ -43,8 +44,9 @@ export class CodePathCache {
     local: LocalState,
     event: EventObject,
     timers: readonly Pending[],
+    fired?: Timer,
   ): LocalStep & { readonly codePath?: CodePath } {
-    const run = () => stepper.step(local.snapshot as AnyMachineSnapshot, event, timers)
+    const run = () => stepper.step(local.snapshot as AnyMachineSnapshot, event, timers, fired)
     // With `sync()` or mid-step crashes, the code path does not determine the whole step.
     if (storage || breaksOff) return run()
     const fork = this.#fork(stepper.machine, local.chart as AnyMachineSnapshot, event.type)

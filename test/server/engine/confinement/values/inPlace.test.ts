@@ -5,7 +5,7 @@ import { type AnyStateMachine, assign, createActor, createMachine, raise, sendTo
 import { choose, protocol } from '../../../../../protocols/model/index.js'
 import { valueText } from '../../../../../server/common/wire/text/values.js'
 import { check } from '../../../../../server/engine/checker/check.js'
-import { Places } from '../../../../../server/engine/confinement/values/inPlace/places.js'
+import { Likenesses } from '../../../../../server/engine/confinement/values/inPlace/likenesses.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the contexts of these machines differ.
 type Any = any
@@ -63,6 +63,8 @@ class Queue {
 }
 
 const push = ({ context }: Any) => context.a.push(1)
+const method = 'push'
+const hidden = assign(({ context }: Any) => ({ n: context.a[method](1) }))
 
 const followed: Readonly<Record<string, () => AnyStateMachine>> = {
   'equal lists of a constant first context': () =>
@@ -97,6 +99,16 @@ const followed: Readonly<Record<string, () => AnyStateMachine>> = {
       }),
       retry: ({ context }: Any) => context.current && context.current.tries++,
     }),
+  'a list that is sometimes also another one': () =>
+    machineOf(() => ({ a: [], b: [] }), { push, join: assign({ b: ({ context }: Any) => context.a }) }),
+  'a list that was a constant before': () =>
+    machineOf(() => ({ a: [] }), {
+      reset: assign({ a: [] }),
+      add: [assign({ a: ({ context }: Any) => [...context.a] }), push],
+    }),
+  'a list, by a method with a computed name': () => machineOf(() => ({ a: [], b: [2] }), { hidden }),
+  'one of two equal instances': () =>
+    machineOf({ one: new Queue(), two: new Queue() }, { put: ({ context }: Any) => void context.one.put(1) }),
   'a part of the event': () =>
     machineOf(() => ({ items: [] }), {
       add: ({ context, event }: Any) => {
@@ -113,8 +125,8 @@ for (const [name, make] of Object.entries(followed)) {
 
 test('objects are alike up to the order of keys, and of the items of Sets and Maps', () => {
   const areAlike = (one: object, other: object) => {
-    const places = new Places()
-    return places.likenessOf(one) === places.likenessOf(other)
+    const likenesses = new Likenesses()
+    return likenesses.of(one) === likenesses.of(other)
   }
   const mapOf = (object: object) => new Map(Object.entries(object))
   assert.ok(areAlike({ a: [Number.NaN], b: new Set([{}, {}, 1]) }, { b: new Set([1, {}, {}]), a: [Number.NaN] }))
@@ -156,14 +168,22 @@ test('a child changes the list that it shares with its parent', async () => {
 const empty: number[] = []
 
 const refused: Readonly<Record<string, AnyStateMachine>> = {
-  'a list that is sometimes also another one': machineOf(() => ({ a: [], b: [] }), {
-    push,
+  'a list that may be an alias, by a method with a computed name': machineOf(() => ({ a: [], b: [] }), {
+    hidden,
     join: assign({ b: ({ context }: Any) => context.a }),
   }),
+  'a literal of the machine, by a method with a computed name': machineOf(() => ({ a: [] }), {
+    hidden,
+    reset: assign({ a: [] }),
+  }),
+  'a literal of the machine': machineOf(() => ({ a: [] }), { push, reset: assign({ a: [] }) }),
   'a constant of the module': machineOf(() => ({ a: [] }), { push, reset: assign({ a: () => empty }) }),
-  'a list that a timer holds': machineOf(() => ({ a: [] }), {
+  'a list that only one of two equal timers holds': machineOf(() => ({ a: [] }), {
     push,
-    later: raise(({ context }: Any) => ({ type: 'due', a: context.a }), { delay: 1 }),
+    later: [
+      raise(({ context }: Any) => ({ type: 'due', a: context.a }), { delay: 1 }),
+      raise(() => ({ type: 'due', a: [] }), { delay: 1 }),
+    ],
   }),
   'a list that a closure holds': machineOf(
     () => {

@@ -1,0 +1,99 @@
+/** Copies that a machine may change. */
+import { mapItems } from '../../../code/items.js'
+import { isBytes, isPlainObject, untrapped } from '../../../code/objects.js'
+import { changeableWith, hasItems, isObject, partsOf } from '../identity/parts.js'
+import { changeable, fieldsOf } from '../instances/classes.js'
+import { isActor, isCollection } from '../instances/opaque.js'
+import { copyOfKeys, keysIn, watchedLike } from '../orders.js'
+import { lend } from './traps.js'
+
+/**
+ * What to read in place of an object whose contents belong to the state; `undefined` for other values, such as opaque
+ * constants and actors. Traps are slow, but mark an instance.
+ */
+export function readable(value: unknown): object | undefined {
+  if (!isObject(value)) return undefined
+  const bare = untrapped(value)
+  if (isActor(bare)) return undefined
+  if (Object.getPrototypeOf(bare) === Object.prototype || Array.isArray(bare)) return bare
+  return isCollection(value) || isPlainObject(value) || fieldsOf(value) ? value : undefined
+}
+
+/**
+ * Where a part is in its container: the name of a field or an index, the value of a Map's key, or an item that only its
+ * contents identify. The items of a Set and the keys of a Map have no index, because a search may reorder them.
+ */
+export type Slot = string | number | readonly [kind: 'value' | 'item', of: unknown]
+
+function slotAt(collection: object, parts: readonly unknown[], at: number): Slot {
+  if (Array.isArray(collection)) return at
+  return collection instanceof Map && at % 2 === 1 ? ['value', parts[at - 1]] : ['item', parts[at]]
+}
+
+const isCopiable = (part: unknown): part is object => readable(part) !== undefined && !isBytes(part as object)
+
+/** Visits the parts of an object that {@link copyOf} would offer to its policy. */
+export function forEachObjectIn(object: object, visit: (part: object, slot: Slot) => void): void {
+  const bare = readable(object) ?? object
+  if (hasItems(bare)) {
+    partsOf(bare).forEach((part, at, parts) => {
+      if (isCopiable(part)) visit(part, slotAt(bare, parts, at))
+    })
+    return
+  }
+  const fields = fieldsOf(bare) ?? bare
+  for (const key of keysIn(fields)) {
+    const part: unknown = fields[key as never]
+    if (isCopiable(part)) visit(part, key)
+  }
+}
+
+/** Adds an object, and all objects inside it, to a set. */
+export function addDeeply(found: Set<object>, object: object): Set<object> {
+  if (!found.has(object)) {
+    found.add(object)
+    forEachObjectIn(object, (part) => addDeeply(found, part))
+  }
+  return found
+}
+
+/** Decides which object replaces a part in a copy. */
+type Policy = (part: object, slot: Slot) => object
+
+/** Copies one level. That does not see the order of a collection or of keys, and the copy notices when its own is seen. */
+export function copyOf(object: object, policy: Policy): object {
+  const bare = readable(object) ?? object
+  if (hasItems(bare)) {
+    const parts = partsOf(bare)
+    const copies = mapItems(parts, (part, at) =>
+      isCopiable(lend(part)) ? policy(part as object, slotAt(bare, parts, at)) : part,
+    )
+    return watchedLike(object, changeableWith(bare, copies))
+  }
+  const isPlain = isPlainObject(bare)
+  const source = isPlain ? bare : (fieldsOf(bare) as object)
+  const fill = (keys: readonly string[]): Record<string, unknown> => {
+    const fields: Record<string, unknown> = {}
+    for (const key of keys) {
+      const part: unknown = lend(source[key as never])
+      const value = isCopiable(part) ? policy(part, key) : part
+      if (key !== '__proto__') fields[key] = value
+      else Object.defineProperty(fields, key, { value, configurable: true, enumerable: true, writable: true })
+    }
+    return fields
+  }
+  return isPlain ? copyOfKeys(object, fill) : changeable(bare, fill(keysIn(source)))
+}
+
+/** A deep copy that preserves aliasing. @param isKept which objects are not copied? */
+export function faithfulCopyOf(object: object, isKept: (part: object) => boolean = () => false): object {
+  const copies = new Map<object, object>()
+  const copy = (part: object): object => {
+    if (!copies.has(part)) {
+      copies.set(part, part)
+      if (!isKept(part)) copies.set(part, copyOf(part, copy))
+    }
+    return copies.get(part) as object
+  }
+  return copyOf(object, copy)
+}
