@@ -3,11 +3,12 @@ import type { Fairness, FairnessLevel, Protocol } from '../../../protocols/model
 import { type Assumption, assumptionText } from '../../common/wire/assumptions.js'
 import { groupBy } from '../../common/wire/collections.js'
 import { listed, number, plural } from '../../common/wire/text/amounts.js'
-import { eventText } from '../../common/wire/text/values.js'
+import { eventText, valueText } from '../../common/wire/text/values.js'
+import { kindOf } from '../code/nodeKind.js'
 import { pure } from '../confinement/index.js'
 import { propertiesOf } from '../properties/index.js'
 import { defaultFairness, drawsDelays, type FairKind, type FairViolation, type Search } from '../search/index.js'
-import { anyTime, findStep, firstRange, type Model } from '../semantics/index.js'
+import { anyTime, findStep, firstRange, type Model, shownOption } from '../semantics/index.js'
 
 /**
  * Fairness assumptions of verdicts on paths. Empty if no property is about paths.
@@ -100,8 +101,11 @@ export function luckText(search: Search, { chance }: Fairness, violation: FairVi
       ? `${lead}; with ${option}, the property holds with probability 1.`
       : `${lead}; ${option} rules that out.`
   }
-  if (chance !== 'fair' || loop.length === 0) return ''
-  const choice = pure(() => hasChoice(search, violation)) ? chooseText : ''
+  if (loop.length === 0) return ''
+  const choices = pure(() => choicesIn(search, violation))
+  const neglect = neglectText(choices)
+  if (chance !== 'fair') return neglect && `${neglect} For a random pick, use \`randomInt\` or \`toss\`.`
+  const choice = choices.length > 0 ? neglect + chooseText : ''
   if (choice && !luck) return `${choice}${delaysText(search.model, false)}`
   const lead = luck
     ? ` No luck helps: whatever is drawn, the run can be kept in a set of ${plural(luck.states, 'state')}.`
@@ -112,13 +116,30 @@ export function luckText(search: Search, { chance }: Fairness, violation: FairVi
 const chooseText =
   ' The scheduler decides each `choose` in this loop, and need not be fair. For chance, use `toss` or `randomInt`.'
 
-function hasChoice(search: Search, { loop, run }: FairViolation): boolean {
+/** The calls of `choose` in the loop that had more than one outcome. */
+function choicesIn(search: Search, { loop, run }: FairViolation) {
   const states = run ?? search
-  return loop.some(({ from, action }) => {
+  const { nodes, localStates } = states.successors.model
+  return loop.flatMap(({ from, action }) => {
     states.load(from)
-    const found = findStep(states.successors, action, (step) => ({ step }))
-    return found?.step?.choices?.some(({ isChance, options }) => !isChance && options.length > 1)
+    const step = findStep(states.successors, action, (step) => ({ step }))?.step
+    const choices = step?.choices?.filter(({ isChance, options }) => !isChance && options.length > 1) ?? []
+    return choices.map((choice) => ({ ...choice, node: nodes[localStates.all[step!.next].node] }))
   })
+}
+
+/** Names an outcome that a node is offered in each round of the loop, and never takes. */
+function neglectText(choices: ReturnType<typeof choicesIn>): string {
+  // Handlers and services also make choices that their author has not written.
+  const written = choices.filter(({ node }) => !kindOf(node.stepper.machine).isGenerated)
+  for (const [id, own] of groupBy(written, ({ node }) => node.id)) {
+    const taken = new Set(own.map((choice) => valueText(shownOption(choice))))
+    const neglected = own
+      .flatMap(({ options }) => options.map((_, index) => valueText(shownOption({ options, index }))))
+      .find((text) => !taken.has(text))
+    if (neglected) return ` In this loop, \`choose\` never gives ${id} the outcome ${neglected}.`
+  }
+  return ''
 }
 
 /** Says so where a random delay has less power in the model than in reality. */

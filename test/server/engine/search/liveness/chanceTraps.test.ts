@@ -261,6 +261,12 @@ test('a verdict says that it holds with probability 1, and a counterexample show
   assert.match(text, /The scheduler decides each `choose` in this loop.*`toss` or `randomInt`/)
 })
 
+test('a loop that never takes one outcome of a choice says so', async () => {
+  const reasonOf = async (model: ReturnType<typeof graph>) => (await verdictOf(model, ends)).trace!.reason!
+  assert.match(await reasonOf(trying(() => choose(true, false))), /never gives a1 the outcome true\. .*`randomInt`/)
+  assert.doesNotMatch(await reasonOf(trying(() => choose(true, false) === choose(false, true))), /`choose`/)
+})
+
 test('a loop that no delay ends needs no finer tick', async () => {
   for (const broken of [narrowGap(1000, 'missed'), interrupted(uniform(30, 60), 30)]) {
     const { verdict, trace } = await verdictOf(broken, endsAlmostSurely)
