@@ -13,6 +13,7 @@ import { isImplied, type KnownProperty, propertiesOf } from '../../engine/proper
 import type { CheckOptions, Search } from '../../engine/search/index.js'
 import { firstRange, type Model, mayHit } from '../../engine/semantics/index.js'
 import { unchangedFirstContexts, untestedActors } from './actors.js'
+import { idleTimers } from './idleTimers.js'
 
 export function untestedAround(
   search: Search,
@@ -27,6 +28,7 @@ export function untestedAround(
     ...idleInputs(search),
     ...(options.only ? hiddenErrors(search) : []),
     ...lostMessages(model),
+    ...idleTimers(model),
     ...idleMembership(model),
     ...partialIsolation(model),
     ...untestedActors(model),

@@ -741,6 +741,15 @@ export const caveats: Table = {
   typeError: { note: () => l10n.t('the property has a type error'), takesTick: true },
   idleInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name), takesTick: true },
   refusedInput: { note: ({ name }) => l10n.t('a guard always refuses the input “{0}”', name) },
+  idleTimer: {
+    note: ({ name, isRetry }) =>
+      isRetry ? l10n.t('the timer “{0}” never retries', name) : l10n.t('the timer “{0}” has no effect', name),
+    warning: ({ name, isRetry }) =>
+      isRetry
+        ? `The timer “${name}” targets its own state, which runs neither \`entry\` nor \`invoke\` again. To retry, add \`reenter: true\`. Otherwise, remove the target.`
+        : `The timer “${name}” fires, but never changes or sends anything. To retry, send in \`entry\`, and target the state with \`reenter: true\`.`,
+    takesTick: true,
+  },
   unrunCode: {
     note: ({ place, isOpen }) => (isOpen ? l10n.t('{0} was not seen to run', place) : l10n.t('{0} never ran', place)),
     warning: ({ place, returned }, property) =>

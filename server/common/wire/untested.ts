@@ -45,6 +45,8 @@ export type Untested =
   | { readonly kind: 'idleInput'; readonly name: string }
   /** A machine has been in a state that waits for an input, but no guard has ever let it pass. */
   | { readonly kind: 'refusedInput'; readonly name: string }
+  /** A timer fires, and never changes or sends anything. With `isRetry`, it targets its own state without re-entering it. */
+  | { readonly kind: 'idleTimer'; readonly name: string; readonly isRetry: boolean }
   /** The nodes of a role neither send nor receive a message, although others do. */
   | { readonly kind: 'loneRole'; readonly role: string }
   /** In some runs no state is quiescent, and the predicate of `quiescent` can never be true again. */

@@ -32,6 +32,33 @@ test('an input that its machine does not know is named', async () => {
   assert.match(await lineOf(({ buyer }) => buyer[0].up, { inputs }), /^\? .* · the input “payment” never happens$/)
 })
 
+test('a timer that never changes or sends anything takes the check mark', async () => {
+  const entry = send('buyer1', { type: 'pay' })
+  const lineWith = (waiting: object, more = {}) => {
+    const client = createMachine({ context: { tries: 0 }, entry, initial: 'waiting', states: { waiting, done: {} } })
+    return lineOf(isUp, { nodes: { buyer: { machine }, client: { machine: client } }, ...more })
+  }
+  const count = assign({ tries: 1 })
+  const again = { target: 'waiting', reenter: true }
+  const timed = { timing: synchronous({ delta: 0 }) }
+  for (const more of [{}, timed]) {
+    for (const retry of ['waiting', { target: 'waiting', actions: count }])
+      assert.match(await lineWith({ entry, after: { 10: retry } }, more), /^\? .* “waiting after 10” never retries$/)
+    for (const waiting of [{ entry, after: { 10: { reenter: true } } }, { after: { 10: again } }])
+      assert.match(await lineWith(waiting, more), /^\? .* “waiting after 10” has no effect$/)
+  }
+  for (const right of [
+    again,
+    'done',
+    { actions: count },
+    { actions: () => {} },
+    [{ guard: () => true }, { target: 'done' }],
+  ])
+    assert.match(await lineWith({ entry, after: { 10: right } }, timed), /^✓/)
+  const child = createMachine({ initial: 'early', states: { early: { after: { 10: 'late' } }, late: {} } })
+  assert.match(await lineWith({ invoke: { src: child } }), /^✓/)
+})
+
 test('a `oneOf` inside an input is refused', async () => {
   const input = () => ({ votes: [oneOf(true, false)] })
   await assert.rejects(
