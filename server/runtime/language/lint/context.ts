@@ -56,9 +56,13 @@ export function readsOf(functions: Functions, code: ts.Node): Set<string> {
 }
 
 /** Keys that a guard reads, including named guards. */
-export function keysAsked(functions: Functions, machine: Machine, guard: Guard): string[] {
+export const keysAsked = (functions: Functions, machine: Machine, guard: Guard): string[] =>
+  codeOfGuard(machine, guard).flatMap((node) => [...readsOf(functions, node)])
+
+/** A guard, and the definitions of the guards that it names. */
+export function codeOfGuard(machine: Machine, guard: Guard): ts.Node[] {
   const named = guardUses(guard).flatMap(({ name }) => implementationOf(machine, 'guard', name.name)?.value.node ?? [])
-  return [guard.node, ...named].flatMap((node) => [...readsOf(functions, node)])
+  return [guard.node, ...named]
 }
 
 /** Transitions of a machine that handle a message, with their actions. */

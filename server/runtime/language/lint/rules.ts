@@ -7,9 +7,11 @@ import { constantProperty, outputOfError } from './rules/conditions.js'
 import { droppedAction } from './rules/droppedAction.js'
 import { forgotten } from './rules/forgotten.js'
 import { unawaitedCall } from './rules/handlers.js'
+import { alwaysRunsOnce, changedAfterSend } from './rules/inPlace.js'
 import { ignoredInState, unheardMessage, unsentMessage } from './rules/messages.js'
 import { missingField } from './rules/missingField.js'
 import { countedVotes, disjointQuorums } from './rules/quorums.js'
+import { missingReenter, restartedTimer } from './rules/reentry.js'
 import * as structure from './rules/structure.js'
 import { impureCode, notFollowed, notPlain, orderedNodes, unexplorable } from './rules/uncheckableCode.js'
 import { unknownKey } from './rules/unknownKey.js'
@@ -57,4 +59,8 @@ export const rules: readonly Rule[] = [
   lostIncrement,
   outputOfError,
   unawaitedCall,
+  missingReenter,
+  restartedTimer,
+  alwaysRunsOnce,
+  changedAfterSend,
 ]

@@ -162,6 +162,9 @@ export const uncorrelatedReply: Rule = {
   severity: 'hint',
   *find({ index, functions }) {
     for (const { roles, sent } of conversationsIn(index)) {
+      const unprompted = new Set(
+        sent.flatMap(({ sending, message }) => (sending.how === 'reply' ? [] : message.type.name)),
+      )
       for (const transition of roles.flatMap(({ machine }) => transitionsOf(machine))) {
         const { trigger } = transition
         if (trigger.kind !== 'event') continue
@@ -170,8 +173,11 @@ export const uncorrelatedReply: Rule = {
           .flatMap(({ message }) => message.fields.map(({ name }) => name))
           .filter((name) => identifying.test(name))
         if (marks.length === 0) continue
+        // A `reply` to an answer may be the next request.
+        const isAnswer = !unprompted.has(trigger.type.name)
         for (const { sending, message } of sent) {
           if (sending.how !== 'reply' || message.open || !encloses(transition, sending)) continue
+          if (isAnswer && unprompted.has(message.type.name)) continue
           const carried = new Set([...message.fields.map(({ name }) => name), ...readsOf(functions, message.body.node)])
           if (message.fields.some(({ name }) => identifying.test(name)) || marks.some((mark) => carried.has(mark)))
             continue

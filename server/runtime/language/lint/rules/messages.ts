@@ -157,7 +157,8 @@ export const unsentMessage: Rule = {
     yield* unstartedHandlers(index)
     const simulated = [...index.files.values()].flatMap(givenInSimulations)
     for (const machine of index.origins) {
-      const protocols = index.protocolsWith(machine)
+      // The machines that one function makes share their transitions.
+      const protocols = index.origins.flatMap((each) => (each.node === machine.node ? index.protocolsWith(each) : []))
       // A machine may get any event if it is in no protocol, or in one that is not fully known.
       const receivable = protocols.map((protocol) => {
         const roles = knownRoles(protocol)

@@ -46,6 +46,25 @@ for (const { code, name, severity } of rules) {
   })
 }
 
+test('PN108 accepts a new request that is sent with `reply`', () => {
+  const text = page('PN108')
+    .right.replace(', id: 1 })', ' })')
+    .replace('value: {}', "value: { actions: reply({ type: 'read' }) }")
+  assert.deepEqual(
+    problemsOf(text).filter(({ rule }) => rule.code === 'PN108'),
+    [],
+  )
+})
+
+test('the guide to modelling has no warning', () => {
+  const cells = cellsIn(readFileSync(resolve(folder, '../../docs/modelling.md'), 'utf8'))
+  const warnings = problemsIn(indexMachines(cells)).filter(({ severity }) => severity !== 'hint')
+  assert.deepEqual(
+    warnings.map(({ message }) => message),
+    [],
+  )
+})
+
 test('PN114 counts the vote that a node gives itself', () => {
   const { wrong } = page('PN114')
   const warnings = (condition: string) =>

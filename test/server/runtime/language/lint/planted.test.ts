@@ -97,6 +97,22 @@ const planted: { readonly [code: string]: Plant } = {
     [inFollower, `invoke: { src: 'load', onError: { guard: ({ event }) => event.output } }, ${inFollower}`],
   ],
   PN141: ['webhook-outbox', ['await tx.outbox.insert', 'tx.outbox.insert']],
+  PN142: ['half-connected', ["target: 'asking', reenter: true", "target: 'asking'"]],
+  PN143: ['half-connected', ["{ guard: 'isStillHeard', target: 'counting'", "{ target: 'counting'"]],
+  PN144: [
+    'raft',
+    [
+      inFollower,
+      `always: { guard: ({ context }) => context.commit < 3, actions: ({ context }) => context.commit++ }, ${inFollower}`,
+    ],
+  ],
+  PN145: [
+    'raft',
+    [
+      inFollower,
+      `entry: [reply(({ context }) => ({ type: 'vote', log: context.log })), ({ context }) => context.log.pop()], ${inFollower}`,
+    ],
+  ],
 }
 
 test('for every rule a fault is planted', () => {
