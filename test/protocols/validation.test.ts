@@ -317,13 +317,13 @@ test('the edges of what is allowed', () => {
 test('a broadcast of something else than a message', () => {
   const careless = broadcast as unknown as (...args: unknown[]) => unknown
   const message =
-    'broadcast() takes one message, an object with a type, or a function; the receivers are context.peers, or those in { to: ... }.'
+    'broadcast() takes one message, an object with a type, or a function; the receivers are the peers, or those in { to: ... }.'
   for (const sent of ['server', ['server1'], undefined])
     assert.throws(() => careless(sent, { type: 'ping' }), { message })
 })
 
-test('a broadcast where the context has no peers', async () => {
-  const alone = createMachine({ entry: broadcast({ type: 'ping' }) as never })
-  const message = /broadcast\(\) needs the receivers in context\.peers/
+test('a broadcast where the peers in the context are not an array', async () => {
+  const alone = createMachine({ context: { peers: new Set(['server2']) }, entry: broadcast({ type: 'ping' }) as never })
+  const message = /broadcast\(\) sends to context\.peers, which is not an array/
   await assert.rejects(check(protocol({ name: 'p', nodes: { server: { machine: alone, count: 2 } } })), message)
 })

@@ -5,6 +5,7 @@
 
 import {
   type ActionArgs,
+  type AnyActorRef,
   type AnyEventObject,
   type EventObject,
   enqueueActions,
@@ -224,18 +225,18 @@ type MessageFor<C extends MachineContext, X extends EventObject, E extends Event
 type Receivers = string | readonly string[]
 
 /**
- * An action that sends a message to several nodes, in order: to each node in `context.peers`, or to the receivers in
- * `to`. The sender itself gets no message.
+ * An action that sends a message to several nodes, in order: by default to the other nodes of the sender's role. To
+ * choose the receivers, pass `to`, or keep them in `context.peers`. The sender itself gets no message.
  *
  * @param message the event to send (without `from`), or a function of `{ context, event, to }` that returns it; `to` is
  *   the receiver
  * @param options `to`: names of roles or nodes, or a function of `{ context, event }` that returns them
  * @throws if `message` is neither an event nor a function; and when the action runs, if there is no such receiver, or
- *   if the context has no `peers` and `to` is missing
+ *   if `to` is missing and `context.peers` is something other than an array
  * @example broadcast({ type: 'commit' }, { to: 'bank' })
  */
 export function broadcast<
-  C extends MachineContext & { peers: readonly NodeId[] } = MachineContext & { peers: readonly NodeId[] },
+  C extends MachineContext & { peers?: readonly NodeId[] } = MachineContext,
   X extends EventObject = AnyEventObject,
   P extends Params = Params,
   E extends EventObject = never,
@@ -255,11 +256,11 @@ export function broadcast(
 ): KitAction<MachineContext, EventObject, undefined, EventObject> {
   if (typeof message !== 'function' && typeof message?.type !== 'string') {
     throw new Error(
-      'broadcast() takes one message, an object with a type, or a function; the receivers are context.peers, or those in { to: ... }.',
+      'broadcast() takes one message, an object with a type, or a function; the receivers are the peers, or those in { to: ... }.',
     )
   }
   const action = enqueueActions((args) => {
-    const receivers = options ? receiversOf(args as Args, evaluated(options.to, args as Args)) : peersOf(args.context)
+    const receivers = options ? receiversOf(args as Args, evaluated(options.to, args as Args)) : peersOf(args as Args)
     for (const to of receivers) {
       args.enqueue(send(to, typeof message === 'function' ? (args: Args) => message({ ...args, to }) : message))
     }
@@ -272,12 +273,35 @@ export function broadcast(
   >
 }
 
-function peersOf(context: MachineContext): readonly NodeId[] {
-  const { peers } = context as { peers?: readonly NodeId[] }
+/** The receivers of a broadcast without `to`. The engine's `system` knows the node's peers. */
+function peersOf({ context, self, system }: Args): readonly NodeId[] {
+  const peers = context?.peers ?? (system as { _peers?: readonly NodeId[] })._peers ?? peersByName(self)
   if (Array.isArray(peers)) return peers
-  const message =
-    'broadcast() needs the receivers in context.peers, as in context: ({ input }) => ({ peers: input.peers }), or in { to: "server" }.'
+  const reason =
+    peers === undefined
+      ? 'finds no peers, because the actor has no systemId such as "server1"'
+      : 'sends to context.peers, which is not an array'
+  const message = `broadcast() ${reason}. Name the receivers, as in { to: "server" }.`
   throw refusal(about(new Error(message), { call: 'broadcast' }))
+}
+
+/** Under `createActor`, the node is the outermost actor whose `systemId` is a role and a number. */
+function peersByName(actor: AnyActorRef): readonly NodeId[] | undefined {
+  const outer = actor._parent && peersByName(actor._parent)
+  if (outer) return outer
+  const { systemId: id = '' } = actor as { readonly systemId?: NodeId }
+  // The name of a role may end in a digit, too.
+  for (let end = id.search(/\d*$/); end < id.length; end++) {
+    const members = membersOf(actor.system, id.slice(0, end))
+    if (members.includes(id)) return members.filter((member) => member !== id)
+  }
+  return undefined
+}
+
+function membersOf(system: Args['system'], role: string): NodeId[] {
+  const members: NodeId[] = []
+  while (system.get(`${role}${members.length + 1}`)) members.push(`${role}${members.length + 1}`)
+  return members
 }
 
 /** Ids of the named nodes and of all nodes of the named roles, each once and without the node itself. */
@@ -286,8 +310,7 @@ function receiversOf(args: Args, names: Receivers): readonly NodeId[] {
   const own = (self as { readonly systemId?: NodeId }).systemId ?? self.id
   const ids = [names].flat().flatMap((name) => {
     if (system.get(name)) return [name]
-    const members: NodeId[] = []
-    while (system.get(`${name}${members.length + 1}`)) members.push(`${name}${members.length + 1}`)
+    const members = membersOf(system, name)
     if (members.length === 0)
       throw refusal(
         bug(about(new Error(`There is no node or role "${name}" to send to.`), { call: 'broadcast', name })),

@@ -28,6 +28,8 @@ export interface Sending {
 /** What the actor system needs from the node's root machine. */
 interface Root extends Pick<Host, 'execute' | 'refusalFor'> {
   readonly self: { readonly id: NodeId; send(event: EventObject): void }
+  /** The other nodes of its role: the default receivers of `broadcast`. */
+  readonly peers: readonly NodeId[]
   readonly machine: AnyStateMachine
   readonly names: Names
   readonly substitutions: Substitutions
@@ -148,6 +150,7 @@ export class NodeSystem {
         countMicrostep()
         this.#cycles.note(event.snapshot, event._transitions)
       },
+      _peers: root.peers,
       _bookId: root.bookId,
       _register() {},
       _set: (systemId: string, actor: object) => {

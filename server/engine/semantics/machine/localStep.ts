@@ -163,6 +163,7 @@ export class LocalStepper {
     this.#sources = role && new NodeSources(role, this.names, ids.indexOf(node.id), ids.length, this.substitutions)
     const root = {
       self,
+      peers: node.peers,
       machine,
       names: this.names,
       substitutions: this.substitutions,

@@ -90,7 +90,7 @@ const slips: readonly (readonly [right: string, wrong: string, shown: RegExp])[]
     "{ type: 'ask'; want: number }",
     /^{ type: 'ask'.* Declare it as `Message/,
   ],
-  ["reply({ type: 'deny' })", "broadcast({ type: 'deny' })", /^broadcast.* Add `peers`/],
+
   ["['held']", "['hled']", /^'hled': .* Did you mean 'held'/],
   ['({ holder }) => holder', '({ holdr }) => holdr', /^holdr: .* among the roles. Did you mean 'holder'/],
   ['network:', 'netwrk:', /^netwrk: .* 'network'/],

@@ -43,7 +43,7 @@ export function missingSender({ cells, node, cause }: Found): Worded {
   }
 }
 
-/** Rewords the error for an action that needs something, such as a sender or peers, that is unavailable there. */
+/** Rewords the error for an action that needs something, such as a sender, that is unavailable there. */
 export function misplacedAction({ types, node, lines, cause }: Found): Worded {
   const text = lines.join('\n')
   const first = (type: RegExp) =>
@@ -56,10 +56,6 @@ export function misplacedAction({ types, node, lines, cause }: Found): Worded {
     const message =
       '`reply` needs a message, and this event has no sender. Declare it as `Message<...>` in `types.events`, or use `send`.'
     return { at: first(/^Reply</), message }
-  }
-  if (text.includes('KitAction<') && /'peers' is missing/.test(cause)) {
-    const message = "`broadcast` needs receivers. Add `peers` to the context, or name them: `{ to: 'server' }`."
-    return { at: first(/^KitAction<.*peers/), message }
   }
   const loose = /^ActionFunction<MachineContext, AnyEventObject, EventObject/
   const at = text.includes('ActionFunction<MachineContext, AnyEventObject, EventObject') && first(loose)
