@@ -72,6 +72,12 @@ export function closingOver<A extends object>(values: Given, action: A): A {
   return action
 }
 
+/** Like {@link closingOver}, for a single function. */
+export function withClosure<F extends object>(values: Given, code: F): F {
+  given.set(code, values)
+  return code
+}
+
 /** What {@link closingOver} has recorded for a function. */
 export const givenTo = (code: object): Given | undefined => given.get(code)
 

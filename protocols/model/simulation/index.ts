@@ -1,10 +1,10 @@
 /** The part of the library for simulations. */
 export * from './distribution.js'
-export { randomDelay, rangeOf } from './distribution.js'
 export { hours, type Milliseconds, milliseconds, minutes, seconds } from './duration.js'
 export type { Chaos, Fault, Link, TimedFault, Toxic } from './faults.js'
 export { allMetrics, type Measured, type Metric, measure, measuredBy } from './metrics.js'
 export type { Deadline, ScenarioOptions } from './options.js'
+export { randomDelay, rangeOf } from './randomDelay.js'
 export type { AnyOf, Command, Commands, Entry, Moment, Script, Who } from './script.js'
 export {
   entriesOf,

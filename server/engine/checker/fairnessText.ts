@@ -153,5 +153,7 @@ function delaysText(model: Model, hasDraws: boolean): string {
   if (!clock) return ' Random delays count only with a `timing`.'
   if (random.some(({ node }) => !drawsDelays(model, node)))
     return ' With drift, random delays count only with a `skew`.'
+  if (random.some(({ timers }) => timers.some(({ left, outcome }) => !outcome && left?.latest === anyTime)))
+    return ' Random delays count only with an upper bound, as in `uniform`.'
   return hasDraws ? ` Delays are drawn in ticks of ${number(clock.tick)} ms, and are known in their last tick.` : ''
 }

@@ -331,7 +331,7 @@ export class Grain {
 /** Milliseconds in a delay from XState. The delays that a protocol declares are known without probing. */
 function endsOf(delay: number): number[] {
   const range = computedRange(delay)
-  return range ? [range.min, range.max] : delay < firstRange ? [delay] : []
+  return range ? [range.min, range.max].filter(Number.isFinite) : delay < firstRange ? [delay] : []
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 import { isObject } from '../../common/wire/text/values.js'
 import { type FirstSteps, firstStepsOf } from '../../engine/following/index.js'
 import { declaredNames, isImplied, propertiesOf, withImpliedProperty } from '../../engine/properties/index.js'
-import { anyTime, computedRange, firstRange, withCodeOf } from '../../engine/semantics/index.js'
+import { anyTime, computedDistribution, firstRange, withCodeOf } from '../../engine/semantics/index.js'
 import { type Sampler, samplerOf } from './chance/sampling.js'
 import { Deadlines, limitOf } from './judging/deadlines.js'
 import { Watchers } from './judging/watchers.js'
@@ -147,14 +147,14 @@ export class Setting {
    */
   delay(delay: number): Sampler | number {
     if (delay < firstRange || delay === anyTime) return delay
-    const range = computedRange(delay)
+    const range = computedDistribution(delay)
     return range ? samplerOf(range) : this.#delays[delay - firstRange].sampler
   }
 
   /** Distribution of a timer's delay. @param delay as XState reports it */
   delayRule(delay: number): Distribution {
     if (delay === anyTime) return delay
-    return computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange].distribution : delay)
+    return computedDistribution(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange].distribution : delay)
   }
 
   /**

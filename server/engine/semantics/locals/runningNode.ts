@@ -8,6 +8,7 @@ import { drawnIndex } from '../../../../protocols/model/actions/choice.js'
 import {
   choicesOf,
   type Delay,
+  type Distribution,
   type NodeId,
   type NodeInput,
   type Protocol,
@@ -37,7 +38,7 @@ import { MachineError, missingDurable, refuseInvoke } from '../machine/machineEr
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { snapshotKey } from '../machine/snapshotKey.js'
 import { firstRange, namedDelays } from '../timers/clock.js'
-import { computedRange } from '../timers/randomDelays.js'
+import { computedDistribution } from '../timers/randomDelays.js'
 import { afterFiring, type Pending, pendingBefore, type Timer } from '../timers/timers.js'
 import { Identities, nothing, type Rerun } from './identities.js'
 
@@ -54,7 +55,7 @@ export interface Alarm {
   /** Name that the user gave the timer. */
   readonly name: string
   /** In milliseconds. */
-  readonly delay: Delay
+  readonly delay: Distribution
 }
 
 /** What the host program must do after a step, in the order of the fields. */
@@ -285,8 +286,8 @@ export class RunningNode {
   }
 
   /** @param delay as XState reports it; values from `firstRange` up encode a named delay or a range */
-  #delayOf(delay: number): Delay {
-    return computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
+  #delayOf(delay: number): Distribution {
+    return computedDistribution(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
   }
 
   /** What the step has changed on the disk; `undefined` if nothing. */

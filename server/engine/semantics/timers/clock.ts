@@ -100,6 +100,7 @@ export class Clock {
     if (delay === anyTime) return { earliest: 0, latest: anyTime }
     const declared = computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
     const { min, max } = typeof declared === 'number' ? { min: declared, max: declared } : declared
+    if (max === anyTime) return { earliest: this.left(node, timer, min).earliest, latest: anyTime }
     for (const end of [min, max]) this.#check(node, timer, end)
     // If machines can read clocks, drift is applied tick by tick, so it is not added to the delay here.
     const exact = realTimes([min, max], this.timing.skew === undefined ? driftOf(this.protocol, node) : 0)

@@ -1,9 +1,10 @@
-/**
- * Random delays that depend on the context. XState passes a delay on as a single number, so the range is encoded in
- * one.
- */
-import { type Range, rangeOf, uniform } from '../../../../protocols/model/index.js'
+/** Random delays of machines. XState passes a delay on as a single number, so the distribution is encoded in one. */
+import { drawOne } from '../../../../protocols/model/actions/choice.js'
+import { type Distribution, type Range, rangeOf, uniform } from '../../../../protocols/model/index.js'
+import { spanOf } from '../../../../protocols/model/simulation/sampling.js'
+import { distribution } from '../../../../protocols/model/simulation/validation.js'
 import { ImpureError } from '../../confinement/values/purity.js'
+import { textHashes } from '../../interning/hash.js'
 
 /** Delay of an outcome that may come at any time. */
 export const anyTime = Number.POSITIVE_INFINITY
@@ -13,28 +14,59 @@ const first = 2 ** 52 + 2 ** 51
 /** Longest delay in a range, in milliseconds: 25 bits, so that both ends can be packed into one number. */
 const maxDelayMs = 2 ** 25 - 1
 
-/** Delays of a machine, with a number in place of each range. */
+/** Distributions that cannot be packed into a number, by the numbers from 2^53 on that stand for them. */
+const unpacked = new Map<number, Exclude<Distribution, number>>()
+
+/** Delays of a machine, with a number in place of each distribution. */
 export const withNumbers = (delays: Readonly<Record<string, unknown>>): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(delays).map(([name, delay]) => {
       const range = rangeOf(delay)
-      return [name, range ? (args: unknown) => numberOfRange(name, range(args)) : delay]
+      return [name, range ? (args: unknown) => numberOf(name, range(args)) : delay]
     }),
   )
 
-/** Range that a delay from XState stands for; `undefined` if it stands for none. */
+function numberOf(name: string, given: Distribution): number {
+  if ((given as Range | undefined)?.min !== undefined) return numberOfRange(name, given as Range)
+  distribution(given, `the delay "${name}"`, (message) => {
+    throw new ImpureError(message)
+  })
+  if (typeof given === 'number') return Math.round(given)
+  // A range would add the times between the values.
+  if (given.kind === 'empirical' && !given.interpolate) return Math.round(drawOne(given.values))
+  const { least, most } = spanOf(given)!
+  if (least === most && !(given.kind === 'normal' && given.deviation > 0)) return Math.round(least)
+  // A hash, so that every thread and every resumed check has the same number.
+  const text = JSON.stringify(given)
+  const { a, b } = textHashes(text)
+  const number = 2 ** 53 + 2 * ((a >>> 12) * 2 ** 32 + (b >>> 0))
+  if (!unpacked.has(number)) unpacked.set(number, JSON.parse(text))
+  return number
+}
+
+/** Distribution that a delay from XState stands for; `undefined` if it stands for none. */
+export const computedDistribution = (delay: number): Distribution | undefined =>
+  unpacked.get(delay) ?? computedRange(delay)
+
+/** All times that can be drawn for such a delay. With a tail, however thin, they end at {@link anyTime}. */
 export function computedRange(delay: number): Range | undefined {
   if (delay < first || delay === anyTime) return undefined
+  const known = unpacked.get(delay)
+  if (known) {
+    const { least, most } = spanOf(known)!
+    if (known.kind === 'empirical') return uniform(Math.floor(least), Math.ceil(most))
+    return uniform(known.kind === 'pareto' ? Math.floor(least) : 0, anyTime)
+  }
   const both = delay - first
   return uniform(Math.floor(both / (maxDelayMs + 1)), both % (maxDelayMs + 1))
 }
 
 /** Number that stands for a range. @param name of the delay, for the error */
 export function numberOfRange(name: string, range: Range): number {
-  const [min, max] = [Math.round(range?.min), Math.round(range?.max)]
+  const [min, max] = [Math.round(range.min), Math.round(range.max)]
   if (!(min >= 0 && min <= max && max <= maxDelayMs)) {
     throw new ImpureError(
-      `the delay "${name}" is ${range?.kind === 'uniform' ? `uniform(${range.min}, ${range.max})` : String(range)}. It has to be a range of ` +
+      `the delay "${name}" is uniform(${range.min}, ${range.max}). It has to be a range of ` +
         'milliseconds, the smaller number first, of nine hours at most: randomDelay(({ context }) => uniform(0, 100 * 2 ** context.attempts)).',
     )
   }

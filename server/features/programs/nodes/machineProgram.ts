@@ -2,7 +2,9 @@
  * A machine of a protocol as a program: it reads the messages that `drive` and Maelstrom send, and answers with what the
  * machine sends.
  */
+
 import { idsByRole, type NodeId, nodesOf, orderOf, type Protocol } from '../../../../protocols/model/index.js'
+import { drawUnseeded } from '../../../../protocols/model/simulation/sampling.js'
 import { listed } from '../../../common/wire/text/amounts.js'
 import { toJson } from '../../../common/wire/text/json.js'
 import { eventText, stateText } from '../../../common/wire/text/values.js'
@@ -183,7 +185,11 @@ export class MachineProgram {
    * lockstep.
    */
   #spanOf({ delay }: Alarm): Span {
-    if (typeof delay === 'object') return [delay.min, delay.max]
+    if (typeof delay === 'object') {
+      if (delay.kind === 'uniform') return [delay.min, delay.max]
+      const drawn = drawUnseeded(delay)
+      return [drawn, drawn]
+    }
     return [delay, this.protocol.timing.kind === 'asynchronous' ? delay * (1 + maxJitter) : delay]
   }
 

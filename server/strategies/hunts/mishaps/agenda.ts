@@ -1,10 +1,11 @@
 /** What the scheduler of good weather knows beside a state: the order of the messages, and when each timer is due. */
+import { spanOf } from '../../../../protocols/model/simulation/sampling.js'
 import { SequenceTable } from '../../../engine/interning/index.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import {
   anyTime,
   changeTimers,
-  computedRange,
+  computedDistribution,
   firstRange,
   isDownForGood,
   type Model,
@@ -138,8 +139,9 @@ export class Agenda {
     if (delay === anyTime) return never
     const { protocol, clock } = this.model
     const range =
-      delay < firstRange ? delay : (computedRange(delay) ?? Object.values(protocol.delays)[delay - firstRange])
-    const lasts = typeof range === 'number' ? range : range.min + (range.max - range.min) * this.spread(node)
+      delay < firstRange ? delay : (computedDistribution(delay) ?? Object.values(protocol.delays)[delay - firstRange])
+    const { least, most } = spanOf(range)!
+    const lasts = typeof range === 'number' ? range : least + (most - least) * this.spread(node)
     const unit = clock?.tick ?? 1
     return Math.min(never - 1, Math.max(0, unit * Math.round(lasts / unit)))
   }

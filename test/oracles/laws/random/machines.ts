@@ -151,7 +151,8 @@ export interface Traits {
 
 export interface Context {
   readonly id: string
-  readonly peers: readonly string[]
+  /** Not called `peers`, so that `broadcast` has to find them itself. */
+  readonly others: readonly string[]
   readonly data: unknown
   /** Changed in place, if the machine {@link Traits.write writes}. */
   readonly box?: { data: unknown }
@@ -227,11 +228,11 @@ export function machineOf(spec: MachineSpec, common: Traits): AnyStateMachine {
     const after = transitions(state, 'after')
     return { invoke: invoked(state), on: handlers(state), ...(after.length > 0 && { after: { [spec.after]: after } }) }
   }
-  const backoff = randomDelay(() => uniform(10, 20))
+  const backoff = randomDelay(traits.symmetric ? () => uniform(10, 20) : uniform(10, 20))
   return setup({ delays: { wait: 20, backoff }, actors: logics, actions: plainActions } as never).createMachine({
     context: ({ input }: { input: NodeInput & { start?: number } }): Context => ({
       id: input.id,
-      peers: input.peers,
+      others: input.peers,
       data: dataOf(traits.data).initial(input.start ?? 0),
       ...{ votes: new Set(), fired: '', fuel: traits.fuel ?? 1 },
       ...{ value: 0, asked: undefined, hasWritten: false, turn: {} },
@@ -425,6 +426,7 @@ function sends(
   const condition = spec.to === 2 ? { when: isWanted } : undefined
   if (spec.do === 'reply') return event.from === undefined ? [] : [reply(message, condition), ...after]
   if (strangers.length === 0) return []
+  if (spec.do === 'broadcast' && `${strangers}` === `${context.others}`) return [broadcast(message), ...after]
   if (spec.do === 'broadcast' || traits.symmetric) return [broadcast(message, { to: strangers }), ...after]
   return [send(strangers[spec.to % strangers.length]!, message), ...after]
 }

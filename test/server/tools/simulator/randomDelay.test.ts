@@ -2,9 +2,23 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createActor, SimulatedClock, setup } from 'xstate'
-import { protocol, randomDelay, seconds, synchronous, uniform } from '../../../../protocols/model/index.js'
+import {
+  constant,
+  type Distribution,
+  empirical,
+  exponential,
+  logNormal,
+  normal,
+  pareto,
+  protocol,
+  randomDelay,
+  seconds,
+  synchronous,
+  uniform,
+} from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
+import { type Claim, node, type State, trap } from '../../../trap.js'
 
 /** A client that tries four times. It waits between the given shares of 100, 200, 400 and 800 ms. */
 const retrying = (least: number, most: number) => {
@@ -89,4 +103,69 @@ test('under createActor the machine draws a time itself', () => {
   assert.equal(actor.getSnapshot().context.attempts, 0)
   clock.increment(51)
   assert.equal(actor.getSnapshot().context.attempts, 1)
+})
+
+const waiting = (delay: Exclude<Distribution, number> | (() => Distribution)) =>
+  setup({ delays: { wait: randomDelay(delay) } }).createMachine({
+    initial: 'waiting',
+    states: { waiting: { after: { wait: 'over' } }, over: {} },
+  })
+
+const periods = ['early', 'middle', 'late', 'last']
+const clock = node({
+  initial: 'early',
+  states: {
+    early: { after: { 20: 'middle' } },
+    middle: { after: { 20: 'late' } },
+    late: { after: { 400: 'last' } },
+    last: {},
+  },
+})
+const isOver = ({ a }: State) => a[0].matches('over')
+
+for (const [delay, mean, possible] of [
+  [constant(30), 30, ['middle']],
+  [normal(30, 0), 30, ['middle']],
+  [uniform(30, 50), 40, ['middle', 'late']],
+  [empirical([10, 50]), 30, ['early', 'late']],
+  [empirical([10, 50], { interpolate: true }), 30, ['early', 'middle', 'late']],
+  [pareto(30, 7), 35, ['middle', 'late', 'last']],
+  [exponential(5), 5, periods],
+  [normal(30, 1), 30, periods],
+  [logNormal(30, { sigma: 0.01 }), 30, periods],
+] as [Exclude<Distribution, number>, number, string[]][]) {
+  const neverIn =
+    (period: string): Claim =>
+    ({ step }) =>
+      step((before, after) => isOver(before) || !isOver(after) || !after.clock[0].matches(period))
+  trap(`a check tries exactly the times of ${JSON.stringify(delay)}`, {
+    nodes: { a: { machine: waiting(delay) }, clock },
+    timing: synchronous({ delta: 10 }),
+    violated: possible.map(neverIn),
+    holds: [({ eventually }) => eventually(isOver), ...periods.filter((each) => !possible.includes(each)).map(neverIn)],
+  })
+
+  test(`simulations and createActor draw from ${JSON.stringify(delay)}`, async () => {
+    const machine = waiting(() => delay)
+    const waits = protocol({
+      name: 'Waits',
+      nodes: { a: { machine } },
+      properties: ({ reachable }) => ({ over: reachable(({ a }) => a[0].matches('over')) }),
+    })
+    const { metrics } = await simulate(waits, { duration: seconds(1), runs: 100, threads: 1 })
+    assert.ok(Math.abs(metrics['time to over'].mean / mean - 1) < 0.25, `${metrics['time to over'].mean}`)
+    const time = new SimulatedClock()
+    const actor = createActor(machine, { clock: time }).start()
+    assert.ok(actor.getSnapshot().matches('waiting'))
+    time.increment(seconds(10))
+    assert.ok(actor.getSnapshot().matches('over'))
+  })
+}
+
+test('a random delay that is no distribution is explained', async () => {
+  assert.throws(() => randomDelay(uniform(5, 1)), /The argument of randomDelay\(\).*smaller/)
+  assert.throws(() => waiting([1, 5] as never), /a number or a distribution/)
+  assert.throws(() => Reflect.apply(randomDelay, undefined, [150, 300]), /randomDelay\(uniform\(150, 300\)\)/)
+  const nodes = { a: { machine: waiting(() => exponential(-5)) } }
+  await assert.rejects(check(protocol({ name: 'p', nodes })), /the delay "wait" needs a mean of 0 or more/)
 })
