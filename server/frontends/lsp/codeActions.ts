@@ -1,5 +1,6 @@
 /** Quick fixes, refactorings, and actions for imports. */
 import { isDeepStrictEqual } from 'node:util'
+import { partition } from 'es-toolkit'
 import { type CodeAction, type CodeActionParams, CodeActionTriggerKind, type Command } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { renameAt } from '../../common/wire/editor/messages.js'
@@ -51,7 +52,8 @@ export function registerCodeActions(
     )
     const version = asker.notebooks.findCell(textDocument.uri)?.document.version ?? 0
     const wanted = (found ?? []).filter(({ kind }) => !isHover || kind === 'quickfix')
-    return [...contributed, ...wanted.map((action) => codeAction(action, edits, params, version))]
+    const all = [...contributed, ...wanted.map((action) => codeAction(action, edits, params, version))]
+    return partition(all, ({ kind }) => kind === 'quickfix').flat()
   })
 
   connection.onCodeActionResolve(async (action, token) => {

@@ -1,10 +1,11 @@
 /** Quick fixes, refactorings, and actions for a whole cell, such as "Organize Imports". */
+import { differenceBy } from 'es-toolkit'
 import ts from 'typescript'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { firstResult } from '../../../common/wire/collections.js'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
-import { isIdentifier } from '../syntax.js'
+import { isIdentifier, nodeAt } from '../syntax.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { importables, importOf } from './autoImports.js'
 import { changesOf } from './edits.js'
@@ -70,7 +71,7 @@ function quickFixes(program: NotebookProgram, module: CellModule, asked: Asked<'
   const fixIds = new Set<string>()
   const all = problems.length > 0 ? problemsOf(program, module.cell.id) : []
   for (const { code, span } of problems) {
-    const fixes = (isExplicit(asked) ? fixesAt : commonFixesAt)(program, module, code, span, style)
+    const fixes = fixesAt(program, module, code, span, style, isExplicit(asked))
     for (const fix of fixes) {
       const { description, changes, commands, fixId, fixAllDescription } = fix
       const mapped = commands?.length ? undefined : changesOf(program, changes)
@@ -88,8 +89,29 @@ function quickFixes(program: NotebookProgram, module: CellModule, asked: Asked<'
   return actions
 }
 
-/** TypeScript's fixes for a problem, with the imports from our library and from XState first. */
+/**
+ * The fixes for a problem, with the imports from our library and from XState first.
+ * @param withRare adds those that need the whole program of TypeScript 6
+ */
 function fixesAt(
+  program: NotebookProgram,
+  module: CellModule,
+  code: number,
+  span: TextSpan,
+  style: Style | undefined,
+  withRare: boolean,
+): ts.CodeFixAction[] {
+  const common = commonFixesAt(program, module, code, span, style)
+  const rare = withRare ? programFixesAt(program, module, code, span, style) : []
+  const identity = (fix: ts.CodeFixAction) => moduleOf(fix) ?? fix.description
+  // TypeScript's version of a common fix knows how to fix all problems of its kind.
+  const merged = common.map((fix) => ({ ...rare.find((each) => identity(each) === identity(fix)), ...fix }))
+  return [...merged, ...differenceBy(rare, common, identity)].sort(
+    (one, other) => rankOfModule(moduleOf(one)) - rankOfModule(moduleOf(other)),
+  )
+}
+
+function programFixesAt(
   program: NotebookProgram,
   { path }: CellModule,
   code: number,
@@ -99,7 +121,6 @@ function fixesAt(
   return program.service
     .getCodeFixesAtPosition(path, start, end, [code], formatOfNew(program, style), preferencesOf(program, style))
     .filter(({ fixName, changes }) => fixName !== 'import' || !reachesInside(program, changes))
-    .sort((one, other) => rankOfModule(moduleOf(one)) - rankOfModule(moduleOf(other)))
 }
 
 /** Codes of the problems whose fixes need no types: unused or unreachable code, a missing `async`, a changed constant. */
@@ -107,8 +128,8 @@ const untypedProblems = [6133, 6192, 6196, 6198, 7027, 1308, 2588]
 const unknownNames = [2304, 2552, 18004]
 const misspellings = [2551, 2552, 2561, 2724]
 
-/** The fixes of the light bulb. */
-const commonFixesAt: typeof fixesAt = (program, module, code, span, style) => {
+/** The fixes that are cheap enough to offer whenever the caret moves. */
+const commonFixesAt: typeof programFixesAt = (program, module, code, span, style) => {
   const { path: fileName, text } = module
   if (untypedProblems.includes(code))
     return bareService(text)
@@ -169,10 +190,16 @@ function refactorings(program: NotebookProgram, module: CellModule, asked: Asked
     preferencesOf(program, style),
     invoked ? 'invoked' : 'implicit',
   )
+  const holder = ts.findAncestor(
+    nodeAt(program.treeOf(module.path)!, span.start),
+    (node) => ts.isClassLike(node) || ts.isObjectLiteralExpression(node),
+  )
   return found.flatMap(({ name: refactor, actions }) =>
     actions.flatMap(({ name: action, description, kind, notApplicableReason, isInteractive }): Action[] => {
       // A cell has no other file to move code to.
       if (isInteractive || kind?.startsWith('refactor.move')) return []
+      // Object literals in a notebook are machines, contexts and options, which an extra `_key` would break.
+      if (kind?.endsWith('generateAccessors') && !(holder && ts.isClassLike(holder))) return []
       const preferred = preferredRefactorings.has(action) && { isPreferred: true }
       const described = { title: description, kind: kind ?? 'refactor', ...preferred }
       if (notApplicableReason !== undefined)
@@ -235,7 +262,9 @@ function fixAll(program: NotebookProgram, module: CellModule, fixId: string, sty
 /** Other modules that export a missing name of the libraries, as `process` does with `send`. */
 function rivalModules(program: NotebookProgram, cell: CellModule, style?: Style): string[] {
   return program.service.getSemanticDiagnostics(cell.path).flatMap(({ code, start = 0, length = 0 }) => {
-    const modules = fixesAt(program, cell, code, spanOf({ start, length }), style).flatMap((fix) => moduleOf(fix) ?? [])
+    const modules = fixesAt(program, cell, code, spanOf({ start, length }), style, true).flatMap(
+      (fix) => moduleOf(fix) ?? [],
+    )
     return modules.some(isLibrary) ? modules.filter((module) => !isLibrary(module)) : []
   })
 }
