@@ -2,9 +2,19 @@
 import ts from 'typescript'
 import type { Symbol as TypeSymbol } from 'typescript-native/sync'
 import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/nearest.js'
-import { calledName, plainName } from '../../../syntax.js'
+import { calledName, nodesIn, plainName } from '../../../syntax.js'
 import { advice, either, examplesOf, fits, listed, madeBy } from './examples.js'
-import { type Found, isCallOfLibrary, isInMachine, keyAround, keyOf, quoted, valueAt, type Worded } from './found.js'
+import {
+  ancestorsOf,
+  type Found,
+  isCallOfLibrary,
+  isInMachine,
+  keyAround,
+  keyOf,
+  quoted,
+  valueAt,
+  type Worded,
+} from './found.js'
 import { choicesOf, fieldsOf, isRecord, isRequired, libraryType, literalsOf, namesOf, pathTo } from './types.js'
 import { wordValue } from './values.js'
 
@@ -104,7 +114,8 @@ function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: strin
     (missing.length > 0 && choicesOf(expected).filter((each) => isRecord(types, each)).length === 1
       ? ` Write ${listed(examplesOf(types, expected!, object))}.${optional}`
       : undefined) ??
-    (advice(name, namesOf(fields)) || ' Remove it.')
+    // Advising a key that is already there would only lead to the next error.
+    ((free.length > 0 && advice(name, namesOf(fields))) || ' Remove it.')
   )
 }
 
@@ -141,10 +152,30 @@ function elsewhere(found: Found, pick: Parameters<typeof pathTo>[2]): string | u
   ]
   for (const [name, type] of places) {
     const path = pathTo(types, type, pick, name === called ? 3 : 2)
-    if (path)
+    if (path && (isInMachine(node) || keepsMeaning(object, argument, path, name === called)))
       return ` It belongs in \`${name}(${/^(?:protocol|with|setup)$/.test(name) ? '' : '..., '}${nested(path)})\`.`
   }
   return undefined
+}
+
+/**
+ * Would a key of `object` mean the same at `path`? Sections and their options, such as `network.loss`, mean one thing
+ * anywhere. But the parameters of an option have common names, such as `nodes` or `messages`, which recur by chance.
+ */
+function keepsMeaning(object: ts.Node, argument: ts.Node, path: readonly string[], isSameCall: boolean): boolean {
+  const pathOf = (value: ts.Node): string[] => {
+    const around = ancestorsOf(value)
+    return around
+      .slice(0, around.indexOf(argument))
+      .flatMap((each) => keyOf(each)?.getText() ?? [])
+      .reverse()
+  }
+  const own = pathOf(object)
+  const isRole = own.length === 2 && own[0] === 'nodes'
+  // A parameter may only be an option of its own section, written one level too deep.
+  if (own.length >= 2 && !isRole) return isSameCall && path.length === 2 && path[0] === own[0]
+  // A key can only be meant as a parameter of an option that is in use.
+  return path.length <= 2 || nodesIn(argument).some((each) => pathOf(each).join() === path.slice(0, -1).join())
 }
 
 export function repeatedKey({ node, cause }: Found): Worded {
