@@ -32,7 +32,7 @@ import { FileTexts } from './frontends/lsp/fileTexts.js'
 import { Importers } from './frontends/lsp/importers.js'
 import { LastReports, TypedReports } from './frontends/lsp/lastReports.js'
 import * as lint from './frontends/lsp/lint.js'
-import { machineNames, roleNames } from './frontends/lsp/machineNames.js'
+import { flowNames, machineNames } from './frontends/lsp/machineNames.js'
 import { Machines } from './frontends/lsp/machines.js'
 import { OpenNotebooks } from './frontends/lsp/notebooks.js'
 import { DiagnosticPublisher } from './frontends/lsp/publisher.js'
@@ -120,7 +120,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   const contributors: readonly Contributor[] = [
     stateHover(machines, followTheme(connection, options?.theme)),
     machineNames(server),
-    roleNames(server),
+    flowNames(server),
     lint.register(server, places.rules),
     refactorings(server),
     acceptFindings(server),

@@ -6,9 +6,11 @@ import {
   type TextDocumentPositionParams,
 } from 'vscode-languageserver/node'
 import { type Suggestion, type Suggestions, suggestionsAt } from '../../runtime/language/machines/names/completions.js'
+import { handlersOf } from '../../runtime/language/machines/names/handlers.js'
 import { type Occurrence, refusalOf, written } from '../../runtime/language/machines/names/occurrences.js'
 import { encloses, type Place } from '../../runtime/language/machines/reading/place.js'
-import { type RoleEdits, renamedRole, roleAt } from '../../runtime/language/machines/roles/mentions.js'
+import { contextKeyAt } from '../../runtime/language/machines/roles/contextKeys.js'
+import { type MentionEdits, roleAt } from '../../runtime/language/machines/roles/mentions.js'
 import { summaryAt } from '../../runtime/language/summary.js'
 import { isIdentifier } from '../../runtime/language/syntax.js'
 import { unlessRefused } from './edits.js'
@@ -41,9 +43,14 @@ export function machineNames({ machines, edits }: Server): Contributor {
       return found && summaryAt(found.index, found.document.uri, found.offset)
     },
     definition(params) {
-      const { here, all = [] } = nameAt(params) ?? {}
-      const originSelectionRange = here && machines.rangeOf(here.name)
-      const links = all.filter(({ declares }) => declares).flatMap((each) => linksTo(machines, each))
+      const found = nameAt(params)
+      if (!found) return undefined
+      const { index, occurrences, here, all } = found
+      const originSelectionRange = machines.rangeOf(here.name)
+      const handlers = here.kind === 'event' ? handlersOf(index, occurrences, here.name) : []
+      const targets =
+        handlers.length > 0 ? handlers.map((name) => ({ ...here, name })) : all.filter(({ declares }) => declares)
+      const links = targets.flatMap((each) => linksTo(machines, each))
       return links.length > 0 ? links.map((link) => ({ ...link, originSelectionRange })) : undefined
     },
     references: (params) =>
@@ -111,16 +118,18 @@ function linksTo(machines: Machines, { kind, state, name }: Occurrence): Locatio
   return [...link(state.place, name), ...(isApart ? link(state.body, state.body) : [])]
 }
 
-/** Definition, references and renaming for roles and their nodes. */
-export function roleNames({ machines, edits }: Server): Contributor {
+/** Definition, references and renaming for names that only the flow of data connects: roles, nodes and untyped keys. */
+export function flowNames({ machines, edits }: Server): Contributor {
   const at = (params: TextDocumentPositionParams) => {
     const found = machines.at(params)
-    const role = found && roleAt(found.index, found.occurrences, params.textDocument.uri, found.offset)
-    return role && { role, index: found.index }
+    if (!found) return undefined
+    const place = [found.index, found.occurrences, params.textDocument.uri, found.offset] as const
+    const named = roleAt(...place) ?? contextKeyAt(...place)
+    return named && { ...named, index: found.index }
   }
   return {
     definition(params) {
-      const { here, mentions = [] } = at(params)?.role ?? {}
+      const { here, mentions = [] } = at(params) ?? {}
       const links = mentions.flatMap((each) => {
         const place = each.declares && each !== here && machines.locationOf(each)
         return place ? [{ targetUri: place.uri, targetRange: place.range, targetSelectionRange: place.range }] : []
@@ -129,19 +138,19 @@ export function roleNames({ machines, edits }: Server): Contributor {
     },
     references: (params) =>
       at(params)
-        ?.role.mentions.filter(({ declares, isKnown }) => isKnown && (params.context.includeDeclaration || !declares))
+        ?.mentions.filter(({ declares, isKnown }) => isKnown && (params.context.includeDeclaration || !declares))
         .flatMap((each) => machines.locationOf(each) ?? []),
     prepareRename(params) {
-      const role = at(params)?.role
-      const range = role && machines.rangeOf(role.here)
-      return range && { range, placeholder: role.name }
+      const found = at(params)
+      const range = found && machines.rangeOf(found.here)
+      return range && { range, placeholder: found.name }
     },
     rename(params) {
       const found = at(params)
       if (!found) return undefined
-      const { edits: known, doubtful } = unlessRefused<RoleEdits>(renamedRole(found.role, params.newName))
+      const { edits: known, doubtful } = unlessRefused<MentionEdits>(found.renamed(params.newName))
       const offered = doubtful.filter(({ source }) => machines.refusalOf(source) === undefined)
-      const label = `Perhaps the role "${found.role.name}" or one of its nodes`
+      const label = `Perhaps ${found.description}`
       return unlessRefused(edits.ofIndex(found.index, known, { label, edits: offered })).edit
     },
   }

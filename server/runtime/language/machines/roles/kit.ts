@@ -21,7 +21,19 @@ const ofTargets = /^(?:from|to|node|nodes|parent|calls|absent|at|crash|restart|j
 const ofOwnNames = /^(?:machine|context|state|expect|env|delays|properties)$/
 /** Generic types whose first type argument lists the roles. */
 const typesOfRoles = /^(?:Protocol|Definition|SimulationOptions|Script|Targets|Faults|Network|Membership|Chaos)$/
+const makesMachine = /^(?:createMachine|createStateConfig|createAction|provide)$/
+/** Further functions whose callbacks get the arguments of an action. */
+const takesArguments =
+  /^(?:boot|retire|enqueueActions|and|or|not|sendTo|sendParent|forwardTo|emit|log|cancel|spawnChild|stopChild|invoke|respond|randomDelay|adjustClock)$/
 const commands = /^(?:crash|restart|join|leave|partition|cut|slow|clockJump|input|any)$/
+
+/** Tells the contexts of machines apart. */
+export interface Contexts {
+  /** The context of the machine that some code is a part of. */
+  around(code: ts.Node): Shape
+  /** The contexts of the roles that some code, such as a property, refers to. */
+  ofRoles(code: ts.Node): (role: string) => Shape
+}
 
 export class KitFlow {
   readonly flow: Flow
@@ -32,26 +44,23 @@ export class KitFlow {
   readonly #follower: Follower
   /**
    * All machines share one data-flow class each for contexts, messages and inputs, so that a key means the same in
-   * machines and properties.
+   * machines and properties. {@link Contexts} overrides that for contexts.
    */
   readonly #context = new Shape()
   readonly #message = new Shape({ from: this.node })
   readonly #input: Shape
-  /** The data-flow class of the argument that XState passes to guards and actions. */
-  readonly #arguments: Shape
-  /** The data-flow class of the global state that properties receive. */
-  readonly #view: Shape
+  readonly #roles: readonly string[]
+  readonly #contexts: Contexts
   readonly #walked = new Set<ts.Node>()
 
-  constructor(nodes: readonly ts.Node[], follower: Follower, roles: readonly string[]) {
+  constructor(nodes: readonly ts.Node[], follower: Follower, roles: readonly string[], contexts?: Contexts) {
     const { node, target } = this
     const byRoles = (value: Shape) => new Shape(Object.fromEntries(roles.map((role) => [role, value])), target)
     this.#follower = follower
     this.flow = new Flow(follower)
     this.#input = new Shape({ id: node, peers: node, nodes: byRoles(node) })
-    this.#arguments = new Shape({ context: this.#context, event: this.#message, input: this.#input })
-    this.#view = byRoles(new Shape({ id: node, role: target, context: this.#context }))
-    this.#view.member('messages').join(new Shape({ from: node, to: node, message: this.#message }))
+    this.#roles = roles
+    this.#contexts = contexts ?? { around: () => this.#context, ofRoles: () => () => this.#context }
     for (const each of nodes) {
       this.flow.read(each)
       if (ts.isCallExpression(each)) this.#readCall(each)
@@ -65,6 +74,16 @@ export class KitFlow {
     return [this.#context, this.#message, this.#input].some((each) => each.is(shape))
   }
 
+  /** The data-flow class of the global state that a property or an option receives. */
+  #viewAt(code: ts.Node): Shape {
+    const { node, target } = this
+    const contextOf = this.#contexts.ofRoles(code)
+    const view = new Shape({ messages: new Shape({ from: node, to: node, message: this.#message }) }, target)
+    for (const role of this.#roles)
+      view.member(role).join(new Shape({ id: node, role: target, context: contextOf(role) }))
+    return view
+  }
+
   #readType(type: ts.TypeReferenceNode): void {
     const { typeName, typeArguments } = type
     if (!ts.isIdentifier(typeName) || this.#follower.sources.declarationOf(typeName)) return
@@ -72,7 +91,7 @@ export class KitFlow {
     if (typeName.text === 'NodeId') own.join(this.node)
     else if (typeName.text === 'NodeInput') own.join(this.#input)
     else if (typeName.text === 'Message') own.join(this.#message, this.flow.of(given))
-    else if (typeName.text === 'View') own.join(this.#view)
+    else if (typeName.text === 'View') own.join(this.#viewAt(type))
     if (!given || (typeName.text !== 'View' && !typesOfRoles.test(typeName.text))) return
     const areNames = ts.isLiteralTypeNode(given) || ts.isUnionTypeNode(given)
     this.target.join(areNames ? this.flow.of(given) : this.flow.of(given).keys)
@@ -87,11 +106,12 @@ export class KitFlow {
     const isOurs = imported && /^(?:xstate|protocol-notebook)\b/.test(imported.module ?? 'xstate')
     const [name, text] = [imported?.name ?? calledName(call), expression.getText()]
     if (imported && !isOurs) return
-    if (name === 'createMachine' || (isOurs && name === 'setup')) this.#readMachine(given[0], true)
+    if (makesMachine.test(name) || (isOurs && name === 'setup'))
+      this.#readMachine(given[0], this.#contexts.around(call), true)
     else if (isOurs ? takesOptions.includes(name) : name === 'with' && given.length === 1) {
       for (const each of given) this.#readOptions(each, true)
       for (const key of ['nodes', 'inputs', 'capacity']) this.target.join(flow.of(call).member(key).keys)
-    } else if (isOurs || /^(?!Object\.)\w+\.(?:assign|raise)$/.test(text)) this.#readAction(name, given)
+    } else if (isOurs || /^(?!Object\.)\w+\.(?:assign|raise)$/.test(text)) this.#readAction(name, call)
     else if (/^workload\.\w+$/.test(text)) for (const each of given) this.#readOptions(each, false)
     else if (/^(?:kinds\.)?forEach$/.test(text) && given.length === 2) this.target.join(flow.of(given[0]))
     else if (text === 'plot.states') this.target.join(flow.of(given[1]))
@@ -103,7 +123,8 @@ export class KitFlow {
       }
     }
     if (Object.hasOwn(propertyKinds, name) || (name === 'within' && isOurs) || (name === 'when' && !imported)) {
-      const states = name === 'step' ? [this.#view, this.#view] : [this.#view]
+      const view = this.#viewAt(call)
+      const states = name === 'step' ? [view, view] : [view]
       for (const each of given) {
         flow.give(each, ...states)
         for (const [, option] of this.#entriesOf(each)) flow.give(option, ...states)
@@ -111,27 +132,30 @@ export class KitFlow {
     }
   }
 
-  #readAction(name: string, given: readonly ts.Expression[]): void {
+  #readAction(name: string, call: ts.CallExpression): void {
     const { flow } = this
+    const given = call.arguments
+    const context = this.#contexts.around(call)
     const [first, second] = given
     if (name === 'anyNode') this.target.join(flow.of(first))
     if (/^(?:send|boot|retire)$/.test(name)) this.node.join(flow.of(first))
     if (/^(?:send|reply|broadcast|raise)$/.test(name)) this.#message.join(flow.of(name === 'send' ? second : first))
-    else if (name === 'assign') this.#context.join(flow.of(first))
-    else if (!/^(?:boot|retire|enqueueActions|and|or|not)$/.test(name)) return
+    else if (name === 'assign') context.join(flow.of(first))
+    else if (!takesArguments.test(name)) return
     if (name === 'broadcast') this.target.join(flow.of(second).member('to'))
-    for (const each of given) this.#readMachine(each, false)
+    for (const each of given) this.#readMachine(each, context, false)
   }
 
   /** All functions in the configuration of a machine get XState's arguments. */
-  #readMachine(written: ts.Node | undefined, isRoot: boolean): void {
+  #readMachine(written: ts.Node | undefined, context: Shape, isRoot: boolean): void {
     const { flow } = this
-    flow.give(written, this.#arguments)
+    for (const each of written && ts.isArrayLiteralExpression(written) ? written.elements : [written])
+      flow.give(each, new Shape({ context, event: this.#message, input: this.#input }))
     for (const [key, value] of this.#newEntriesOf(written)) {
-      if (isRoot && key === 'context') this.#context.join(flow.of(value))
+      if (isRoot && key === 'context') context.join(flow.of(value))
       if (isRoot && key === 'types')
-        flow.of(value).join(new Shape({ context: this.#context, events: this.#message, input: this.#input }))
-      else this.#readMachine(value, false)
+        flow.of(value).join(new Shape({ context, events: this.#message, input: this.#input }))
+      else this.#readMachine(value, context, false)
     }
   }
 
@@ -157,14 +181,14 @@ export class KitFlow {
       else if (entries.length > 0) this.#readOptions(value, false)
       else if (key === 'calls') this.node.join(flow.of(value))
       else if (ofTargets.test(key)) this.#readTarget(value)
-      else if (key !== 'except' && key !== 'scenario') flow.give(value, this.#view)
+      else if (key !== 'except' && key !== 'scenario') flow.give(value, this.#viewAt(value))
     }
   }
 
   /** Reads an option that selects nodes, either by name or with a function of the global state. */
   #readTarget(value: ts.Node): void {
     const { node } = this.#follower.follow({ node: value })
-    if (ts.isFunctionLike(node)) this.flow.give(node, this.#view)
+    if (ts.isFunctionLike(node)) this.flow.give(node, this.#viewAt(value))
     else this.target.join(this.flow.of(value))
   }
 

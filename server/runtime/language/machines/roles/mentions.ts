@@ -10,18 +10,24 @@ import { type Code, isAt, type Place } from '../reading/place.js'
 import { bindingOf, type NameDeclaration } from '../reading/scopes.js'
 import { KitFlow } from './kit.js'
 
-/** A word that names a role or a node. The range is that of the role's name: `server` in `'server2'`. */
-interface Mention extends Code {
+/** A word that names a role, a node or a key. A node's range is that of its role: `server` in `'server2'`. */
+export interface Mention extends Code {
   readonly declares: boolean
   /** False for a word that only looks like the name: nothing shows where its value comes from, or where it goes. */
   readonly isKnown: boolean
 }
 
-interface MentionedRole {
+export interface Mentioned {
   readonly name: string
+  /** What the name stands for, in words. */
+  readonly description: string
   /** The mention at the requested offset. */
   readonly here: Mention
   readonly mentions: readonly Mention[]
+  renamed(to: string): MentionEdits | { refusal: string }
+}
+
+interface MentionedRole extends Mentioned {
   /** Protocols that have this role: variants of each other, and those that share a mention, such as a machine's. */
   readonly protocols: readonly DeclaredProtocol[]
 }
@@ -59,7 +65,16 @@ export function roleAt(
   const mentions = owned
     .filter(({ isLoose, owners }) => (isLoose ? isOnly : owners.some((each) => protocols.has(each))))
     .map(({ mention }) => mention)
-  return mentions.includes(here) ? { name, here, mentions, protocols: [...protocols] } : undefined
+  const description = `the role "${name}" or one of its nodes`
+  const role: MentionedRole = {
+    name,
+    description,
+    here,
+    mentions,
+    protocols: [...protocols],
+    renamed: (to) => renamedRole(role, to),
+  }
+  return mentions.includes(here) ? role : undefined
 }
 
 /** Mentions of all roles with a name. @param names names of all roles */
@@ -135,7 +150,7 @@ function roleOf(node: ts.Node, names: readonly string[]): string | undefined {
  * the protocols that enclose the node, those that use its statement, those that its statement uses, and those that are
  * used together with its statement.
  */
-function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => readonly DeclaredProtocol[] {
+export function ownersIn({ protocols, reader }: MachineIndex): (node: ts.Node) => readonly DeclaredProtocol[] {
   const direct = new Map<ts.Node, ts.Node[]>()
   const usedBy = (code: ts.Node): ts.Node[] =>
     getOrMake(direct, code, () =>
@@ -178,21 +193,24 @@ const statementOf = (node: ts.Node): ts.Node =>
 
 type Edit = Place & { readonly text: string }
 
-export interface RoleEdits {
+export interface MentionEdits {
   readonly edits: Edit[]
-  /** Edits of words that may or may not name the role or a node. The user must confirm them. */
+  /** Edits of words that may or may not be the name. The user must confirm them. */
   readonly doubtful: Edit[]
 }
 
 /** @param typed the new name as entered. When a node such as `server2` is renamed, it may end in the node's number. */
-export function renamedRole(role: MentionedRole, typed: string): RoleEdits | { refusal: string } {
+function renamedRole(role: MentionedRole, typed: string): MentionEdits | { refusal: string } {
   const number = /^\d*/.exec(role.here.node.getSourceFile().text.slice(role.here.end))?.[0] ?? ''
   const to = number !== '' && typed.endsWith(number) ? typed.slice(0, -number.length) : typed
   if (to === role.name) return { edits: [], doubtful: [] }
   const refusal = refusalOf(role, to)
-  const edits = (isKnown: boolean) =>
-    role.mentions.flatMap((each) => (each.isKnown === isKnown ? editsOf(each, to) : []))
-  return refusal ? { refusal } : { edits: edits(true), doubtful: edits(false) }
+  return refusal ? { refusal } : renamedMentions(role.mentions, to)
+}
+
+export function renamedMentions(mentions: readonly Mention[], to: string): MentionEdits {
+  const edits = (isKnown: boolean) => mentions.flatMap((each) => (each.isKnown === isKnown ? editsOf(each, to) : []))
+  return { edits: edits(true), doubtful: edits(false) }
 }
 
 function refusalOf({ name, protocols }: MentionedRole, to: string): string | undefined {

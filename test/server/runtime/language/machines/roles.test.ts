@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { indexMachines } from '../../../../../server/runtime/language/machines/machineIndex.js'
 import { Occurrences } from '../../../../../server/runtime/language/machines/names/occurrences.js'
-import { renamedRole, roleAt } from '../../../../../server/runtime/language/machines/roles/mentions.js'
+import { roleAt } from '../../../../../server/runtime/language/machines/roles/mentions.js'
 
 /** The notebook after a renaming at the first letter of `‸`, or the refusal. */
 function renamed(marked: string, to: string, kind: 'edits' | 'doubtful' = 'edits'): string | undefined {
@@ -12,7 +12,7 @@ function renamed(marked: string, to: string, kind: 'edits' | 'doubtful' = 'edits
   const index = indexMachines(cells)
   const here = texts.findIndex((text) => text.includes('‸'))
   const role = roleAt(index, new Occurrences(index), `${here}`, texts[here].indexOf('‸'))
-  const found = role && renamedRole(role, to)
+  const found = role?.renamed(to)
   if (!found || 'refusal' in found) return found?.refusal
   return cells
     .map(({ id, text }) =>
