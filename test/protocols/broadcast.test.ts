@@ -7,9 +7,10 @@ import { check } from '../../server/engine/checker/check.js'
 import { simulate } from '../../server/tools/simulator/simulate.js'
 import { node, trap } from '../trap.js'
 
+const hello = broadcast({ type: 'hello' })
 const greeter = setup({ types: { context: {} as { heard: number } } }).createMachine({
   context: { heard: 0 },
-  after: { 10: { actions: broadcast({ type: 'hello' }) } },
+  after: { 10: { actions: hello } },
   on: { hello: { actions: assign({ heard: ({ context }) => context.heard + 1 }) } },
 })
 const hears = { on: { hello: { actions: assign({ heard: 1 }) } } }
@@ -23,7 +24,7 @@ test('a broadcast reaches the other nodes of its role, in checks, with symmetry 
       only: always(({ a, b }) => b[0].context.heard === 0 && a.every(({ context }) => context.heard <= 2)),
     }),
   })
-  for (const options of [{}, { symmetry: ['a'] }] as const)
+  for (const options of [{}, { reductions: { symmetry: ['a'] } }] as const)
     assert.equal((await check(greetings, options)).verdict, 'holds')
   assert.ok((await simulate(greetings, { duration: 1000 })).run.reached.all)
 })

@@ -221,6 +221,9 @@ type MessageFor<C extends MachineContext, X extends EventObject, E extends Event
   | Sent
   | ((args: ActionArgs<C, X, E> & { readonly to: NodeId }) => Sent)
 
+/** An untyped context may have any key. Its `peers` are names of nodes. */
+type WithPeers<C extends MachineContext> = string extends keyof C ? C & { peers: readonly NodeId[] } : C
+
 /** Receivers of a broadcast: names of roles or nodes. */
 type Receivers = string | readonly string[]
 
@@ -240,7 +243,7 @@ export function broadcast<
   X extends EventObject = AnyEventObject,
   P extends Params = Params,
   E extends EventObject = never,
->(message: MessageFor<C, X, E>): KitAction<C, X, P, E>
+>(message: MessageFor<WithPeers<C>, X, E>): KitAction<C, X, P, E>
 export function broadcast<
   C extends MachineContext = MachineContext,
   X extends EventObject = AnyEventObject,

@@ -1,8 +1,9 @@
 /** Delays of machines that are drawn from a distribution. */
 import type { ActionArgs, EventObject, MachineContext } from 'xstate'
 import { withClosure } from '../actions/action.js'
+import type { Range } from '../timing.js'
 import type { Distribution } from './distribution.js'
-import { drawUnseeded } from './sampling.js'
+import { drawUnseeded, supportOf } from './sampling.js'
 import { distribution } from './validation.js'
 
 const brand = Symbol.for('protocol-notebook.randomDelay')
@@ -36,5 +37,11 @@ export function randomDelay<C extends MachineContext, X extends EventObject, E e
 type Rule = (args: unknown) => Distribution
 
 /** Returns the distribution of a delay that {@link randomDelay} made, as a function; `undefined` for other delays. */
-export const rangeOf = (delay: unknown): Rule | undefined =>
+export const distributionOf = (delay: unknown): Rule | undefined =>
   typeof delay === 'function' ? (delay as { [brand]?: Rule })[brand] : undefined
+
+/** Returns the range of a delay that {@link randomDelay} made, as a function; `undefined` for other delays. */
+export const rangeOf = (delay: unknown): ((args: unknown) => Range) | undefined => {
+  const rule = distributionOf(delay)
+  return rule && ((args) => supportOf(rule(args)))
+}

@@ -2,6 +2,7 @@
  * Draws from distributions. Uses only exact arithmetic, {@link ln} and {@link exp}, so that the numbers are the same on
  * every machine.
  */
+import { type Range, uniform } from '../timing.js'
 import type { Distribution } from './distribution.js'
 
 interface Random {
@@ -63,6 +64,27 @@ export function spanOf(distribution: Distribution): Span | undefined {
       const [least, most] = [Math.min(...values), Math.max(...values)]
       return interpolate || least === most ? { least, most } : undefined
     }
+  }
+}
+
+/** The smallest range that contains all values. With a tail, however thin, it is infinite. */
+export function supportOf(distribution: Distribution): Range {
+  if (typeof distribution === 'number') return uniform(distribution, distribution)
+  switch (distribution.kind) {
+    case 'constant':
+      return supportOf(distribution.value)
+    case 'uniform':
+      return distribution
+    case 'normal':
+      return distribution.deviation > 0 ? uniform(0, Infinity) : supportOf(Math.max(0, distribution.mean))
+    case 'logNormal':
+      return distribution.sigma > 0 ? uniform(0, Infinity) : supportOf(distribution.median)
+    case 'exponential':
+      return uniform(0, distribution.mean > 0 ? Infinity : 0)
+    case 'pareto':
+      return uniform(distribution.least, Infinity)
+    case 'empirical':
+      return uniform(Math.min(...distribution.values), Math.max(...distribution.values))
   }
 }
 

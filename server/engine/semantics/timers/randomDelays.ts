@@ -1,7 +1,8 @@
 /** Random delays of machines. XState passes a delay on as a single number, so the distribution is encoded in one. */
 import { drawOne } from '../../../../protocols/model/actions/choice.js'
-import { type Distribution, type Range, rangeOf, uniform } from '../../../../protocols/model/index.js'
-import { spanOf } from '../../../../protocols/model/simulation/sampling.js'
+import { type Distribution, type Range, uniform } from '../../../../protocols/model/index.js'
+import { distributionOf } from '../../../../protocols/model/simulation/randomDelay.js'
+import { supportOf } from '../../../../protocols/model/simulation/sampling.js'
 import { distribution } from '../../../../protocols/model/simulation/validation.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import { textHashes } from '../../interning/hash.js'
@@ -15,14 +16,14 @@ const first = 2 ** 52 + 2 ** 51
 const maxDelayMs = 2 ** 25 - 1
 
 /** Distributions that cannot be packed into a number, by the numbers from 2^53 on that stand for them. */
-const unpacked = new Map<number, Exclude<Distribution, number>>()
+const unpacked = new Map<number, Distribution>()
 
 /** Delays of a machine, with a number in place of each distribution. */
 export const withNumbers = (delays: Readonly<Record<string, unknown>>): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(delays).map(([name, delay]) => {
-      const range = rangeOf(delay)
-      return [name, range ? (args: unknown) => numberOf(name, range(args)) : delay]
+      const rule = distributionOf(delay)
+      return [name, rule ? (args: unknown) => numberOf(name, rule(args)) : delay]
     }),
   )
 
@@ -34,8 +35,8 @@ function numberOf(name: string, given: Distribution): number {
   if (typeof given === 'number') return Math.round(given)
   // A range would add the times between the values.
   if (given.kind === 'empirical' && !given.interpolate) return Math.round(drawOne(given.values))
-  const { least, most } = spanOf(given)!
-  if (least === most && !(given.kind === 'normal' && given.deviation > 0)) return Math.round(least)
+  const { min, max } = supportOf(given)
+  if (min === max) return Math.round(min)
   // A hash, so that every thread and every resumed check has the same number.
   const text = JSON.stringify(given)
   const { a, b } = textHashes(text)
@@ -53,9 +54,8 @@ export function computedRange(delay: number): Range | undefined {
   if (delay < first || delay === anyTime) return undefined
   const known = unpacked.get(delay)
   if (known) {
-    const { least, most } = spanOf(known)!
-    if (known.kind === 'empirical') return uniform(Math.floor(least), Math.ceil(most))
-    return uniform(known.kind === 'pareto' ? Math.floor(least) : 0, anyTime)
+    const { min, max } = supportOf(known)
+    return uniform(Math.floor(min), Math.ceil(max))
   }
   const both = delay - first
   return uniform(Math.floor(both / (maxDelayMs + 1)), both % (maxDelayMs + 1))

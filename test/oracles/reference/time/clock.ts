@@ -35,7 +35,7 @@ function standInFor(delay: Delay): number {
 export function namedDelays({ delays }: Protocol, machine: AnyStateMachine): Record<string, (args: unknown) => number> {
   const random = Object.entries(machine.implementations.delays).flatMap(([name, delay]) => {
     const range = rangeOf(delay)
-    return range ? [[name, (args: unknown) => standInFor(range(args) as Delay)]] : []
+    return range ? [[name, (args: unknown) => standInFor(range(args))]] : []
   })
   const declared = Object.entries(delays).map(([name, delay]) => [name, () => standInFor(delay)])
   return Object.fromEntries([...random, ...declared])
