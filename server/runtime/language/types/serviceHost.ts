@@ -60,6 +60,8 @@ export function serviceHost(
     hasInvalidatedResolutions: () => haveMoved,
     // A folder whose packages can be imported from anywhere.
     getGlobalTypingsCacheLocation: () => packages,
+    // Otherwise a package.json that does not list XState would hide it from automatic imports.
+    getPackageJsonsVisibleToFile: () => [],
   })
 }
 

@@ -1,8 +1,10 @@
 /** Help with a first draft: no types, missing imports, and guessed options. */
 import assert from 'node:assert/strict'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { after, afterEach, before, test } from 'node:test'
 import type { CodeAction, LocationLink, WorkspaceEdit } from 'vscode-languageserver-protocol'
-import type { Editor } from './editor.js'
+import { Editor } from './editor.js'
 import { openMarked } from './marked.js'
 import { acquireEditor, releaseEditor } from './sharedEditor.js'
 
@@ -16,8 +18,12 @@ after(releaseEditor)
 const imports = `import { assign, enqueueActions, setup } from 'xstate'
 import { protocol, reply, send } from 'protocol-notebook'`
 
-test('the light bulb and Ctrl+. both offer the missing import first, and no accessors', async () => {
-  const marked = await openMarked(editor, [
+test('the light bulb and Ctrl+. both offer the missing import first, and no accessors', async (test) => {
+  const project = await Editor.start({ trusted: false })
+  test.after(() => project.close())
+  // TypeScript tends to hide packages that the project does not list.
+  await writeFile(join(project.folder, 'package.json'), '{}')
+  const marked = await openMarked(project, [
     "import { setup } from 'xstate'",
     "setup({}).createMachine({ on: { lock: { actions: ass⟦⟧ign({}) } }, entry: broadcast({ type: 'hello' }), exit: raise({ type: 'bye' }) })",
   ])
