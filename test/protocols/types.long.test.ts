@@ -374,8 +374,9 @@ setup({ types: { events: {} as Message<{ type: 'ping'; round: number }> } }).cre
 setup({ types: { context: {} as { round: number }, events: {} as { type: 'go' } } }).createMachine({
   context: { round: 0 },
   on: { go: { actions: broadcast({ type: 'ping' }) } },
-        ^^ Property 'peers' is missing in type '{ round: number; }'
 })`,
+  'a broadcast outside of a machine may read the peers': `
+broadcast(({ context }) => ({ type: 'ping', lengths: context.peers.map((peer) => peer.length) }))`,
 }
 
 const folder = fileURLToPath(new URL('../../../test/protocols/', import.meta.url))
