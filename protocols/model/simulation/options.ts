@@ -29,7 +29,7 @@ export interface Deadline<S> {
 
 /** Options of a scenario: the simulated network and nodes, the load, the faults, and the deadlines. */
 export interface ScenarioOptions<R extends Machines = Machines, P extends string = string> {
-  /** Virtual time of a run, in milliseconds. Default: one minute. */
+  /** Virtual time of a run, in milliseconds. A simulation goes on only to decide open deadlines. Default: one minute. */
   readonly duration?: Milliseconds
   /** The simulated network: latency, bandwidth and faults of all links, and overrides for some. */
   readonly network?: NetworkOptions<RoleOf<R>>

@@ -32,7 +32,9 @@ const mainMetrics: readonly Plain[] = [throughput, median, tail, 'longest unavai
 
 export function plotsOf(report: SimulationReport | SweepReport): readonly Plot[] {
   if (report.type === 'sweep') return ofSweep(report)
-  const marks = report.run.violations.map(({ property, at }) => ({
+  // A deadline may be missed after the duration, where the plots end.
+  const plotted = report.run.violations.filter(({ at }) => at <= report.duration)
+  const marks = plotted.map(({ property, at }) => ({
     ...{ fault: 'violation', text: `“${property}” is violated`, nodes: [] },
     ...{ from: at, to: at },
   }))

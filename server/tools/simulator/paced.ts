@@ -57,7 +57,7 @@ export class PacedRuns {
 
   /** @param chosenAtStart see {@link RunData} */
   begin(seed: number, chosenAtStart?: RunData['chosenAtStart']): Run {
-    const data: RunData = { coverage: this.#machines, detail: 'in full', recorded: [], chosenAtStart }
+    const data: RunData = { coverage: this.#machines, detail: 'in full', recorded: [], chosenAtStart, isPaced: true }
     return pure(() => {
       const run = new Run(this.#setting, seed, this.options.stop, data)
       // Schedule a no-op past the end: a run with no pending events would end early, but a program may still send.

@@ -85,7 +85,7 @@ function propertyOf(
   const hits = (traitsOf(kind).isGoal ? tally.reached : tally.violated).get(name)
   const unjudged = tally.unjudged.get(name) ?? { early: 0, whole: 0 }
   const judged = tally.count - unjudged.early - unjudged.whole
-  // Among many runs, some end just after an obligation has begun. The verdict is about the others.
+  // Among many runs, some may end just after an obligation has begun, as under `drive`. The verdict is about the others.
   const fits = (deadlineOf(setting, name) ?? Number.POSITIVE_INFINITY) <= setting.duration / 1000
   const judgement = judgementOf(kind, hits, judged > 0 && (unjudged.whole === 0 || fits))
   const expected = (expect as Record<string, Judgement | undefined> | undefined)?.[name]

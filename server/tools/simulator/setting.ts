@@ -12,6 +12,7 @@ import {
   type SimulationOptions,
   seconds,
   type TimedFault,
+  type Workload,
 } from '../../../protocols/model/index.js'
 import { isObject } from '../../common/wire/text/values.js'
 import { type FirstSteps, firstStepsOf } from '../../engine/following/index.js'
@@ -36,6 +37,8 @@ export class Setting {
   readonly duration: number
   readonly sample: number
   readonly warmUp: number
+  /** Time after which no workload makes a request, in microseconds; Infinity without workloads. */
+  readonly loadEnd: number
   readonly entries: readonly Entry[]
   /** Faults of a recorded timeline; empty if the timeline is a script. */
   readonly recorded: readonly TimedFault[]
@@ -80,6 +83,8 @@ export class Setting {
     this.duration = toMicros(duration)
     this.sample = toMicros(options.sample ?? duration / 200)
     this.warmUp = toMicros(options.warmUp ?? 0)
+    const ends = ([options.workload ?? []].flat() as Workload[]).map(endOf)
+    this.loadEnd = ends.length > 0 ? Math.max(...ends) : Number.POSITIVE_INFINITY
     this.entries = typeof timeline === 'function' ? (entriesOf(timeline as never) as readonly Entry[]) : []
     this.recorded = Array.isArray(timeline) ? timeline : []
     const { timing } = protocol
@@ -178,6 +183,14 @@ export class Setting {
   get claims(): readonly string[] {
     return [...declaredNames(this.protocol), ...Object.keys(this.options.deadlines ?? {})]
   }
+}
+
+/** In microseconds. */
+function endOf(workload: Workload): number {
+  const { from = 0, until = Number.POSITIVE_INFINITY } = workload
+  if (workload.kind === 'closed' || workload.arrivals.kind !== 'trace') return toMicros(until)
+  const last = workload.arrivals.times.reduce((a, b) => Math.max(a, b), 0)
+  return Math.min(toMicros(until), toMicros(from) + toMicros(last))
 }
 
 /** The properties or deadlines that the option `only` names. The implied property stays. */

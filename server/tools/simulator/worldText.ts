@@ -47,6 +47,7 @@ export function worldOf(setting: Setting, tally: Tally): Record<'phrases' | 'war
         .flatMap((text) => (typeof value === 'number' ? text : account.told(`chaos ${kind}`, text))),
     ),
     ...(options.warmUp ? [`measured after ${timeText(options.warmUp)}`] : []),
+    ...(setting.loadEnd < setting.duration ? ['rates without the idle time after the load'] : []),
     ...(options.guided ? ['faults mutated from runs that reached new coverage'] : []),
     ...account.unreached(),
     ...(notSimulated.length > 0 ? [notSimulatedText(notSimulated)] : []),

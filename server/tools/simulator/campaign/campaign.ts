@@ -211,7 +211,7 @@ export class Campaign {
       first ?? (current?.violations[0] && { ...current.violations[0], at: toMillis(current.violations[0].at) })
     progress({
       ...{ protocol: this.protocol.name, run: Math.min(runs, tally.count + 1), runs },
-      ...{ time: toMillis(current?.now ?? 0), duration: toMillis(this.#work.setting.duration) },
+      ...{ time: toMillis(current?.time ?? 0), duration: toMillis(this.#work.setting.duration) },
       eventsPerSecond: Math.max(0, Math.round(((events - this.#known) / elapsed) * 1000)),
       ...(violated && { violated: { property: violated.property, at: violated.at } }),
       ...(shrinking && { shrinking }),

@@ -144,6 +144,7 @@ export class Work {
     // The repetition may have been cancelled, or a function of the timeline may be impure.
     if (run.log.hash !== record.hash) return record
     const closer = { ...record, ...recordOf(run) }
+    run.log.recorded = run.log.recorded?.filter(({ at }) => at <= run.time)
     const trace = yield* traceOfRun(run)
     return trace ? { ...closer, trace } : closer
   }
@@ -191,7 +192,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     effects: [...run.effects.all],
     standIns: substitutionsOf(model).filter(isStandIn),
     notes: runAudits.map((audit) => audit.notesOf(model)),
-    histograms: run.meter?.histograms ?? [],
+    histograms: run.measured.meter?.histograms ?? [],
     fresh: coverage.taken(),
   }
 }

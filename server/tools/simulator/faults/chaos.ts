@@ -168,8 +168,8 @@ export class ChaosSource {
     const until = toMicros(this.chaos.until ?? Number.POSITIVE_INFINITY)
     const next = (from: number) => {
       const time = from + Math.max(1, toMicros(pause(random)))
-      if (time > until || time > run.setting.duration) return
-      run.later(time, () => {
+      if (time > until) return
+      run.laterIfRunning(time, () => {
         const before = run.timeline.length
         act(random)
         run.effects.note(`chaos ${kind}`, run.timeline.length > before)

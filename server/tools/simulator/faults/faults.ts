@@ -233,7 +233,7 @@ export class Faults {
 
   #addBand(fault: string, text: string, nodes: readonly string[]): void {
     const from = toMillis(this.run.now)
-    this.bands.push({ fault, text, nodes, from, to: from })
+    if (!this.run.isInOvertime) this.bands.push({ fault, text, nodes, from, to: from })
     this.run.film?.around('the first fault')
   }
 
@@ -241,7 +241,7 @@ export class Faults {
     const band = this.#open.get(key)
     if (!band) return
     this.#open.delete(key)
-    this.bands.push({ ...band, to: toMillis(this.run.now) })
+    if (!this.run.isInOvertime) this.bands.push({ ...band, to: toMillis(this.run.now) })
   }
 
   #number(id: string): number {

@@ -38,7 +38,13 @@ interface Waiting extends Claim {
   since: number | undefined
   /** The value that must not change; `undefined` until the deadline is reached. */
   kept?: number | boolean
+  /** True once the time has come from which the condition must last. */
+  isDue?: boolean
 }
+
+const mustLast = ({ mode }: Claim): boolean => mode === 'for ever' || mode === 'one value'
+
+const isWaiting = (each: Waiting): boolean => (mustLast(each) ? !each.isDue : each.since !== undefined)
 
 /** Deadline of a liveness property; `undefined` if it has none. */
 export const limitOf = (liveness: SimulationOptions['liveness'], name: string): number | undefined =>
@@ -50,6 +56,7 @@ export class Deadlines {
   readonly claims: Claim[] = []
   /** Progress of each deadline that is not decided yet. */
   #open = new Set<Waiting>()
+  #isInOvertime = false
 
   constructor(protocol: Protocol, { deadlines = {}, liveness }: SimulationOptions) {
     const place = (name: string, predicate: Condition['predicate'], values?: Map<string, number>) =>
@@ -72,12 +79,25 @@ export class Deadlines {
 
   /** Starts the deadlines of a new run. */
   start(run: Moments): void {
+    this.#isInOvertime = false
     this.#open = new Set(this.claims.map((claim) => ({ ...claim, since: undefined })))
     for (const waiting of this.#open) {
       const { mode, time } = waiting
-      if (mode === 'for ever' || mode === 'one value') run.later(time, () => this.#check(waiting, run))
+      if (mustLast(waiting)) run.later(time, () => this.#check(waiting, run))
       else if (mode !== 'each') this.#wait(waiting, run)
     }
+  }
+
+  /** From now on, only the waits that have begun are judged. */
+  startOvertime(): void {
+    this.#isInOvertime = true
+    this.#open = new Set([...this.#open].filter(isWaiting))
+  }
+
+  /** Is some deadline still to come? */
+  get isWaiting(): boolean {
+    for (const each of this.#open) if (isWaiting(each) && Number.isFinite(each.time)) return true
+    return false
   }
 
   /** Checks the deadlines in a state. @param holds value of a condition in the state; 0 or false if it does not hold */
@@ -94,19 +114,20 @@ export class Deadlines {
         else waiting.kept = is
       } else if (is) {
         waiting.since = undefined
-        if (mode === 'once') this.#open.delete(waiting)
+        if (mode === 'once' || this.#isInOvertime) this.#open.delete(waiting)
       } else if (waiting.since === undefined && (mode === 'again' || (whenever !== undefined && holds(whenever)))) {
         this.#wait(waiting, run)
       }
     }
   }
 
-  /** Names of the properties that have an open deadline. */
-  openAt(now: number): string[] {
+  /**
+   * Names of the properties that have an open deadline. A condition that must last from some time after `end` stays
+   * open, because overtime can only refute it.
+   */
+  openAt(end: number): string[] {
     return [...this.#open]
-      .filter(({ mode, time, since }) =>
-        mode === 'for ever' || mode === 'one value' ? time > now : since !== undefined,
-      )
+      .filter((each) => (mustLast(each) ? each.time > end : isWaiting(each)))
       .map(({ name }) => name)
   }
 
@@ -121,6 +142,7 @@ export class Deadlines {
 
   #check(waiting: Waiting, run: Moments): void {
     if (!this.#open.has(waiting) || run.now < waiting.time) return
+    waiting.isDue = true
     const value = this.#holds(waiting.until)
     if (!value) this.#fail(waiting, run)
     // `true` is a placeholder from before any state was judged, so do not keep it as the value.

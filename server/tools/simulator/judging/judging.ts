@@ -15,6 +15,7 @@ const none: number[] = []
 
 /** The part of `Run` that judging uses. */
 interface JudgedWorld extends World {
+  readonly time: number
   readonly violations: readonly { readonly property: string }[]
   violate(property: string, text: string): void
   /** Ends the run if all properties are decided. */
@@ -29,7 +30,7 @@ export class Judging {
   /** Names of the `eventually` properties without a deadline that have come true. */
   readonly fulfilled = new Set<string>()
   /** Names of the properties that an open obligation leaves undecided at the end. */
-  readonly inDoubt = new Set<string>()
+  inDoubt = new Set<string>()
   /** Periods in which the condition `available` did not hold. */
   readonly gaps: Span[] = []
   /** Each node's most recent failure, if any. */
@@ -77,13 +78,13 @@ export class Judging {
    * @param chooses has the step made choices? Then the same action may lead to another state next time.
    */
   judge(kind: number, a: number, b: number, chooses = false): void {
-    const { memory, state, isInPrefix } = this.run
+    const { memory, state } = this.run
     if (this.#judges) {
       const { judge, views } = memory
       const before = this.#configuration
       const configuration = this.hasMoved ? memory.configurations.intern(state) : before
       this.#configuration = configuration
-      if (judge.judgesSteps && isJudgedStep(kind) && !isInPrefix) {
+      if (judge.judgesSteps && isJudgedStep(kind) && this.#judgesStates) {
         // Distinct actions have distinct codes; the operands stay far below 2^40.
         const action = (isAboutMessage(kind) ? a : b * memory.model.nodes.length + a) * 32 + kind
         // A step with choices must not be cached, so add 2^32: `Judge` does not cache codes that large.
@@ -92,7 +93,7 @@ export class Judging {
       }
       views.taken = none
       views.put = none
-      if (!judge.knowsState(configuration) && !isInPrefix) {
+      if (!judge.knowsState(configuration) && this.#judgesStates) {
         for (const name of judge.state(configuration, state, currentMessages)) this.#decided(name)
       }
       if (this.hasMoved) this.#previous.set(state)
@@ -111,7 +112,7 @@ export class Judging {
     const valueIn = (condition: number) => memory.conditions[condition].at(configuration, state, currentMessages)
     const holds = (condition: number) => Boolean(valueIn(condition))
     setting.deadlines.judge(run, valueIn)
-    if (this.fulfilled.size < setting.eventually.size) {
+    if (this.fulfilled.size < setting.eventually.size && !run.isInOvertime) {
       for (const [name, conditions] of setting.eventually) {
         for (const condition of conditions) if (holds(condition)) this.#cameTrue.add(condition)
         if (conditions.every((condition) => this.#cameTrue.has(condition))) this.fulfilled.add(name)
@@ -122,7 +123,7 @@ export class Judging {
       const is = holds(condition)
       for (const trigger of this.#triggers) trigger(condition, is)
     }
-    if (setting.available === undefined) return
+    if (setting.available === undefined || run.isInOvertime) return
     if (!holds(setting.available)) this.#unavailableSince ??= run.now
     else this.endGap()
   }
@@ -136,8 +137,18 @@ export class Judging {
   }
 
   noteOpenDeadlines(): void {
-    const { setting, now } = this.run
-    for (const name of [...setting.deadlines.openAt(now), ...setting.watchers.openAt(now)]) this.inDoubt.add(name)
+    const { setting, time } = this.run
+    this.inDoubt = new Set([...setting.deadlines.openAt(time), ...setting.watchers.openAt(time)])
+  }
+
+  /** Could more time decide a deadline? */
+  get isWaiting(): boolean {
+    const { deadlines, watchers } = this.run.setting
+    return deadlines.isWaiting || watchers.isWaiting
+  }
+
+  get #judgesStates(): boolean {
+    return !this.run.isInPrefix && !this.run.isInOvertime
   }
 
   /** Ends a period of unavailability: the system is available again, or the run is over. */
@@ -171,7 +182,7 @@ export class Judging {
 
   /** Judges the implicit property "no unhandled error", if a step has failed. */
   #judgeImplied(): void {
-    if (this.failures.length === 0 || this.run.isInPrefix) return
+    if (this.failures.length === 0 || !this.#judgesStates) return
     const { setting, memory, state, violations } = this.run
     for (const [name, property] of propertiesOf(setting.protocol)) {
       if (property.kind !== 'noUnhandledError' || !isImplied(property)) continue

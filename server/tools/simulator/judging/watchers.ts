@@ -112,6 +112,7 @@ export class Watchers {
   readonly #agreements: { readonly name: string; readonly property: OperationsProperty; readonly limit: number }[] = []
   #history: HistoryEvent[] = []
   #nextJudged = firstJudged
+  #isInOvertime = false
   /** Names of the violated properties, which are not judged again. */
   #decided = new Set<string>()
 
@@ -164,6 +165,18 @@ export class Watchers {
     return [...this.pending.filter((name) => !this.#decided.has(name)), ...agreements.map(({ name }) => name)]
   }
 
+  /** From now on, only the monitors that have a deadline running are judged, until their waits end. */
+  startOvertime(): void {
+    this.#isInOvertime = true
+  }
+
+  /** Is the deadline of some monitor still to come? */
+  get isWaiting(): boolean {
+    return this.#monitors.some(
+      ({ name, since, limit }) => since !== undefined && Number.isFinite(limit) && !this.#decided.has(name),
+    )
+  }
+
   /** Sets a deadline for each monitor that has begun to wait. Call it at the start, and after each observation. */
   watchPending(run: Moments): void {
     for (const monitor of this.#monitors) {
@@ -186,6 +199,7 @@ export class Watchers {
   restart(): void {
     for (const monitor of this.#monitors) monitor.restart()
     this.causalities?.restart()
+    this.#isInOvertime = false
     this.#history = []
     this.#nextJudged = firstJudged
     this.#decided = new Set()
@@ -194,13 +208,13 @@ export class Watchers {
   /** @param key identifies the observation @param time in microseconds */
   observe(observation: EventObject, from: string, key: string, time: number, violated: Violated): void {
     for (const monitor of this.#monitors) {
-      if (this.#decided.has(monitor.name)) continue
+      if (this.#decided.has(monitor.name) || (this.#isInOvertime && monitor.since === undefined)) continue
       monitor.observe(observation, from, `${from} ${key}`)
       if (!monitor.violated) continue
       this.#decided.add(monitor.name)
       violated(monitor.name, monitor.text)
     }
-    if (this.#promises.length + this.#agreements.length === 0) return
+    if (this.#promises.length + this.#agreements.length === 0 || this.#isInOvertime) return
     const event = historyObservation(observation, from)
     if (!event) return
     this.#history.push({ ...event, time: toMillis(time) })

@@ -12,6 +12,7 @@ interface ObservedRun {
   readonly now: number
   readonly memory: StepCache
   readonly state: Int32Array
+  readonly meter: { loadedUntil(time: number): void } | undefined
 }
 
 /** Number of open operations that are remembered, besides one for each message that was in flight at once. */
@@ -19,6 +20,7 @@ const maxOpen = 50_000
 
 export class Ledger {
   readonly warnings = new Set<string>()
+  hasOperations = false
   /** The processes that have open operations. */
   readonly #processes = new Map<string, Process>()
   readonly #open = new Set<Operation>()
@@ -35,6 +37,8 @@ export class Ledger {
   #cause: Operation | undefined
   #ticket: Ticket | undefined
   #arrival: number | undefined
+  /** Has the current step begun or ended an operation? */
+  #hasWorked = false
   readonly #afterStep: (() => void)[] = []
   /** Has a request been taken that invoked no operation? */
   #hasIdleRequest = false
@@ -42,7 +46,7 @@ export class Ledger {
   /** @param figures `undefined` if operations are not measured */
   constructor(
     readonly run: ObservedRun,
-    readonly figures: Operations | undefined,
+    private figures: Operations | undefined,
   ) {
     this.#steps = new Float64Array(run.state.length)
   }
@@ -105,6 +109,7 @@ export class Ledger {
   /** Enters what a step emits, before its messages are sent. */
   observed(observation: EventObject, node: number): void {
     const event = historyObservation(observation, this.run.memory.model.nodes[node].id)
+    if (event) this.hasOperations = this.#hasWorked = true
     if (event?.type === 'invoke') this.#invoke(event.process, typeOf(event.operation), node)
     else if (event) this.#respond(event.process, event.type === 'fail' ? 'failed' : 'answered')
   }
@@ -116,13 +121,16 @@ export class Ledger {
       this.#hasIdleRequest = true
       this.figures?.takenWithoutOperation()
     }
+    if (this.#hasWorked) this.run.meter?.loadedUntil(this.run.now)
+    this.#hasWorked = false
     this.#cause = this.#ticket = this.#arrival = undefined
     while (this.#afterStep.length > 0) this.#afterStep.shift()!()
   }
 
-  /** Counts the operations that are open at the end of the run. */
+  /** Counts the operations that are open at the end of the run. They stay open, because overtime may answer them. */
   end(): void {
-    for (const operation of this.#open) this.#close(operation)
+    for (const operation of this.#open) this.figures?.ended(operation, unanswered(operation))
+    this.figures = undefined
   }
 
   #invoke(name: string, type: string, node: number): void {
@@ -206,11 +214,11 @@ export class Ledger {
   }
 
   #close(operation: Operation, outcome?: 'answered' | 'failed'): void {
-    const { process, givenUpAt } = operation
+    const { process } = operation
     this.#open.delete(operation)
     process.open.delete(operation)
     if (process.open.size === 0) this.#processes.delete(process.name)
-    this.figures?.ended(operation, outcome ?? (givenUpAt === undefined ? 'pending' : 'abandoned'))
+    this.figures?.ended(operation, outcome ?? unanswered(operation))
   }
 
   #withholdLatency(warning: string): void {
@@ -229,6 +237,9 @@ export class Ledger {
     return this.run.memory.model.localStates.all[this.run.state[node]].chart?.value ?? ''
   }
 }
+
+const unanswered = ({ givenUpAt }: Operation): 'pending' | 'abandoned' =>
+  givenUpAt === undefined ? 'pending' : 'abandoned'
 
 const overlapping = (role: string): string =>
   `No latency is shown: operations of one process overlap in role "${role}", so an answer could belong to several. Give each operation its own \`process\` in \`invoke\` and \`respond\`.`

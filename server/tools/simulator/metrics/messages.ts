@@ -71,8 +71,7 @@ export class Messages {
    * Mean number of messages in flight. By Little's law, it is the sum of all times in flight divided by the measured
    * time. So a message is accounted for only when it arrives or is lost.
    */
-  get inFlight(): number {
-    const { now } = this.clock
+  inFlightUntil(now: number): number {
     const time = now - this.#begun
     return time > 0 ? (this.counts[Counter.messageTime] + this.flights.messageTime(now)) / time : 0
   }

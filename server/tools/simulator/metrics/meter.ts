@@ -23,6 +23,8 @@ export interface Measurement {
   readonly counters: readonly string[]
   /** Length of the warm-up, which is not measured, in microseconds. */
   readonly warmUp: number
+  /** See `Setting.loadEnd`. */
+  readonly loadEnd: number
   /** The messages in flight. */
   readonly underWay: Flights
   /** Ids of the message types. More types may follow during the run. */
@@ -44,6 +46,11 @@ export class Meter {
   readonly warmUp: number
   /** True if the warm-up is over. */
   warm: boolean
+  readonly #loadEnd: number
+  /** End of the window over which rates are taken, in microseconds. */
+  windowEnd = 0
+  /** Messages within that window: how many were sent, and the mean number in flight. */
+  #traffic = { sent: 0, inFlight: 0 }
   /**
    * Sent messages. This field and the following ones are `undefined` if their metrics are not wanted, so that they cost
    * nothing.
@@ -81,11 +88,22 @@ export class Meter {
   /** @param clock shows virtual time in microseconds */
   constructor(
     readonly clock: { readonly now: number },
-    { nodes, services, counters: declared, warmUp, underWay, types, chosen = allMetrics, overTime }: Measurement,
+    {
+      nodes,
+      services,
+      counters: declared,
+      warmUp,
+      loadEnd,
+      underWay,
+      types,
+      chosen = allMetrics,
+      overTime,
+    }: Measurement,
   ) {
     const series = new SeriesSet(warmUp)
     this.series = series
     this.warmUp = warmUp
+    this.#loadEnd = loadEnd
     this.#types = types
     this.warm = warmUp === 0
     this.chosen = new Set(chosen)
@@ -181,15 +199,27 @@ export class Meter {
     }
   }
 
+  /** Notes that the system had work until a time, since which nothing has happened. The last such time ends the window. */
+  loadedUntil(time: number): void {
+    if (time >= this.#loadEnd && time > this.warmUp) this.#endWindow(time)
+  }
+
+  #endWindow(time: number): void {
+    this.windowEnd = time
+    this.#traffic = { sent: this.counts[Counter.sent], inFlight: this.messages?.inFlightUntil(time) ?? 0 }
+    this.queues?.endWindow(time)
+  }
+
   /** Called at the end of the run. */
   end(now: number): void {
+    if (this.windowEnd === 0) this.#endWindow(now)
     this.operations?.end()
     this.stays?.end(now)
   }
 
   /** The final value of each metric; none if the run has ended during the warm-up. */
   numbers(now: number): Numbers {
-    const time = Math.max(1, now - this.warmUp)
+    const time = Math.max(1, this.windowEnd - this.warmUp)
     const all = new Numbers()
     if (!this.warm) return all
     for (const { counter, metric } of this.#counters) all.add(metric, this.counts[counter])
@@ -199,13 +229,15 @@ export class Meter {
         if (sentByType[number]) all.add(['<message> sent', type], sentByType[number])
         if (lostByType[number]) all.add(['<message> undelivered', type], lostByType[number])
       }
-      all.add('messages per second', this.counts[Counter.sent] / (time / 1e6))
-      all.add('messages in flight', this.messages.inFlight)
+      // A violation ends a run in the middle of a step, which may still send.
+      const sent = this.windowEnd < now ? this.#traffic.sent : this.counts[Counter.sent]
+      all.add('messages per second', sent / (time / 1e6))
+      all.add('messages in flight', this.#traffic.inFlight)
     }
     this.operations?.numbers(all, time)
     this.emitted?.numbers(all, now)
     for (const [place, role] of this.#roles.entries()) {
-      this.queues?.numbers(role, all, now)
+      this.queues?.numbers(role, all)
       this.stays?.numbers(place, all)
     }
     return all

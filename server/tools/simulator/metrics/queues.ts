@@ -28,6 +28,8 @@ class Queue {
   sums = { ...noLoad }
   /** The sums at the last sample. */
   sampled = noLoad
+  /** The sums at the end of the window. */
+  total = noLoad
   /** Time of the last update. */
   since = 0
   /** Number of messages that were rejected. */
@@ -119,15 +121,21 @@ export class Queues {
     }
   }
 
+  /** Ends the window of the means. @param time no queue has changed since then */
+  endWindow(time: number): void {
+    for (const [node, queue] of this.#queues.entries())
+      if (this.services[node].takesTime) queue.total = { ...this.#settle(node, time).sums }
+  }
+
   /** Adds the mean queue, load and times of a role's nodes: on average, and for each node if there are few. */
-  numbers(role: string, all: Numbers, now: number): void {
+  numbers(role: string, all: Numbers): void {
     for (const { place, name, nodes } of this.#groupsOf(role, maxNodes)) {
-      const queues = nodes.map((node) => this.#settle(node, now))
+      const queues = nodes.map((node) => this.#queues[node])
       const refused = sumOf(queues, (queue) => queue.refused)
       if (place === '<node>' && refused > 0) all.add(['turned away at <node>', name], refused)
-      const time = sumOf(queues, ({ sums }) => sums.present)
+      const time = sumOf(queues, ({ total }) => total.present)
       if (time === 0) continue
-      const mean = (of: keyof Load) => sumOf(queues, ({ sums }) => sums[of]) / time
+      const mean = (of: keyof Load) => sumOf(queues, ({ total }) => total[of]) / time
       all.add([`queue of ${place}`, name], mean('waiting'))
       all.add([`busy at ${place}`, name], mean('served'))
       const { concurrency } = this.services[nodes[0]]

@@ -46,6 +46,8 @@ export class EventLog {
   count = 0
   /** Time of the latest action, in microseconds. */
   lastTime = 0
+  /** If true, further actions are only recorded: the hash, the count and the time stay. */
+  isSealed = false
   #a = 0x243f6a88
   #b = 0x85a308d3
 
@@ -54,6 +56,7 @@ export class EventLog {
 
   /** Adds an action to the hash. @param content hash of the action's content */
   note(kind: number, time: number, node: number, content: number): void {
+    if (this.isSealed) return
     this.count++
     this.lastTime = time
     // `>>> 0` takes the lower 32 bits of the time. The upper ones follow from the order of the events.
@@ -67,7 +70,7 @@ export class EventLog {
 
   /** Attaches the choices that a step made to the most recently logged action. */
   noteChoices(picks: readonly number[]): void {
-    for (const pick of picks) this.#b = mix(this.#b + pick + 1)
+    if (!this.isSealed) for (const pick of picks) this.#b = mix(this.#b + pick + 1)
     const last = this.recorded?.pop()
     if (last) this.recorded?.push({ ...last, picks })
   }

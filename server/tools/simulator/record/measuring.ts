@@ -21,7 +21,8 @@ export function meterOf(run: World & { readonly traffic: Traffic }, overTime: bo
   const chosen = metrics === true ? undefined : metrics
   const underWay = traffic.flights
   const { types } = memory
-  return new Meter(run, { nodes, services, counters, warmUp: setting.warmUp, underWay, types, chosen, overTime })
+  const { warmUp, loadEnd } = setting
+  return new Meter(run, { nodes, services, counters, warmUp, loadEnd, underWay, types, chosen, overTime })
 }
 
 /** A shorter interval between the samples at the beginning of a run. Times are in microseconds. */
@@ -31,9 +32,10 @@ export interface FineSampling {
 }
 
 export class Samples {
-  /** Times of the next sample, and of the end of the warm-up. */
+  /** Times of the next sample, and of the ends of the warm-up and of the workloads. */
   #sample: number
   #warm: number
+  #loadEnd: number
 
   constructor(
     readonly run: World & { readonly meter: Meter | undefined },
@@ -41,6 +43,7 @@ export class Samples {
     readonly fine?: FineSampling,
   ) {
     const { meter, setting } = run
+    this.#loadEnd = setting.loadEnd
     this.#sample = meter && overTime ? this.#after(0) : Number.POSITIVE_INFINITY
     this.#warm = meter && setting.warmUp > 0 ? setting.warmUp : Number.POSITIVE_INFINITY
   }
@@ -56,6 +59,9 @@ export class Samples {
         this.#sample = this.#after(this.#sample)
       }
     }
+    if (time <= this.#loadEnd) return
+    this.run.meter?.loadedUntil(this.#loadEnd)
+    this.#loadEnd = Number.POSITIVE_INFINITY
   }
 
   /** Time of the sample that follows one. */

@@ -11,9 +11,10 @@ import { toMicros, toMillis } from '../run/time.js'
 
 /** The final value of each metric of a run; empty if nothing is measured. */
 export function numbersOf(run: Run): Numbers {
-  const { meter, now, judging } = run
+  const { measured, time, judging } = run
+  const { meter } = measured
   if (!meter) return new Numbers()
-  const all = meter.numbers(now)
+  const all = meter.numbers(time)
   addUnavailability(run, all)
   for (const [name, at] of judging.reached) all.add(['time to <property>', name], toMillis(at))
   return all
@@ -21,13 +22,13 @@ export function numbersOf(run: Run): Numbers {
 
 /** Summary of a run. @param numbers result of {@link numbersOf} */
 export function summaryOf(run: Run, { all }: Numbers): RunSummary {
-  const { seed, log, now } = run
+  const { seed, log, time } = run
   const open = undecidedIn(run)
   return {
     seed,
     hash: log.hash,
     ended: run.ended ?? 'cancelled',
-    time: toMillis(now),
+    time: toMillis(time),
     events: log.count,
     violations: run.violations.map(({ property, at, text }) => ({ property, at: toMillis(at), text })),
     reached: Object.fromEntries([...run.judging.reached].map(([name, at]) => [name, toMillis(at)])),
@@ -37,13 +38,15 @@ export function summaryOf(run: Run, { all }: Numbers): RunSummary {
 }
 
 /** Adds the total time in which the system was unavailable, and the longest period. */
-function addUnavailability({ downtime, meter, setting, now }: Run, all: Numbers): void {
+function addUnavailability({ downtime, measured: { meter }, setting, time }: Run, all: Numbers): void {
   if (!downtime || !meter?.warm) return
   const longest = downtime.spans.reduce((most, span) => Math.max(most, lengthOf(span)), 0)
   all.add('unavailable', downtime.total)
   all.add('longest unavailable', longest)
   const isUsed = setting.available !== undefined || all.all['requests offered'] > 0 || all.all['operations invoked'] > 0
-  const window = now - setting.warmUp
+  const lastOutage = toMicros(downtime.spans.at(-1)?.to ?? 0)
+  const end = setting.available === undefined ? Math.max(meter.windowEnd, lastOutage) : time
+  const window = end - setting.warmUp
   const uptime = window - toMicros(downtime.total)
   // A closed workload first asks after one microsecond, in which nobody was served.
   if (isUsed && window > 0) all.add('availability', uptime > 1 ? uptime / window : 0)
@@ -57,7 +60,7 @@ function withoutSoleType(all: readonly HdrHistogram[]): readonly HdrHistogram[] 
 
 /** Full record of a run. */
 export function recordOf(run: Run): RunRecord {
-  const { meter } = run
+  const { meter, film } = run.measured
   const heat = meter?.heat
   return {
     ...summaryOf(run, numbersOf(run)),
@@ -68,7 +71,7 @@ export function recordOf(run: Run): RunRecord {
     states: meter?.stays?.spans ?? [],
     ...(heat && { heat }),
     ...(meter?.links && { links: meter.links.toJSON() }),
-    scenes: run.film?.scenes ?? [],
+    scenes: film?.scenes ?? [],
     unavailable: run.downtime?.spans ?? [],
     timeline: run.timeline as readonly RecordedFault[],
   }

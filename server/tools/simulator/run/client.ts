@@ -44,7 +44,7 @@ export class Client {
   think(load: Load): void {
     const time = Math.max(this.run.now, load.from) + Math.max(1, load.think())
     if (time > load.until) return
-    this.run.later(time, () => {
+    this.run.laterIfRunning(time, () => {
       this.#due.set(load, load.request())
       this.#askDue()
     })
@@ -76,7 +76,8 @@ export class Client {
       // Without any operation or answer, the workload has only started its nodes.
       if (!ticket.operation && usualWait === 0) return false
       const waited = Math.min(this.run.now, until) - ticket.arrival
-      return waited > Math.max((until - from) / 10, 2 * this.#longestWait, 2 * usualWait)
+      const length = Math.min(this.run.setting.duration, until) - from
+      return waited > Math.max(length / 10, 2 * this.#longestWait, 2 * usualWait)
     })
   }
 

@@ -20,6 +20,10 @@ export class EventQueue {
     return this.#heap.length > 0 ? this.#heap[0].time : Number.POSITIVE_INFINITY
   }
 
+  get size(): number {
+    return this.#heap.length
+  }
+
   push(time: number, happen: () => void): void {
     const heap = this.#heap
     let at = heap.length

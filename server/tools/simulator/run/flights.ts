@@ -1,6 +1,6 @@
 /** Messages in flight and inputs that wait at a node, in slots that are reused. */
 
-import { getOrMake, sumOf } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 
 /** Value of `otherCopy` for a slot without a second copy. */
 export const noCopy = -1
@@ -17,6 +17,13 @@ export class Flights {
   readonly version: number[] = []
   readonly #free: number[] = []
   readonly #taken: boolean[] = []
+  /** Number of messages in flight, and the sum of the times at which they were sent. */
+  #count = 0
+  #sentAt = 0
+
+  get isEmpty(): boolean {
+    return !this.#taken.includes(true)
+  }
 
   /** Envelopes of the messages in flight. A duplicate is one message until one of its copies arrives. */
   get messages(): number[] {
@@ -29,7 +36,7 @@ export class Flights {
 
   /** Total age of all messages currently in flight, in microseconds. */
   messageTime(now: number): number {
-    return sumOf(this.slots(), (slot) => (this.envelope[slot] >= 0 ? now - this.since[slot] : 0))
+    return this.#count * now - this.#sentAt
   }
 
   /** @returns the slot */
@@ -40,14 +47,22 @@ export class Flights {
     this.since[slot] = since
     this.otherCopy[slot] = noCopy
     this.#taken[slot] = true
+    this.#tally(slot, 1)
     return slot
   }
 
   /** Frees a slot. Its content can be read until the slot is used again. */
   remove(slot: number): void {
+    this.#tally(slot, -1)
     this.#taken[slot] = false
     this.version[slot]++
     this.#free.push(slot)
+  }
+
+  #tally(slot: number, sign: 1 | -1): void {
+    if (this.envelope[slot] < 0) return
+    this.#count += sign
+    this.#sentAt += sign * this.since[slot]
   }
 
   /** The slots in use. */

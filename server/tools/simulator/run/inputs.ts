@@ -8,6 +8,7 @@ import { toJson } from '../../../common/wire/text/json.js'
 import { evaluate } from '../../../engine/confinement/index.js'
 import { type FirstSteps, keyOf } from '../../../engine/following/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
+import type { Random } from '../../../engine/search/index.js'
 import { mayName } from '../faults/nodeChooser.js'
 import type { Setting } from '../setting.js'
 import { same } from '../shrinking/same.js'
@@ -67,12 +68,34 @@ export class Inputs {
         const isPrompt = options.workload && when
         for (let i = 0; i < count; i++) {
           const time = Math.floor(random.unit() * duration)
-          const first = random.below(nodes.length)
-          const order = events.length > 1 ? random.shuffled(events.length) : [0]
-          run.later(isPrompt && i === 0 ? 0 : time, () => this.#give(source, { first, order }))
+          this.#schedule(source, isPrompt && i === 0 ? 0 : time, random)
         }
       }
     }
+  }
+
+  /** Resumes the retries that the duration has cut off, and keeps unbounded inputs coming at the same rate. */
+  startOvertime(): void {
+    const { run } = this
+    const { duration } = run.setting
+    const random = run.random('inputs in overtime')
+    const period = Math.ceil(duration / Math.ceil(duration / unboundedPeriodMicros))
+    for (const source of this.#sources) {
+      for (const _ of source.waiting) this.#poll(() => this.#retry(source))
+      this.#watchClocks(source)
+      const repeat = (): void => {
+        this.#schedule(source, run.now + 1 + random.below(period), random)
+        run.later(run.now + period, repeat)
+      }
+      if (source.input.max === 'unbounded') repeat()
+    }
+  }
+
+  #schedule(source: Source, time: number, random: Random): void {
+    const { nodes, events } = source
+    const first = random.below(nodes.length)
+    const order = events.length > 1 ? random.shuffled(events.length) : [0]
+    this.run.later(time, () => this.#give(source, { first, order }))
   }
 
   /** Called between any two events, so that no state in which a `when` holds is missed. @returns whether one held */
@@ -137,8 +160,9 @@ export class Inputs {
   #poll(call: () => void): boolean {
     const { duration } = this.run.setting
     const next = this.run.now + Math.ceil(duration / pollsPerRun)
-    if (next < duration) this.run.later(next, call)
-    return next < duration
+    const lasts = next < duration || this.run.isInOvertime
+    if (lasts) this.run.later(next, call)
+    return lasts
   }
 
   /** How often has the prefix given this input? */

@@ -55,22 +55,32 @@ export interface RunData {
    * and does not call the author's function again.
    */
   readonly requests?: EventObject[]
+  /** True for a run in real time, which must not outlast its duration. */
+  readonly isPaced?: boolean
 }
+
+/** Bounds the cost of a deadline that is far longer than the run. @param events those within the duration */
+const maxOvertimeEvents = (events: number): number => 1_000_000 + 10 * events
 
 export class Run {
   now = 0
   ended: 'duration' | 'violation' | 'nothing left' | 'cancelled' | undefined
   /** True if the run completed before its duration was up, because nothing more could happen. */
   isFinished = false
+  isInOvertime = false
+  overtimeEvents = 0
   readonly violations: Violation[] = []
   /** Local states of the nodes. The last number is 1 if the network is stable, else 0. */
   readonly state: Int32Array
   readonly log: EventLog
-  readonly meter: Meter | undefined
+  /** What has been measured within the duration. */
+  readonly measured: { readonly meter: Meter | undefined; readonly film: Film | undefined }
+  /** The same instruments while they run; `undefined` in overtime. */
+  meter: Meter | undefined
+  film: Film | undefined
   readonly ledger: Ledger
   /** When the system was not available to its users. Set at the end, if that is measured. */
   downtime: Downtime | undefined
-  readonly film: Film | undefined
   readonly traffic: Traffic
   readonly judging: Judging
   readonly faults: Faults
@@ -84,6 +94,8 @@ export class Run {
   asked: Asked | undefined
   readonly requests: EventObject[] | undefined
   readonly #queue = new EventQueue()
+  /** Number of the queue's events that only overtime can bring. */
+  #forOvertime = 0
   readonly timers: Timers
   readonly start: Start
   /** The steps of `from` with which this run begins. */
@@ -94,8 +106,9 @@ export class Run {
   readonly #delays: readonly Random[]
   readonly #inputsLeft: InputsLeft
   readonly #samples: Samples
-  readonly #stateNames: StateNames | undefined
-  readonly #coverage: RunCoverage | undefined
+  readonly #isPaced: boolean
+  #stateNames: StateNames | undefined
+  #coverage: RunCoverage | undefined
 
   /**
    * @param stop see `stop` in the options of a simulation
@@ -104,8 +117,9 @@ export class Run {
     readonly setting: Setting,
     readonly seed: number,
     readonly stop: boolean | undefined,
-    { recorded, coverage, detail, fine, requests, chosenAtStart }: RunData = {},
+    { recorded, coverage, detail, fine, requests, chosenAtStart, isPaced = false }: RunData = {},
   ) {
+    this.#isPaced = isPaced
     this.#coverage = coverage
     this.requests = requests
     if (setting.memory.isFull) setting.memory = setting.memory.renewed()
@@ -132,6 +146,7 @@ export class Run {
     this.meter = detail && meterOf(this, detail === 'in full')
     this.ledger = new Ledger(this, this.meter?.operations)
     this.film = detail && filmOf(this, detail === 'in full')
+    this.measured = { meter: this.meter, film: this.film }
     this.#stateNames = stateNamesOf(this)
     this.#samples = new Samples(this, detail === 'in full', fine)
     this.#inputsLeft = new InputsLeft(this)
@@ -150,6 +165,16 @@ export class Run {
     this.#queue.push(Math.max(time, this.now), call)
   }
 
+  laterIfRunning(time: number, call: () => void): void {
+    if (time > this.setting.duration) this.#forOvertime++
+    this.later(time, call)
+  }
+
+  /** The time that the run has taken without its overtime, in microseconds. */
+  get time(): number {
+    return this.isInOvertime ? this.setting.duration : this.now
+  }
+
   /** Time of the next event, in microseconds; Infinity if there is none. */
   get next(): number {
     return this.#queue.next
@@ -159,17 +184,21 @@ export class Run {
   advance(events: number): boolean {
     const queue = this.#queue
     const { duration } = this.setting
-    const past = this.film?.past
     for (let left = events; left > 0; left--) {
       if (this.ended) return true
-      past?.add()
-      if (this.#inputs.giveUnblocked()) continue
-      const next = queue.next
-      if (next > duration) {
-        this.#end(next === Number.POSITIVE_INFINITY ? 'nothing left' : 'duration')
+      if (this.isInOvertime && (!this.judging.isWaiting || this.overtimeEvents++ > maxOvertimeEvents(this.log.count))) {
+        this.#end('duration')
         return true
       }
-      this.#samples.upTo(next)
+      this.film?.past?.add()
+      if (this.#inputs.giveUnblocked()) continue
+      const next = queue.next
+      if (next <= duration) this.#samples.upTo(next)
+      else if (!this.isInOvertime) {
+        this.#end(next === Number.POSITIVE_INFINITY || queue.size === this.#forOvertime ? 'nothing left' : 'duration')
+        if (this.ended === 'duration' && !this.#isPaced && this.judging.isWaiting) this.#startOvertime()
+        continue
+      }
       // A prefix may leave an event overdue.
       this.now = Math.max(this.now, next)
       workDone.simulatedEvents++
@@ -340,6 +369,7 @@ export class Run {
 
   /** Ends the run if all properties are decided. */
   settle(): void {
+    if (this.now >= this.setting.duration) this.judging.noteOpenDeadlines()
     if (isDecided(this)) this.#end('violation')
   }
 
@@ -358,8 +388,7 @@ export class Run {
     judging.begin()
     if (setting.stable > 0 && setting.stable < setting.duration) this.later(setting.stable, () => this.#stabilise())
     for (const { node, at, rate } of this.start.clocks.corrections) {
-      if (at <= setting.duration)
-        this.later(at, () => this.timers.adjust(node, (clocks, now) => clocks.correct(node, rate, now)))
+      this.laterIfRunning(at, () => this.timers.adjust(node, (clocks, now) => clocks.correct(node, rate, now)))
     }
     setting.deadlines.start(this)
     setting.watchers.watchPending(this)
@@ -398,6 +427,8 @@ export class Run {
     if (this.ended) return
     const { setting, judging } = this
     this.ended = how
+    judging.noteOpenDeadlines()
+    if (this.isInOvertime) return
     if (how !== 'violation') {
       setting.watchers.judgeEnd(this.violate)
       if (how === 'nothing left' && !this.#couldGoOn()) judging.stuck()
@@ -412,12 +443,26 @@ export class Run {
     judging.noteOpenDeadlines()
     this.workloads.end()
     this.ledger.end()
+    // Without operations, only the end of all events shows that the load has been worked off.
+    if (!this.ledger.hasOperations) this.meter?.loadedUntil(this.traffic.flights.isEmpty ? this.log.lastTime : this.now)
     this.meter?.end(this.now)
     this.faults.end()
     this.downtime =
       setting.available === undefined
         ? this.meter?.operations?.outages.end(toMillis(this.now), this.faults.bands)
         : downtimeOf(judging.gaps, toMillis(setting.warmUp))
+  }
+
+  /** Reopens a run whose figures are complete, to decide the deadlines that are open. */
+  #startOvertime(): void {
+    const { deadlines, watchers, stable, duration } = this.setting
+    this.ended = undefined
+    this.isInOvertime = this.log.isSealed = true
+    this.meter = this.film = this.#stateNames = this.#coverage = undefined
+    deadlines.startOvertime()
+    watchers.startOvertime()
+    this.#inputs.startOvertime()
+    if (stable >= duration) this.later(stable, () => this.#stabilise())
   }
 
   /** Could a heal, a restart, a Byzantine message or an input still change the state, although no event is left? */
@@ -442,7 +487,7 @@ export class Run {
   #effects(node: number, { sent, observed, failure }: Step): void {
     const { memory, setting } = this
     if (failure) this.judging.failures[node] = failure
-    setting.watchers.causalities?.observed(node, observed, this.violate)
+    if (!this.isInOvertime) setting.watchers.causalities?.observed(node, observed, this.violate)
     if (memory.judge.judgesSteps) memory.views.put = joined(memory.views.put, sent)
     for (const event of observed) this.ledger.observed(event, node)
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])

@@ -55,7 +55,7 @@ export class Workloads {
     const { run } = this
     const chooser = new NodeChooser(run, random, 'workload.to')
     const request = this.#requests(workload, place, random)
-    const until = Math.min(run.setting.duration, toMicros(workload.until ?? Number.POSITIVE_INFINITY))
+    const until = toMicros(workload.until ?? Number.POSITIVE_INFINITY)
     const ask = () => {
       const asked = chooser.nodes(workload.to as never)
       const up = asked.filter((node) => run.isUp(node))
@@ -71,7 +71,7 @@ export class Workloads {
     const next = () => {
       const { value: time, done } = times.next()
       if (done || time > until) return
-      run.later(time, () => {
+      run.laterIfRunning(time, () => {
         ask()
         next()
       })
@@ -84,7 +84,7 @@ export class Workloads {
     const all = new NodeChooser(run, random).nodes(workload.to as never)
     const think = samplerOf(workload.think ?? 0)
     const from = toMicros(workload.from ?? 0)
-    const until = Math.min(run.setting.duration, toMicros(workload.until ?? Number.POSITIVE_INFINITY))
+    const until = toMicros(workload.until ?? Number.POSITIVE_INFINITY)
     const patience = workload.patience === undefined ? undefined : toMicros(workload.patience)
     for (const node of all.slice(0, workload.clients)) {
       const known = this.clients.get(node)

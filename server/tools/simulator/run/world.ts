@@ -22,10 +22,14 @@ export interface World {
   readonly state: Int32Array
   /** Is the run taking the steps of `from`? They say what happens, so nothing is drawn, queued or judged. */
   readonly isInPrefix: boolean
+  /** Is the run going on after its duration? Then nothing is measured, and only the deadlines open then are judged. */
+  readonly isInOvertime: boolean
   /** A random stream derived from the run's seed, independent for each `purpose`. */
   random(purpose: string): Random
   /** Calls a function at a virtual time. @param time in microseconds */
   later(time: number, call: () => void): void
+  /** Like `later`, but a call after the duration does not keep the run from ending with nothing left. */
+  laterIfRunning(time: number, call: () => void): void
   isUp(node: number): boolean
 }
 

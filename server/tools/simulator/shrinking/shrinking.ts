@@ -353,11 +353,11 @@ export function* recorded(
   const run = new Run(setting, seed, false, { recorded: [] })
   const violation = () => run.violations.find((each) => each.property === property)
   while (!run.ended && !violation() && run.now <= until) {
-    if (effort.isStopped && run.log.count > maxAfterStop) return undefined
+    if (effort.isStopped && run.log.count + run.overtimeEvents > maxAfterStop) return undefined
     run.advance(eventsPerYield)
     yield
   }
-  effort.spend(run.log.count)
+  effort.spend(run.log.count + run.overtimeEvents)
   const found = violation()
   if (!found?.actions || found.at > until) return undefined
   const { actions, at, text } = found

@@ -90,9 +90,23 @@ export const simulations = {
   },
   openDeadlineIsMet: {
     file: 'server/tools/simulator/judging/deadlines.ts',
-    replace: 'time > now : since !== undefined',
-    by: 'time > now : false',
+    replace: 'each.since !== undefined',
+    by: 'false',
     trap,
-    test: 'an open obligation',
+    test: 'a run goes on only',
+  },
+  overtimeIsMeasured: {
+    file: 'server/tools/simulator/run/run.ts',
+    replace: 'this.meter = this.film =',
+    by: 'this.film =',
+    trap,
+    test: 'a run goes on only',
+  },
+  idleTimeDilutes: {
+    file: 'server/tools/simulator/metrics/meter.ts',
+    replace: 'if (this.windowEnd === 0)',
+    by: '',
+    trap,
+    test: 'idle time',
   },
 }

@@ -4,7 +4,7 @@ import type { Happening } from '../../../../server/tools/simulator/record/eventL
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../../server/tools/simulator/sweep.js'
 import { type Case, clientQueue, duration } from './cases.js'
-import { arrivalsOf, endedAs, latenciesOf, never, sum } from './recount.js'
+import { arrivalsOf, endedAs, endOfWindow, latenciesOf, never, sum } from './recount.js'
 import { scenarioOf, serviceOf } from './service.js'
 import { assertFigure, rounding, type Seen, type Trial, trialOf, warns } from './trial.js'
 
@@ -85,7 +85,8 @@ export async function onlySuccessAnswers(drawn: Case): Promise<Seen> {
   const trial = await trialOf(drawn)
   const { figure, rows } = trial
   const answers = endedAs('answered', rows, drawn).length
-  assertFigure('operations per second', figure('operations per second'), (1000 * answers) / (duration - drawn.warmUp))
+  const window = endOfWindow(drawn, rows) - drawn.warmUp
+  assertFigure('operations per second', figure('operations per second'), (1000 * answers) / window)
   const hasLatency = assertLatency(trial)
   assertAvailability(trial)
   return {
@@ -132,7 +133,8 @@ function assertAvailability(trial: Trial): void {
   const total = downIn(drawn.warmUp, duration)
   assert.ok(report.availabilityRule)
   assertFigure('unavailable', figure('unavailable'), total)
-  assertFigure('availability', report.run.metrics.availability, 1 - total / (duration - drawn.warmUp))
+  const end = Math.max(endOfWindow(drawn, rows), ...unavailable.map(({ to }) => to))
+  assertFigure('availability', report.run.metrics.availability, 1 - total / (end - drawn.warmUp))
   const answers = rows.filter(({ outcome }) => outcome === 'answered').map(({ end }) => end)
   for (const { from, to } of unavailable)
     assert.ok(!answers.some((at) => from < at && at < to), `There is an answer in the outage from ${from} to ${to}.`)
@@ -192,7 +194,7 @@ function assertOutages(trial: Trial, answers: readonly number[], downIn: (from: 
 /** For open workloads and named operations, where a failure has no effect on later requests. */
 export async function lostIsLikeFailed(drawn: Case): Promise<Seen> {
   const { run: failing } = await simulate(serviceOf(drawn), scenarioOf(drawn) as never)
-  const { run: silent } = await simulate(serviceOf(drawn, true), scenarioOf(drawn) as never)
+  const { run: silent } = await simulate(serviceOf(drawn, { hidesFailures: true }), scenarioOf(drawn) as never)
   assert.equal(silent.metrics['operations failed'], undefined)
   assert.deepEqual(silent.unavailable, failing.unavailable)
   return { mixed: failing.metrics['operations failed'] > 0 && failing.unavailable.length > 0 }
@@ -234,6 +236,18 @@ export async function oneWindow(drawn: Case): Promise<Seen> {
   assert.deepEqual(points[0].metrics, report.metrics)
   assert.deepEqual(points[0].histograms, report.histograms)
   return { pooled: hasLatency && runs.length > 1, warmedUp: hasLatency && drawn.warmUp > 0 }
+}
+
+/** For workloads that end within the run. */
+export async function idleTimeDilutesNothing(drawn: Case): Promise<Seen> {
+  const metricsOf = async (duration: number) =>
+    (await simulate(serviceOf(drawn, { hasInputs: false }), { ...scenarioOf(drawn), duration } as never)).run.metrics
+  const [short, long] = [await metricsOf(duration), await metricsOf(2 * duration)]
+  const counts = ['invoked', 'answered', 'failed'].map((part) => `operations ${part}`)
+  const isIdle = short['operations invoked'] > 0 && counts.every((name) => short[name] === long[name])
+  const rates = Object.keys(short).filter((name) => /per second|in flight|^(utilisation|queue|busy)/.test(name))
+  if (isIdle) for (const name of rates) assertFigure(name, long[name], short[name])
+  return { idle: isIdle, utilised: isIdle && short['utilisation of server1'] > 0 }
 }
 
 function assertCounters({ drawn, log, figure }: Trial): void {

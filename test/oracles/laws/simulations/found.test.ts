@@ -3,7 +3,7 @@ import { test } from '../../../effort.js'
 import type { Case, Load } from './cases.js'
 import { declaredTakesEffect } from './effects.js'
 import { nothingVanishes, onlySuccessAnswers } from './figures.js'
-import { openIsNotJudged } from './obligations.js'
+import { openIsDecided } from './obligations.js'
 
 const plain: Case = {
   clients: 1,
@@ -80,7 +80,7 @@ test('a workload is named if all of its requests are queued and then refused', (
   declaredTakesEffect({ ...plain, clientTime: 1, loads: [open(100), open(200)], timeline: [cut(50.5)] }))
 
 test('an input comes if its condition becomes true just before the end', () =>
-  openIsNotJudged({ stages: ['input', 'when'], kind: 'eventually', liveness: 500, seed: 140, runs: 3 }))
+  openIsDecided({ stages: ['input', 'when'], kind: 'eventually', liveness: 500, seed: 140, runs: 3 }))
 
 test('a request that is refused after a wait in the queue no longer holds up another workload', () =>
   declaredTakesEffect({

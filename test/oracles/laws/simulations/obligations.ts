@@ -1,4 +1,4 @@
-/** The law of open obligations, on a job that goes through random stages. */
+/** The law of open obligations, on a job that goes through random stages, and on random services under load. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { createMachine } from 'xstate'
@@ -7,9 +7,10 @@ import type { Judgement } from '../../../../server/common/wire/simulation/simula
 import { check } from '../../../../server/engine/checker/index.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../../server/tools/simulator/sweep.js'
-import { duration } from './cases.js'
+import { type Case, duration } from './cases.js'
 import { logOf } from './logs.js'
 import { never } from './recount.js'
+import { scenarioOf, serviceOf } from './service.js'
 import type { Seen } from './trial.js'
 
 interface Job {
@@ -65,11 +66,11 @@ function protocolOf({ stages, kind }: Job): Protocol {
 
 /** @param ends when the job ended in each run */
 function judgementOf({ kind, liveness = never }: Job, ends: readonly number[]): Judgement {
-  if (liveness <= duration && ends.some((end) => end > liveness)) return 'violated'
+  if (ends.some((end) => end > liveness)) return 'violated'
   return ends.includes(never) || (kind === 'leadsTo' && liveness === never) ? 'not judged' : 'not violated'
 }
 
-export async function openIsNotJudged(job: Job): Promise<Seen> {
+export async function openIsDecided(job: Job): Promise<Seen> {
   const { stages, liveness, seed, runs } = job
   const built = protocolOf(job)
   assert.equal((await check(built, { threads: 1 })).properties.ends.verdict, 'holds')
@@ -84,4 +85,42 @@ export async function openIsNotJudged(job: Job): Promise<Seen> {
   const { points } = await sweep(built, { ...options, parameter: 'variant', values: { only: {} } })
   assert.deepEqual(points[0].notJudged, judgement === 'not judged' ? ['ends'] : undefined)
   return { [judgement]: true, 'inputs in a row': hasOnlyInputs && stages.length > 1 }
+}
+
+const awaiting = createMachine({
+  initial: 'calm',
+  states: { calm: { on: { invoke: 'waiting' } }, waiting: { tags: 'pending', on: { respond: 'calm' } } },
+})
+
+/** A run has the figures of one without deadlines, and the violations of one that is longer by the deadline. */
+export async function overtimeOnlyDecides([drawn, liveness]: readonly [Case, number]): Promise<Seen> {
+  const service = serviceOf(drawn, { hasInputs: false }).with({
+    properties: ({ monitor, leadsTo, infinitelyOften }) => ({
+      answered: monitor(awaiting),
+      drained: leadsTo(
+        ({ messages }) => messages.length > 0,
+        ({ messages }) => messages.length === 0,
+      ),
+      busy: infinitelyOften(({ messages }) => messages.length > 0),
+    }),
+  })
+  const runOf = async (options: object) =>
+    (await simulate(service, { ...scenarioOf(drawn), stop: false, shrink: 0, shortest: 0, ...options } as never)).run
+  const run = await runOf({ liveness })
+  assert.equal(run.open, undefined)
+  const plain = await runOf({})
+  const figures = ['hash', 'time', 'events', 'metrics', 'histograms', 'unavailable'] as const
+  for (const part of [...figures, 'times', 'series', 'faults', 'states', 'heat', 'links'] as const)
+    assert.deepEqual(run[part], plain[part], part)
+  const end = duration + liveness
+  const longer = await runOf({ liveness, duration: end })
+  assert.deepEqual(
+    run.violations,
+    longer.violations.filter(({ at }) => at <= end),
+  )
+  const isMissed = (name: string) => run.violations.some(({ property }) => property === name)
+  return {
+    'missed late': run.violations.some(({ at }) => at > duration),
+    'met late': plain.open!.includes('answered') && !isMissed('answered'),
+  }
 }

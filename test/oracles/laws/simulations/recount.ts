@@ -75,6 +75,15 @@ export function arrivalsOf(load: Load, index: number, log: Log): number[] {
   return times.map((time) => from + time).filter((time) => time <= Math.min(until, duration))
 }
 
+/** Rates end with the workloads, or with the last invocation or outcome after them. */
+export function endOfWindow({ loads }: Case, rows: readonly Row[]): number {
+  const ends = loads.map((load) => {
+    const last = load.kind === 'open' && Array.isArray(load.arrivals) ? Math.max(...load.arrivals) : never
+    return Math.min(duration, load.until ?? never, (load.from ?? 0) + last)
+  })
+  return Math.max(...ends, ...rows.map(({ outcome, end, invoked }) => (outcome ? end : invoked)))
+}
+
 export function isUp({ events }: Log, node: number, time: number): boolean {
   const last = events.findLast(
     (each) => each.at <= time && (each.type === 'crash' || each.type === 'restart') && each.node === node,

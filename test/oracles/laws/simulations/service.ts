@@ -91,7 +91,7 @@ const server = setup({}).createMachine({
   },
 })
 
-export const serviceOf = (drawn: Case, hidesFailures = false): Protocol =>
+export const serviceOf = (drawn: Case, { hidesFailures = false, hasInputs = true } = {}): Protocol =>
   protocol({
     name: 'A random service',
     nodes: {
@@ -99,7 +99,8 @@ export const serviceOf = (drawn: Case, hidesFailures = false): Protocol =>
       server: { machine: server },
     },
     ...(drawn.capacity && { capacity: { server: { queue: drawn.capacity } } }),
-    inputs: { server: [{ event: { type: 'compact' }, max: 2 }] },
+    // The times of inputs depend on the duration.
+    ...(hasInputs && { inputs: { server: [{ event: { type: 'compact' }, max: 2 }] } }),
     fairness: { inputs: 'weak' },
     ...(drawn.declaresFaults && { faults: { crash: { max: 1 } }, network: { loss: { max: 1 } } }),
   }) as unknown as Protocol

@@ -4,8 +4,15 @@ import { scaledTest } from '../../../effort.js'
 import { seedOr } from '../../../seeded.js'
 import { type Case, cases, closedLoad, openLoad } from './cases.js'
 import { declaredTakesEffect } from './effects.js'
-import { littlesLaw, lostIsLikeFailed, nothingVanishes, oneWindow, onlySuccessAnswers } from './figures.js'
-import { jobs, openIsNotJudged } from './obligations.js'
+import {
+  idleTimeDilutesNothing,
+  littlesLaw,
+  lostIsLikeFailed,
+  nothingVanishes,
+  oneWindow,
+  onlySuccessAnswers,
+} from './figures.js'
+import { jobs, openIsDecided, overtimeOnlyDecides } from './obligations.js'
 import { tryLaw } from './trial.js'
 
 scaledTest('nothing vanishes', () =>
@@ -53,8 +60,21 @@ scaledTest('all figures have one window, and each name has one meaning', () =>
   tryLaw(seedOr(5), cases({ runs: fc.integer({ min: 1, max: 3 }) }), oneWindow, { pooled: 10, warmedUp: 10 }),
 )
 
-scaledTest('an open obligation is not judged', () =>
-  tryLaw(seedOr(6), jobs, openIsNotJudged, {
+scaledTest('idle time after all workloads dilutes no rate', () => {
+  const ending = fc.oneof(openLoad, closedLoad).map((load) => ({ ...load, until: 1200 }))
+  const drawn = cases({ loads: fc.array(ending, { minLength: 1, maxLength: 2 }) })
+  return tryLaw(seedOr(7), drawn, idleTimeDilutesNothing, { idle: 10, utilised: 4 })
+})
+
+scaledTest('a run goes on only to decide the deadlines that are open at its end', () =>
+  tryLaw(seedOr(8), fc.tuple(cases(), fc.constantFrom(100, 700, 2500)), overtimeOnlyDecides, {
+    'missed late': 4,
+    'met late': 4,
+  }),
+)
+
+scaledTest('an open obligation is decided if it has a deadline', () =>
+  tryLaw(seedOr(6), jobs, openIsDecided, {
     violated: 10,
     'not violated': 10,
     'not judged': 15,

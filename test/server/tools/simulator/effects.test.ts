@@ -12,11 +12,13 @@ import {
   type SimulationOptions,
   send,
   steady,
+  within,
   workload,
 } from '../../../../protocols/model/index.js'
 import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../../server/tools/simulator/sweep.js'
+import { longTest } from '../../../effort.js'
 
 const machineOf = (config: object): AnyStateMachine => createMachine(config)
 const begin = (type: string) => ({ target: 'waiting', actions: [invoke(type), send('server1', { type: 'get' })] })
@@ -54,14 +56,15 @@ const run = (options: SimulationOptions, model: object = service): Promise<Simul
 const answered = ({ run }: SimulationReport): number => run.metrics['operations answered']
 const bands = ({ run }: SimulationReport): string[] => run.faults.map(({ text, from, to }) => `${text} ${from}-${to}`)
 
-test('an open deadline is not judged, and the advised one fits into the run', async () => {
+test('an open deadline is decided, and the advised one fits into the run', async () => {
   const ends = async (liveness?: number) => (await run({ workload: [], liveness }, job)).properties.ends
   assert.match((await ends()).text, /liveness: seconds\(1\)/)
   assert.equal((await ends(1000)).judgement, 'violated')
-  assert.equal((await ends(10_000)).judgement, 'not judged')
+  assert.equal((await ends(10_000)).judgement, 'violated')
+  assert.equal((await ends(Number.POSITIVE_INFINITY)).judgement, 'not judged')
 })
 
-test('an open wait leaves a leadsTo undecided, until the load ends in time', async () => {
+test('a wait that is open at the end is decided, also under a steady load', async () => {
   const live = protocol({
     name: 'Live',
     nodes,
@@ -72,14 +75,60 @@ test('an open wait leaves a leadsTo undecided, until the load ends in time', asy
       ),
     }),
   })
-  assert.match(
-    (await run({ liveness: 500 }, live)).properties.served.text,
-    /^Not judged.* No deadline was missed.*`until`/,
-  )
+  assert.equal((await run({ liveness: 500 }, live)).properties.served.judgement, 'not violated')
   const rested = await run({ liveness: 500, workload: { ...reads, until: 1500 } }, live)
   assert.equal(rested.properties.served.judgement, 'not violated')
   const dead = await run({ liveness: 500, timeline: ({ at }) => [at(1800).crash('server1')] }, live)
-  assert.equal(dead.properties.served.judgement, 'not judged')
+  assert.equal(dead.properties.served.judgement, 'violated')
+  assert.ok(dead.properties.served.causes[0].trace)
+  const back = await run({ liveness: 500, timeline: ({ at }) => [at(1800).crash('server1').for(300)] }, live)
+  assert.deepEqual(bands(back), ['server1 is down 1800-2005'])
+  const again = await run({ liveness: 500, timeline: back.run.timeline as never }, live)
+  assert.deepEqual([back.asExpected, again.asExpected], [true, true])
+})
+
+test('after the duration, unbounded inputs go on, and only deadlines are judged', async () => {
+  const late = machineOf({
+    initial: 'early',
+    states: {
+      early: { after: { 2100: 'late' }, on: { go: { actions: assign({ isUsed: true }) } } },
+      late: { on: { go: 'done' } },
+      done: {},
+    },
+  })
+  const model = protocol({
+    name: 'Late',
+    nodes: { a: { machine: late } },
+    inputs: { a: [{ event: { type: 'go' }, max: 'unbounded' }] },
+    properties: ({ always, eventually, reachable, stabilizes }) => ({
+      safe: always(({ a }) => a[0].matches('early')),
+      goal: reachable(({ a }) => a[0].matches('done')),
+      ends: eventually(({ a }) => a[0].matches('done')),
+      staysEarly: stabilizes(({ a }) => a[0].matches('early')),
+      staysDone: stabilizes(({ a }) => a[0].matches('done')),
+    }),
+  })
+  const { properties } = await run({ workload: undefined, liveness: 4000 }, model)
+  assert.deepEqual(
+    Object.values(properties).map(({ judgement }) => judgement),
+    ['not violated', 'not reached', 'not violated', 'violated', 'not judged'],
+  )
+})
+
+longTest('a deadline that is too far away is not judged', async () => {
+  const never = within(1e12, () => false)
+  const { properties } = await run({ deadlines: { never } })
+  assert.match(properties.never.text, /^Not judged.* Use a shorter deadline/)
+})
+
+test('without operations, rates end when the load has been worked off', async () => {
+  const sink = protocol({
+    name: 'Sink',
+    nodes: { a: { machine: machineOf({ on: { job: { actions: assign({ isUsed: true }) } } }) } },
+  })
+  const jobs = workload.open({ to: 'a', arrivals: steady(10), until: 500, event: { type: 'job' } })
+  const { metrics } = await run({ workload: jobs, nodes: { a: { service: 180 } } }, sink)
+  assert.equal(metrics['utilisation of a1'].mean, 0.9)
 })
 
 test('fair inputs wait for their transitions, also beside a workload', async () => {
@@ -282,10 +331,14 @@ test('the waits of other nodes do not decide an open wait', async () => {
     }),
   })
   const loads = [
-    { ...reads, to: 'client1', until: 1500 },
+    { ...reads, to: 'client1' },
     { ...reads, to: 'client2', from: 2000 },
   ]
-  assert.equal((await run({ workload: loads, liveness: 500 }, live)).properties.served.judgement, 'not judged')
+  const cutOff = await run(
+    { workload: loads, liveness: 500, timeline: ({ at }) => [at(1900).partition('client2')] },
+    live,
+  )
+  assert.equal(cutOff.properties.served.judgement, 'violated')
 })
 
 test('a fair input comes however briefly its condition holds', async () => {
