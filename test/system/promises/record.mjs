@@ -14,6 +14,7 @@ import { scratchFolder } from '../../../scripts/locations.mjs'
 import { askClerk } from './fixtures/clerk.mjs'
 import { bumpyRide, courier, punctual } from './fixtures/courier.mjs'
 import { resultOf } from './fixtures/parcels.mjs'
+import { recordExamples } from './recordExamples.mjs'
 
 const clone = path.resolve(process.argv[2])
 const load = (file) => import(pathToFileURL(path.join(clone, file)).href)
@@ -63,6 +64,7 @@ async function requests() {
 }
 
 write('gallery.txt', listOfExports(path.join(clone, 'notebooks/gallery')))
+recordExamples(clone, commit, folder)
 
 // what the command line prints and writes for a notebook
 const notebook = 'ping-pong.protocol.md'
