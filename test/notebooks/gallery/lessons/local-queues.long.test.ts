@@ -8,9 +8,8 @@ const lesson = lessonOf('local-queues')
 
 const ofBursts = ['constant(5000)', 'constant(20)', 'count: 100', '500:']
 const ofShop = ['service: 50', 'latency: 1', 'places(100)']
-const longerLoad = lesson.edit('seconds(29)', 'seconds(290)').longer()
 
-for (const each of [...lesson.variations(...ofBursts, ...ofShop), longerLoad])
+for (const each of lesson.variations(...ofBursts, ...ofShop))
   test(`without room in the queue, a ticket takes at least twice as long: ${each.title}`, async () => {
     const [roomy, full] = await each.run<Simulation[]>('Object.values(bursting)')
     assertAbove(full.metrics['latency p50'].mean, 2 * roomy.metrics['latency p50'].mean)

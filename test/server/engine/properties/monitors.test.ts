@@ -316,7 +316,8 @@ test('in a simulation, a monitor may stay pending only as long as `liveness` all
     (await simulate(working, { duration, liveness, shortest: 0 })).properties.ends
   // The worker rests from 205 to 210 ms.
   assert.equal((await judged(40, 207)).judgement, 'not violated')
-  assert.equal((await judged(40)).judgement, 'not judged')
+  assert.equal((await judged(40)).judgement, 'not violated')
+  assert.equal((await judged(20, 10)).judgement, 'violated')
   const late = await judged(20)
   assert.deepEqual([late.judgement, late.at], ['violated', 20])
   assert.match(late.text, /has waited since the start, and may wait for only 20 ms/)
