@@ -11,6 +11,7 @@ import { basename, dirname, join } from 'node:path'
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8'
 import { constants, Script } from 'node:vm'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
+import zlib from 'node:zlib'
 import { once } from 'es-toolkit'
 import { bundleDigest } from './common/threads/bundleDigest.js'
 import { editorFlag, editorFlagReset } from './common/threads/editorFlag.js'
@@ -45,7 +46,7 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   if (getEnvironmentData(program) === 'run-cli.cjs' && name !== 'typescript.cjs') tuneForRun()
   const key = identity(scriptName, bundle)
   const stored = unlessThrown(() => join(userCacheFolder(), 'code', `${name}-${key}`))
-  const cachedData = stored && unlessThrown(() => readFileSync(stored))
+  const cachedData = stored && unlessThrown(() => readCache(stored))
   // Node.js keeps a long Latin-1 text outside the heap, and need not decode it.
   const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), {
     ...{ filename: scriptName, columnOffset: -head.length },
@@ -72,10 +73,24 @@ function tuneForRun(): void {
   process.once('worker', () => setFlagsFromString(editorFlagReset!))
 }
 
+/** V8 does not verify a cache, and crashes on a damaged one. So the file ends with a checksum. */
+function readCache(file: string): Buffer | undefined {
+  const bytes = readFileSync(file)
+  const code = bytes.subarray(0, -4)
+  return bytes.subarray(-4).equals(checksumOf(code)) ? code : undefined
+}
+
+/** Four bytes. `crc32` is faster, but needs Node.js 20.15. */
+const checksumOf = (code: Buffer): Uint8Array =>
+  typeof zlib.crc32 === 'function'
+    ? new Uint8Array(Uint32Array.of(zlib.crc32(code)).buffer)
+    : createHash('sha1').update(code).digest().subarray(0, 4)
+
 /** Also deletes old caches, which earlier versions leave behind. One that is still in use is simply written again. */
 function writeCache(file: string, script: Script): void {
   makeFolder(dirname(file), 0o700)
-  writeWhole(file, script.createCachedData())
+  const code = script.createCachedData()
+  writeWhole(file, Buffer.concat([code, checksumOf(code)]))
   for (const other of readdirSync(dirname(file)).map((name) => join(dirname(file), name)))
     if (Date.now() - statSync(other).mtimeMs > maxAgeMs) rmSync(other, { force: true })
 }

@@ -1,7 +1,17 @@
 /** A large file that starts from compiled code does what the file says now, whatever the folder for caches holds. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
@@ -46,6 +56,13 @@ scaledTest('a second installation uses the same code, and nothing in it names th
   const { stdout } = spawnSync(process.execPath, [join(other, 'program.cjs')], { env, encoding: 'utf8' })
   assert.match(stdout, /other é Error\n.*\(protocol-notebook.dist.code.program\.cjs:1:/)
   assert.deepEqual(timesOfFiles(), stored)
+})
+
+scaledTest('a file with a sound header and damaged contents is not run', () => {
+  assert.equal(run("console.log('intact')"), 'intact\n')
+  for (const file of readdirSync(compiled).map((name) => join(compiled, name)))
+    writeFileSync(file, readFileSync(file, 'latin1').replaceAll('intact', 'broken'), 'latin1')
+  assert.equal(run("console.log('intact')"), 'intact\n')
 })
 
 longTest('a damaged file is replaced, and one that is a month old removed', () => {
