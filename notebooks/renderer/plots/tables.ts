@@ -8,6 +8,7 @@ import {
   type Plot,
   violatedPrefix,
 } from '../../../server/common/wire/simulation/plot.js'
+import { csvText, textField } from '../../../server/common/wire/text/csv.js'
 
 export interface Table {
   readonly head: readonly string[]
@@ -74,8 +75,8 @@ const lanesTable = ({ spans }: LanePlot): Table => ({
 const sameList = (one: readonly number[], other: readonly number[]): boolean =>
   one.length === other.length && one.every((value, index) => value === other[index])
 
-/** Text of a CSV file, as defined in RFC 4180. */
-export const csvOf = ({ head, rows }: Table): string =>
-  [head, ...rows].map((row) => row.map((cell) => quoted(cell === null ? '' : String(cell))).join(',')).join('\r\n')
+export const csvOf = ({ head, rows }: Table): string => csvText([head, ...rows].map((row) => row.map(fieldOf)))
 
-const quoted = (text: string): string => (/[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text)
+/** The names on an axis may be the numbers of a sweep, which a spreadsheet should compute with. */
+const fieldOf = (cell: string | number | null) =>
+  typeof cell === 'string' && !/^-?(0|[1-9]\d{0,10})(\.\d*[1-9])?$/.test(cell) ? textField(cell) : cell

@@ -1,6 +1,8 @@
 /** The results of `grade` for the teacher: as JSON, as texts for the terminal, and for a spreadsheet. */
+
 import { listed, shortened } from '../../common/wire/text/amounts.js'
-import { printable, withSigns } from '../../common/wire/text/printable.js'
+import { csvText, textField } from '../../common/wire/text/csv.js'
+import { printable } from '../../common/wire/text/printable.js'
 import { type Ignored, rivalReason } from './folders.js'
 import type { Grade } from './judge.js'
 import type { Student } from './students.js'
@@ -100,7 +102,6 @@ export function summaryOf(graded: Graded): string {
   return `${lines.filter(Boolean).map(printable).join('\n  ')}\n`
 }
 
-/** CSV by RFC 4180. Without the byte order mark, Excel would not read it as UTF-8. */
 export function csvOf({ tasks, submissions }: Pick<GradesDocument, 'tasks' | 'submissions'>): string {
   const head = ['name', 'passed', ...tasks, 'first failure', 'id', 'points', 'late', 'file', 'ignored']
   const rows = submissions.map((graded) => {
@@ -110,17 +111,8 @@ export function csvOf({ tasks, submissions }: Pick<GradesDocument, 'tasks' | 'su
       ...[idField(id), points, late ? 'late' : '', textField(file), textField(namesOf(ignored))],
     ]
   })
-  return `\uFEFF${[head, ...rows].map((row) => `${row}\r\n`).join('')}`
+  return csvText([head, ...rows])
 }
 
 /** An id stays a number, as in the gradebook that it is looked up in, unless a spreadsheet would change its digits. */
 const idField = (id: string): string => (/^[1-9]\d{0,10}$/.test(id) ? id : textField(id))
-
-/** What a spreadsheet would take for a formula, a number, a truth value or a date, even between quotes. */
-const converted = /^\P{L}|^(true|false)$|^(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\s\d.,/-]*\d$/iu
-
-/** An apostrophe keeps a field text. A spreadsheet may also begin a field after a semicolon. */
-function textField(text: string): string {
-  const safe = withSigns(text).replace(/;(?=[\s"]*[=+@-])/g, ";'")
-  return `"${converted.test(safe) ? "'" : ''}${safe.replaceAll('"', '""')}"`
-}

@@ -99,7 +99,7 @@ async function use(page, { curves }) {
   // the files: CSV with all numbers, and SVG with the title and a description
   const csv = await saved(page, figure.getByRole('button', { name: 'CSV' }))
   assert.match(csv.name, /^messages\.csv$/)
-  assert.equal(csv.text.split('\r\n').length, 1 + curves[0].x.length)
+  assert.equal(csv.text.trimEnd().split('\r\n').length, 1 + curves[0].x.length)
   const svg = await saved(page, figure.getByRole('button', { name: 'SVG' }))
   const texts = await page.evaluate((text) => {
     const picture = new DOMParser().parseFromString(text, 'image/svg+xml')
