@@ -6,19 +6,22 @@ export interface Warning {
   readonly line: number
   /** One or two sentences that say what to do. */
   readonly message: string
+  /** True for a misplaced cell that neither imports the library nor checks anything. It fails no run. */
+  readonly mayBeExample?: boolean
 }
 
 /** @param text text from `decodeFile` */
 export function warningsOf(text: string): Warning[] {
   const { tokens } = parseBlocks(text.replace(/^\uFEFF/, ''))
   const skipped = tokens.flatMap(({ type, level, map, info, content }): Warning[] => {
-    if (type !== 'fence' || !map || !isCode.test(info) || !usesNotebook(content)) return []
+    if (type !== 'fence' || !map || !isCode.test(info)) return []
     const isMarked = marksCell({ info })
-    if (isMarked && level === 0) return []
+    const mayBeExample = !usesNotebook(content)
+    if (isMarked ? level === 0 : mayBeExample) return []
     const wrong = isMarked
       ? 'This cell does not run, because it is inside a list or a quotation. Move it out of there'
       : 'This code does not run, because it is not marked as a cell. Begin it with ```ts protocol'
-    return [{ line: map[0], message: `${wrong}, or begin it with \`\`\`text if it is only an example.` }]
+    return [{ line: map[0], message: `${wrong}, or begin it with \`\`\`text if it is only an example.`, mayBeExample }]
   })
   skipped.push(...tokens.flatMap(swallowedCell))
   const foreign = text.search(/[\uDC80-\uDCFF]/u)
@@ -41,13 +44,16 @@ const swallowers: Record<string, string | undefined> = {
 function swallowedCell({ type, map, markup, content }: Token): Warning[] {
   const [reason, isFence] = [swallowers[type], type === 'fence']
   const isComment = type === 'html_block' && content.trimStart().startsWith('<!--')
-  if (!map || !reason || isComment || (reason === indented && !usesNotebook(content))) return []
+  if (!map || !reason || isComment) return []
   const at = content.split('\n').findIndex((line) => {
     const opening = openingLine(line.trimStart())
     return opening && marksCell(opening) && (!isFence || (opening.fence === markup && line.startsWith(markup)))
   })
   if (at < 0) return []
-  return [{ line: map[0] + at + (isFence ? 1 : 0), message: `This cell does not run, because ${reason}.` }]
+  const mayBeExample = reason === indented && !usesNotebook(content)
+  return [
+    { line: map[0] + at + (isFence ? 1 : 0), message: `This cell does not run, because ${reason}.`, mayBeExample },
+  ]
 }
 
 type Token = ReturnType<typeof parseBlocks>['tokens'][number]

@@ -1,8 +1,10 @@
 /** Reads a notebook from a file. Each code cell has its place in the file. */
 import { readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
+import { partition } from 'es-toolkit'
 import { EncodingError, parseNotebook, readText, type Warning, warningsOf } from '../../../notebooks/format/index.js'
 import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
+import { unlessThrown } from '../../common/wire/errors.js'
 import type { SourcePosition } from '../../common/wire/sourcePosition.js'
 import { bytes, number } from '../../common/wire/text/amounts.js'
 import { isPattern, notebooksIn } from './notebookPaths.js'
@@ -16,7 +18,10 @@ export interface FileCell {
 
 export interface NotebookFile {
   readonly cells: readonly FileCell[]
+  /** These fail a run. */
   readonly warnings: readonly Warning[]
+  /** These do not. */
+  readonly remarks: readonly Warning[]
 }
 
 /** A place in a file. Lines and columns count from 1. */
@@ -42,6 +47,8 @@ export function readNotebook(file: string): NotebookFile | string {
     const { code, message } = error as NodeJS.ErrnoException
     if (error instanceof EncodingError) return message
     if (code === 'ENOENT') return isPattern(file) ? 'No notebook matches this pattern.' : 'There is no such file.'
+    if (code !== 'EISDIR' && unlessThrown(() => statSync(file).isDirectory()))
+      return `This folder cannot be read (${code}), and may have notebooks. Allow reading it, or name only other folders.`
     if (code !== 'EISDIR') return `It cannot be read: ${message}`
     return notebooksIn(file).length > 0
       ? 'This is a folder; name a notebook in it.'
@@ -64,7 +71,8 @@ export function notebookOf(text: string, file: string): NotebookFile | string {
   }
   if (cells.length === 0)
     return 'This is not a notebook: it has no code cell, which is a fence that begins with ```ts protocol.'
-  return { cells, warnings: warningsOf(text) }
+  const [remarks, warnings] = partition(warningsOf(text), ({ mayBeExample }) => mayBeExample === true)
+  return { cells, warnings, remarks }
 }
 
 /** Converts a position in a cell or a file, counted from 0, to a place in a file, counted from 1. */

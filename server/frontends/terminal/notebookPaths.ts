@@ -1,21 +1,23 @@
 /** Finds the notebooks that the arguments of a command mean: files, folders and patterns. */
-import { existsSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { globSync, type Path } from 'glob/raw'
 import { unlessThrown } from '../../common/wire/errors.js'
+
+const allNotebooks = '**/*.protocol.md'
 
 /** True if a path has `*`, `?` or alternatives such as `{raft,paxos}`. */
 export const isPattern = (path: string): boolean => /[*?]|\{[^{}]*,[^{}]*\}/.test(path)
 
 /**
  * Paths of the notebooks, in the order of the arguments. A file that exists is never a pattern. An argument that
- * matches no notebook is kept, so that an error is reported for it.
+ * matches no notebook is kept, so that an error is reported for it. So is a folder that cannot be read.
  */
 export function notebookPaths(paths: readonly string[]): string[] {
   const found: string[] = []
   const known = new Set<string>()
   for (const path of paths) {
-    const inside = !existsSync(path) ? matching(path) : statSync(path).isDirectory() ? notebooksIn(path) : []
+    const inside = !existsSync(path) ? matching(path) : statSync(path).isDirectory() ? filesIn(path, allNotebooks) : []
     // A notebook runs once, even if a folder and a pattern contain it.
     for (const file of inside.length === 0 ? [path] : inside.filter((each) => !known.has(resolve(each)))) {
       found.push(file)
@@ -26,7 +28,7 @@ export function notebookPaths(paths: readonly string[]): string[] {
 }
 
 /** All notebooks in a folder and the folders in it, except hidden folders and `node_modules`. */
-export const notebooksIn = (folder: string): string[] => filesIn(folder, '**/*.protocol.md')
+export const notebooksIn = (folder: string): string[] => filesIn(folder, allNotebooks).filter(mayBeNotebook)
 
 const matching = (path: string): string[] => [...new Set(withoutBraces(path).flatMap((part) => filesOf(part, path)))]
 
@@ -42,18 +44,34 @@ function filesOf(pattern: string, argument: string): string[] {
   return literal.length === 0 && whole.includes('[') ? filesIn('', whole) : literal
 }
 
-/** Markdown files that match a pattern. Their order is the same on every system, because shards depend on it. */
+/**
+ * Markdown files that match a pattern, and unreadable folders that may have some. Their order is the same on every
+ * system, because shards depend on it.
+ */
 function filesIn(folder: string, pattern: string): string[] {
+  const unreadable = new Set<string>()
+  function reading<T>(path: string, read: () => T): T {
+    try {
+      return read()
+    } catch (error) {
+      if (/^(EACCES|EPERM|EIO)$/.test(Object(error).code)) unreadable.add(path)
+      throw error
+    }
+  }
   const files = globSync(pattern, {
     cwd: resolve(folder),
     absolute: true,
     follow: true,
     nobrace: true,
     noext: true,
+    fs: {
+      readdirSync: (path, options) => reading(path, () => readdirSync(path, options)),
+      lstatSync: (path) => reading(dirname(path), () => lstatSync(path)),
+    },
     ignore: { childrenIgnored: skippedBy(pattern) },
   }).filter((file) => /\.(md|markdown)$/.test(file) && mayBeNotebook(file))
-  return withoutAliases(files)
-    .map((file) => (isAbsolute(folder || pattern) ? file : relative('', file)))
+  return [...withoutAliases(files), ...unreadable]
+    .map((file) => (isAbsolute(folder || pattern) ? file : relative('', file) || '.'))
     .sort(inPortableOrder)
 }
 

@@ -28,6 +28,8 @@ export interface SessionOptions extends KernelOptions {
   readonly trusted: () => boolean
   /** Returns the check-as-you-type settings for a cell. Set only in the session that runs those background checks. */
   readonly trial?: (cell: LinkedCell) => Trial
+  /** True if the session ends after one `run`, which then waits for calls that a cell has delayed. */
+  readonly runsOnce?: boolean
 }
 
 export type KernelSettings = Pick<SessionOptions, 'kernelPath' | 'memoryLimitBytes' | 'trusted'>
@@ -266,7 +268,8 @@ export class NotebookSession {
     if (this.#latest?.job !== job) kernel.send({ type: 'layout', layout: job.layout })
     this.#latest = { cell, job, seenChecks: new Set() }
     const trial = this.options.trial?.(cell)
-    kernel.send({ type: 'run', cell: compiled, ...(trial && { trial }) })
+    const isLast = this.options.runsOnce === true && cell === job.cells.findLast(({ id }) => job.requested.has(id))
+    kernel.send({ type: 'run', cell: compiled, isLast, ...(trial && { trial }) })
     const ending = await ended
     this.#reportTails()
     this.#running = undefined

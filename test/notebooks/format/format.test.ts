@@ -171,6 +171,7 @@ test('code that wants to run and is no cell is warned of, with its line', () => 
     const cell = `\`\`\`ts protocol\n${asks}`.replace(/^(?=.)/gm, indent)
     for (const above of ['Text\n\n', 'Two\nlines\n', '    other code\n\n', '<div>\n<p>\n']) {
       assert.deepEqual(lines(above + cell), [2], above)
+      assert.deepEqual(lines(above + cell.replace('check', 'stage')), [2], above)
       assert.deepEqual(lines(above + cell.replace('ts protocol', 'text')), [], above)
     }
   }

@@ -170,7 +170,10 @@ export class CellsRun implements RunProgress {
     )
     this.#passed = listener.passed
     const folder = dirname(resolve(file))
-    return new NotebookSession({ kernelPath, notebook: file, folder, memoryLimitBytes, trusted: () => true }, listener)
+    return new NotebookSession(
+      { kernelPath, notebook: file, folder, memoryLimitBytes, trusted: () => true, runsOnce: true },
+      listener,
+    )
   }
 
   #receive(cell: string, output: CellOutput): void {

@@ -39,8 +39,8 @@ export interface RanNotebook extends FinishedNotebook {
 
 export interface NotebookListener extends RunListener {
   /**
-   * Called if a side task such as caching has failed, which changes no result.
-   * @param subject what has failed, as a clause
+   * Called for a fault that changes no result, such as a failure of the cache.
+   * @param subject what has failed, as a clause or a place
    */
   warning(subject: string, thrown: unknown): void
 }
@@ -90,6 +90,7 @@ async function runInto(
   for (const { line, message } of notebook.warnings) {
     result.addError({ file, line: line + 1, column: 1, name: 'InputError', message }, 2)
   }
+  for (const remark of notebook.remarks) listener.warning(`${file}:${remark.line + 1}`, remark)
   const { types, typesFail, cache, update, parts } = options
   let foundTypeErrors: readonly ErrorResult[] | Promise<readonly ErrorResult[]> = []
   const run = new CellsRun(

@@ -100,6 +100,10 @@ export class CellRun {
     for (const value of values) if (isProtocol(value) && !this.#checked.has(value)) await this.call('check', value)
   }
 
+  get isInterrupted(): boolean {
+    return this.#stop.signal.aborted
+  }
+
   /** Stops all running calls. Their results so far are shown. */
   interrupt(): void {
     this.#stop.abort()
@@ -112,7 +116,7 @@ export class CellRun {
       // Yield to the event loop, so that code which awaited a call can start its next call, or throw.
       await nextTurn()
     } while (this.#calls.length > 0)
-    if (this.#stop.signal.aborted) throw new Interrupted()
+    if (this.isInterrupted) throw new Interrupted()
     return this.#unexpected ? 'unexpected' : 'done'
   }
 
@@ -123,7 +127,7 @@ export class CellRun {
     this.#shownReports.add(report)
     this.#sink.output({ ...outputOf(report), ...(calledAt && { calledAt }) })
     this.#unexpected ||= isUnexpected
-    if (this.#stop.signal.aborted) throw new Interrupted()
+    if (this.isInterrupted) throw new Interrupted()
     return printable(report)
   }
 }

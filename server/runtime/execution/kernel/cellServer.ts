@@ -13,6 +13,7 @@ import { cellName, cellSpecifier, type NotebookLayout } from '../placeNames.js'
 import { xstateVersion } from '../xstateVersion.js'
 import { type EvaluatedCell, Interrupted, type RunSettings, type RunSink, type ThreadStart } from './call.js'
 import { CellRun } from './cellRun.js'
+import { awaitDelayedCall } from './delayedCalls.js'
 import { outputsOfError } from './display.js'
 import { type Expression, Inspections } from './inspections.js'
 import type { Answer, CompiledCell, FromKernel, Outcome, ToKernel, Trial } from './kernelMessages.js'
@@ -53,6 +54,7 @@ export class CellServer {
   readonly #openCalls = new Map<Promise<void>, CellRun>()
   readonly #onCalls: (areOpen: boolean) => void
   readonly #hasReadFunctions = watchFunctionTexts()
+  #begunCalls = 0
   #isEvaluating = false
   #isEnding = false
   #layout: NotebookLayout | undefined
@@ -82,7 +84,7 @@ export class CellServer {
         setLayout(message.layout)
         break
       case 'run':
-        if (!this.#isEnding) void this.#evaluate(message.cell, message.trial)
+        if (!this.#isEnding) void this.#evaluate(message)
         break
       case 'interrupt':
         this.#run?.interrupt()
@@ -116,7 +118,7 @@ export class CellServer {
     this.#flush()
   }
 
-  async #evaluate(cell: CompiledCell, trial?: Trial): Promise<void> {
+  async #evaluate({ cell, trial, isLast }: ToKernel & { type: 'run' }): Promise<void> {
     const { id, declaredLast } = cell
     const run = this.#begin(cell, trial)
     const files = new Map<string, ReadFile>()
@@ -131,6 +133,7 @@ export class CellServer {
       showsError = trial?.mustBeCheckable ?? true
       await run.try(trial?.protocols.map((name) => exports[name]) ?? [])
       showsError = true
+      if (isLast) await this.#awaitAllCalls(run)
       outcome = await run.end()
       this.#cells.set(cellSpecifier(id), {
         cell,
@@ -151,7 +154,18 @@ export class CellServer {
     this.#send({ type: 'ended', cell: id, outcome, files: [...files.values()] })
   }
 
+  /** Waits for the calls of all cells, also for those that pending work has yet to make. */
+  async #awaitAllCalls(run: CellRun): Promise<void> {
+    for (let begun = -1; begun < this.#begunCalls; ) {
+      begun = this.#begunCalls
+      await Promise.all(this.#openCalls.keys())
+      await run.end()
+      await awaitDelayedCall(() => begun < this.#begunCalls || run.isInterrupted)
+    }
+  }
+
   #follow(call: Promise<void>, run: CellRun): void {
+    this.#begunCalls++
     const ended = call.then(() => {
       this.#openCalls.delete(ended)
       if (this.#openCalls.size === 0) this.#onCalls(false)

@@ -64,7 +64,8 @@ export interface Trial {
 
 export type ToKernel =
   | { readonly type: 'layout'; readonly layout: NotebookLayout }
-  | { readonly type: 'run'; readonly cell: CompiledCell; readonly trial?: Trial }
+  /** `isLast`: the kernel ends after this cell, which therefore waits for delayed calls. */
+  | { readonly type: 'run'; readonly cell: CompiledCell; readonly trial?: Trial; readonly isLast?: boolean }
   | { readonly type: 'interrupt' }
   /** Asks the kernel to stop all calls, to send their reports, and to exit. */
   | { readonly type: 'end' }

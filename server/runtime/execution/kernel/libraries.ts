@@ -30,7 +30,8 @@ export function librariesWith(
       plot,
       replaceModule,
       withoutEffects,
-      ...Object.fromEntries(toolNames.map((name) => [name, (...args: never[]) => call(name, ...args)])),
+      // A computed key gives its function the name, by which `delayedCalls.ts` recognises it.
+      ...Object.assign({}, ...toolNames.map((name) => ({ [name]: (...args: never[]) => call(name, ...args) }))),
       show,
     },
     xstate,

@@ -108,6 +108,38 @@ test('1: a violation that was not expected, and one that did not come', async (c
   assert.equal((await json('missed.protocol.md')).code, 1)
 })
 
+test('a run waits for delayed checks, also for one after another', async (context) => {
+  const { write, json } = workspace(context)
+  const later = `setTimeout(async () => { ${asExpected}; setTimeout(check, 200, pingPong) }, 200)`
+  write('late.protocol.md', pingPong, later, '1')
+  const { code, document } = await json('late.protocol.md')
+  assert.deepEqual([code, document.notebooks[0].checks.length], [1, 2])
+})
+
+longTest('a run waits for a long timer only if that may lead to a delayed check', async (context) => {
+  const { write, run } = workspace(context)
+  const ticking = 'void setInterval(() => {}, 100)'
+  const cases = [
+    ['void setTimeout(() => check(pingPong), 7000)', 1, true],
+    [`import timers from 'node:timers/promises'\nvoid timers.setTimeout(7000).then(() => check(pingPong))`, 1, true],
+    [`${ticking}\nawait (async () => ${asExpected})()`, 0, true],
+    [`${ticking}\n${asExpected}`, 0, false],
+  ] as const
+  for (const [cell, ...expected] of cases) {
+    write('late.protocol.md', pingPong, cell)
+    const { code, out, errors } = await run('run', 'late.protocol.md')
+    assert.deepEqual([code, /start a check/.test(out + errors)], expected, cell)
+  }
+})
+
+test('an indented cell that may be an example is reported, and fails no run', async (context) => {
+  const { writeText, run } = workspace(context)
+  writeText('a.protocol.md', '```ts protocol\n1\n```\n\n    ```ts protocol\n    2\n    ```\n')
+  const { code, errors } = await run('run', 'a.protocol.md')
+  assert.equal(code, 0)
+  assert.match(errors, /warning: a\.protocol\.md:5: This cell does not run, because it is indented/)
+})
+
 longTest('a run reports every ten seconds that it goes on, also if its output is a file', async (context) => {
   const { write, run } = workspace(context)
   write('slow.protocol.md', 'const before = 1', 'await new Promise((resolve) => setTimeout(resolve, 10_500))')

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { after, test } from 'node:test'
+import { readNotebook } from '../../../../../server/frontends/terminal/notebookFile.js'
 import { notebookPaths } from '../../../../../server/frontends/terminal/notebookPaths.js'
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
@@ -58,3 +59,21 @@ test('the order depends neither on the language nor on the separator of folders'
 test('a notebook behind a broken link is not left out', () => {
   assert.deepEqual(tree(['a'], { [`b${ending}`]: 'none' })('.'), ['a', 'b'])
 })
+
+// Windows has no such modes.
+if (process.platform !== 'win32')
+  test('a folder that cannot be read is named', (context) => {
+    const [folder, locked, user] = [join(root, 'open'), join(root, 'open/locked'), process.geteuid!()]
+    mkdirSync(folder)
+    mkdirSync(locked, 0)
+    chmodSync(root, 0o755)
+    // Modes do not bind the superuser.
+    process.seteuid!(user || 65_534)
+    context.after(() => {
+      process.seteuid!(user)
+      chmodSync(locked, 0o700)
+    })
+    for (const path of ['', 'locked', '**/*.md', '*/a.md'])
+      assert.deepEqual(notebookPaths([join(folder, path)]), [locked], path)
+    assert.match(String(readNotebook(locked)), /^This folder cannot be read/)
+  })
