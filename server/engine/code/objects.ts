@@ -140,3 +140,10 @@ export const untrapped = <T>(value: T): T => (areUsed && (targets.get(value as o
 
 /** Lets the analyses recognise the values that states share. These are frozen, or behind a Proxy that traps writes. */
 export const isReadOnly = (value: unknown): boolean => Object.isFrozen(value) || isTrapped(value as object)
+
+/** Freezing protects neither private fields, nor items, nor a date. Those of states have their own, refusing methods. */
+export function refusesWrite(value: unknown, key?: unknown): boolean {
+  if (typeof key === 'string' && key.startsWith('#')) return false
+  const method = types.isDate(value) ? 'setTime' : (types.isMap(value) || types.isSet(value)) && 'clear'
+  return isReadOnly(value) && (!method || Object.hasOwn(value as object, method))
+}

@@ -97,7 +97,7 @@ export function mirroredBy(node: AnyNode): AnyNode | undefined {
 export const mutators = new Set([
   ...'push pop shift unshift splice sort reverse fill copyWithin add set delete clear'.split(' '),
   ...'getOrInsert getOrInsertComputed setFromBase64 setFromHex'.split(' '),
-  ...Object.getOwnPropertyNames(Date.prototype).filter((name) => name.startsWith('set')),
+  ...[Date.prototype, DataView.prototype].flatMap(Object.getOwnPropertyNames).filter((name) => name.startsWith('set')),
 ])
 
 /** What a node changes something through: `cache[key]` in `cache[key] = value`, or `list.push` in a call. */

@@ -4,7 +4,7 @@ import { types } from 'node:util'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { knownGlobals } from '../../../common/wire/globals.js'
 import type { AnyFunction } from '../functions.js'
-import { privateFieldsOf, privateMethodsOf, scopeWith, type Variables } from '../inspector.js'
+import { internalsOf, privateFieldsOf, privateMethodsOf, scopeWith, type Variables } from '../inspector.js'
 import { isActorOf, isData, isModule, isObject, isPlainObject, isReadOnly, itemsOf, propertyOf } from '../objects.js'
 import { cellModules } from '../scripts.js'
 import { countFunctions, isModelledStorage, storageNames } from '../standIns.js'
@@ -134,8 +134,9 @@ export class Members {
 
   #ofObject(object: object, key: Key, get: (getter: Things) => Things): Things {
     if (key === anyKey) {
-      const items = isModule('', object) ? Object.values(object) : itemsOf(object)
-      if (isUnfilled(object)) return [this.missingEntry]
+      const isWeak = types.isWeakMap(object) || object instanceof WeakRef
+      const items = isModule('', object) ? Object.values(object) : isWeak ? internalsOf(object) : itemsOf(object)
+      if (items.length === 0 && isUnfilled(object)) return [this.missingEntry]
       const followed = items.filter(isObject).sort((a, b) => Number(isData(a)) - Number(isData(b)))
       return union(...followed.slice(0, maxItems).map((item) => this.of(item)))
     }

@@ -19,6 +19,7 @@ import {
   isPlainObject,
   isReadOnly,
   propertyOf,
+  refusesWrite,
 } from '../objects.js'
 import { sinceLastCheck } from '../perCheck.js'
 import { inspect, isStorageName } from '../standIns.js'
@@ -67,6 +68,9 @@ import { type Meaning, Walker } from './walker.js'
  * packages whose result is used.
  */
 const max = { nodes: 200_000, nodesOfEffect: 1000, computing: 4 }
+
+/** Built-ins whose change to an object cannot be undone. */
+const irreversible = /^(Object|Reflect)\.(freeze|seal|preventExtensions|definePropert|setPrototypeOf)/
 
 const engine: Frame = { isOfPackage: false, isEntry: false, isUsed: false, computing: 0, result: nothing }
 
@@ -288,7 +292,7 @@ class Reader implements Meaning {
       else if (from.computing > 0 && !(thing.kind === 'outer' && value.some(isCallback))) continue
       else if (thing.kind === 'given') this.#use('assigns', thing.path)
       else if (thing.kind === 'outer' && typeof thing.value === 'string') continue
-      else if (thing.kind === 'outer' && isReadOnly(thing.value)) this.#found.changesContext = true
+      else if (thing.kind === 'outer' && refusesWrite(thing.value, key)) this.#found.changesContext = true
       else if (thing.kind !== 'unknown' || !from.isOfPackage) {
         if (thing.kind === 'outer') this.#found.written.add(thing.value).add(fieldOf(thing.value as object, key))
         if (!from.isOfPackage) this.#found.written.add(text)
@@ -480,6 +484,9 @@ class Reader implements Meaning {
     }
     if (method && !call.isUsed && !iterators.has(method)) this.#mayChange(call.self.filter(isInstance))
     this.#pass(call)
+    const isShared = (thing: Thing) => thing.kind === 'unknown' || (thing.kind === 'outer' && !isReadOnly(thing.value))
+    if (this.owner === 'user' && irreversible.test(name) && call.args[0]?.some(isShared))
+      this.#touch(`calls ${call.text}`, call.from)
     const { conduct } = traitsOf(name)
     if (conduct === 'prints' || name === 'send') this.#purposes++
     if (name === 'send') this.#found.sends = true

@@ -7,7 +7,7 @@ import type { Reading } from '../../code/effects/reader.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { areSame } from '../../code/graph/contents.js'
 import { isDebuggerAttached } from '../../code/inspector.js'
-import { isActorOf, isObject, isReadOnly } from '../../code/objects.js'
+import { isActorOf, isObject, isTrapped, refusesWrite } from '../../code/objects.js'
 import { type Cell, cellOfObject, isClosed, openSlots } from '../outside/cells.js'
 import { OutsideState } from '../outside/outsideState.js'
 
@@ -24,13 +24,16 @@ export function undoingFor(
   system: unknown,
   isOfOneStep: boolean,
 ): Undoing | undefined {
-  const select = (value: object) => (isReadOnly(value) || isActorOf(system, value) ? undefined : value)
+  // A frozen object may still have private fields, and parts that are not frozen.
+  const select = (value: object) => (isTrapped(value) || isActorOf(system, value) ? undefined : value)
   const state = new OutsideState({ hasCells: true, select }).add([action])
   const others = [...written].filter(isObject).map((each) => cellOfObject(each, { variable: '' }))
-  if (state.unwatched.size > 0 || !others.every((cell) => cell !== undefined)) return undefined
+  if (!state.isRestorable || !others.every((cell) => cell !== undefined)) return undefined
   // A slot without accessors is slow to read, and other methods of an object may assign many.
   const isWritten = ({ name, owner }: Cell): boolean => written.has(name) || written.has(owner)
-  const cells = [...state.cells.filter((cell) => !isClosed(cell) || isWritten(cell)), ...others]
+  const mayChange = (cell: Cell): boolean =>
+    isClosed(cell) ? isWritten(cell) : cell.name !== '' || !refusesWrite(cell.owner)
+  const cells = [...state.cells.filter(mayChange), ...others]
   if (cells.flatMap(({ first }) => first).length > maxContents) return undefined
   // Only the debugger can restore a variable of a closure, and it is too slow to ask in every step.
   if (cells.some(isClosed) && (isOfOneStep || isDebuggerAttached())) return undefined

@@ -2,12 +2,11 @@
 import { types } from 'node:util'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
-import { type AnyFunction, referencesOf, sourceOf } from '../../code/functions.js'
-import { keysOf } from '../../code/graph/contents.js'
+import { type AnyFunction, isFunction, referencesOf, sourceOf } from '../../code/functions.js'
 import type { Origin } from '../../code/graph/summary.js'
 import { evaluatingInCalls } from '../../code/inspector.js'
 import { itemsHeldBy, refill } from '../../code/items.js'
-import { isBytes } from '../../code/objects.js'
+import { ownKeysOf, partsOf } from '../../code/objects.js'
 
 export type Contents = readonly unknown[]
 
@@ -27,7 +26,7 @@ const [writable, enumerable, configurable, accessor] = [1, 2, 4, 8]
 const perProperty = 4
 
 /** Whether it is extensible, the number of its properties, these in their order, and then its items or its time. */
-export function shapeOf(object: object, keys = keysOf(object)): Contents {
+export function shapeOf(object: object, keys = ownKeysOf(object)): Contents {
   const properties = keys.flatMap((key) => {
     const own = Object.getOwnPropertyDescriptor(object, key)!
     const kind = 'get' in own ? accessor : writable * Number(own.writable)
@@ -40,7 +39,7 @@ export function shapeOf(object: object, keys = keysOf(object)): Contents {
 
 /** @param shape result of {@link shapeOf} */
 export function reshape(object: object, [isExtensible, count, ...parts]: Contents): void {
-  const keys = keysOf(object)
+  const keys = ownKeysOf(object)
   const moved = keys.findIndex((key, at) => at >= Number(count) || key !== parts[perProperty * at])
   // A key comes back to its place only if all later ones are added again.
   if (moved >= 0) for (const key of keys.slice(moved)) Reflect.deleteProperty(object, key)
@@ -58,7 +57,9 @@ export function reshape(object: object, [isExtensible, count, ...parts]: Content
 
 /** `undefined` if its contents are not all in its properties and items. */
 export function cellOfObject(owner: object, origin: Origin): Cell | undefined {
-  if (isBytes(owner) || types.isProxy(owner) || types.isWeakMap(owner) || types.isWeakSet(owner)) return undefined
+  const { isArrayBufferView, isAnyArrayBuffer, isProxy, isWeakMap, isWeakSet } = types
+  const isOpaque = [isArrayBufferView, isAnyArrayBuffer, isProxy, isWeakMap, isWeakSet].some((is) => is(owner))
+  if (isOpaque || owner instanceof WeakRef) return undefined
   const get = () => shapeOf(owner)
   return { owner, name: '', origin, first: get(), get, set: (shape) => reshape(owner, shape) }
 }
@@ -130,5 +131,10 @@ export function openSlots(slots: readonly Slot[], functions: readonly AnyFunctio
       if (slot.name === name && !slot.isOpen) unlessThrown(() => slot.try(accessors))
     }
   }
-  evaluatingInCalls(new Map(functions.map((user) => [user, expressionsIn(user)])), take, runAgain)
+  const staticMethods = functions.flatMap((each) => partsOf(each).map(([part]) => part)).filter(isFunction)
+  evaluatingInCalls(
+    new Map([...functions, ...staticMethods].map((user) => [user, expressionsIn(user)])),
+    take,
+    runAgain,
+  )
 }

@@ -135,6 +135,11 @@ export class OutsideState {
     return this.#readings.flatMap(({ cells = [] }) => cells)
   }
 
+  /** Can all that is watched be given its contents back? */
+  get isRestorable(): boolean {
+    return this.unwatched.size === 0 && this.#readings.every(({ cells }) => cells)
+  }
+
   /** What differs now. Unlike {@link changes}, this is forgotten. */
   differences(): Differences {
     const differing = this.#readings.filter(

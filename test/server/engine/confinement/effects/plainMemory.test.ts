@@ -172,3 +172,49 @@ test('an action that logs what a step may not read is skipped', async () => {
   ]
   for (const action of logging) assert.equal(await outcomeOf(doing(action), { system: { app: {} } }), 'holds')
 })
+
+class Outbox {
+  static #instance?: Outbox
+  readonly mails: string[] = []
+  static get(): Outbox {
+    return (Outbox.#instance ??= new Outbox())
+  }
+  static count(): void {
+    calls++
+  }
+  static memoised(): string[] {
+    const mails: string[] = []
+    Outbox.memoised = () => mails
+    return mails
+  }
+}
+
+class Namesake extends Meter {
+  #total = 0
+  lower = () => this.#total--
+}
+
+const [namesake, frozenMeter, frozenMap] = [new Namesake(), Object.freeze(new Meter()), Object.freeze(new Map())]
+const [weakMap, weakRef, view] = [new WeakMap([[ping, log]]), new WeakRef(log), new DataView(new ArrayBuffer(1))]
+const target: { a?: number } = {}
+
+const hardToRestore: Record<string, [action: Plain, isLeft?: () => unknown]> = {
+  'a lazy singleton': [() => Outbox.get().mails.push('mail'), () => Outbox.get().mails.length],
+  'a variable of a static method': [() => Outbox.count()],
+  'a method that replaces itself': [() => Outbox.memoised().push('mail'), () => Outbox.memoised().length],
+  'a private field with a namesake': [() => namesake.raise('a'), () => namesake.total],
+  'a frozen instance': [() => frozenMeter.raise('a'), () => frozenMeter.total],
+  'a frozen Map': [() => frozenMap.set(1, 1), () => frozenMap.size],
+  'a value of a WeakMap': [() => weakMap.get(ping)!.push(1)],
+  'the target of a WeakRef': [() => weakRef.deref()!.push(1)],
+  'a DataView': [() => view.setUint8(0, 1), () => view.getUint8(0)],
+  'a prototype': [() => Object.setPrototypeOf(target, { a: 1 }), () => target.a],
+  'a permanent property': [() => Object.defineProperty(target, 'a', { value: 1 }), () => target.a],
+  'an object that it freezes': [() => Object.freeze(Object.assign(target, { a: 1 })), () => target.a],
+}
+
+for (const [name, [action, isLeft]] of Object.entries(hardToRestore))
+  test(`an action leaves nothing in ${name}`, async () => {
+    assert.equal(await outcomeOf(doing(action)), 'holds')
+    assert.ok(!isLeft?.())
+  })
