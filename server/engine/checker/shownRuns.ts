@@ -14,7 +14,7 @@ import { Minimiser } from '../traces/index.js'
 
 /**
  * Runs that are shown in place of those that the search found, by property: a minimal run if few states precede the
- * finding, and otherwise one that is chosen by its content. A property is missing if that work was not finished.
+ * finding, and otherwise one that is chosen by its content. Unfinished work leaves its best run so far, or none.
  */
 export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<string, ShownRun>> {
   const { search, options } = runner
@@ -62,7 +62,7 @@ function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, v
   for (const finding of search.findings) {
     // Skip the findings that the minimiser has handled. It handles none of a reduced or sampled search.
     if (!search.reductions && !search.sampled && Minimiser.reaches(search, finding)) continue
-    const run = yield* search.chooseRun(finding)
+    const run = yield* search.chooseRun(finding, (shorter) => runs.set(finding.property, shorter))
     if (run) runs.set(finding.property, run)
   }
 }

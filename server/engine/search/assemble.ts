@@ -105,8 +105,8 @@ export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPla
     expander: (search) => new CoreExpander(search, store, new CoreJudging(search, store, views, orbits)),
     reductions: (_, expander) => [reduction?.(expander), orbits].filter((each) => each !== undefined),
     schedule: (search) => new Levels(search),
-    *chooseRun(search, finding) {
-      if (chooseRun) return yield* chooseRun(search, finding)
+    *chooseRun(search, finding, onShorter) {
+      if (chooseRun) return yield* chooseRun(search, finding, onShorter)
       if (store.isFull || store.memory.get(field.exhausted) || search.lastLevelOf(finding) < 0) return undefined
       chooser ??= new RunChooser(search, new ContentIndex(model, store, orbits))
       return yield* chooser.runTo(finding)

@@ -31,7 +31,11 @@ export interface Parts<Store, E, S> {
   reductions(search: Search, expander: E): readonly Reduction[]
   schedule(search: Search, expander: E): S
   /** Chooses the run to show for a finding, after the search. Yields often. Default: the run by which it was found. */
-  chooseRun?(search: Search, finding: Finding): Generator<void, ShownRun | undefined>
+  chooseRun?(
+    search: Search,
+    finding: Finding,
+    onShorter?: (run: ShownRun) => void,
+  ): Generator<void, ShownRun | undefined>
 }
 
 /** How far a search has come. */
@@ -344,8 +348,8 @@ export class Search<
   }
 
   /** Chooses the run to show for a finding, after the search. See {@link Parts.chooseRun}. */
-  *chooseRun(finding: Finding): Generator<void, ShownRun | undefined> {
-    return this.#chooseRun && (yield* this.#chooseRun(this, finding))
+  *chooseRun(finding: Finding, onShorter?: (run: ShownRun) => void): Generator<void, ShownRun | undefined> {
+    return this.#chooseRun && (yield* this.#chooseRun(this, finding, onShorter))
   }
 
   /** Level, from 0, of the state whose expansion made a finding; -1 if an initial state decides the property by itself. */

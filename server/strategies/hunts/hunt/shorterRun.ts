@@ -26,6 +26,9 @@ import { Counterparts } from './counterparts.js'
 /** Largest number of states that the breadth-first search visits. A walk's run is mostly too long for it anyway. */
 const maxStates = { afterWalk: 2000, otherwise: 20_000 }
 
+/** Dropping actions takes quadratic time. It ends after so many steps without a shorter run, or so many in all. */
+const maxSteps = { inVain: 50_000, all: 500_000 }
+
 /** A path, as its last step and the path before that. */
 interface Path {
   readonly state: VectorPair
@@ -41,15 +44,21 @@ interface Path {
  * Shortens the run to a finding. First it drops actions as long as the rest still leads to such a finding. Then a
  * breadth-first search looks for the shortest run with the remaining actions, in any order. Yields often.
  */
-export function* shorterRun(search: Search, finding: Finding): Generator<void, ShownRun> {
+export function* shorterRun(
+  search: Search,
+  finding: Finding,
+  onShorter?: (run: ShownRun) => void,
+): Generator<void, ShownRun> {
   const { model, successors, limits } = search
   const endings = new Endings(model, limits, finding.property)
+  let [taken, takenAtBest] = [0, 0]
   const isEnd = ({ state, decides }: Path) =>
     endings.test.isOfStuckStates ? endings.from(state) !== undefined : decides
 
   /** The path with one more step, for each action like one of some. Machines run only for these. */
   function longer(before: Path, actions: readonly CodedAction[]): Path[] {
     const paths: Path[] = []
+    taken++
     copyInto(successors, before.state)
     successors.expand({
       wants: (kind, a, b) => actions.some((action) => comesOf(action, kind, a, b)),
@@ -87,6 +96,12 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
     return isEnd(path) ? path : undefined
   }
 
+  function shown(end: Path): ShownRun {
+    const last = finding.last && end.action
+    const path = chainTo(last ? end.before! : end).map(({ state }) => state)
+    return runOf(search, path, { property: finding.property, last })
+  }
+
   const found = search.runTo(finding)
   const states = pathTo(found.run.states, found.finding.state).map((state) => pairOf(found.run, state))
   const start: Path = { state: states[0] }
@@ -96,7 +111,13 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
   let best: Path | undefined
   for (const rest of shorterLists(() => needed, search.sampled ? 'thorough' : 'forward')) {
     const shorter = attempt(rest)
-    if (shorter) [best, needed] = [shorter, chainTo(shorter).slice(1)]
+    if (shorter) {
+      best = shorter
+      needed = chainTo(shorter).slice(1)
+      takenAtBest = taken
+      onShorter?.(shown(shorter))
+    }
+    if (taken > Math.min(takenAtBest + maxSteps.inVain, maxSteps.all)) break
     yield
   }
   const actions = needed.map(({ action }) => action!)
@@ -110,10 +131,7 @@ export function* shorterRun(search: Search, finding: Finding): Generator<void, S
     queue.push(...next.filter(({ state }) => visited.add(state)))
     yield
   }
-  if (!best) return found
-  const last = finding.last && best.action
-  const path = chainTo(last ? best.before! : best).map(({ state }) => state)
-  return runOf(search, path, { property: finding.property, last })
+  return best ? shown(best) : found
 }
 
 /** The step between two states. The search has mostly cached it, so other deliveries are tried last. */
