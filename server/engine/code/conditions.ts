@@ -8,6 +8,8 @@ export interface Condition {
   readonly parts: readonly AnyNode[]
   /** Does it only compare the value of a key with that of another, or with none? */
   readonly isPlain: boolean
+  /** Is it plain, or does it compare the value of a key with a literal? */
+  readonly isLiteral: boolean
   /** Does it compare two values that both depend on the keys? */
   readonly isRelative: boolean
 }
@@ -29,7 +31,8 @@ export function conditionsOn(
     return all.flatMap((parts) => {
       const sides = isComparison(parts[0]) ? childrenOf(parts[0]) : parts
       const isRelative = sides.length > 1 && sides.every(depends)
-      return sides.some(depends) ? { owner, parts, isPlain: sides.every(isKeyOrNone), isRelative } : []
+      const isLiteral = sides.every((side) => side.type === 'Literal' || isKeyOrNone(side))
+      return sides.some(depends) ? { owner, parts, isPlain: sides.every(isKeyOrNone), isLiteral, isRelative } : []
     })
   })
 }

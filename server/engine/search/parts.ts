@@ -92,6 +92,8 @@ export interface StuckPath extends Required<StoredPath> {
   readonly recurrence: Recurrence
 }
 
+export type ViolatingLoop = Pick<StuckPath, 'property' | 'instance' | 'loop'>
+
 /** What a search for stuck systems has found, by property. */
 export interface Stalls {
   /** If so, its model also has local states that no run reaches. */
@@ -155,6 +157,8 @@ export interface Reduction {
   verifyStep?(before: VectorPair, action: CodedAction, after: VectorPair): boolean
   /** Called for a successor that `within` excludes, unless the core has computed it. */
   verifyCut?(state: VectorPair): void
+  /** Throws if a loop exists only among the reduced states. Yields often. */
+  verifyLoop?(violation: ViolatingLoop): Iterable<void>
   /** Called after each slice of the search, even one that has failed. */
   verifySlice?(depth: number): void
   /** Called for a state that `within` is asked about. */

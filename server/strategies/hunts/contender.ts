@@ -3,7 +3,7 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import { type Established, mishapHorizon } from '../../common/wire/established.js'
 import type { Growing } from '../../common/wire/estimate.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
@@ -23,6 +23,7 @@ import {
   type Search,
   unprepared,
 } from '../../engine/search/index.js'
+import { mayHaveLimit } from '../rising/limits.js'
 
 /** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
 const maxMemory = 2 ** 27
@@ -71,6 +72,10 @@ export class Hunts implements Contender {
 
   get verdicts(): CheckReport['properties'] {
     return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+  }
+
+  doubts({ trace }: PropertyReport): boolean {
+    return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
   }
 
   scopeIn(): readonly string[] {

@@ -31,6 +31,7 @@ import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../variants/verdi
 import { Climb, hasCounters } from './climb.js'
 import { Guesses } from './guesses.js'
 import { GrowingRefused } from './invariance.js'
+import { mayHaveLimit } from './limits.js'
 
 /** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */
 const farApart = 8
@@ -64,6 +65,11 @@ export class Rising implements Contender {
 
   get verdicts(): CheckReport['properties'] {
     return Object.assign({}, ...this.#checked.map(({ report }) => report.properties))
+  }
+
+  doubts({ trace }: PropertyReport): boolean {
+    const { keys } = countersOf(this.turns.at(-1)!)
+    return Boolean(trace?.raised ?? trace?.trap) && mayHaveLimit(this.attempt.protocol, keys)
   }
 
   scopeIn({ search }: Standing): readonly string[] {

@@ -1,5 +1,5 @@
 import type { Extension } from '../../engine/search/assemble.js'
-import type { Reduction } from '../../engine/search/parts.js'
+import type { Reduction, ViolatingLoop } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import type { NormalForms } from '../../engine/search/storage/normalForms.js'
 import {
@@ -13,8 +13,9 @@ import {
   type SuccessorSink,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { Invariance } from './invariance.js'
+import { GrowingRefused, Invariance } from './invariance.js'
 import { inBatches } from './occasions.js'
+import { lastRoundOf } from './realLoop.js'
 
 export const relativeNumbers: Extension = {
   extend: ({ model }) => ({
@@ -68,6 +69,15 @@ class RelativeReduction implements Reduction, SuccessorSink {
 
   verifyCut(state: VectorPair): void {
     this.#invariance.compareCut(state)
+  }
+
+  *verifyLoop(violation: ViolatingLoop): Generator<void, void> {
+    const { protocol } = this.search.model
+    const round = protocol.growing && (yield* lastRoundOf(this.search, violation))
+    if (!round) return
+    const { property } = violation
+    const what = `a loop that seems to violate “${property}” ends in round ${round}`
+    throw new GrowingRefused(protocol, { what, property })
   }
 
   expand(_state: number, sink: SuccessorSink): boolean {

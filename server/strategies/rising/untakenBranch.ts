@@ -3,27 +3,25 @@
  * a value that they have missed may give the other. So the steps of a search are repeated, with breakpoints.
  */
 import { unlessThrown } from '../../common/wire/errors.js'
-import { type Condition, conditionsOn } from '../../engine/code/conditions.js'
-import { objectsIn } from '../../engine/code/digest.js'
-import { type AnyFunction, isFunction, nodesIn, sourceOf } from '../../engine/code/functions.js'
-import { makerOf } from '../../engine/code/graph/makers.js'
+import type { Condition } from '../../engine/code/conditions.js'
+import { nodesIn, sourceOf } from '../../engine/code/functions.js'
 import { Breakpoints } from '../../engine/code/inspector.js'
 import { rangeIn } from '../../engine/code/scripts.js'
 import { type AnyNode, writtenText } from '../../engine/code/syntax.js'
-import { Slices, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
+import { Slices } from '../../engine/confinement/index.js'
 import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
-import { DisplacedSteps, type Model, Views } from '../../engine/semantics/index.js'
+import { DisplacedSteps, Views } from '../../engine/semantics/index.js'
+import { conditionsIn, functionsIn } from './limits.js'
 import { Occasions } from './occasions.js'
 
 /** @param search a complete one, with `growing` @returns a clause such as "`token === limit` was never true" */
 export async function untakenBranchIn(search: Search): Promise<string | undefined> {
-  const { nodes, properties, within, inputs, growing } = search.model.protocol
-  const ofMachines = functionsIn([nodes])
-  const functions = [...new Set([...ofMachines, ...functionsIn([properties, within, inputs])])]
+  const { protocol } = search.model
+  const ofMachines = functionsIn([protocol.nodes])
   const breakpoints = new Breakpoints()
   try {
-    const watched = conditionsOn(growing!.keys, functions, guardsOf(search.model)).flatMap((condition) => {
+    const watched = conditionsIn(protocol, protocol.growing!.keys).flatMap((condition) => {
       const { owner, isPlain, isRelative } = condition
       const isOfMachine = ofMachines.includes(owner)
       // That a property always finds two counters in order is its success.
@@ -55,20 +53,6 @@ function* repeat(search: Search, breakpoints: Breakpoints): Generator<void, void
     for (const [, read] of occasions.functions) unlessThrown(() => read(view))
     yield breakpoints.removeHit()
   }
-}
-
-const functionsIn = (roots: readonly unknown[]): AnyFunction[] =>
-  objectsIn(roots)
-    .filter(isFunction)
-    .filter((each) => makerOf(each).kind === 'user' && nodesIn(each).length > 0)
-
-function guardsOf({ protocol }: Model): Set<unknown> {
-  const partsOf = (guard: unknown): unknown[] => Object(guard).guards?.flatMap(partsOf) ?? [guard]
-  const all = Object.values(protocol.nodes).flatMap(({ machine }) => [
-    ...Object.values(machine.implementations.guards),
-    ...stateNodes(machine.root).flatMap((state) => transitionsOf(state).map(({ guard }) => guard)),
-  ])
-  return new Set(all.flatMap(partsOf))
 }
 
 function textOf({ owner, parts }: Condition): string {

@@ -129,6 +129,8 @@ export class Liveness {
         const first = yield* violationOf(path, false)
         if (!first) continue
         const violation = search.model.clock && takesNoTime(first.loop) ? yield* violationOf(path, true) : first
+        if (violation && !('run' in violation))
+          for (const each of search.reducers) yield* each.verifyLoop?.(violation) ?? []
         if (violation?.mayRestOnTicks) this.drawnInTicks.push(first.property)
         else if (violation) this.#note(violation)
         else this.timelocked.push(first.property)

@@ -133,7 +133,7 @@ export class Hunt implements Schedule {
 
   /** A hunt that the author has asked for does not pause for other searches. */
   get work(): number | undefined {
-    return this.takesTurns ? this.#work : undefined
+    return this.takesTurns ? this.#work - (this.stuck?.excusedWork ?? 0) : undefined
   }
 
   /** Work done so far. One unit is about the time that it takes to compute one successor. */
@@ -178,7 +178,7 @@ export class Hunt implements Schedule {
   }
 
   #step(): void {
-    if (this.#work >= this.#turnEnd && !this.stuck?.isShrinking) this.#changeTurns()
+    if (this.#work >= this.#turnEnd && !this.stuck?.isConcluding) this.#changeTurns()
     const hunter = this.#hunter
     if (hunter.state < 0) {
       hunter.state = hunter.member.begin()

@@ -22,7 +22,7 @@ type Outcome = StuckRun | 'stalled' | 'harmless'
 
 interface Limits {
   readonly waits: number
-  /** Of the whole run, in steps. */
+  /** Of the whole run, in steps. Only for shrinking, which asks {@link Calms.lasts} once, at its end. */
   readonly length?: number
   /** The quiet moments that earlier calms with this goal and this luck have passed. This one adds its own. */
   readonly known?: Set<number>
@@ -67,7 +67,7 @@ export class Calms {
           if (earlier.length > 0 && count >= nextProof) {
             for (const stem of earlier.slice(-maxPeriod).reverse()) {
               const stuck = yield* this.#prove(goal, stem, trail)
-              if (stuck) return stuck
+              if (stuck && (length !== undefined || (yield* this.lasts(goal, stuck)))) return stuck
             }
             if (++failedProofs > maxPeriod) nextProof = 2 * count
           }
@@ -86,17 +86,25 @@ export class Calms {
     }
   }
 
+  /** Is the run still stuck after many real rounds? Yields often. */
+  *lasts(goal: Goal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
+    return !rising || (yield* this.loops.lasts(goal, this.#roundOf(stem, end), rising.keys))
+  }
+
   *#prove(goal: Goal, stem: Trail, end: Trail): Generator<void, StuckRun | undefined> {
+    const recurrence = yield* this.loops.prove(goal, this.#roundOf(stem, end))
+    return recurrence && { stem, end, recurrence }
+  }
+
+  #roundOf(stem: Trail, end: Trail) {
     const steps = chainTo(end).slice(stem.length)
-    const run = steps.map(({ state, kind, a, b, step }) => ({
+    return steps.map(({ state, kind, a, b, step }) => ({
       ...pairOf(this.moments.search, state),
       kind,
       a,
       b,
       step,
     }))
-    const recurrence = yield* this.loops.prove(goal, run)
-    return recurrence && { stem, end, recurrence }
   }
 
   #statesOf(after: Trail, end: Trail) {

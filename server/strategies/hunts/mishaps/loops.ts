@@ -8,6 +8,7 @@ import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
 import { Level } from '../../../engine/search/liveness/fairGraph.js'
 import { Obligations } from '../../../engine/search/liveness/obligations.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
+import { newStepWork } from '../../../engine/search/schedules/slices.js'
 import {
   actorOf,
   anyTime,
@@ -26,6 +27,7 @@ import {
   type VectorPair,
   Views,
 } from '../../../engine/semantics/index.js'
+import { roundsToTake } from '../../rising/limits.js'
 import type { Goal } from './goals.js'
 import { isStranded } from './goodWeather.js'
 import type { Moments } from './moments.js'
@@ -39,12 +41,17 @@ interface Arrival extends VectorPair, CodedAction {
 /** The state before a loop's first step, and the one after each step. */
 type Round = readonly Arrival[]
 
-/** A loop with counters is really taken this many more times, and is then probed so many rounds ahead. */
+/** A loop with counters is taken this many more times to learn their rates, and is then probed so many rounds ahead. */
 const rounds = { taken: 8, ahead: [0, 1000, 1_000_001] }
 
 export class Loops {
   /** Number of the states that it has expanded. */
   work = 0
+  /** The machines' work in loops that have lasted. Turns do not count it, so that no limit loses a loop that was found. */
+  excusedWork = 0
+  isTaking = false
+  /** The rounds that have led to the end of their loop. */
+  readonly #ending = new Set<string>()
   readonly #model: Model
   readonly #parts: MovedParts
   /** Only the conditions of inputs read these. */
@@ -83,6 +90,29 @@ export class Loops {
     if (!piles.every((node) => this.#staysOrGrows(node, first, last))) return undefined
     if (!isSameState(first, last) && !this.#mayIgnoreStranded(round)) return undefined
     return { piles, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
+  }
+
+  /** Really takes a proved loop for long, since probes miss a limit that the code computes. Yields often. */
+  *lasts(goal: Goal, first: Round, keys: readonly string[]): Generator<void, boolean> {
+    const { protocol, localStates } = this.#model
+    const [repeat, excusedBefore] = [this.#repeating(goal, first), this.excusedWork]
+    const passed: string[] = []
+    let round: Round | undefined = first
+    this.isTaking = true
+    for (let left = roundsToTake(protocol, keys, first.length - 1); round && left > 0; left--) {
+      const from = this.withoutStranded(round.at(-1)!)
+      const key = [goal.property, goal.instance, first.length, from.configuration, from.network].join()
+      const { computed } = localStates
+      passed.push(key)
+      round = this.#ending.has(key) ? undefined : repeat(from)
+      this.excusedWork += newStepWork * (localStates.computed - computed)
+      yield
+    }
+    this.isTaking = false
+    if (round) return true
+    this.excusedWork = excusedBefore
+    for (const key of passed) this.#ending.add(key)
+    return false
   }
 
   /** A pile may also change once in another way, as when a set has a message sent again. Then a later round closes. */
@@ -146,12 +176,7 @@ export class Loops {
 
   /** Do the same steps go on with larger counters, also where one of them meets a number of the code or the state? */
   *#probe(goal: Goal, first: Round): Generator<void, { second: Round; keys: string[] } | undefined> {
-    const shapes = first.map((state) => this.#shapeOf(state))
-    const repeat = (from: VectorPair) =>
-      unlessThrown(() => {
-        const round = this.#again(first, shapes, from)
-        return round && this.#violates(goal, round) ? round : undefined
-      }, ProtocolError)
+    const repeat = this.#repeating(goal, first)
     const taken = [first]
     while (taken.length <= rounds.taken) {
       const next = repeat(taken.at(-1)!.at(-1)!)
@@ -179,6 +204,16 @@ export class Loops {
     const late = repeat(rise.after(farthest))!
     if (!(yield* this.#isFair(goal, late, repeat(late.at(-1)!) ?? []))) return undefined
     return { second: taken[1], keys: rise.keys }
+  }
+
+  /** @returns a function that takes the round from another state, if it is possible there and still misses the goal */
+  #repeating(goal: Goal, first: Round): (from: VectorPair) => Round | undefined {
+    const shapes = first.map((state) => this.#shapeOf(state))
+    return (from) =>
+      unlessThrown(() => {
+        const round = this.#again(first, shapes, from)
+        return round && this.#violates(goal, round) ? round : undefined
+      }, ProtocolError)
   }
 
   #shapeOf(state: VectorPair): VectorPair {

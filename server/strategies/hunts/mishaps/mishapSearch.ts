@@ -57,6 +57,10 @@ export class MishapSearch implements Schedule {
   }
 
   get work(): number {
+    return this.#work - this.stuck.excusedWork
+  }
+
+  get #work(): number {
     const { generated, model } = this.search
     return generated + this.#loads + this.stuck.work + newStepWork * model.localStates.computed
   }
@@ -70,14 +74,14 @@ export class MishapSearch implements Schedule {
   }
 
   advance(): void {
-    const { search, work } = this
+    const [search, work] = [this.search, this.#work]
     // A calm answers for all ladders, so none may complete a level before it has ended.
     const next =
       this.#open.find(({ ladder }) => ladder.isInCalm) ??
       this.#open.reduce((least, each) => (each.work < least.work ? each : least))
     let isDone: boolean | undefined
-    while (!isDone && !search.stopped && this.work < work + workPerSlice(search)) isDone = next.steps.next().done
-    next.work += this.work - work
+    while (!isDone && !search.stopped && this.#work < work + workPerSlice(search)) isDone = next.steps.next().done
+    next.work += this.#work - work
     if (isDone) this.#open.splice(this.#open.indexOf(next), 1)
     search.stopped ||= this.#open.length === 0 || search.findings.length > 0
   }

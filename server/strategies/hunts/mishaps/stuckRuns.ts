@@ -40,12 +40,17 @@ export class StuckRuns implements Stalls {
     return this.moments.goals.all.length > 0
   }
 
-  get isShrinking(): boolean {
-    return this.violations.size > this.moments.search.violatedOnPaths.size
+  /** Is it confirming or shrinking a violation? */
+  get isConcluding(): boolean {
+    return this.#calms.loops.isTaking || this.violations.size > this.moments.search.violatedOnPaths.size
   }
 
   get work(): number {
     return this.#calms.loops.work
+  }
+
+  get excusedWork(): number {
+    return this.#calms.loops.excusedWork
   }
 
   get bytes(): number {
@@ -107,8 +112,8 @@ export class StuckRuns implements Stalls {
     let [first, ...steps] = chainTo(best.stem)
     this.violations.set(goal.property, violationOf(goal, best))
     for (const rest of shorterLists(() => steps, 'thorough')) {
-      if (model.localStates.computed > computed + shrinkingSteps.new) return
-      if (search.generated > generated + shrinkingSteps.all) return
+      if (model.localStates.computed > computed + shrinkingSteps.new) break
+      if (search.generated > generated + shrinkingSteps.all) break
       const end = this.moments.withLuck(luck, () => this.#replay(first, rest))
       const outcome = yield* this.#calms.run(index, end, luck, {
         waits: mishapHorizon.calmWaits,
@@ -118,8 +123,10 @@ export class StuckRuns implements Stalls {
       if (typeof outcome === 'string') continue
       best = outcome
       steps = chainTo(best.stem).slice(1)
-      this.violations.set(goal.property, violationOf(goal, best))
+      if (!best.recurrence.rising) this.violations.set(goal.property, violationOf(goal, best))
     }
+    if (best !== found && (yield* this.#calms.lasts(goal, best)))
+      this.violations.set(goal.property, violationOf(goal, best))
   }
 
   /** Skips the steps that are not possible. */

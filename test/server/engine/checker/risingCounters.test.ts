@@ -107,6 +107,22 @@ test('a gap that ends the election once it is wide enough makes no loop', async 
   assert.equal(verdict, 'holds')
 })
 
+test('a loop that ends at a computed term is no counterexample', async () => {
+  const late = election(givingIn(({ event }) => event.term === 11 << 6))
+  const { verdict, obstacles } = await checkSoon(late)
+  assert.equal(verdict, 'unknown')
+  assert.match(obstacles!.find(({ search }) => search === 'growing')!.reason, /ends in round \d+/)
+  assert.equal((await checkSoon(late, { states: 2000 })).verdict, 'holds')
+})
+
+test('a loop that meets its goal at a computed term is no counterexample', async () => {
+  const late = election(adopting).with({
+    properties: ({ eventually }) => ({ elected: eventually(({ voter }) => voter[0].context.term === 11 << 6) }),
+  })
+  assert.equal((await checkSoon(late)).verdict, 'unknown')
+  await assert.rejects(checkSoon(late.with({ growing: { keys: ['term'] } })), /ends in round \d+/)
+})
+
 /** One node gets ahead by any distance. Then the other makes up for six terms. */
 function race(leaps: readonly number[]): Protocol {
   const ahead = machine({

@@ -47,7 +47,7 @@ const again = { target: 'working', reenter: true }
 const retry = { ...again, actions: assign({ tries: ({ context }) => context.tries + 1 }) }
 const retriesUntil = (isLast: (tries: number) => boolean) =>
   worker({ after: { 10: [{ guard: ({ context }) => isLast(context.tries), target: 'done' }, retry] } } as Config)
-const retriesForEver = retriesUntil(() => false)
+const retriesForEver = worker({ after: { 10: retry } } as Config)
 
 const verdictOf = ({ properties }: CheckReport) => properties.goal.verdict
 
@@ -153,8 +153,13 @@ const endlessLoops = {
 
 const passingStalls = {
   'a retry that gives up at 50 tries': modelOf({ nodes: { a: retriesUntil((tries) => tries === 50) } }, finishes),
-  'a limit that only one round meets': modelOf({ nodes: { a: retriesUntil((tries) => tries === 5000) } }, finishes),
+  'a limit that only one round meets': modelOf({ nodes: { a: retriesUntil((tries) => tries === 50_000) } }, finishes),
   'a limit that the code computes': modelOf({ nodes: { a: retriesUntil((tries) => tries > 300 * 300) } }, finishes),
+  'a deadline that no probe meets': modelOf(
+    { nodes: { a: retriesUntil((tries) => tries * 1000 === 30_000) } },
+    finishes,
+  ),
+  'a late window': modelOf({ nodes: { a: retriesUntil((tries) => tries / 2 > 1500 && tries / 2 < 1510) } }, finishes),
   'a goal that comes in every hundredth round': modelOf({ nodes: { a: retriesForEver } }, ({ leadsTo }) =>
     leadsTo(
       (state) => triesIn(state) === 8,
@@ -231,4 +236,10 @@ test('a state of the counterexample is not listed as never entered', async () =>
     threads: 1,
   })
   assert.deepEqual([verdictOf(report), report.vacuity.states], ['violated', ['a: done']])
+})
+
+longTest('a search that can finish overrides a loop that has lasted for long', async () => {
+  const model = modelOf({ nodes: { a: retriesUntil((tries) => tries * 1000 === 25_000_000) } }, finishes)
+  assert.equal(verdictOf(await withFewMishaps(model)), 'violated')
+  assert.equal(verdictOf(await check(model, { threads: 1 })), 'holds')
 })

@@ -31,6 +31,9 @@ const endFactor = 8
 /** Portions of work for the walk that looks for a ceiling of the rising values. */
 const ceilingPortions = 250
 
+/** Portions of work up to which a search goes on, in order to overturn a guess. */
+const doubtPortions = 500
+
 interface Entry {
   readonly strategy: Strategy
   readonly contender: Contender
@@ -267,11 +270,17 @@ export class Scheduler implements Scheduling {
 
   #replacesSearch(entry: Entry, standing: Standing, known: Known): boolean {
     const { protocol, options } = this.attempt
-    const own = Object.entries(verdictsOf(entry)).filter(([name]) => !isFound(standing.search, name))
+    const firmVerdictsOf = (each: Entry) =>
+      Object.entries(verdictsOf(each)).filter(
+        ([, verdict]) => !(each.contender.doubts?.(verdict) && mayFinish(standing)),
+      )
+    const own = firmVerdictsOf(entry).filter(([name]) => !isFound(standing.search, name))
     if (options.untilViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
     const isFinal = (name: string) =>
       isFound(standing.search, name) ||
-      this.#verdictsOn(name).some((verdict) => isLastWord(verdict, standing, this.#valuesRise))
+      this.#entries
+        .flatMap(firmVerdictsOf)
+        .some(([other, verdict]) => other === name && isLastWord(verdict, standing, this.#valuesRise))
     if (!own.some(([name]) => isFinal(name)) || !this.#awaited.every(isFinal)) return false
     // Reports omit an implied property that is unknown, so a `holds` would hide that a node may fail.
     const implied = Object.keys(protocol.properties).filter((name) => isImplied(protocol.properties[name]))
@@ -295,6 +304,12 @@ function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, P
     gives === 'all' || (gives === 'runs' ? trace !== undefined : verdict === 'holds')
   return Object.fromEntries(Object.entries(contender.verdicts).filter(([, verdict]) => mayGive(verdict)))
 }
+
+/** A search that multiplies never gets as deep as a loop has been taken. */
+const mayFinish = (standing: Standing): boolean =>
+  standing.work < doubtPortions * standing.attempt.thresholds.portion &&
+  !standing.multiplies &&
+  !standing.isNetworkEndless
 
 /** A breadth-first search goes on for a shorter run while it is small, and for a violation within its reach. */
 function isLastWord({ verdict, trace }: PropertyReport, standing: Standing, valuesRise: boolean): boolean {

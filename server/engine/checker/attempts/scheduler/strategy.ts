@@ -1,7 +1,7 @@
 /** What the scheduler needs to know of a search that may decide properties sooner than the asked one. */
 import type { Established } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
-import type { CheckReport } from '../../../../common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
 import type { Attempt, Proposals } from '../attempt.js'
 import type { Standing } from './standing.js'
 import type { Turns } from './turns.js'
@@ -67,6 +67,8 @@ export interface Contender {
   /** Its attempts, ended or waiting. */
   readonly turns: readonly Turns[]
   readonly verdicts: CheckReport['properties']
+  /** Does this verdict of its own assume that a counter rises for ever, although the code may limit it? */
+  doubts?(verdict: PropertyReport): boolean
   readonly valuesRise?: boolean
   /** What its long runs have seen grow. */
   readonly growing?: Growing | undefined

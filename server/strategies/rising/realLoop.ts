@@ -1,0 +1,50 @@
+/** Takes a loop of a search with `growing` again and again, with the counters that it really has. */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { unlessThrown } from '../../common/wire/errors.js'
+import type { LoopStep, ViolatingLoop } from '../../engine/search/parts.js'
+import type { Search } from '../../engine/search/search.js'
+import { pairOf } from '../../engine/search/vectorPairs.js'
+import { actorOf, copyInto, copyOf, isSameState, Successors, type VectorPair } from '../../engine/semantics/index.js'
+import { Goals } from '../hunts/mishaps/goals.js'
+import { roundsToTake } from './limits.js'
+
+/** Yields often. @returns the round in which the steps change or meet the goal; `undefined` if the loop lasts */
+export function* lastRoundOf(
+  search: Search,
+  { property, instance, loop }: ViolatingLoop,
+): Generator<void, number | undefined> {
+  if (loop.length === 0) return undefined
+  const { model } = search
+  const [successors, goals] = [new Successors(model), new Goals(search)]
+  const goal = goals.all.find((each) => each.property === property && each.instance === instance)!
+
+  function after(state: VectorPair, { action, to }: LoopStep): VectorPair | undefined {
+    const node = actorOf(model, action.kind, action.a)
+    let next: VectorPair | undefined
+    const successor = () => {
+      if (search.numberOf(successors) === to) next = copyOf(model.relative!.parts.compared(successors))
+      return !next
+    }
+    copyInto(successors, state)
+    // Machines are slow, so other actions are tried last.
+    successors.expand({ wants: (kind, a) => kind === action.kind && actorOf(model, kind, a) === node, successor })
+    if (!next) successors.expand({ successor })
+    return next
+  }
+
+  let start = pairOf(search, loop[0].from)
+  const rounds = roundsToTake(model.protocol, model.protocol.growing!.keys, loop.length)
+  for (let round = 1; round <= rounds; round++) {
+    const states = [start]
+    for (const step of loop) {
+      const next = unlessThrown(() => after(states.at(-1)!, step), ProtocolError)
+      if (!next) return round
+      states.push(next)
+      yield
+    }
+    if (!goals.isMissedIn(goal, states)) return round
+    if (isSameState(start, states.at(-1)!)) break
+    start = states.at(-1)!
+  }
+  return undefined
+}
