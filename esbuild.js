@@ -4,6 +4,7 @@
  *     --production      makes the bundles small, and leaves out the source maps
  *     --watch           bundles again after each change
  *     --editor FOLDER   builds into FOLDER/dist, and leaves out the library that programs import
+ *     --library         with --editor, also fills dist/, from the same bundles
  *     --platform NAME   takes the TypeScript 7 of another platform, such as win32-x64
  */
 import { execFile } from 'node:child_process'
@@ -33,18 +34,21 @@ const {
   production = false,
   watch,
   editor,
+  library = !editor,
   platform,
 } = parseArgs({
   options: {
     production: { type: 'boolean' },
     watch: { type: 'boolean' },
     editor: { type: 'string' },
+    library: { type: 'boolean' },
     platform: { type: 'string', default: ownPlatform },
   },
 }).values
-const dist = join(editor ?? root, 'dist')
-// The tests run both kinds of build at once.
-const declarations = join(root, editor ? 'out/editor-api' : 'out/api')
+const dist = join(library ? root : editor, 'dist')
+// Both kinds of build may run at once.
+const declarations = join(root, library ? 'out/api' : 'out/editor-api')
+const isForEditor = (file) => !['api.cjs', 'run-cli.cjs'].includes(basename(file))
 
 /** Node evaluates these; `import.meta` has no meaning in CommonJS until we give it one. */
 const node = { platform: 'node', target: 'node20' }
@@ -107,7 +111,7 @@ const bundles = [
     options: { ...esm, jsx: 'automatic', jsxImportSource: 'preact' },
     names: 'short',
   },
-].filter(({ file }) => !editor || !['api.cjs', 'run-cli.cjs'].includes(file))
+].filter(({ file }) => library || isForEditor(file))
 
 /**
  * TypeScript is several times the size of all the rest: one file of it serves every bundle. One module of each loads
@@ -269,11 +273,11 @@ function emitDeclarations() {
 }
 
 /** Only npm's package needs the declarations in one file, which takes API Extractor longer than all bundles take. */
-async function writeEntryTypes(name, types) {
-  const file = join(dist, `${name}.d.ts`)
-  if (production && !editor) (await import('./scripts/publicApi.js')).writeDeclarations(join(declarations, types), file)
+async function writeEntryTypes(file, types, hasLibrary) {
+  if (production && hasLibrary)
+    (await import('./scripts/publicApi.js')).writeDeclarations(join(declarations, types), file)
   else writeFileSync(file, `export * from './types/protocol-notebook/${types.replace('.d.ts', '.js')}'\n`)
-  copyFileSync(file, join(dist, `${name}.d.cts`))
+  copyFileSync(file, file.replace(/ts$/, 'cts'))
 }
 
 /** Packages whose declarations every notebook has. */
@@ -322,10 +326,10 @@ function writeFallbackTypes() {
 }
 
 /** Node.js would end a damaged installation with exit code 1, which means a violation. */
-const cliEntry = `#!/usr/bin/env node
+const cliEntry = (hasLibrary) => `#!/usr/bin/env node
 import { createRequire } from 'node:module'
 try {
-  createRequire(import.meta.url)(${editor ? '' : "process.argv[2] === 'run' ? './run-cli.cjs' : "}'./cli.cjs')
+  createRequire(import.meta.url)(${hasLibrary ? "process.argv[2] === 'run' ? './run-cli.cjs' : " : ''}'./cli.cjs')
 } catch (error) {
   console.error('protocol-notebook: The program cannot start: ' + String(error?.message).split('\\n')[0])
   process.exit(2)
@@ -337,19 +341,20 @@ try {
  * program would not accept each other's protocols. VS Code starts the extension by `main`. npm's package has no
  * extension, and there old tools, which do not know `exports`, find the API by it.
  */
-async function writeEntries() {
-  const entry = (name) => join(dist, name)
+async function writeEntries(folder, hasLibrary) {
+  const entry = (name) => join(folder, name)
   for (const { file, v8Flags } of bundles.filter(({ startsQuickly }) => startsQuickly)) {
+    if (!hasLibrary && !isForEditor(file)) continue
     const flags = v8Flags ? `, '${v8Flags}'` : ''
     writeFileSync(entry(file), `require('./quick-start.cjs').quickStart(module${flags})\n`)
   }
-  writeFileSync(entry('cli.js'), cliEntry)
+  writeFileSync(entry('cli.js'), cliEntry(hasLibrary))
   chmodSync(entry('cli.js'), 0o755)
   const choice = "require('node:fs').existsSync(__dirname + '/extension.cjs') ? './extension.cjs' : './api.cjs'"
   writeFileSync(entry('main.cjs'), `module.exports = require(${choice})\n`)
   for (const [name, types] of Object.entries(entryPoints)) {
-    if (!editor) writeFileSync(entry(`${name}.js`), `export * from './${name}.cjs'\n`)
-    await writeEntryTypes(name, types)
+    if (hasLibrary) writeFileSync(entry(`${name}.js`), `export * from './${name}.cjs'\n`)
+    await writeEntryTypes(entry(`${name}.d.ts`), types, hasLibrary)
   }
 }
 
@@ -395,8 +400,10 @@ try {
   // Their packages look for these beside the bundle.
   copy(join(root, 'node_modules/libpg-query/wasm'), 'libpg-query.wasm', dist)
   copy(join(root, 'node_modules/lua-redis-wasm/dist'), 'redis_lua.wasm', dist)
-  await writeEntries()
   await writeSnippets()
+  if (editor && library) cpSync(dist, join(editor, 'dist'), { recursive: true, filter: isForEditor })
+  if (editor) await writeEntries(join(editor, 'dist'), false)
+  if (library) await writeEntries(dist, true)
 } catch (error) {
   faults.push(error.message)
 }

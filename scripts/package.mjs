@@ -1,6 +1,7 @@
 /**
  * `npm run package` builds the extension and makes the VSIX of this machine. `--local` neither compresses it nor
- * searches it for secrets. The other options are those of `vsce package`.
+ * searches it for secrets. `--library` also leaves the build for npm's package in dist/. The other options are those of
+ * `vsce package`.
  */
 
 import { once } from 'node:events'
@@ -24,6 +25,7 @@ const ownOptions = {
   baseImagesUrl: { type: 'string' },
   'pre-release': { type: 'boolean' },
   local: { type: 'boolean' },
+  library: { type: 'boolean' },
 }
 const { values, positionals } = parseArgs({ options: ownOptions, strict: false })
 const { target = ownTarget, out = vsixFile(target), local } = values
@@ -45,6 +47,7 @@ for (const file of globSync([...shipped, page, 'package.json', '.vscodeignore'],
 addPluginPackage(copy)
 
 const flags = ['--production', '--editor', copy, ...(target ? ['--platform', platforms[target]] : [])]
+if (values.library) flags.push('--library')
 const build = spawn(process.execPath, ['esbuild.js', ...flags], { cwd: repository, stdio: 'inherit' })
 const requireOfVsce = createRequire(toolFile('packaging', '@vscode/vsce/package.json')) // installed beside the build
 const [status] = await once(build, 'exit')
@@ -56,7 +59,7 @@ if (!JSON.parse(read('package.json')).repository) fs.writeFileSync(path.join(cop
 // Only vsce's own command, which is slower, knows a version, the other options, and the name of a file in a folder.
 const hasOthers = positionals.length > 0 || Object.keys(values).some((name) => !Object.hasOwn(ownOptions, name))
 if (hasOthers || fs.statSync(out, { throwIfNoEntry: false })?.isDirectory()) {
-  const given = process.argv.slice(2).filter((each) => each !== '--local')
+  const given = process.argv.slice(2).filter((each) => !['--local', '--library'].includes(each))
   // An option may name a file of the repository, such as another README.
   for (const file of [...positionals, ...Object.values(values)].map(String))
     if (!path.isAbsolute(file) && !file.includes('..') && fs.statSync(file, { throwIfNoEntry: false })?.isFile())
