@@ -240,6 +240,6 @@ test('a state of the counterexample is not listed as never entered', async () =>
 
 longTest('a search that can finish overrides a loop that has lasted for long', async () => {
   const model = modelOf({ nodes: { a: retriesUntil((tries) => tries * 1000 === 25_000_000) } }, finishes)
-  assert.equal(verdictOf(await withFewMishaps(model)), 'violated')
+  assert.equal(verdictOf(await searchAlone(model, searchesForBugs.mishaps, 100_000)), 'violated')
   assert.equal(verdictOf(await check(model, { threads: 1 })), 'holds')
 })
