@@ -1,6 +1,6 @@
 FROM node:24-bookworm
 
-# For `npm test`, which could install it only as root.
+# For `npm test`, which would otherwise unpack it into each clone.
 RUN apt-get update \
   && apt-get install -y --no-install-recommends chromium-headless-shell \
   && rm -rf /var/lib/apt/lists/*

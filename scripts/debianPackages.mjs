@@ -25,15 +25,27 @@ function download(packages, folder) {
   return globSync('archives/*.deb', { cwd: folder, absolute: true })
 }
 
-/** Each script starts its program with the unpacked libraries. */
+/** The system may have no fonts, and no rules for them. */
+const fontSettings = `<fontconfig>
+  <include ignore_missing="yes">/etc/fonts/fonts.conf</include>
+  <dir prefix="relative">root/usr/share/fonts</dir>
+  <cachedir prefix="xdg">fontconfig</cachedir>
+  <alias><family>monospace</family><prefer><family>DejaVu Sans Mono</family></prefer></alias>
+</fontconfig>
+`
+
+/** Each script starts its program with the unpacked libraries and fonts. */
 function writeLaunchers(folder) {
   const find = (pattern) => globSync(pattern, { cwd: folder, posix: true })
-  const libraries = find('root/{,usr/}lib/*-linux-*').map((each) => `$folder/${each}`)
+  const libraries = find('root/{,usr/}lib/*-linux-*{,/pulseaudio}').map((each) => `$folder/${each}`)
   fs.mkdirSync(path.join(folder, 'bin'))
-  for (const program of find(['root/usr/bin/*', 'root/usr/lib/*/*/bin/*']).sort()) {
+  fs.writeFileSync(path.join(folder, 'fonts.conf'), fontSettings)
+  // A program in `lib` replaces its script in `bin`, which would look for it in the system.
+  for (const program of find(['root/usr/bin/*', 'root/usr/lib/*/*/bin/*', 'root/usr/lib/chromium/chromium*']).sort()) {
     const lines = [
       '#!/bin/sh',
       'folder=$(dirname "$0")/..',
+      'export FONTCONFIG_FILE="$folder/fonts.conf"',
       `LD_LIBRARY_PATH="${libraries.join(':')}" exec "$folder/${program}" "$@"`,
     ]
     fs.writeFileSync(path.join(folder, 'bin', path.basename(program)), `${lines.join('\n')}\n`, { mode: 0o755 })

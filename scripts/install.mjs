@@ -1,44 +1,67 @@
 /** Installs packages on demand, so that `npm ci` leaves them out. */
 import crypto from 'node:crypto'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import spawn from 'cross-spawn'
+import { findOnPath, repository } from './locations.mjs'
 
 const lockPollMs = 200
 
-/** Runs `npm ci` in a folder the first time, and whenever its lock file has changed. */
-export function installModules(folder, what, finish = () => {}) {
-  const stamp = path.join(folder, 'node_modules', '.installed-lock')
-  const lock = crypto
-    .createHash('sha256')
-    .update(fs.readFileSync(path.join(folder, 'package-lock.json')))
-    .digest('hex')
-  const isInstalled = () => fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === lock
-  installOnce(folder, isInstalled, () => {
-    console.log(`Installing ${what} ...`)
-    run('npm', ['ci', '--prefer-offline', '--loglevel=error'], folder)
-    finish()
-    fs.writeFileSync(stamp, lock)
-  })
+/**
+ * @typedef {object} Installation
+ * @property {string} what its name and its source
+ * @property {string} folder
+ * @property {number} megabytes on disk, on Linux for x64
+ * @property {() => boolean} isInstalled
+ * @property {() => string[]} [obstacles] what the user has to do first
+ * @property {() => void} install
+ */
+
+/** @returns {string[]} an obstacle, if the command is not on the PATH */
+export const lacking = (command, debianPackage = command) =>
+  findOnPath(command) ? [] : [`Install ${command} (Debian: sudo apt-get install ${debianPackage}).`]
+
+/** @returns {Installation} the dependencies of a package, which are installed again when its lock file has changed */
+export function modules(packageFolder, name, megabytes) {
+  const folder = path.join(packageFolder, 'node_modules')
+  const stamp = path.join(folder, '.installed-lock')
+  const lock = () => digestOf(fs.readFileSync(path.join(packageFolder, 'package-lock.json')))
+  return {
+    what: `${name} from npm`,
+    folder,
+    megabytes,
+    isInstalled: () => fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === lock(),
+    install() {
+      run('npm', ['ci', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'], packageFolder)
+      fs.writeFileSync(stamp, lock())
+    },
+  }
 }
 
+const digestOf = (data) => crypto.createHash('sha256').update(data).digest('hex')
+
 /**
- * Tests run in parallel, so several processes may miss the same thing. One installs it, and the others wait.
- * @param {string} target what must not be changed twice at once, such as a folder
- * @param {() => unknown} isInstalled
- * @param {() => void} install
+ * Installs something if it is missing. If several processes miss it, one installs it, and the others wait.
+ * @param {Installation} installation
+ * @returns {string} its folder
  */
-export function installOnce(target, isInstalled, install) {
-  if (isInstalled()) return
-  const name = crypto.createHash('sha256').update(target).digest('hex').slice(0, 16)
-  const lock = path.join(os.tmpdir(), `protocol-notebook-${name}.lock`)
+export function installed({ what, folder, megabytes, isInstalled, obstacles, install }) {
+  if (isInstalled()) return folder
+  const advice = obstacles?.().join('\n')
+  if (advice) throw new Error(advice)
+  // In the folder for temporary files, a user could not remove a lock that another has left.
+  const lock = path.join(repository, '.programs', `${digestOf(folder).slice(0, 16)}.lock`)
+  fs.mkdirSync(path.dirname(lock), { recursive: true })
   while (!tryLock(lock)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, lockPollMs)
   try {
-    if (!isInstalled()) install()
+    if (!isInstalled()) {
+      console.log(`Installing ${what} into ${path.relative(repository, folder)} (about ${megabytes} MB, once) ...`)
+      install()
+    }
   } finally {
     fs.rmSync(lock, { force: true })
   }
+  return folder
 }
 
 /** The file holds the id of its owner, so that the lock of a killed process can be removed. */

@@ -1,8 +1,8 @@
 /** TypeScript 7 is a native program. Its makers publish a package for each platform. */
-import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { installOnce, run } from './install.mjs'
+import { unpackNpmPackage } from './archives.mjs'
+import { installed, lacking } from './install.mjs'
 import { repository } from './locations.mjs'
 
 /** TypeScript 6 has a command of the same name, so `node_modules/.bin/tsc` may be either. */
@@ -21,31 +21,22 @@ export function copyCompiler(platform, folder) {
 }
 
 /** @returns the folder of a platform's package. npm installs only this machine's, so another is added on demand. */
-export function compilerPackage(platform) {
+export const compilerPackage = (platform) => installed(compilerFor(platform))
+
+/** @returns {import('./install.mjs').Installation} */
+export function compilerFor(platform) {
   const name = `@typescript/typescript-${platform}`
   const folder = path.join(repository, 'node_modules', name)
-  installOnce(
+  return {
+    what: `TypeScript for ${platform} from npm`,
     folder,
-    () => fs.existsSync(folder),
-    () => download(name, folder),
-  )
-  return folder
-}
-
-function download(name, folder) {
-  const { packages } = JSON.parse(fs.readFileSync(path.join(repository, 'package-lock.json'), 'utf8'))
-  const { version, integrity } = packages[`node_modules/${name}`]
-  const scratch = fs.mkdtempSync(`${folder}-`)
-  try {
-    run('npm', ['pack', `${name}@${version}`, '--prefer-offline', '--loglevel=error'], scratch)
-    const [archive] = fs.readdirSync(scratch)
-    const digest = createHash('sha512')
-      .update(fs.readFileSync(path.join(scratch, archive)))
-      .digest('base64')
-    if (`sha512-${digest}` !== integrity) throw new Error(`${archive} does not have the checksum in package-lock.json`)
-    run('tar', ['-xzf', archive], scratch)
-    fs.renameSync(path.join(scratch, 'package'), folder)
-  } finally {
-    fs.rmSync(scratch, { recursive: true })
+    megabytes: 30,
+    isInstalled: () => fs.existsSync(folder),
+    obstacles: () => lacking('tar'),
+    install() {
+      const { packages } = JSON.parse(fs.readFileSync(path.join(repository, 'package-lock.json'), 'utf8'))
+      const { version, integrity } = packages[`node_modules/${name}`]
+      unpackNpmPackage(`${name}@${version}`, integrity, folder)
+    },
   }
 }

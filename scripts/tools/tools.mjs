@@ -1,14 +1,15 @@
 /** Tools that a user's pipeline does not need. Each folder here is a package that is installed at its first use. */
 import path from 'node:path'
-import { installModules } from '../install.mjs'
+import { installed, modules } from '../install.mjs'
+
+export const tools = {
+  development: modules(path.join(import.meta.dirname, 'development'), 'the development tools', 280),
+  packaging: modules(path.join(import.meta.dirname, 'packaging'), 'the packaging tools', 125),
+}
 
 /**
  * @param {'development' | 'packaging'} group
  * @param {string} file path inside the group's node_modules
  * @returns {string} the absolute path, once the group is installed
  */
-export function toolFile(group, file) {
-  const folder = path.join(import.meta.dirname, group)
-  installModules(folder, `the ${group} tools into scripts/tools/${group} (once)`)
-  return path.join(folder, 'node_modules', file)
-}
+export const toolFile = (group, file) => path.join(installed(tools[group]), file)

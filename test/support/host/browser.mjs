@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { isLong } from '../../../out/test/effort.js'
 import { repository } from '../../../scripts/locations.mjs'
-import { findBrowser, installBrowser } from './install.mjs'
+import { installBrowser } from './install.mjs'
 
 const quiet = [
   '--disable-background-networking',
@@ -18,10 +18,10 @@ const quiet = [
 
 /** @returns {Promise<import('playwright-core').Browser>} */
 export async function launchBrowser() {
-  installBrowser()
+  const executablePath = installBrowser()
   // imported here, because this file is loaded before the packages of test/support/host are installed
   const { chromium } = await import('playwright-core')
-  return chromium.launch({ executablePath: findBrowser(), headless: true, args: quiet })
+  return chromium.launch({ executablePath, headless: true, args: quiet })
 }
 
 /** Only ends a wait that hangs: a loaded machine may be very slow. */

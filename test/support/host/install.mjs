@@ -1,87 +1,68 @@
-/**
- * Installs the packages that the tests need in addition to the project's own: the first time, and whenever their lock
- * file has changed.
- */
+/** What the tests need in addition to the project's packages. A test that runs without the set-up installs it itself. */
 import fs from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
-import { installModules, installOnce, run } from '../../../scripts/install.mjs'
-import { findOnPath, repository } from '../../../scripts/locations.mjs'
-import { installProgram } from '../../../scripts/programs.mjs'
+import { installed, modules } from '../../../scripts/install.mjs'
+import { repository } from '../../../scripts/locations.mjs'
+import { nodeProgram, program } from '../../../scripts/programs.mjs'
+import { chromiumFile, playwright } from './chromium.mjs'
 
-/** Folder of a package of its own, so that only the tests that need Mermaid install it. */
-export const mermaidFolder = path.join(repository, 'test', 'support', 'mermaid')
+const binOf = (installation) => path.join(installed(installation), 'bin')
 
-/** The headless shell comes first, because it needs the least CPU time. */
-const browserNames = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-]
-const macBrowsers = ['Chromium', 'Google Chrome'].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
-
-/** Path of Chromium: the environment variable CHROMIUM, or a browser on the PATH; `undefined` if there is none. */
-export function findBrowser() {
-  const candidates = [process.env.CHROMIUM, ...browserNames.map(findOnPath), ...macBrowsers]
-  return candidates.find((file) => file && fs.existsSync(file))
-}
-
-/** Installs Mermaid, which reads the exported diagrams. */
-export function installMermaid() {
-  installModules(mermaidFolder, 'Mermaid into test/support/mermaid/node_modules (about 200 MB, once)')
-}
-
-/** Installs Chromium and Playwright. Throws an error that says what to do if that is impossible. */
+/** Installs Playwright and Chromium. @returns the browser's file */
 export function installBrowser() {
-  installModules(import.meta.dirname, 'Playwright into test/support/host/node_modules (once)')
-  const advice =
-    'No Chromium was found. Install it (Debian: sudo apt-get install chromium), or set CHROMIUM to its file.'
-  installSystemProgram('chromium-headless-shell', findBrowser, advice)
+  installed(playwright)
+  return chromiumFile()
 }
 
-/** Installs Wine, which runs programs for Windows. @returns its file */
-export const installWine = () =>
-  installSystemProgram(
-    'wine',
-    () => findOnPath('wine'),
-    'No Wine was found. Install it (Debian: sudo apt-get install wine).',
-  )
+export const mermaidFolder = path.join(repository, 'test/support/mermaid')
+/** It reads the exported diagrams. */
+export const mermaid = modules(mermaidFolder, 'Mermaid', 200)
+export const installMermaid = () => installed(mermaid)
 
-const programsOf = (name, version, debianPackages) =>
-  path.join(installProgram({ name, version, debianPackages }), 'bin')
+/** The Redis that `redis()` imitates, and that a cluster uses as its queue. */
+export const redis = program({
+  name: 'redis-server',
+  version: '7.0.12',
+  megabytes: 30,
+  debianPackages: ['redis-server', 'redis-tools'],
+})
+export const installRedis = () => binOf(redis)
 
-/** Installs the Redis that `redis()` imitates, and that a cluster uses as its queue. @returns the folder of its programs */
-export const installRedis = () => programsOf('redis-server', '7.0.12', ['redis-server', 'redis-tools'])
+export const postgres = program({
+  name: 'postgresql',
+  version: '15.18',
+  megabytes: 150,
+  debianPackages: ['^postgresql-[0-9]+$'],
+})
+export const installPostgres = () => binOf(postgres)
 
-/** Installs PostgreSQL. @returns the folder of its programs */
-export const installPostgres = () => programsOf('postgresql', '15.18', ['^postgresql-[0-9]+$'])
+/** The SAT solver that confirms our proofs. */
+export const cadical = program({ name: 'cadical', version: '2.1.3', megabytes: 30, debianPackages: ['cadical'] })
+export const installCadical = () => path.join(binOf(cadical), 'cadical')
 
-/** Installs the SAT solver that confirms our proofs. @returns its file */
-export const installCadical = () => path.join(programsOf('cadical', '2.1.3', ['cadical']), 'cadical')
-
-/** Installs the clients of PostgreSQL and Redis, and the ORMs. @returns a `require` for them */
+export const clients = modules(path.join(repository, 'test/support/clients'), 'database clients and ORMs', 395)
+export const clientsFolder = () => path.dirname(installed(clients))
+/** @returns a `require` for them */
 export const installClients = () => createRequire(path.join(clientsFolder(), 'package.json'))
 
-export function clientsFolder() {
-  const folder = path.join(repository, 'test', 'support', 'clients')
-  installModules(folder, 'database clients into test/support/clients/node_modules (once)')
-  return folder
-}
+export const toolchains = modules(path.join(repository, 'test/system/package/toolchains'), 'Yarn, Bun and Deno', 245)
+export const installToolchains = () => installed(toolchains)
 
-/**
- * Finds a program that needs too much of the system to go into .programs. Only root can install it.
- * @returns its file
- */
-function installSystemProgram(debianPackage, find, advice) {
-  installOnce('apt-get', find, () => {
-    if (process.getuid?.() !== 0 || !findOnPath('apt-get')) throw new Error(advice)
-    console.log(`Installing ${debianPackage} with apt-get ...`)
-    // In the run level of a single user, a package starts no service.
-    const env = { DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' }
-    run('apt-get', ['update', '-qq'], repository, env)
-    run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', debianPackage], repository, env)
-  })
-  return find()
-}
+export const laterNodeVersions = ['22.22.3', '24.16.0', '26.10.0']
+/** @returns the folder of the executable */
+export const installNode = (version) => binOf(nodeProgram(version))
+
+const actionlintVersion = '1.7.12'
+const actionlintFiles = `https://github.com/rhysd/actionlint/releases/download/v${actionlintVersion}/actionlint_${actionlintVersion}`
+export const actionlint = program({
+  name: 'actionlint',
+  version: actionlintVersion,
+  megabytes: 12,
+  archive: {
+    url: `${actionlintFiles}_${process.platform}_${process.arch === 'x64' ? 'amd64' : process.arch}.tar.gz`,
+    checksumsUrl: `${actionlintFiles}_checksums.txt`,
+  },
+})
+export const installActionlint = () =>
+  ['bin/actionlint', 'actionlint'].map((name) => path.join(installed(actionlint), name)).find(fs.existsSync)

@@ -4,16 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
 import { repository } from '../../../scripts/locations.mjs'
-import { installProgram } from '../../../scripts/programs.mjs'
-
-const version = '1.7.12'
-
-function installActionlint() {
-  const file = `actionlint_${version}_${process.platform}_${process.arch === 'x64' ? 'amd64' : process.arch}.tar.gz`
-  const archiveUrl = `https://github.com/rhysd/actionlint/releases/download/v${version}/${file}`
-  const folder = installProgram({ name: 'actionlint', version, archiveUrl })
-  return ['bin/actionlint', 'actionlint'].map((name) => path.join(folder, name)).find(fs.existsSync)
-}
+import { installActionlint } from '../../support/host/install.mjs'
 
 test("actionlint accepts the project's workflows, and the tutorial's", () => {
   const actionlint = installActionlint()

@@ -5,9 +5,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { test } from 'node:test'
-import { installNode } from '../../../scripts/programs.mjs'
-
-const versions = ['22.22.3', '24.16.0', '26.10.0']
+import { installNode, laterNodeVersions as versions } from '../../support/host/install.mjs'
 
 for (const version of versions) {
   test(`the installed package works on Node.js ${version}`, () => {

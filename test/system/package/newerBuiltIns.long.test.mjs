@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { test } from 'node:test'
-import { installNode } from '../../../scripts/programs.mjs'
+import { installNode, laterNodeVersions } from '../../support/host/install.mjs'
 
-const version = '26.10.0'
+const version = laterNodeVersions.at(-1)
 
 for (const [name, title] of [
   ['engine/confinement/guest/newerBuiltIns', /getOrInsert.*randomUUIDv7/s],

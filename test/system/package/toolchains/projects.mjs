@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { after } from 'node:test'
-import { installModules } from '../../../../scripts/install.mjs'
 import { repository, scratchFolder } from '../../../../scripts/locations.mjs'
+import { installToolchains } from '../../../support/host/install.mjs'
 
-installModules(import.meta.dirname, 'Yarn, Bun and Deno into test/system/package/toolchains/node_modules (once)')
+installToolchains()
 
 const scratch = scratchFolder('protocol-notebook-toolchains')
 after(() => fs.rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }))
