@@ -15,7 +15,7 @@ export const nodeOfNewestServer = nodeProgram('24.16.0')
 
 export const newestServer = inPrograms(`code-server-${version}-npm`, {
   what: 'the newest code-server from npm',
-  megabytes: 701,
+  megabytes: 600,
   obstacles: () => lacking('tar'),
   install(folder) {
     unpackNpmPackage(`code-server@${version}`, integrity, path.join(folder, 'package'))

@@ -26,7 +26,7 @@ const wineVariables = {
 const randomLibrary = path.join(prefix, 'drive_c/windows/system32/bcryptprimitives.dll')
 const stamp = path.join(prefix, `.installed-${version}`)
 const archive = nodeArchive(version, 'win-x64.zip')
-const node = program({ name: 'nodejs', version, megabytes: 101, archive, platform: 'win-64' })
+const node = program({ name: 'nodejs', version, megabytes: 90, archive, platform: 'win-64' })
 
 /** Wine itself needs too much of the system to go into .programs. */
 export const wineInstallations = [
