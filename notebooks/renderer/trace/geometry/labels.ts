@@ -133,6 +133,10 @@ function leastOf(wordings: readonly Wording[]): readonly Wording[] {
   return wordings.filter(({ loss }) => loss === least)
 }
 
+/** A wording has no place where a narrower one of its height has none. */
+const isRuledOut = (wording: Wording, tried: readonly Wording[]): boolean =>
+  tried.some(({ width, height }) => width <= wording.width && height === wording.height)
+
 interface Obstacle extends Extent {
   readonly shape: Shape
   readonly left: number
@@ -181,14 +185,14 @@ class Room {
 
   /** The first wording that has a free place beside its subject. */
   labelFor(subject: Subject, wordings: readonly Wording[], others: readonly Label[]): Label | undefined {
-    const { of } = subject
+    const { of, index } = subject
     const { rows, slotOf, width } = this.scene
     const obstacles = this.#near(of, others)
     let awkward: Label | undefined
     const tried: Wording[] = []
     for (const wording of wordings) {
       const { lines, loss } = wording
-      if (tried.some(({ width, height }) => width <= wording.width && height === wording.height)) continue
+      if (isRuledOut(wording, tried)) continue
       // A better place is worth some details, or one more line.
       if (awkward && (loss >= awkward.loss + losses.note || lines.length > awkward.lines.length + 1)) continue
       tried.push(wording)
@@ -196,12 +200,12 @@ class Room {
         'journey' in of ? spotsAlong(of, wording, this.extent) : spotsBeside(of, wording, rows[slotOf[of.step]], width)
       for (const spot of spots) {
         const shape = shapeOfBox(spot.box, spot.angle)
-        const crosses = this.#crossesLane(shape)
+        const crosses = this.#crossesLane(shape.x, reach(shape, 1, 0))
         // A level text on a lane would seem to belong to the lane.
         if (crosses && !spot.angle) continue
         const isAwkward = crosses || spot.isAside
         if ((isAwkward && awkward) || !this.#isFree(shape, spot, of, obstacles)) continue
-        const label = { ...subject, ...spot, lines, loss, shape }
+        const label = { of, index, lines, loss, shape, ...spot }
         if (!isAwkward) return label
         awkward = label
       }
@@ -211,18 +215,23 @@ class Room {
 
   /** The last resort for the label of an arrow: anywhere in the row of its end. No arrow passes through the margins. */
   #ledLabelFor(subject: Subject, others: readonly Label[]): Label | undefined {
-    const { of } = subject
+    const { of, index } = subject
     if (!('journey' in of)) return undefined
     const end = of.target ?? around(of.x2, of.y2, 10, 10)
     const obstacles = this.#near(of, others)
-    for (const { lines, loss, ...size } of this.wordingsOf(subject).filter(({ lines }) => lines.length <= 3)) {
-      for (const spot of spotsLedFrom(end, size, gutter, this.scene.width)) {
+    const tried: Wording[] = []
+    for (const wording of this.wordingsOf(subject)) {
+      const { lines, loss, width } = wording
+      if (lines.length > 3 || isRuledOut(wording, tried)) continue
+      tried.push(wording)
+      const isBetweenLanes = (x: number) => !this.#crossesLane(x, width / 2)
+      for (const spot of spotsLedFrom(end, wording, gutter, this.scene.width, isBetweenLanes)) {
         const shape = shapeOfBox(spot.box)
-        if (this.#crossesLane(shape) || !this.#isFree(shape, spot, of, obstacles)) continue
+        if (!this.#isFree(shape, spot, of, obstacles)) continue
         // Beyond other lanes, a label is easily taken for theirs.
         const { x1, x2 } = spot.leader!
         const passed = this.scene.lanes.filter(({ x }) => (x - x1) * (x - x2) < 0).length
-        return { ...subject, ...spot, lines, loss: loss + (passed > 0 ? 5 : 1) * losses.place, shape }
+        return { of, index, lines, loss: loss + (passed > 0 ? 5 : 1) * losses.place, shape, ...spot }
       }
     }
     return undefined
@@ -240,9 +249,8 @@ class Room {
     ]
   }
 
-  #crossesLane(shape: Shape): boolean {
-    const half = reach(shape, 1, 0) + 3
-    return this.scene.lanes.some(({ x }) => Math.abs(x - shape.x) < half)
+  #crossesLane(centre: number, halfWidth: number): boolean {
+    return this.scene.lanes.some(({ x }) => Math.abs(x - centre) < halfWidth + 3)
   }
 
   #isFree(shape: Shape, { leader }: Spot, of: Arrow | Mark, obstacles: readonly Obstacle[]): boolean {

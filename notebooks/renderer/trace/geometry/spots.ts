@@ -44,6 +44,7 @@ export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge
   // In a margin, a note is out of the way of all arrows.
   const sides = left === lane.left && lane.x + lane.right < edge - 1 ? [-1, 1] : [1, -1]
   const isInRow = (shift: number) => Math.abs(shift) + height / 2 <= row.height / 2 + spillPx
+  if (width > Math.max(left, right) || !isInRow(0)) return
   const spots = (inset: (side: number) => number, shifts: readonly number[]) =>
     sides
       .filter((side) => inset(side) + width <= (side < 0 ? left : right))
@@ -60,15 +61,26 @@ export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge
     if (isInRow(spot.box.y + height / 2 - y)) yield spot
 }
 
-/** Places between two x coordinates to which a level, dotted line leads from a box, the nearest first. */
-export function* spotsLedFrom(box: Box, { width, height }: Size, left: number, right: number): Generator<Spot> {
+/**
+ * Places between two x coordinates to which a level, dotted line leads from a box, the nearest first.
+ * @param fits may the text have its centre at this x coordinate?
+ */
+export function* spotsLedFrom(
+  box: Box,
+  { width, height }: Size,
+  left: number,
+  right: number,
+  fits?: (x: number) => boolean,
+): Generator<Spot> {
   const y = box.y + box.height / 2
-  for (let away = 14; away < right - left; away += stridePx) {
-    for (const side of [1, -1]) {
+  const furthest = Math.min(right - left, Math.max(box.x - left, right - box.x - box.width) - width + 1)
+  for (let away = 14; away < furthest; away += stridePx) {
+    for (let side = 1; side >= -1; side -= 2) {
       const x1 = side > 0 ? box.x + box.width : box.x
-      const leader = { x1, y1: y, x2: x1 + side * away, y2: y }
-      const x = leader.x2 + (side * width) / 2
-      if (x - width / 2 < left || x + width / 2 > right) continue
+      const x2 = x1 + side * away
+      const x = x2 + (side * width) / 2
+      if (x - width / 2 < left || x + width / 2 > right || fits?.(x) === false) continue
+      const leader = { x1, y1: y, x2, y2: y }
       for (const shift of [0, height / 2, -height / 2])
         yield { box: around(x, y + shift, width, height), angle: 0, leader, isAside: true }
     }
