@@ -9,7 +9,7 @@ import { once } from 'es-toolkit'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { type AnyFunction, sourceOf, syntaxOf } from './functions.js'
 import { closureOf, sourceOfScript, urlOf } from './inspector.js'
-import { childrenOf } from './syntax.js'
+import { childrenOf, memoize } from './syntax.js'
 
 /** URLs of the cells' scripts, which tell the notebook's own code from imported code. Empty in a Node program. */
 export const cellScripts = new Set<string>()
@@ -35,10 +35,14 @@ export function after(start: ScriptPosition, text: string): ScriptPosition {
   return { ...start, line: start.line + lines.length - 1, column }
 }
 
+const startOf = memoize((value: AnyFunction): ScriptPosition => {
+  const { script = '', line, column } = closureOf(value)
+  return { script, url: urlOf(script), line, column }
+})
+
 /** Where a function, or a node of its syntax, begins. */
 export function positionIn(value: AnyFunction, node?: AnyNode): ScriptPosition {
-  const { script = '', line, column } = closureOf(value)
-  const start = { script, url: urlOf(script), line, column }
+  const start = startOf(value)
   const root = syntaxOf(value)
   if (!node || !root) return start
   const text = (root.start === 1 ? '(' : '({') + sourceOf(value)

@@ -3,6 +3,7 @@
  * listener for the end of the process, or an endless `async` loop. Nothing leads from the variable to that code.
  */
 import timers from 'node:timers'
+import { types } from 'node:util'
 import { type AnyFunction, isFunction, sourceOf } from '../../../engine/code/functions.js'
 import { graphOfCheck } from '../../../engine/code/graph/graph.js'
 import { makerOf } from '../../../engine/code/graph/makers.js'
@@ -17,24 +18,37 @@ import type { NodeTimer } from './sleep.js'
 
 const { setTimeout, clearTimeout } = timers
 
-function timerCallbacks(): unknown[] {
-  const sample = unguarded(() => setTimeout(() => {}))
-  clearTimeout(sample)
-  const all = objectsInheriting(Object.getPrototypeOf(sample)) as NodeTimer[]
-  return all.flatMap(({ _destroyed, _onTimeout, _timerArgs = [] }) => (_destroyed ? [] : [_onTimeout, ..._timerArgs]))
-}
-
 const asyncFunctions: object = Object.getPrototypeOf(async () => {})
 
-const loops = (): AnyFunction[] =>
-  objectsInheriting(asyncFunctions)
-    .filter(isFunction)
-    .filter((each) => /\bwhile\s*\(|\bfor\s*(await\b|\(\s*;)/.test(sourceOf(each)) && makerOf(each).kind === 'user')
+const callbacksOf = ({ _destroyed, _onTimeout, _timerArgs = [] }: NodeTimer): unknown[] =>
+  _destroyed ? [] : [_onTimeout, ..._timerArgs]
+
+const isLoop = (value: AnyFunction): boolean =>
+  /\bwhile\s*\(|\bfor\s*(await\b|\(\s*;)/.test(sourceOf(value)) && makerOf(value).kind === 'user'
+
+/** Unlike `isPrototypeOf`, it runs no trap of a proxy. */
+function inherits(object: object, prototype: object): boolean {
+  const next = types.isProxy(object) ? null : Object.getPrototypeOf(object)
+  return next !== null && (next === prototype || inherits(next, prototype))
+}
+
+/** One search of the heap serves both, because its time does not depend on what it finds. */
+function timersAndLoops(): unknown[] {
+  const sample = unguarded(() => setTimeout(() => {}))
+  clearTimeout(sample)
+  const ofTimers = Object.getPrototypeOf(sample)
+  // Under Jest, timers do not inherit from our own `Object.prototype`.
+  const all = objectsInheriting(Object.getPrototypeOf(ofTimers))
+  return [
+    ...all.flatMap((each) => (inherits(each, ofTimers) ? callbacksOf(each as NodeTimer) : [])),
+    ...all.filter((each) => isFunction(each) && inherits(each, asyncFunctions) && isLoop(each)),
+  ]
+}
 
 const exitListeners = (): unknown[] =>
   ['beforeExit', 'SIGINT', 'SIGTERM'].flatMap((name) => process.listeners(name as never))
 
-const searches = [exitListeners, perCheck(timerCallbacks), perCheck(loops)]
+const searches = [exitListeners, perCheck(timersAndLoops)]
 
 /** Lazily, because a search of the heap takes half a second. */
 function* runners(): Generator<AnyFunction> {
