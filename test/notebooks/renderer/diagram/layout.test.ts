@@ -9,6 +9,7 @@ import { areClear, shapeOfBox, shapeOfLine } from '../../../../notebooks/rendere
 import { journeysOf } from '../../../../notebooks/renderer/trace/reading/journeys.js'
 import { slotsOf } from '../../../../notebooks/renderer/trace/reading/slots.js'
 import { wholeView } from '../../../../notebooks/renderer/trace/reading/view.js'
+import { getOrMake } from '../../../../server/common/wire/collections.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { doubleVote, longTrace } from '../samples/samples.js'
 import { wander } from '../samples/wanderings.js'
@@ -28,10 +29,15 @@ const layout = (trace: Trace, width: number) => {
   return { ...laid, labels: laid.labels.near(everywhere) }
 }
 
+/** Several properties draw the same cases, and share their layouts. */
+const layouts = new Map<string, ReturnType<typeof layout>>()
+const sharedLayout = (trace: Trace, width: number) =>
+  getOrMake(layouts, JSON.stringify([trace, width]), () => layout(trace, width))
+
 test('every arrival has an arrow from the row of the sending to the row of the arrival', () => {
   fc.assert(
     fc.property(traces, widths, (trace, width) => {
-      const { arrows } = layout(trace, width)
+      const { arrows } = sharedLayout(trace, width)
       const sentIn = new Map(trace.steps.flatMap(({ sent }, index) => sent.map(({ id }) => [id, index + 1] as const)))
       trace.steps.forEach(({ action }, index) => {
         if (!('message' in action)) return
@@ -66,7 +72,7 @@ test('messages of one type share an arrow if folded rows give them the same line
 test('an arrow begins at its sender and ends at its receiver, going down', () => {
   fc.assert(
     fc.property(traces, widths, (trace, width) => {
-      const { arrows, lanes, marks, rows } = layout(trace, width)
+      const { arrows, lanes, marks, rows } = sharedLayout(trace, width)
       for (const { journey, kind, from, to, x1, y1, x2, y2 } of arrows) {
         const near = (id: string, row: number, x: number, y: number) => {
           const lane = lanes.find((other) => other.id === id)
@@ -103,7 +109,7 @@ test('the places of labels do not depend on the part that was visible first', ()
 test('nodes that are down, and only they, are drawn as down', () => {
   fc.assert(
     fc.property(traces, widths, (trace, width) => {
-      const { stretches, slots } = layout(trace, width)
+      const { stretches, slots } = sharedLayout(trace, width)
       for (const { id } of trace.nodes) {
         let up = trace.initial.nodes[id].up
         for (let row = 0; row < slots.length; row++) {
