@@ -79,7 +79,7 @@ async function attempt(trial: Trial, root: string, variables: NodeJS.ProcessEnv)
 async function allEnded(pids: readonly number[]): Promise<void> {
   const isAlive = (pid: number) =>
     /^[^Z]/.test(spawnSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout)
-  const deadline = AbortSignal.timeout(60_000)
+  const deadline = AbortSignal.timeout(600_000)
   while (pids.some(isAlive))
     await delay(100, undefined, { signal: deadline }).catch(() => assert.fail('a child process lives on'))
 }

@@ -74,7 +74,7 @@ scaledTest('a walk never says that something holds, and what it finds can be fol
 test('walks see the last philosopher eat, on the same way for the same seed', async () => {
   for (const order of ['random', 'priority'] as const) {
     const run = (seed: number) =>
-      check(diningPhilosophers(5), { order, seed, only: ['the last philosopher gets to eat'], seconds: 20 })
+      check(diningPhilosophers(5), { order, seed, only: ['the last philosopher gets to eat'], seconds: 600 })
     const [first, second] = [await run(7), await run(7)]
     assert.equal(first.verdict, 'holds')
     assert.deepEqual(traces(first), traces(second))

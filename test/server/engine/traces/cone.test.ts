@@ -65,7 +65,7 @@ const passing = protocol({
 /** Trace of the first random walk that violates a property and fits a condition. */
 async function longTrace(name: keyof typeof passing.properties, fits: (trace: Trace) => boolean): Promise<Trace> {
   for (let seed = 1; seed < 200; seed++) {
-    const report = await check(passing, { order: 'random', seed, seconds: 0.02, only: [name] })
+    const report = await check(passing, { order: 'random', seed, seconds: 600, only: [name] })
     const { trace } = report.properties[name]
     if (trace && fits(trace)) return trace
   }

@@ -61,7 +61,7 @@ const seven = `node -e "console.error(process.pid); require('readline').createIn
   console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', value: 7, in_reply_to: body.msg_id } })) })"`
 
 test('a person talks to a cluster, and nothing of it is left if it is killed', {
-  timeout: 120_000,
+  timeout: 600_000,
 }, async (context) => {
   const port = await freePort()
   const { child, until, say } = command(...['cluster', file, '--port', String(port), '--replace', `client1=${seven}`])

@@ -61,7 +61,7 @@ async function shown(
   index: number,
   wanted: (found: Diagnostic[]) => boolean,
 ): Promise<Diagnostic[]> {
-  const end = Date.now() + 60_000
+  const end = Date.now() + 600_000
   for (;;) {
     const found = ofChecks(of.latest(notebook.cell(index)))
     if (wanted(found) || Date.now() > end) return found

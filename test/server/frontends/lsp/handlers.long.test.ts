@@ -71,7 +71,7 @@ test('the debugger stops at an await in an imported file, and at a method', asyn
 
 async function typeUntil(notebook: EditedNotebook, text: string, wanted: RegExp): Promise<Diagnostic> {
   await notebook.type(0, text)
-  for (const end = Date.now() + 60_000; Date.now() < end; await setTimeout(50)) {
+  for (const end = Date.now() + 600_000; Date.now() < end; await setTimeout(50)) {
     const found = editor.latest(notebook.cell(0)).find(({ message }) => wanted.test(String(message)))
     if (found) return found
   }

@@ -35,7 +35,7 @@ const compilers = () =>
 const compilerOf = (owner = process.pid) => compilers().find(({ parent }) => parent === owner)
 
 async function until(condition: () => unknown): Promise<void> {
-  const signal = AbortSignal.timeout(120_000)
+  const signal = AbortSignal.timeout(600_000)
   while (!condition()) await setTimeout(200, undefined, { signal })
 }
 

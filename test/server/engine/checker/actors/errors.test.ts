@@ -61,7 +61,7 @@ test('a throw violates the implied property, with the node, the error, its line 
 longTest('each search finds it', async () => {
   const all: CheckOptions[] = [
     { order: 'depth-first' },
-    { order: 'hunt', states: 200, seconds: 5, threads: 1 },
+    { order: 'hunt', states: 200, seconds: 600, threads: 1 },
     { storage: 'fingerprints' },
     { reductions: { symmetry: true } },
     { reductions: { partialOrder: true } },

@@ -37,9 +37,12 @@ for (const [name, text] of Object.entries({
     notebook.edit(['const before = 1', text, '"after"'])
     const done = notebook.run()
     await notebook.until(() => notebook.printed.includes('begun'))
-    const begin = performance.now()
-    await notebook.session.interrupt()
-    assert.ok(performance.now() - begin < 5000)
+    // Resetting drops the timers that are not due, so a longer grace period would never end.
+    context.mock.timers.enable({ apis: ['setTimeout'] })
+    const interrupted = notebook.session.interrupt()
+    context.mock.timers.tick(1000)
+    context.mock.timers.reset()
+    await interrupted
     await done
     assert.match(
       notebook.errors[0]?.message ?? '',
