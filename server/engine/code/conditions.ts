@@ -78,7 +78,7 @@ function flowsIn(node: AnyNode): Flow[] {
 
 /** Is the value of an expression computed from one of the names, other than through a condition or a field? */
 function carries(node: AnyNode, names: ReadonlySet<string>): boolean {
-  if (isComparison(node) || node.type === 'ObjectExpression') return false
+  if (isComparison(node) || node.type === 'ObjectExpression' || node.type === 'ObjectPattern') return false
   if (nameOf(node)) return names.has(nameOf(node))
   if (node.type === 'MemberExpression' && names.has(stringOf(node.property) ?? '')) return true
   const receiver = node.type === 'CallExpression' && memberOf(node.callee) ? [Object(node.callee).object] : []
