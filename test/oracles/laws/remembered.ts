@@ -8,7 +8,7 @@ import { only } from '../../../server/engine/checker/attempts/attempt.js'
 import type { AnyView } from '../reference/view.js'
 import { resumable, searchOptions } from './neutralOptions.js'
 import { protocolSpec } from './random/drawProtocols.js'
-import { predicateOf, summaryOf } from './random/properties.js'
+import { predicateOf, summarizer } from './random/properties.js'
 import { definitionOf, type ProtocolSpec, traitsOf } from './random/protocols.js'
 import { resumed } from './support/checkpoints.js'
 import { assertSameVerdicts, checked, type Law } from './support/law.js'
@@ -24,10 +24,11 @@ interface Change {
 
 function changedBy(change: Change | undefined, spec: ProtocolSpec): Protocol {
   const traits = traitsOf(spec)
+  const summaryOf = summarizer(traits)
   // Nobody can list what a WeakMap holds.
   const hidden = new WeakMap([[traits, change]])
   const isHit = (of: Change['of'], view: AnyView) =>
-    hidden.get(traits)?.of === of && hidden.get(traits)?.summary === summaryOf(view, traits)
+    hidden.get(traits)?.of === of && hidden.get(traits)?.summary === summaryOf(view)
   const goal = predicateOf(spec.properties[0]!.claim, traits)
   const definition = definitionOf(spec)
   const flag: AnyStateMachine = createMachine({

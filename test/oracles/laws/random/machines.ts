@@ -1,6 +1,9 @@
 /**
  * Random machines for the laws, as plain data and as XState machines. They are flat and mostly have few states, so that
  * checks are complete and liveness can hold. `test/oracles/reference/random` has the deep statecharts.
+ *
+ * Each check analyses all code that a machine can reach. So a spec selects its functions when the machine is built, and
+ * no guard or action leads to the code of the others.
  */
 
 import {
@@ -207,7 +210,7 @@ export function machineOf(spec: MachineSpec, common: Traits): AnyStateMachine {
     actors
       .filter((actor) => actor.in === (state ?? 'every state'))
       .map(({ src, done, failed }) => ({
-        ...{ src, id: src, systemId: src, input: (args: Args) => inputOfActor(args, traits) },
+        ...{ src, id: src, systemId: src, input: inputOfActor(traits) },
         [src === 'observable' ? 'onSnapshot' : 'onDone']: transition(state, 'done', done),
         ...(failed && { onError: transition(state, 'error', failed) }),
       }))
@@ -228,12 +231,13 @@ export function machineOf(spec: MachineSpec, common: Traits): AnyStateMachine {
     const after = transitions(state, 'after')
     return { invoke: invoked(state), on: handlers(state), ...(after.length > 0 && { after: { [spec.after]: after } }) }
   }
+  const { initial } = dataOf(traits.data)
   const backoff = randomDelay(traits.symmetric ? () => uniform(10, 20) : uniform(10, 20))
   return setup({ delays: { wait: 20, backoff }, actors: logics, actions: plainActions } as never).createMachine({
     context: ({ input }: { input: NodeInput & { start?: number } }): Context => ({
       id: input.id,
       others: input.peers,
-      data: dataOf(traits.data).initial(input.start ?? 0),
+      data: initial(input.start ?? 0),
       ...{ votes: new Set(), fired: '', fuel: traits.fuel ?? 1 },
       ...{ value: 0, asked: undefined, hasWritten: false, turn: {} },
       ...(traits.write && boxOf(input.id)),
@@ -268,10 +272,13 @@ function throughBox({ id, box, shelves }: Context, data: unknown, { write }: Tra
   return box.data === data % 2 ? data : 0
 }
 const count = createCount('machines.ts')
-const hasFuel = ({ context, system }: Args, { usesApplication }: Traits): boolean =>
-  usesApplication
-    ? count('spent', 0, 0)! < (system.get('absent') ?? system.get('app'))!.getSnapshot().context.fuel
-    : context.fuel !== 0
+const ownFuel = { isLeft: ({ context }: Args) => context.fuel !== 0, count: () => {} }
+const fuelOfApplication = {
+  isLeft: ({ system }: Args) =>
+    count('spent', 0, 0)! < (system.get('absent') ?? system.get('app'))!.getSnapshot().context.fuel,
+  count: () => count('spent', 0, 1),
+}
+const spendFuel = update(({ context }) => ({ fuel: context.fuel - 1 }))
 const fired = ({ fired }: Context, type: string) => ({ fired: (fired + type).slice(-2) })
 const noteTimer = update(({ context, event }) => fired(context, event.type))
 const catchUp = {
@@ -290,8 +297,9 @@ const notes: Record<string, unknown> = {
 }
 
 /** For a promise that calls, it is the message, too. */
-const inputOfActor = ({ context }: Args, { ids, data }: Traits) => {
-  return { type: 'a', data: dataOf(data).sent(context.data), to: ids.find((id) => id !== context.id) }
+function inputOfActor({ ids, data }: Traits): (args: Args) => object {
+  const { sent } = dataOf(data)
+  return ({ context }) => ({ type: 'a', data: sent(context.data), to: ids.find((id) => id !== context.id) })
 }
 
 function guardOf(spec: GuardSpec, { data, usesStorage }: Traits): (args: Args) => boolean {
@@ -309,19 +317,23 @@ function guardOf(spec: GuardSpec, { data, usesStorage }: Traits): (args: Args) =
 function actionsOf(specs: readonly ActionSpec[], on: string, traits: Own): unknown[] {
   const isAnswer = messageTypes.some((type) => type === on)
   const free = specs.findIndex((spec) => spec.do === 'reply' || (spec.do === 'send' && !traits.symmetric))
-  return specs.map((spec, index) =>
-    enqueueActions(({ enqueue, ...given }) => {
+  const fuel = traits.usesApplication ? fuelOfApplication : ownFuel
+  const last = traits.usesStorage ? [store] : []
+  return specs.map((spec, index) => {
+    const effects = effectsOf(spec, traits)
+    const isFree = (isAnswer && index === free) || traits.fuel === undefined
+    const costs = spec.do === 'spawn' || (grows(spec, traits) && !isFree)
+    return enqueueActions(({ enqueue, ...given }) => {
       const args = given as unknown as Args
-      const actions = effectsOf(spec, args, traits)
-      const isFree = (isAnswer && index === free) || traits.fuel === undefined
-      const costs = spec.do === 'spawn' || (grows(spec, traits) && !isFree)
-      if (actions.length === 0 || (costs && !hasFuel(args, traits))) return
-      if (costs && traits.usesApplication) count('spent', 0, 1)
-      if (costs) enqueue(update(({ context }) => ({ fuel: context.fuel - 1 })) as never)
-      for (const action of actions) enqueue(action as never)
-      if (traits.usesStorage) enqueue(store as never)
-    }),
-  )
+      const actions = effects(args)
+      if (actions.length === 0 || (costs && !fuel.isLeft(args))) return
+      if (costs) {
+        fuel.count()
+        enqueue(spendFuel as never)
+      }
+      for (const action of [...actions, ...last]) enqueue(action as never)
+    })
+  })
 }
 
 const grows = (spec: ActionSpec, { data, orders }: Traits): boolean =>
@@ -329,79 +341,88 @@ const grows = (spec: ActionSpec, { data, orders }: Traits): boolean =>
   (spec.do === 'adjustClock' && data.holds === 'lease') ||
   (spec.do === 'advance' && data.holds === 'term')
 
-function effectsOf(spec: ActionSpec, args: Args, traits: Own): unknown[] {
-  const { context, event } = args
-  const data = dataOf(traits.data)
-  const strangers = traits.ids.filter((id) => id !== context.id)
-  const observe = (seen: never) => (traits.usesApplication ? sendTo(args.system.get('app')!, seen) : emit(seen))
-  // It also takes the place of actions for which the protocol has no use.
-  const recording = (k: number) =>
-    traits.records ? operation(k, context, traits) : [observe({ type: 'seen', k } as never)]
+type Effects = (args: Args) => unknown[]
+
+function effectsOf(spec: ActionSpec, traits: Own): Effects {
+  const { ids, fillsBackwards } = traits
+  const { advanced, adopted, sent } = dataOf(traits.data)
   switch (spec.do) {
     case 'send':
     case 'reply':
     case 'broadcast':
-      return sends(spec, args, strangers, traits)
+      return (args) => sends(spec, args, sent, traits)
     case 'restart':
     case 'set':
     case 'cancel':
-      return timers(spec, context, traits)
+      return ({ context }) => timers(spec, context, traits)
     case 'advance':
-      return [update(() => ({ data: throughBox(context, data.advanced(context.data), traits) }))]
+      return ({ context }) => [update(() => ({ data: throughBox(context, advanced(context.data), traits) }))]
     case 'adopt':
-      if (event.data === undefined) return []
-      return [update(() => ({ data: data.adopted(context.data, event.data), value: event.value ?? context.value }))]
-    case 'vote': {
-      const voter = event.from ?? context.id
-      const votes = traits.fillsBackwards ? [voter, ...context.votes] : [...context.votes, voter]
-      return [update(() => ({ votes: new Set(votes) }))]
+      return ({ context, event }) =>
+        event.data === undefined
+          ? []
+          : [update(() => ({ data: adopted(context.data, event.data), value: event.value ?? context.value }))]
+    case 'vote':
+      return ({ context, event }) => {
+        const voter = event.from ?? context.id
+        const votes = fillsBackwards ? [voter, ...context.votes] : [...context.votes, voter]
+        return [update(() => ({ votes: new Set(votes) }))]
+      }
+    case 'gamble': {
+      const [first, second] = [recording(0, traits), recording(1, traits)]
+      if (spec.variant === 0) return (args) => choose(first(args), second(args), [])
+      return ({ context }) => (toss() ? [] : [update(() => ({ votes: new Set(context.votes).add(choose(ids)) }))])
     }
-    case 'gamble':
-      if (spec.variant === 0) return choose(recording(0), recording(1), [])
-      return toss() ? [] : [update(() => ({ votes: new Set(context.votes).add(choose(traits.ids)) }))]
-    case 'emit':
-      return recording(spec.variant)
     case 'sync':
-      return spec.variant === 0 ? [sync()] : [sync(), measure('counter', 'syncs')]
+      return spec.variant === 0 ? () => [sync()] : () => [sync(), measure('counter', 'syncs')]
+    case 'emit':
     case 'invoke':
     case 'respond':
-      return recording(spec.variant)
+      return recording(spec.variant, traits)
     case 'boot':
-    case 'retire':
-      if (!traits.orders || strangers.length === 0) return recording(spec.variant)
-      return [(spec.do === 'boot' ? boot : retire)(strangers.at(-spec.variant)!)]
+    case 'retire': {
+      if (!traits.orders || ids.length === 1) return recording(spec.variant, traits)
+      const order = spec.do === 'boot' ? boot : retire
+      return ({ context }) => [order(ids.filter((id) => id !== context.id).at(-spec.variant)!)]
+    }
     case 'poke':
-    case 'spawn':
+      return ({ context, system }) => {
+        const refs = [context.ref, system.get('kid'), system.get('callback')]
+        return refs.flatMap((ref) => (ref ? [sendTo(ref, { type: 'poke' })] : []))
+      }
+    case 'spawn': {
+      const src = traits.actors?.find((actor) => actor.in === 'spawned')?.src
+      const inputOf = inputOfActor(traits)
+      return (args) => (src ? [assign(({ spawn }) => ({ ref: spawn(src, { input: inputOf(args) }) }))] : [])
+    }
     case 'stop':
-      return onActors(spec.do, args, traits)
+      return ({ context }) => (context.ref ? [stopChild(context.ref), update(() => ({ ref: undefined }))] : [])
     case 'sendParent':
-      return [sendParent({ type: 'b' })]
+      return () => [sendParent({ type: 'b' })]
     case 'track':
-      return spec.variant === 0 ? ['track', 'audit'] : ['trackUser']
+      return spec.variant === 0 ? () => ['track', 'audit'] : () => ['trackUser']
     case 'notify':
-      return ['notify']
+      return () => ['notify']
     case 'stamp':
-      return [update(() => ({ stamp: [crypto.randomUUID(), new Date(), Math.random()] }))]
+      return () => [update(() => ({ stamp: [crypto.randomUUID(), new Date(), Math.random()] }))]
     case 'throw':
-      return context.fired === '' ? [] : [spec.variant === 0 ? fail : update(fail)]
+      return ({ context }) => (context.fired === '' ? [] : [spec.variant === 0 ? fail : update(fail)])
     case 'adjustClock':
-      return traits.data.holds === 'lease' && spec.variant === 1 ? [adjustClock(10)] : recording(spec.variant)
+      return traits.data.holds === 'lease' && spec.variant === 1
+        ? () => [adjustClock(10)]
+        : recording(spec.variant, traits)
   }
+}
+
+/** It also takes the place of actions for which the protocol has no use. */
+function recording(k: number, traits: Traits): Effects {
+  if (traits.records) return ({ context }) => operation(k, context, traits)
+  if (traits.usesApplication) return ({ system }) => [sendTo(system.get('app')!, { type: 'seen', k } as never)]
+  return () => [emit({ type: 'seen', k } as never)]
 }
 
 function fail(): never {
   throw new Error('It fails.')
-}
-
-function onActors(what: 'poke' | 'spawn' | 'stop', args: Args, traits: Own): unknown[] {
-  const { context, system } = args
-  if (what === 'poke') {
-    const refs = [context.ref, system.get('kid'), system.get('callback')]
-    return refs.flatMap((ref) => (ref ? [sendTo(ref, { type: 'poke' })] : []))
-  }
-  if (what === 'stop') return context.ref ? [stopChild(context.ref), update(() => ({ ref: undefined }))] : []
-  const src = traits.actors?.find((actor) => actor.in === 'spawned')?.src
-  return src ? [assign(({ spawn }) => ({ ref: spawn(src, { input: inputOfActor(args, traits) }) }))] : []
 }
 
 const turned = ({ turn }: Context, name: string) => update(() => ({ turn: { ...turn, [name]: !turn[name] } }))
@@ -409,13 +430,14 @@ const turned = ({ turn }: Context, name: string) => update(() => ({ turn: { ...t
 function sends(
   spec: Extract<ActionSpec, { to: number }>,
   { context, event }: Args,
-  strangers: readonly string[],
+  sent: (own: unknown) => unknown,
   traits: Traits,
 ): unknown[] {
+  const strangers = traits.ids.filter((id) => id !== context.id)
   const alternates = traits.alternates === 'messages'
   const message = () => ({
     type: spec.type,
-    data: dataOf(traits.data).sent(context.data),
+    data: sent(context.data),
     ...(traits.records && { value: context.value }),
     // It rejects the promise that has called.
     ...(spec.do === 'reply' && spec.type === 'b' && '$call' in event && { error: 'refused' }),

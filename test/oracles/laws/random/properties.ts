@@ -30,7 +30,7 @@ export type Claim = {
   /** `second`: this other node does not answer the question with yes. */
   | { readonly of: 'one'; readonly first: number; readonly second: number | undefined; readonly is: Question }
   | { readonly of: 'messages'; readonly most: number }
-  /** {@link summaryOf} gives one of these summaries. */
+  /** {@link summarizer} gives one of these summaries. */
   | { readonly of: 'summary'; readonly among: readonly string[] }
 )
 
@@ -93,65 +93,79 @@ export const readsMessages = ({ claim, other }: PropertySpec): boolean => [claim
 
 type Node = AnyView[string][number] & { readonly context: Context }
 
-const nodesIn = (view: AnyView, { ids, handler }: Traits): Node[] =>
-  ids.map((id) => view[id[0]!]![Number(id.slice(1)) - 1]).map((node) => (handler ? asRandomNode(node) : node) as Node)
-
-/** The generated ids that the nodes have as their own. */
-const keysOf = (view: AnyView, traits: Traits): unknown[] =>
-  traits.data.holds === 'ids' ? nodesIn(view, traits).map(({ context }) => dataOf(traits.data).sent(context.data)) : []
+// As in machines.ts, a spec selects its functions in advance, so that the analyses read no others.
+function nodesReader({ ids, handler }: Traits): (view: AnyView) => Node[] {
+  const nodesIn = (view: AnyView) => ids.map((id) => view[id[0]!]![Number(id.slice(1)) - 1] as Node)
+  return handler ? (view) => nodesIn(view).map(asRandomNode) as Node[] : nodesIn
+}
 
 const placeOf = (node: Node) => places.find((place) => node.matches(place as never))
 
-function answer(question: Question, node: Node, nodes: readonly Node[], traits: Traits): boolean {
-  const { context } = node
+function answerTo(question: Question, { data }: Traits): (node: Node, nodes: readonly Node[]) => boolean {
   switch (question) {
     case 'marked': {
-      const data = dataOf(traits.data)
-      const own = { data: context.data, clock: traits.data.holds === 'lease' ? node.clock : 0 }
-      return node.up && nodes.some((other) => data.isMarked(own, other.context.data))
+      const { isMarked } = dataOf(data)
+      return (node, nodes) => {
+        const own = { data: node.context.data, clock: data.holds === 'lease' ? node.clock : 0 }
+        return node.up && nodes.some((other) => isMarked(own, other.context.data))
+      }
     }
     case 'up':
-      return node.up
+      return (node) => node.up
     case 'busy':
-      return (node as Pick<NodeView<never>, 'children'>).children.kid?.matches('busy') ?? context.fired.endsWith('d')
+      return (node) =>
+        (node as Pick<NodeView<never>, 'children'>).children.kid?.matches('busy') ?? node.context.fired.endsWith('d')
     case 'voted':
-      return context.votes.size > 0
+      return ({ context }) => context.votes.size > 0
     case 'voted for itself first':
-      return [...context.votes][0] === context.id
+      return ({ context }) => [...context.votes][0] === context.id
     case 'fired t':
     case 'fired ut':
-      return context.fired.endsWith(question.slice('fired '.length))
+      return ({ context }) => context.fired.endsWith(question.slice('fired '.length))
     default:
-      return node.matches(question as never)
+      return (node) => node.matches(question as never)
   }
 }
 
 /** Describes the nodes of a state without their times and terms, which checks may shift. */
-export function summaryOf(view: AnyView, traits: Traits): string {
-  const nodes = nodesIn(view, traits)
+export function summarizer(traits: Traits): (view: AnyView) => string {
+  const nodesIn = nodesReader(traits)
+  const isMarked = answerTo('marked', traits)
   const isAbsolute = ['counter', 'objects'].includes(traits.data.holds)
-  const parts = nodes.map((node) => {
-    const { data, votes, fired, fuel, value, asked } = node.context
-    const marked = answer('marked', node, nodes, traits)
-    return node.up
-      ? [placeOf(node), isAbsolute ? data : marked, votes.size, fired, fuel, value, asked, node.status]
-      : []
-  })
-  return JSON.stringify(parts)
+  return (view) => {
+    const parts = nodesIn(view).map((node, _, nodes) => {
+      const { data, votes, fired, fuel, value, asked } = node.context
+      const marked = isMarked(node, nodes)
+      return node.up
+        ? [placeOf(node), isAbsolute ? data : marked, votes.size, fired, fuel, value, asked, node.status]
+        : []
+    })
+    return JSON.stringify(parts)
+  }
 }
 
-function isTrue(claim: Claim, view: AnyView, traits: Traits): boolean {
-  if (claim.of === 'messages') return view.messages.length <= claim.most
-  if (claim.of === 'summary') return claim.among.includes(summaryOf(view, traits))
-  const nodes = nodesIn(view, traits)
-  const answers = (index: number) => answer(claim.is, nodes[index % nodes.length]!, nodes, traits)
-  if (claim.of === 'one') return answers(claim.first) && (claim.second === undefined || !answers(claim.second))
-  const count = nodes.filter((_, index) => answers(index)).length
-  return count >= { some: 1, two: 2, all: nodes.length }[claim.of]
+function conditionOf(claim: Claim, traits: Traits): (view: AnyView) => boolean {
+  if (claim.of === 'messages') return (view) => view.messages.length <= claim.most
+  if (claim.of === 'summary') {
+    const summaryOf = summarizer(traits)
+    return (view) => claim.among.includes(summaryOf(view))
+  }
+  const nodesIn = nodesReader(traits)
+  const answer = answerTo(claim.is, traits)
+  if (claim.of === 'one') {
+    return (view) => {
+      const nodes = nodesIn(view)
+      const answers = (index: number) => answer(nodes[index % nodes.length]!, nodes)
+      return answers(claim.first) && (claim.second === undefined || !answers(claim.second))
+    }
+  }
+  const least = { some: 1, two: 2, all: traits.ids.length }[claim.of]
+  return (view) => nodesIn(view).filter((node, _, nodes) => answer(node, nodes)).length >= least
 }
 
 export function predicateOf(claim: Claim, traits: Traits): (view: AnyView) => boolean {
-  const holds = (view: AnyView): boolean => isTrue(claim, view, traits) !== claim.not
+  const isTrue = conditionOf(claim, traits)
+  const holds = (view: AnyView): boolean => isTrue(view) !== claim.not
   return claim.asksIfFrozen ? (view) => Object.isFrozen(view[traits.ids[0]![0]!]![0]) && holds(view) : holds
 }
 
@@ -177,7 +191,8 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
   const [p, q] = [predicateOf(spec.claim, traits), predicateOf(spec.other, traits)]
   const reason = reasonOf(spec) as ReasonOptions<unknown[]>
   const options = { ...reason, ...(spec.fairness && { fairness: spec.fairness }) }
-  const votesOf = (view: AnyView) => nodesIn(view, traits).map(({ context }) => context.votes)
+  const nodesIn = nodesReader(traits)
+  const votesOf = (view: AnyView) => nodesIn(view).map(({ context }) => context.votes)
   const object = (traits.hasLists ? listMap() : register(0)) as SequentialSpec<unknown, unknown, unknown>
   switch (spec.kind) {
     case 'always':
@@ -198,7 +213,7 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
       return make.noUnhandledError(spec.claim.not ? { except: ({ id }) => id.startsWith(traits.ids[0]![0]!) } : reason)
     case 'refines': {
       const events = places.slice(spec.claim.not ? 0 : 1).map((type) => ({ type }))
-      const value = (view: AnyView): Place => placeOf(nodesIn(view, traits)[0]!) ?? 's0'
+      const value = (view: AnyView): Place => placeOf(nodesIn(view)[0]!) ?? 's0'
       const votes = (view: AnyView) => (spec.other.not ? votesOf(view)[0] : new Set())
       return make.refines(abstract, {
         ...reason,
@@ -224,10 +239,14 @@ export function propertyOf(spec: PropertySpec, make: PropertyKinds<AnyView>, tra
       return make.alwaysPossible(p, reason)
     case 'leadsTo':
       return make.leadsTo(p, q, options)
-    case 'settles':
-      return make.settles((view) => [p(view), votesOf(view), spec.other.not && keysOf(view, traits)], options)
+    case 'settles': {
+      const { sent } = dataOf(traits.data)
+      const ownIdsOf = (view: AnyView) =>
+        traits.data.holds === 'ids' ? nodesIn(view).map(({ context }) => sent(context.data)) : []
+      return make.settles((view) => [p(view), votesOf(view), spec.other.not && ownIdsOf(view)], options)
+    }
     case 'converges':
-      return make.converges((view) => (spec.claim.not ? votesOf(view) : nodesIn(view, traits).map(placeOf)), options)
+      return make.converges((view) => (spec.claim.not ? votesOf(view) : nodesIn(view).map(placeOf)), options)
     case 'eventuallyConsistent':
       return make.eventuallyConsistent(object, options)
     default:

@@ -28,8 +28,9 @@ export function withinOf(
   traits: Traits,
 ): (view: AnyView) => boolean {
   const partOf = ({ message, from }: Message) => (pairs === 'type' ? message.type : from)
+  const holds = nodes && predicateOf(nodes, traits)
   return (view) =>
-    (!nodes || predicateOf(nodes, traits)(view) || (whenQuiet === true && view.messages.length > 0)) &&
+    (!holds || holds(view) || (whenQuiet === true && view.messages.length > 0)) &&
     (length === undefined || view.messages.length <= length) &&
     (!contents || view.messages.filter(({ message }) => message.type === contents.type).length <= contents.max) &&
     (!pairs || view.messages.every((one) => view.messages.every((other) => partOf(one) === partOf(other))))

@@ -5,7 +5,7 @@ import { eventsFor } from '../../../../protocols/model/roles/anyNode.js'
 import { Random } from '../../../../server/engine/search/index.js'
 import { choosing } from '../../reference/outcomes.js'
 import type { AnyView } from '../../reference/view.js'
-import { summaryOf } from '../random/properties.js'
+import { summarizer } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
 import { PlainNode } from './plainNode.js'
 
@@ -102,7 +102,7 @@ function summariesOf(
   const nodeView = (id: string) => ({ ...actors.get(id)!.getSnapshot(), up: true })
   const summary = () => {
     const view = Object.fromEntries(Object.entries(byRole).map(([role, ids]) => [role, ids.map(nodeView)]))
-    return summaryOf(view as unknown as AnyView, traitsOf(spec))
+    return summarizer(traitsOf(spec))(view as unknown as AnyView)
   }
   const summaries = [summary()]
   for (let next = possible(); next.length > 0 && summaries.length <= steps; next = possible()) {

@@ -6,7 +6,7 @@ import { EntryPaths, hiddenStepsOf, type PathStep } from '../../../../server/eng
 import { StateSpace } from '../../../../server/engine/properties/index.js'
 import { Model, Views, vectorsOf } from '../../../../server/engine/semantics/index.js'
 import { Replay } from '../../../../server/engine/traces/writer.js'
-import { summaryOf } from '../random/properties.js'
+import { summarizer } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
 
 export interface AmbiguousSteps {
@@ -72,11 +72,11 @@ function vagueSteps({ nodes }: Model, choice: number): RunStep[] {
 
 function summariser(space: StateSpace, spec: ProtocolSpec): (run: Run) => string[] {
   const views = new Views(space.model)
-  const traits = traitsOf(spec)
+  const summaryOf = summarizer(traitsOf(spec))
   const known: string[] = []
   const summaryAt = (state: number) => {
     const { locals, network } = vectorsOf(space, state)
-    return summaryOf(views.of(locals, network) as never, traits)
+    return summaryOf(views.of(locals, network) as never)
   }
   return ({ start, path }) => [start, ...path.map(({ end }) => end)].map((state) => (known[state] ??= summaryAt(state)))
 }

@@ -7,7 +7,7 @@ import { clockStart } from '../../../../server/common/wire/text/times.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { fromJson } from '../../reference/replay.js'
 import type { AnyView } from '../../reference/view.js'
-import { type Claim, type Kind, type PropertySpec, summaryOf } from '../random/properties.js'
+import { type Claim, type Kind, type PropertySpec, summarizer } from '../random/properties.js'
 import { definitionOf, type ProtocolSpec, propertyName, protocolOf, traitsOf } from '../random/protocols.js'
 import { assertNothingHidden, checked, type Trial } from './law.js'
 
@@ -21,9 +21,9 @@ interface Watched {
 /** The protocol with two more properties, which always hold and note the states that they see. */
 export function watched(spec: ProtocolSpec): Watched {
   const definition = definitionOf(spec)
-  const traits = traitsOf(spec)
+  const summaryOf = summarizer(traitsOf(spec))
   const [seen, stuck] = [new Set<string>(), new Set<string>()]
-  const noteIn = (summaries: Set<string>) => (view: AnyView) => Boolean(summaries.add(summaryOf(view, traits)))
+  const noteIn = (summaries: Set<string>) => (view: AnyView) => Boolean(summaries.add(summaryOf(view)))
   const properties = (make: PropertyKinds<AnyView>) => ({
     ...definition.properties?.(make as never),
     seen: make.always(noteIn(seen)),
@@ -63,7 +63,7 @@ function summariesOfLoop({ nodes, initial, steps, loop }: Trace, spec: ProtocolS
         { up, status, clock, context: fromJson(context), matches: (state: string) => state === value },
       ]
     }
-    return summaryOf(view as unknown as AnyView, traitsOf(spec))
+    return summarizer(traitsOf(spec))(view as unknown as AnyView)
   })
   return [...new Set(summaries.slice(loop))]
 }
