@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { maxTries } from '../../../server/strategies/rising/invariance.js'
 import { Counts, type Minimums } from '../../seeded.js'
 import { literal } from '../fuzz/source.js'
+import { shrinksFailures } from '../shrinking.js'
 import { bounds } from './bounds.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
@@ -26,6 +27,7 @@ import { runsAreRuns } from './runsAreRuns.js'
 import { scheduler } from './scheduler.js'
 import { type Law, outcomeOf, type Trial } from './support/law.js'
 
+export const usualTries = { ...maxTries }
 // Random machines only add and compare times and terms. Probing a thousand other dates would take most of the time.
 Object.assign(maxTries, { steps: 0, functions: 0 })
 
@@ -133,7 +135,7 @@ export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): 
   })
   // Each law gets other protocols for a seed. A fixed factor keeps them when a law is added.
   const own = seed * 10 + Object.keys(laws).indexOf(name)
-  await counts.draw(property, { seed: own, unbiased: true }).catch((error) => {
+  await counts.draw(property, { seed: own, unbiased: true, endOnFailure: !shrinksFailures }).catch((error) => {
     if (!broken) throw error
   })
   return { protocols, outcomes, ...(broken && { broken: reportOf(name, seed, broken) }) }

@@ -2,6 +2,10 @@
  * Compares the product with XState on the random machine of a seed, and finds a small machine that shows a difference.
  */
 
+import assert from 'node:assert/strict'
+import { chunk } from 'es-toolkit'
+import { asOneCheck } from '../../../server/engine/code/perCheck.js'
+import { shrinksFailures } from '../shrinking.js'
 import { compareFamily } from './actors/compare.js'
 import { randomFamily } from './actors/randomFamily.js'
 import type { Case } from './case.js'
@@ -25,12 +29,25 @@ class Trials<Term extends object> {
     return this.differenceOf(seed, this.draw(seed))
   }
 
+  async assertAlike(seeds: readonly number[]): Promise<void> {
+    // Within one check, the libraries that the machines call are read only once.
+    for (const some of chunk(seeds, 100)) {
+      await asOneCheck(async () => {
+        for (const seed of some) {
+          const difference = this.differs(seed)
+          assert.ok(!difference, difference && this.told(seed, difference))
+        }
+      })
+    }
+  }
+
   /** Text of a difference with the smallest machine found for it, which can be pasted into a test. */
   told(seed: number, { way, what }: Difference): string {
-    const small = smallest(this.draw(seed), (term) => {
+    const differsAlike = (term: Term) => {
       const other = this.differenceOf(seed, term)
       return other?.way === way && other.what === what
-    })
+    }
+    const small = shrinksFailures ? smallest(this.draw(seed), differsAlike) : this.draw(seed)
     const { after, judge, ours } = this.differenceOf(seed, small) as Difference
     return [
       `Seed ${seed}, ${way}: XState and the product differ in the ${what}.`,

@@ -1,4 +1,4 @@
-/** What `npm test` tries of each law. The type of the table demands a row for every law. */
+/** What `npm test` and `npm run test:slow` try of each law. The types of the tables demand a row for every law. */
 import {
   type LawName,
   seedOfApplications,
@@ -17,21 +17,37 @@ type File = 'laws' | 'runs' | 'searches'
 /** This seed has connections and endless crashes. */
 const seedOfConnections = 2
 
-/** The number of protocols to compare, by seed. */
+/** For `npm test`: a seed whose protocols take little time, and the number of them to compare. */
+const samples: Record<LawName, readonly [seed: number, compared: number]> = {
+  moreBehaviour: [seedOfBrowsers, 3],
+  declaredFaults: [seedOfConnections, 3],
+  lessBehaviour: [5, 1],
+  doubts: [seedOfHandlers, 3],
+  runsAreRuns: [seedOfApplications, 3],
+  counterexamples: [seedOfWrites, 2],
+  fairness: [seedOfHandlers, 2],
+  from: [seedOfHandlers, 1],
+  neutralOptions: [seedOfDeadEnds, 1],
+  remembered: [seedOfHandlers, 1],
+  messageSets: [0, 1],
+  scheduler: [0, 1],
+  bounds: [seedOfHandlers, 1],
+  idleTime: [0, 1],
+  goodWeather: [seedOfHandlers, 1],
+  drawnStarts: [0, 1],
+  mishapScope: [seedOfSyncs, 3],
+  macroSteps: [seedOfSyncs, 3],
+}
+
+/** For the slow tests: the number of protocols to compare, by seed. */
 const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
-  moreBehaviour: [
-    'laws',
-    { 0: 6, [seedOfConnections]: 3, [seedOfSyncs]: 3, [seedOfHandlers]: 3, [seedOfBrowsers]: 3, [seedOfDeadEnds]: 3 },
-  ],
-  declaredFaults: ['laws', { 0: 12, [seedOfConnections]: 3, [seedOfHandlers]: 3 }],
+  moreBehaviour: ['laws', { 0: 6, [seedOfConnections]: 3, [seedOfSyncs]: 3, [seedOfHandlers]: 3, [seedOfDeadEnds]: 3 }],
+  declaredFaults: ['laws', { 0: 12, [seedOfHandlers]: 3 }],
   lessBehaviour: ['laws', { 5: 6 }],
-  doubts: ['laws', { 0: 1, [seedOfHandlers]: 3 }],
-  runsAreRuns: ['runs', { 0: 12, [seedOfWrites]: 4, [seedOfHandlers]: 3, [seedOfApplications]: 3, [seedOfStores]: 3 }],
-  counterexamples: [
-    'runs',
-    { 0: 8, [seedOfConnections]: 3, [seedOfWrites]: 2, [seedOfHandlers]: 3, [seedOfStores]: 2 },
-  ],
-  fairness: ['runs', { 0: 13, [seedOfHandlers]: 2 }],
+  doubts: ['laws', { 0: 1 }],
+  runsAreRuns: ['runs', { 0: 12, [seedOfWrites]: 4, [seedOfHandlers]: 3, [seedOfStores]: 3 }],
+  counterexamples: ['runs', { 0: 8, [seedOfConnections]: 3, [seedOfHandlers]: 3, [seedOfStores]: 2 }],
+  fairness: ['runs', { 0: 13 }],
   from: ['runs', { 0: 5, [seedOfHandlers]: 3 }],
   neutralOptions: ['searches', { 0: 15, [seedOfHandlers]: 3, [seedOfDeadEnds]: 3 }],
   remembered: ['searches', { 0: 5, [seedOfHandlers]: 3 }],
@@ -39,10 +55,14 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   scheduler: ['searches', { 0: 20, [seedOfHandlers]: 3 }],
   bounds: ['searches', { 0: 6, [seedOfHandlers]: 2 }],
   idleTime: ['laws', { 0: 3, [seedOfHandlers]: 1 }],
-  goodWeather: ['runs', { 5: 2, [seedOfHandlers]: 1 }],
+  goodWeather: ['runs', { 5: 2 }],
   drawnStarts: ['runs', { 0: 3 }],
-  mishapScope: ['searches', { 0: 6, [seedOfConnections]: 3, [seedOfSyncs]: 3, [seedOfHandlers]: 2 }],
-  macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3, [seedOfHandlers]: 3 }],
+  mishapScope: ['searches', { 0: 6, [seedOfConnections]: 3, [seedOfHandlers]: 2 }],
+  macroSteps: ['searches', { 0: 19, [seedOfHandlers]: 3 }],
+}
+
+export function testSamples(): void {
+  for (const [name, [seed, compared]] of Object.entries(samples)) testLaw(name as LawName, { compared }, seed)
 }
 
 export function testLawsOf(wanted: File): void {
