@@ -14,6 +14,7 @@ import { directSteps } from './planted/directSteps.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
+import { oracles } from './planted/oracles.mjs'
 import { proofs } from './planted/proofs.mjs'
 import { reductions } from './planted/reductions.mjs'
 import { semantics } from './planted/semantics.mjs'
@@ -27,6 +28,7 @@ const areas = {
   forEach,
   handlers,
   liveness,
+  oracles,
   proofs,
   reductions,
   semantics,

@@ -1,6 +1,6 @@
 /**
  * `node test/oracles/faults/plant.mjs AREA/NAME` plants a fault in a copy of `out`, which `npm run compile` has written. It
- * passes if the fault's test passes before, and fails after.
+ * passes if the fault's test fails. The other suites show that this test passes without the fault.
  */
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
@@ -20,13 +20,8 @@ assert.ok(fault, `There is no fault "${name}". The faults are:\n${Object.keys(fa
 const copy = copyOfBuild()
 const inCopy = (source) => path.join(copy, path.relative(repository, compiledFile(source)))
 
-const before = await runTrap()
-assert.ok(before.passed > 0, `No test of ${fault.trap} has "${fault.test}" in its title.`)
-assert.deepEqual(before.failures, [], 'The test fails without the fault.')
 plant()
-const { failures } = await runTrap()
-assert.ok(failures.length > 0, `The fault has survived "${fault.test}" of ${fault.trap}.`)
-console.log(`Caught by ${failures[0].split('\n').slice(0, 8).join('\n')}`)
+console.log(`Caught by ${(await firstFailure()).split('\n').slice(0, 8).join('\n')}`)
 
 /** Tests find files by their paths from `out`, so the rest of the repository is linked beside it. */
 function copyOfBuild() {
@@ -34,29 +29,56 @@ function copyOfBuild() {
   process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }))
   for (const entry of fs.readdirSync(repository).filter((each) => each !== 'out'))
     fs.symlinkSync(path.join(repository, entry), path.join(folder, entry))
-  const isCode = (file) => !/\.(map|ts|tsbuildinfo)$/.test(file)
-  fs.cpSync(path.join(repository, 'out'), path.join(folder, 'out'), { recursive: true, filter: isCode })
+  linkCode(path.join(repository, 'out'), path.join(folder, 'out'))
   return folder
+}
+
+/** Makes hard links, because Node.js would follow a symbolic one back to the modules without the fault. */
+function linkCode(source, target) {
+  fs.mkdirSync(target)
+  for (const entry of fs.readdirSync(source, { withFileTypes: true })) {
+    if (/\.(map|ts|tsbuildinfo)$/.test(entry.name)) continue
+    const link = entry.isDirectory() ? linkCode : linkOrCopy
+    link(path.join(source, entry.name), path.join(target, entry.name))
+  }
+}
+
+/** A hard link cannot lead to another file system. */
+function linkOrCopy(source, target) {
+  try {
+    fs.linkSync(source, target)
+  } catch {
+    fs.copyFileSync(source, target)
+  }
 }
 
 function plant() {
   const pieces = fs.readFileSync(path.join(repository, fault.file), 'utf8').split(fault.replace)
   assert.equal(pieces.length, 2, `The text to replace has to occur once in ${fault.file}.`)
   const { code } = transformSync(pieces.join(fault.by), { loader: 'ts', target: 'es2022' })
+  // Writing through the link would change the real build.
+  fs.rmSync(inCopy(fault.file))
   fs.writeFileSync(inCopy(fault.file), code)
+  process.env.PROTOCOL_NOTEBOOK_PLANTED = name
 }
 
 /** A file that cannot load, crashes or runs out of time has not caught the fault. */
-async function runTrap() {
+async function firstFailure() {
   const file = inCopy(fault.trap)
   const title = new RegExp(fault.test.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&'))
-  const result = { passed: 0, failures: [] }
-  for await (const { type, data } of run({ files: [file], testNamePatterns: [title], timeout: timeoutMs })) {
+  const rest = new AbortController()
+  const events = run({ files: [file], testNamePatterns: [title], timeout: timeoutMs, signal: rest.signal })
+  let hasRun = false
+  for await (const { type, data } of events) {
     if (type === 'test:stderr') process.stderr.write(data.message)
     if (!['test:pass', 'test:fail'].includes(type) || data.skip || data.details.type === 'suite') continue
     if (data.name === file) assert.notEqual(type, 'test:fail', `${fault.trap} has ended early: ${data.details.error}`)
-    else if (type === 'test:pass') result.passed++
-    else result.failures.push(`"${data.name}": ${data.details.error.message}`)
+    else if (type === 'test:pass') hasRun = true
+    else {
+      rest.abort()
+      return `"${data.name}": ${data.details.error.message}`
+    }
   }
-  return result
+  assert.ok(hasRun, `No test of ${fault.trap} has "${fault.test}" in its title.`)
+  assert.fail(`The fault has survived "${fault.test}" of ${fault.trap}.`)
 }

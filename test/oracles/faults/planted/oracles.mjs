@@ -1,0 +1,29 @@
+/** Faults of other areas, which a law of verdicts, the reference or the twin has to find without the help of a trap. */
+import { liveness } from './liveness.mjs'
+import { reductions } from './reductions.mjs'
+import { semantics } from './semantics.mjs'
+
+const macroSteps = { trap: 'test/oracles/laws/trials/searches.slow.test.ts', test: 'the law macroSteps' }
+const reference = { trap: 'test/oracles/fuzz/fuzz.test.ts', test: 'random protocols of every kind' }
+const busy = (world) => ({ trap: 'test/oracles/fuzz/busy.slow.test.ts', test: `protocols with ${world}` })
+const twin = (test) => ({ trap: 'test/oracles/twin/twin.slow.test.ts', test })
+
+/** @type {Record<string, import('../faults.mjs').Fault>} */
+export const oracles = {
+  invisibleWithAnotherProjection: { ...reductions.invisibleWithAnotherProjection, ...macroSteps },
+  eagerAlthoughVisible: { ...reductions.eagerAlthoughVisible, ...macroSteps },
+  holesAreFilled: { ...semantics.holesAreFilled, ...twin('in place') },
+  aliasesAreLost: { ...semantics.aliasesAreLost, ...twin('in place') },
+  falseGuardsAreNotAsked: { ...semantics.falseGuardsAreNotAsked, ...twin('statecharts') },
+  equalMessagesMerge: { ...semantics.equalMessagesMerge, ...reference },
+  lastPartitionIsMissing: { ...semantics.lastPartitionIsMissing, ...busy('a partition') },
+  allKeysAreDurable: { ...semantics.allKeysAreDurable, ...busy('a crash') },
+  messagesAreDueEarly: { ...semantics.messagesAreDueEarly, ...busy('a timing') },
+  predicateCachedByNodes: { ...semantics.predicateCachedByNodes, ...busy('a loss') },
+  historyIsNoPartOfState: { ...semantics.historyIsNoPartOfState, ...busy('no fault') },
+  weakIsStrong: { ...liveness.weakIsStrong, ...busy('') },
+  resetTimerStaysOwed: { ...liveness.resetTimerStaysOwed, ...busy('') },
+  livenessHoldsAfterCut: { ...liveness.livenessHoldsAfterCut, ...busy('a bound') },
+  duplicateIsProgress: { ...liveness.duplicateIsProgress, ...busy('duplicates') },
+  crashIsAWayOut: { ...liveness.crashIsAWayOut, ...busy('a crash') },
+}
