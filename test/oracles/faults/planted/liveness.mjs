@@ -18,7 +18,7 @@ export const liveness = {
   },
   resetTimerStaysOwed: {
     file: 'server/engine/search/liveness/obligations.ts',
-    replace: 'return later && later.forgotten === timer.forgotten ? []',
+    replace: 'return isSame ? []',
     by: 'return true ? []',
     trap: 'test/server/engine/search/liveness/fairnessTraps.test.ts',
     test: 'a timer that is reset for ever need not fire',
