@@ -30,7 +30,7 @@ const worlds = {
 const spec = fc.record({
   states: fc.tuple(state, state, state),
   pings: fc.constantFrom(1, 1, 2),
-  inputs: fc.constantFrom(1, 'unbounded'),
+  inputs: fc.constantFrom<1 | 'unbounded'>(1, 'unbounded'),
   fairness: fc.record({ timers: level, deliveries: level, inputs: level }),
 })
 
