@@ -13,6 +13,7 @@ import {
   hasActors,
   knownRoles,
   messagesSentBy,
+  type RoleMessage,
   raisedBy,
   receiversOf,
 } from '../conversation.js'
@@ -32,6 +33,11 @@ export const unheardMessage: Rule = {
     for (const { roles, sent } of conversationsIn(index)) {
       for (const each of sent) {
         const { type } = each.message
+        if (isBroadcastToNobody(index, each)) {
+          const advice = `${each.role.name.name} is the only node of its role. Name the receivers with \`{ to: ... }\`.`
+          yield { ...type, message: `The broadcast "${type.name}" reaches nobody, because ${advice}` }
+          continue
+        }
         const receivers = receiversOf(roles, each)
         const machines = receivers.map(({ machine }) => machine)
         if (machines.length === 0 || machines.some((machine) => handles(machine, type.name) || hasActors(machine)))
@@ -51,6 +57,18 @@ export const unheardMessage: Rule = {
     }
     yield* unheardFromOutside(index)
   },
+}
+
+/** Without `to` or `context.peers`, a broadcast goes to the other nodes of the sender's role. */
+function isBroadcastToNobody(
+  { files, protocols }: MachineIndex,
+  { sending: { how, node }, role }: RoleMessage,
+): boolean {
+  if (how !== 'broadcast' || !ts.isCallExpression(node) || node.arguments.length > 1) return false
+  const isAlone = protocols.every(({ roles }) =>
+    roles.every((each) => each.machine !== role.machine || each.count === 1),
+  )
+  return isAlone && ![...files.values()].some(({ text }) => /\bpeers\b/.test(text))
 }
 
 /** A finding for a sent type that resembles a handled one. The editor marks the one that is more likely the typo. */
