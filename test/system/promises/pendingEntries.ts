@@ -1,10 +1,11 @@
 /** A protocol that changes an entry in place, which is both in a log and in an index. Any release can check it. */
-import { assign, createMachine, enqueueActions, type MachineContext } from 'xstate'
+import { type AnyEventObject, assign, createMachine, enqueueActions, type MachineContext } from 'xstate'
 import type * as Library from '../../../server/api.js'
 
 /** @param resets does a step store a literal of the machine where an equal list was before? */
 export function pendingEntries({ protocol, broadcast, reply }: typeof Library, resets: boolean) {
   const primary = createMachine({
+    types: { events: {} as AnyEventObject },
     context: (): MachineContext => ({ log: [], pending: new Map(), other: [] }),
     on: {
       write: {

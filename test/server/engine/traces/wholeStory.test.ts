@@ -10,7 +10,7 @@ import { simulate } from '../../../../server/tools/simulator/simulate.js'
 
 const mistakes = {
   'a message to nobody': send(() => 'nobody1', { type: 'ask' }),
-  'a broadcast without receivers': broadcast({ type: 'ask' }),
+  'a broadcast without receivers': [assign({ peers: 2 }), broadcast({ type: 'ask' })],
   'a reply to a timer': reply({ type: 'answer' }),
   'a value that is no data': assign({ key: () => Symbol() }),
 }

@@ -177,7 +177,7 @@ export const isChangeInPlace = (error: unknown): boolean =>
 /** Why a change in place is refused even on a copy. */
 export const sharedObject =
   'A check follows a change in place only in the context of a node, and only if nothing else may hold the same ' +
-  'object, such as a constant or a closure. Store a copy, or use assign with one.'
+  'object, such as a constant or a closure. Store a copy of it, or use assign with a copy.'
 
 /** Says that a step has had the binary data in a value. It cannot be frozen, so it is compared after any code. */
 export function lendBytes(value: unknown): void {
