@@ -15,7 +15,7 @@ export const isLong = Boolean(process.env.PROTOCOL_NOTEBOOK_LONG)
 /** Name of the running test, if the long tests leave it out. */
 let shortTestName: string | undefined
 
-/** Declares a test of `npm test`. */
+/** Declares a test of the file's own suite. */
 export function test(name: string, body: Body): void {
   if (isLong) return
   nodeTest(name, async (context) => {
@@ -40,12 +40,12 @@ export function scaledTest(name: string, body: Body): void {
   })
 }
 
-/** @returns `few` in `npm test`, and `many` in `npm run test:long` */
+/** @returns `few` in the file's own suite, and `many` in `npm run test:long` */
 export function effort<T>(few: T, many: T): T {
   if (shortTestName)
     throw new Error(`The large case of "${shortTestName}" would never run. Declare it with scaledTest.`)
   return isLong ? many : few
 }
 
-/** Number of random trials: a fifth of `many` in `npm test`. */
+/** Number of random trials: a fifth of `many` outside the long tests. */
 export const trials = (many: number): number => effort(Math.ceil(many / 5), many)

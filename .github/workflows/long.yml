@@ -17,8 +17,12 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - name: long tests
-            command: npm run test:long
+          - name: engines
+            command: npm run test:long -- engines
+          - name: gallery
+            command: npm run test:long -- gallery
+          - name: release
+            command: npm run test:long -- release
             needsWine: true
           - name: planted faults
             command: npm run test:faults

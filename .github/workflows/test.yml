@@ -30,6 +30,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      - run: npm run test:slow
 
   # `npm test` needs code-server and Redis, which have no builds for Windows, and its scenes press the keys of Linux.
   desktop:
@@ -48,6 +49,6 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run test:quick
+      - run: npm test -- --suite portable
       - run: npm run package
       - run: node dist/cli.js run --types fail notebooks/gallery/two-generals.protocol.md

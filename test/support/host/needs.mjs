@@ -48,6 +48,14 @@ export const needs = {
  * @returns {string[]} arguments for setUp.mjs
  */
 export function needsOf(files, { isLong = files.some((file) => file.includes('.long.')) } = {}) {
+  const texts = textsWithImports(files)
+  return Object.entries(needs)
+    .filter(([, { call, onlyLong }]) => (isLong || !onlyLong) && texts.some((text) => call?.test(text)))
+    .map(([name]) => name)
+}
+
+/** The sources of some test files, and of what they import from `test`. */
+export function textsWithImports(files) {
   const reached = new Set(files)
   const texts = []
   for (const file of reached) {
@@ -55,9 +63,7 @@ export function needsOf(files, { isLong = files.some((file) => file.includes('.l
     texts.push(text)
     for (const imported of importsOf(file, text)) reached.add(imported)
   }
-  return Object.entries(needs)
-    .filter(([, { call, onlyLong }]) => (isLong || !onlyLong) && texts.some((text) => call?.test(text)))
-    .map(([name]) => name)
+  return texts
 }
 
 /** These name every installation. */

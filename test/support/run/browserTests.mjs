@@ -6,7 +6,7 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import Mocha from 'mocha'
 import { installBrowser } from '../host/install.mjs'
-import { tell } from './command.mjs'
+import { tell, tellFailure } from './command.mjs'
 
 installBrowser()
 
@@ -16,7 +16,10 @@ const mocha = new Mocha({ color: false, timeout: 1_800_000, grep: new RegExp(val
 for (const file of files) mocha.addFile(path.resolve(file))
 await mocha.loadFilesAsync()
 const retried = []
-const runner = mocha.run((failed) => tell({ passed: runner.stats.passes, failed, retried }))
+const tests = []
+const runner = mocha.run((failed) => tell({ passed: runner.stats.passes, failed, retried, tests }))
+runner.on('pass', ({ title, duration }) => tests.push({ name: title, seconds: duration / 1000 }))
+runner.on('fail', ({ title }, error) => tellFailure(title, error))
 runner.on('retry', ({ title }, error) => {
   retried.push(title)
   console.log(`  RETRY ${title}: ${error.stack}`)

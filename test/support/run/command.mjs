@@ -2,6 +2,7 @@ import path from 'node:path'
 import spawn from 'cross-spawn'
 import { repository } from '../../../scripts/locations.mjs'
 
+const maxFailureLines = 20
 const preloaded = JSON.stringify(path.join(import.meta.dirname, 'optimiseLater.cjs'))
 
 /** Environment variables that save CPU time in short-lived processes. */
@@ -9,10 +10,11 @@ export const optimisingLater = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''
 
 /**
  * Runs a command of the tests in the repository.
+ * @param {(text: string) => void} [onFailure] gets what the command reports with `tellFailure`
  * @returns {Promise<{ passed: number, failed: number, output: string }>} with all that the command reported with `tell`.
  * If it reported nothing, it counts as one test, which passes with exit code 0.
  */
-export function runCommand([name, ...args], env) {
+export function runCommand([name, ...args], env, onFailure) {
   return new Promise((resolve) => {
     const child = spawn(name, args, {
       cwd: repository,
@@ -25,8 +27,9 @@ export function runCommand([name, ...args], env) {
       output += text
     }
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', print)
-    child.on('message', (counts) => {
-      told = counts
+    child.on('message', (message) => {
+      if (message.failure) onFailure?.(message.failure)
+      else told = message
     })
     child.once('error', (error) => {
       print(`${error}\n`)
@@ -38,6 +41,13 @@ export function runCommand([name, ...args], env) {
       resolve({ ...counts, output })
     })
   })
+}
+
+/** Reports a failed test at once, because the rest of its part may take minutes. */
+export function tellFailure(name, error) {
+  const cause = error?.cause ?? error
+  const lines = String(cause?.stack ?? cause).split('\n')
+  process.send?.({ failure: [name, ...lines.slice(0, maxFailureLines)].join('\n    ') })
 }
 
 /** Ends this process, and reports the numbers of passed and failed tests to the process that started it. */

@@ -1,20 +1,27 @@
-/** The sources with which each long part has passed. The file is written after each part, so a stopped run can resume. */
+/** The inputs with which each long part has passed. The file is written after each part, so a stopped run resumes. */
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { repository } from '../../../scripts/locations.mjs'
+import { inputsOf } from './groups.mjs'
+
+const digestOf = (data) => createHash('sha256').update(data).digest('hex').slice(0, 16)
 
 /** @param {string} root of a git checkout that ignores `artifacts` */
 export function openJournal(root = repository) {
   const file = path.join(root, 'artifacts', 'passed.json')
-  const passed = fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {}
-  const sources = digestOfSources(root)
+  const read = () => (fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {})
+  const sources = digestsOfSources(root)
+  const digestOfInputs = (part) => {
+    const isInput = inputsOf(part)
+    return digestOf(JSON.stringify([process.version, sources.filter(([name]) => isInput(name))]))
+  }
   return {
-    hasPassed: ({ name }) => passed[name] === sources,
+    hasPassed: (part) => part.name in read() && read()[part.name] === digestOfInputs(part),
 
-    write({ name }, { failed }) {
-      passed[name] = failed === 0 ? sources : undefined
+    write(part, { failed }) {
+      const passed = { ...read(), [part.name]: failed === 0 ? digestOfInputs(part) : undefined }
       fs.mkdirSync(path.dirname(file), { recursive: true })
       fs.writeFileSync(file, `${JSON.stringify(passed, undefined, 2)}\n`)
     },
@@ -22,13 +29,11 @@ export function openJournal(root = repository) {
 }
 
 /** Includes uncommitted changes, but no ignored files. */
-function digestOfSources(root) {
+function digestsOfSources(root) {
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
   const listed = execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 26 }).split('\0')
-  const hash = createHash('sha256')
-  for (const name of listed.sort()) {
-    const file = path.join(root, name)
-    if (fs.statSync(file, { throwIfNoEntry: false })?.isFile()) hash.update(`${name}\0`).update(fs.readFileSync(file))
-  }
-  return hash.digest('hex').slice(0, 8)
+  return listed
+    .sort()
+    .filter((name) => fs.statSync(path.join(root, name), { throwIfNoEntry: false })?.isFile())
+    .map((name) => [name, digestOf(fs.readFileSync(path.join(root, name)))])
 }

@@ -1,7 +1,5 @@
 /** The end of a test run's output. It repeats the failures, because the last lines are often all that CI shows. */
 
-const repeatedCharacters = 4000
-const slowestShown = 10
 /** One retry may be due to a busy machine. Each further one counts as a failure. */
 const maxRetries = 1
 
@@ -14,17 +12,23 @@ function totalOf(results) {
 
 export const isGreen = (results) => totalOf(results).failed === 0
 
-function slowestParts(results) {
-  const slowest = results.toSorted((one, other) => other.seconds - one.seconds).slice(0, slowestShown)
-  return ['The slowest parts:', ...slowest.map(({ name, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${name}`)]
+function slowest(what, all, count) {
+  const shown = all.toSorted((one, other) => other.seconds - one.seconds).slice(0, count)
+  const lines = shown.map(({ name, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${name}`)
+  return lines.length > 0 ? [`\nThe slowest ${what}:`, ...lines] : []
 }
 
 export function summarise(results, seconds) {
   const { passed, failed, retried } = totalOf(results)
-  const failures = results
-    .filter((result) => result.failed > 0)
-    .map(({ name, output }) => `── ${name} has failed. The end of its output:\n${output.slice(-repeatedCharacters)}`)
+  const tests = results.flatMap((result) => result.tests ?? [])
+  const failures = results.flatMap(({ name, failures = [] }) => failures.map((text) => `\n✗ ${name}: ${text}\n`))
   const retries = retried.length > 0 ? ` (retried: ${retried.join('; ')})` : ''
   const total = `${passed} passed, ${failed} failed${retries}`
-  return [...slowestParts(results), ...failures, `In ${Math.round(seconds)} s:`, total].join('\n')
+  return [
+    ...slowest('tests', tests, 10),
+    ...slowest('parts', results, 3),
+    ...failures,
+    `In ${Math.round(seconds)} s:`,
+    total,
+  ].join('\n')
 }

@@ -8,6 +8,7 @@ import { run } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { scratchFolder } from '../../../scripts/locations.mjs'
+import { ownTimeOf } from './starvation.mjs'
 
 // Only a guard against a hang. The largest random trials take over ten minutes on an idle machine.
 const defaultSeconds = (process.env.PROTOCOL_NOTEBOOK_LONG ? 90 : 15) * 60
@@ -15,10 +16,10 @@ const testSeconds = Number(process.env.PROTOCOL_NOTEBOOK_TEST_SECONDS ?? default
 const maxRestarts = 3
 
 /** @returns {Promise<{ events: object[], problem?: string }>} the events of node:test, and why they are incomplete */
-export async function runWatched(file) {
+export async function runWatched(file, options) {
   const endless = []
   for (;;) {
-    const { events, name, problem } = await runOnce(file, endless)
+    const { events, name, problem } = await runOnce(file, endless, options)
     if (name === undefined) return { events, problem }
     const stderr = events.filter(({ type }) => type === 'test:stderr').map(({ data }) => data.message)
     const reason = problem ?? `The process has ended during this test, or had nothing left to wait for.`
@@ -29,13 +30,14 @@ export async function runWatched(file) {
 }
 
 /** @returns also the name of the test that was running at the end */
-async function runOnce(file, endless) {
+async function runOnce(file, endless, { onEvent, testNamePatterns }) {
   const folder = scratchFolder('watched-tests')
   const [entry, log] = ['tests.mjs', 'log'].map((name) => path.join(folder, name))
   fs.writeFileSync(log, '{}\n')
   fs.writeFileSync(entry, entrySource(file, log, endless))
   const events = []
-  const ended = run({ files: [entry] }).forEach((event) => {
+  const ended = run({ files: [entry], testNamePatterns }).forEach((event) => {
+    onEvent(event)
     // Node.js reports a file without tests as a test that is named after it.
     if (event.type !== 'test:pass' || path.resolve(event.data.name) !== entry) events.push(event)
   })
@@ -50,16 +52,21 @@ import { watchTests } from ${JSON.stringify(new URL('watched.mjs', import.meta.u
 watchTests(${JSON.stringify(log)}, ${JSON.stringify(endless)})
 await import(${JSON.stringify(pathToFileURL(file))})`
 
-/** It counts its own rounds, so that a suspended machine ends no test. @returns why it has killed the process */
+/**
+ * It counts only the time that the test could use, so that neither a busy nor a suspended machine ends a test.
+ * @returns why it has killed the process
+ */
 async function killIfStalled(log, ended) {
   let [seen, seconds] = [0, 0]
+  let ownTime
   while (await Promise.race([ended, sleep(1000, true)])) {
     const { count, pid, name } = progressIn(log)
-    seconds = count === seen ? seconds + 1 : 0
+    if (count !== seen) ownTime = ownTimeOf(pid)
+    seconds = count === seen ? seconds + ownTime() : 0
     seen = count
     if (seconds < (name === undefined ? defaultSeconds : testSeconds)) continue
     process.kill(pid, 'SIGKILL')
-    return `${name === undefined ? 'Code outside of the tests' : 'This test'} has not ended within ${seconds} seconds.`
+    return `${name === undefined ? 'Code outside of the tests' : 'This test'} has not ended within ${Math.floor(seconds)} seconds.`
   }
   return undefined
 }

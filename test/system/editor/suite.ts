@@ -27,7 +27,7 @@ function writeCounts(passed: number, failed: number): void {
 
 /** Mocha would `require` the files, which deadlocks: VS Code resolves the import of 'vscode' on the waiting thread. */
 async function loadTests(mocha: Mocha, folder: string): Promise<void> {
-  for (const name of readdirSync(folder).filter((each) => each.endsWith('.test.js'))) {
+  for (const name of readdirSync(folder).filter((each) => each.endsWith('.slow.test.js'))) {
     const file = join(folder, name)
     mocha.suite.emit('pre-require', globalThis, file, mocha) // defines `describe` and `it`
     await import(pathToFileURL(file).href)

@@ -1,5 +1,5 @@
 /**
- * The quick tests that fail under Wine, by file and in their order, because it lacks what Windows has. They still run,
+ * The tests that fail under Wine, by file and in their order, because it lacks what Windows has. They still run,
  * and must fail, so that this list cannot outlive its causes. On Windows itself they must pass. The name of a file stands
  * for a failure while it loads.
  */
@@ -23,7 +23,7 @@ const needNativeCode = {
 }
 
 const needGit = {
-  'test/server/frontends/terminal/dependencies/dependencies.test.ts': [
+  'test/server/frontends/terminal/dependencies/dependencies.slow.test.ts': [
     'an edit concerns its own notebook, and no other whose files Git knows',
     'installed packages count as unchanged while the manifests are',
   ],
@@ -40,12 +40,12 @@ const needLinks = {
     'links are followed, and cycles give each notebook once',
     'a notebook behind a broken link is not left out',
   ],
-  'test/server/features/grading/submissions.test.ts': ["a link to a folder is not followed in a student's folder"],
+  'test/server/features/grading/submissions.slow.test.ts': ["a link to a folder is not followed in a student's folder"],
 }
 
 /** For a missing command, cmd.exe exits with 1, which cross-spawn relies on. Wine's exits with 9009. */
 const needCmd = {
-  'test/server/features/programs/drive.test.ts': ['a program that cannot start is an error'],
+  'test/server/features/programs/drive.slow.test.ts': ['a program that cannot start is an error'],
   'test/server/features/programs/processes.test.ts': [
     'a command that the system refuses at once is an error of its node',
   ],

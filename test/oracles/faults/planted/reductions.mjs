@@ -125,7 +125,7 @@ export const reductions = {
     file: 'server/engine/search/plan.ts',
     replace: 'Boolean(has.hunt) && !options.isSystematic',
     by: '!options.isSystematic',
-    trap: 'test/server/engine/checker/world/drawnStarts.test.ts',
+    trap: 'test/server/engine/checker/world/drawnStarts.slow.test.ts',
     test: 'does not make do',
   },
   deadLettersHideTies: {

@@ -30,13 +30,13 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   neutralOptions: [seedOfDeadEnds, 1],
   remembered: [seedOfHandlers, 1],
   messageSets: [0, 1],
-  scheduler: [0, 1],
+  scheduler: [seedOfHandlers, 1],
   bounds: [seedOfHandlers, 1],
   idleTime: [0, 1],
   goodWeather: [seedOfHandlers, 1],
   drawnStarts: [0, 1],
   mishapScope: [seedOfSyncs, 3],
-  macroSteps: [seedOfSyncs, 3],
+  macroSteps: [seedOfHandlers, 3],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -58,7 +58,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   goodWeather: ['runs', { 5: 2 }],
   drawnStarts: ['runs', { 0: 3 }],
   mishapScope: ['searches', { 0: 6, [seedOfConnections]: 3, [seedOfHandlers]: 2 }],
-  macroSteps: ['searches', { 0: 19, [seedOfHandlers]: 3 }],
+  macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3 }],
 }
 
 export function testSamples(): void {

@@ -21,7 +21,8 @@ const alone = (machine: AnyStateMachine) =>
 
 async function sizeOf(checked: Protocol, start: typeof FastPath.start): Promise<number[]> {
   FastPath.start = start
-  const { verdict, statistics } = await check(checked, { threads: 1 })
+  // On a busy machine, the default time limit would end the largest of these checks.
+  const { verdict, statistics } = await check(checked, { threads: 1, seconds: 3600 })
   assert.equal(verdict, 'holds')
   return [statistics.distinct, statistics.generated, statistics.depth]
 }
