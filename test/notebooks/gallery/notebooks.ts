@@ -21,7 +21,7 @@ export const originals: readonly string[] = names.filter((name) => !name.endsWit
 /** The notebooks whose work is counted. */
 export const mainLessons: readonly string[] = ['two-generals', 'primary-backup', 'raft', 'map-reduce']
 
-/** Notebooks that `npm test` runs. Each of the others is a part of the long tests. */
+/** Notebooks that CI runs. Each of the others is a part of the long tests. */
 export const small: readonly string[] = ['logs-of-a-system', ...mainLessons]
 
 /** The notebook that a part such as `gallery:raft` is about. */

@@ -31,7 +31,7 @@ export const needs = {
   browser: { installs: [playwright, chromium], call: /installBrowser\(/ },
   redis: { installs: process.platform === 'win32' ? [] : [redis], call: /installRedis\(/ },
   postgres: { installs: [postgres], call: /installPostgres\(/ },
-  clients: { installs: [clients], call: /(installClients|clientsFolder)\(/, onlyLong: true },
+  clients: { installs: [clients], call: /(installClients|clientsFolder)\(/ },
   mermaid: { installs: [mermaid], call: /installMermaid\(/ },
   cadical: { installs: [cadical], call: /installCadical\(/ },
   wine: { installs: process.platform === 'win32' ? [] : wineInstallations, call: /nodeUnderWine\(/ },

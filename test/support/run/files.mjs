@@ -31,6 +31,7 @@ export const ownProcess = [
   'extension/templates',
   'notebooks/gallery/roundTrips',
   'notebooks/gallery/runs',
+  'laws/simulations/simulations',
   'laws/trials/found',
   'laws/trials/laws',
   'laws/trials/runs',

@@ -40,7 +40,8 @@ function borrowedTraps() {
   // The faults of the oracles repeat those of the other areas.
   const named = Object.entries(faults).flatMap(([name, fault]) => (name.startsWith('oracles/') ? [] : fault))
   const slow = runnable.filter((file) => suiteOf(file) === 'slow' && named.some(({ trap }) => trap === file))
-  return partsOf(slow, (file) => `traps:${nameOf(file)}`).map((part) => {
+  // The simulator's take longest, so they begin first.
+  return partsOf(slow.toReversed(), (file) => `traps:${nameOf(file)}`).map((part) => {
     const titles = named.flatMap(({ trap, test }) => (trap === part.files[0] ? `--title=${test}` : []))
     return { ...part, command: [...part.command, ...titles] }
   })

@@ -43,6 +43,5 @@ test('the set-up names all that the user has to install before it installs anyth
 test('a file has the needs of what it imports, except for types', () => {
   assert.deepEqual(needsOf(['test/support/host/window.mjs']), ['vscode', 'browser'])
   assert.deepEqual(needsOf(['test/protocols/library/stores/operations.ts']), [])
-  assert.deepEqual(needsOf(['test/docs/types.ts']), [])
-  assert.deepEqual(needsOf(['test/docs/types.ts'], { isLong: true }), ['clients'])
+  assert.deepEqual(needsOf(['test/protocols/drivers/clients.ts']), ['clients'])
 })

@@ -111,14 +111,14 @@ export const reductions = {
     file: 'server/strategies/rising/invariance.ts',
     replace: '    this.#verifyReads()',
     by: '',
-    trap: 'test/server/engine/checker/risingDeadLetters.test.ts',
+    trap: 'test/server/engine/checker/risingDeadLetters.slow.test.ts',
     test: 'counts dead letters',
   },
   countersHideLettersBeforeBoot: {
     file: 'server/strategies/macroSteps/scope.ts',
     replace: 'areCrashesFinal(protocol) &&\n  obstacleToDropping({',
     by: 'obstacleToDropping({',
-    trap: 'test/server/engine/checker/risingDeadLetters.test.ts',
+    trap: 'test/server/engine/checker/risingDeadLetters.slow.test.ts',
     test: 'is no dead letter',
   },
   drawnStartsCountAsAll: {

@@ -1,6 +1,6 @@
 /** Faults in the figures and sentences of a simulation's report. */
 
-const trap = 'test/oracles/laws/simulations/simulations.test.ts'
+const trap = 'test/oracles/laws/simulations/sample.test.ts'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const simulations = {
