@@ -1,6 +1,6 @@
 /**
  * `node test/oracles/faults/plant.mjs AREA/NAME` plants a fault in a copy of `out`, which `npm run compile` has written. It
- * passes if the fault's test fails. The other suites show that this test passes without the fault.
+ * passes if the fault's test passes before, and fails after.
  */
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
@@ -20,8 +20,11 @@ assert.ok(fault, `There is no fault "${name}". The faults are:\n${Object.keys(fa
 const copy = copyOfBuild()
 const inCopy = (source) => path.join(copy, path.relative(repository, compiledFile(source)))
 
+assert.equal(await firstFailure(), undefined, 'The test fails without the fault.')
 plant()
-console.log(`Caught by ${(await firstFailure()).split('\n').slice(0, 8).join('\n')}`)
+const failure = await firstFailure()
+assert.ok(failure, `The fault has survived "${fault.test}" of ${fault.trap}.`)
+console.log(`Caught by ${failure.split('\n').slice(0, 8).join('\n')}`)
 
 /** Tests find files by their paths from `out`, so the rest of the repository is linked beside it. */
 function copyOfBuild() {
@@ -80,5 +83,5 @@ async function firstFailure() {
     }
   }
   assert.ok(hasRun, `No test of ${fault.trap} has "${fault.test}" in its title.`)
-  assert.fail(`The fault has survived "${fault.test}" of ${fault.trap}.`)
+  return undefined
 }
