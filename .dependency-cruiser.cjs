@@ -153,7 +153,7 @@ module.exports = {
           folder('server/engine/code'),
           '^server/common/threads/idleMemory',
           '^server/quickStart',
-          '^test/server/engine/checker/hiddenCode\\.test',
+          '^test/server/engine/checker/hiddenCode\\.slow\\.test',
         ],
       },
       to: { path: '(^|node_modules/)acorn(/|$)|^(node:)?inspector(/|$)' },

@@ -85,7 +85,7 @@ test('an error that is thrown again is named at its place', async () => {
   const inAssign = withLoad.createMachine({ invoke: { src: 'load', onError: { actions: assign(rethrow) as never } } })
   for (const machine of [inAction, inAssign, createMachine({ invoke: { src: inAction } })]) {
     const { text } = (await check(modelOf(machine))).properties.errors
-    assert.match(text, /is thrown again after `onError`: Error: .* failed \(.*everyFailure\.test\.[jt]s:\d+/)
+    assert.match(text, /is thrown again after `onError`: Error: .* failed \(.*everyFailure\.slow\.test\.[jt]s:\d+/)
   }
 })
 

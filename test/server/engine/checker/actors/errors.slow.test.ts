@@ -54,7 +54,10 @@ test('a throw violates the implied property, with the node, the error, its line 
   assert.deepEqual([verdict, asExpected, properties.small.verdict], ['violated', false, 'holds'])
   const { kind, text, trace } = properties[implied]
   assert.equal(kind, 'noUnhandledError')
-  assert.match(text, /^counter1 stops with an unhandled error: RangeError: too far \(.*errors\.test\.[jt]s:\d+:\d+\)\./)
+  assert.match(
+    text,
+    /^counter1 stops with an unhandled error: RangeError: too far \(.*errors\.slow\.test\.[jt]s:\d+:\d+\)\./,
+  )
   assert.deepEqual([trace?.steps.length, trace?.shortest], [3, true])
 })
 

@@ -104,7 +104,7 @@ suite('a check finds the error of the real actor', () => {
       const text = JSON.stringify(report)
       const error = String(actor.getSnapshot().error).replace(/\.$/, '')
       assert.ok(text.includes(JSON.stringify(error).slice(1, -1)), error)
-      assert.match(text, /dryRun\.test\.[jt]s:\d+/)
+      assert.match(text, /dryRun\.slow\.test\.[jt]s:\d+/)
     })
   }
 })

@@ -34,7 +34,7 @@ test('a counter that nothing stops has no end', async () => {
   assert.deepEqual(growing?.endless, { by: 2, with: 'beat' })
   assert.match(
     growthText(growing!),
-    /^the state space is infinite: `count` of `node` grows by 2 with each `beat` \(.+endless\.test.+\)$/,
+    /^the state space is infinite: `count` of `node` grows by 2 with each `beat` \(.+endless\.slow\.test.+\)$/,
   )
   assert.deepEqual((await check(model, { depth: 5 })).growing?.endless, { by: 2, with: 'beat' }, 'also if cut early')
 })
