@@ -18,11 +18,17 @@ export function writeBatch(sources) {
   return batch
 }
 
-/** Each file is a suite, so that its hooks stay its own. It loads when the file before it has ended. */
+const clocks = pathToFileURL(compiledFile('test/oracles/reference/time/nodeClocks.ts'))
+
+/**
+ * Each file is a suite, so that its hooks stay its own. It loads when the file before it has ended. Any use of the
+ * reference leaves its clocks behind, and the product would take them for a running step.
+ */
 const head = `import { after, describe } from 'node:test'
+import { hideClocks } from ${JSON.stringify(clocks)}
 const suite = (name, url) =>
   new Promise((next) =>
-    describe(name, () => import(url).then(() => after(() => next()), (error) => { next(); throw error })),
+    describe(name, () => import(url).then(() => after(() => { hideClocks(); next() }), (error) => { next(); throw error })),
   )`
 
 const suiteOf = (name, url) => `await suite(${JSON.stringify(name)}, ${JSON.stringify(url)})`
