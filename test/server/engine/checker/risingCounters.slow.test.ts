@@ -105,6 +105,9 @@ test('a leader that rotates among the nodes of a role gives the period', async (
 test('a gap that ends the election once it is wide enough makes no loop', async () => {
   const { verdict } = await checkSoon(election(givingIn(({ context, event }) => event.term! > context.term! + 20)))
   assert.equal(verdict, 'holds')
+  // The loop is not really taken for so long, so only a probe can find this gap.
+  const wide = await checkSoon(election(givingIn(({ context, event }) => event.term! > context.term! + 5000)))
+  assert.equal(wide.verdict, 'unknown')
 })
 
 test('a loop that ends at a computed term is no counterexample', async () => {

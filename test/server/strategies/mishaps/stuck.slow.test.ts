@@ -153,7 +153,17 @@ const endlessLoops = {
 
 const passingStalls = {
   'a retry that gives up at 50 tries': modelOf({ nodes: { a: retriesUntil((tries) => tries === 50) } }, finishes),
-  'a limit that only one round meets': modelOf({ nodes: { a: retriesUntil((tries) => tries === 50_000) } }, finishes),
+  // Without a helper in the guard, the loop is taken for only 200 rounds, so a probe has to find this limit.
+  'a limit that only one round meets': modelOf(
+    {
+      nodes: {
+        a: worker({
+          after: { 10: [{ guard: ({ context }) => context.tries === 5000, target: 'done' }, retry] },
+        } as Config),
+      },
+    },
+    finishes,
+  ),
   'a limit that the code computes': modelOf({ nodes: { a: retriesUntil((tries) => tries > 300 * 300) } }, finishes),
   'a deadline that no probe meets': modelOf(
     { nodes: { a: retriesUntil((tries) => tries * 1000 === 30_000) } },
