@@ -1,16 +1,23 @@
 /** One run of a cell, with its outputs in VS Code. */
 import { l10n, type NotebookCell, type NotebookCellExecution, NotebookCellOutput, NotebookCellOutputItem } from 'vscode'
+import { earlyKey } from '../../server/common/wire/blocks/early.js'
+import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
 import { type CellOutput, type OutputKind, outputKinds } from '../../server/common/wire/output.js'
-import { isSimulating, type Progress } from '../../server/common/wire/progress.js'
-import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
+import { type EarlyOutput, isSimulating, type Progress } from '../../server/common/wire/progress.js'
+import type { CheckProgress } from '../../server/common/wire/report.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
-import { errorItems, liveItems, outputItems } from './outputs.js'
-import { interimText } from './progressText.js'
+import { earlyItems, errorItems, liveItems, outputItems } from './outputs.js'
+import { interimText, statusText } from './progressText.js'
 
 /** Does the output replace the progress of its cell? */
 const endsProgress = ({ type }: CellOutput): boolean =>
   // Errors replace it too: VS Code fails to render an error that is added beside a live view that is then removed.
   type === 'error' || (type in outputKinds && outputKinds[type as OutputKind].isResult)
+
+const keysOf = ({ protocol, verdicts }: EarlyOutput): string =>
+  Object.entries(verdicts)
+    .map(([name, found]) => earlyKey(protocol, name, found))
+    .join()
 
 const failedCells = new WeakMap<NotebookCell, string>()
 
@@ -25,10 +32,12 @@ export class CellExecution {
   /** Resolves when VS Code has the latest change of the outputs. */
   #sent: Thenable<void> | undefined
   #outputs: NotebookCellOutput[] = []
-  /** Output that shows a running simulation, or the interim of a running doubt. The report replaces it. */
+  /** Output that shows a running simulation, or the interim of a running check or doubt. The report replaces it. */
   #progress: NotebookCellOutput | undefined
   /** Is the progress a live view? A live view receives progress by messages. */
   #isLive = false
+  /** Set if the progress shows the verdicts of a running check. */
+  #early: EarlyOutput | undefined
   /** True while VS Code has not yet acknowledged the latest progress update. */
   #isBehind = false
   /** The last output, if it is a stream to which more text can be added. */
@@ -37,12 +46,12 @@ export class CellExecution {
   /**
    * Creates a run that waits until {@link start} is called.
    *
-   * @param sendToViewers sends the progress of a simulation to the notebook's webviews
+   * @param sendToViewers sends progress to the notebook's webviews
    */
   constructor(
     readonly cell: NotebookCell,
     readonly execution: NotebookCellExecution,
-    readonly sendToViewers: (progress: SimulationProgress) => void,
+    readonly sendToViewers: (command: ViewerCommand) => void,
   ) {
     failedCells.delete(cell)
   }
@@ -62,6 +71,7 @@ export class CellExecution {
       this.#sent = this.execution.appendOutputItems(outputItems(output, this.cell.notebook), this.#stream.output)
       return
     }
+    if (output.type === 'error') this.#keepVerdicts()
     const shown = this.#add(outputItems(output, this.cell.notebook), endsProgress(output))
     this.#stream = output.type === 'stream' ? { name: output.stream, output: shown } : undefined
   }
@@ -72,10 +82,14 @@ export class CellExecution {
    * @returns `false` if the update was dropped
    */
   showProgress(progress: Progress): boolean {
+    if ('verdicts' in progress) return this.#showVerdicts(progress)
+    // Another call of the cell must not hide them.
+    if (this.#early) return true
+    const uri = this.cell.document.uri.toString()
     const live = isSimulating(progress)
     // A live view is not rendered again for each message, because the user may have paused it.
     if (live && this.#isLive && this.#progress) {
-      this.sendToViewers(progress)
+      this.sendToViewers({ type: 'progress', cell: uri, progress })
       return true
     }
     if (!live && this.#isBehind) return false
@@ -83,8 +97,33 @@ export class CellExecution {
     // An empty text only clears one that is out of date.
     if (!live && !interim && (this.#isLive || !this.#progress)) return true
     this.#isLive = live
-    const uri = this.cell.document.uri.toString()
-    const items = live ? liveItems(uri, progress) : [NotebookCellOutputItem.text(interim)]
+    this.#setProgress(live ? liveItems(uri, progress) : [NotebookCellOutputItem.text(interim)])
+    return true
+  }
+
+  /** Renders again only for a new verdict, because the user may be stepping through a counterexample. */
+  #showVerdicts(progress: CheckProgress): true {
+    const { protocol, verdicts = {} } = progress
+    const known = this.#early
+    if (known && known.protocol !== protocol) return true
+    const [cell, status] = [this.cell.document.uri.toString(), statusText(progress)]
+    this.#early = { type: 'early', version: 1, cell, protocol, verdicts, status }
+    this.#isLive = false
+    if (!known || keysOf(known) !== keysOf(this.#early)) this.#setProgress(earlyItems(this.#early))
+    else this.sendToViewers({ type: 'status', cell, status })
+    return true
+  }
+
+  /** The verdicts of a check that will have no report stay in the cell. */
+  #keepVerdicts(): void {
+    if (!this.#early) return
+    this.#add(
+      earlyItems({ ...this.#early, status: l10n.t('The check ended without a report, after these verdicts.') }),
+      true,
+    )
+  }
+
+  #setProgress(items: NotebookCellOutputItem[]): void {
     if (this.#progress) {
       const catchUp = () => {
         this.#isBehind = false
@@ -95,7 +134,6 @@ export class CellExecution {
       this.#progress = this.#add(items, false)
       this.#stream = undefined
     }
-    return true
   }
 
   /**
@@ -107,6 +145,7 @@ export class CellExecution {
       // VS Code allows outputs only after the cell has been started.
       if (!this.#started) this.execution.start(Date.now())
       this.#started = true
+      this.#keepVerdicts()
       this.#add(errorItems('NotRun', fault), true)
     } else if (this.#progress) {
       this.#outputs = this.#outputs.filter((output) => output !== this.#progress)
@@ -120,6 +159,7 @@ export class CellExecution {
     if (inPlaceOfProgress && this.#progress) {
       const output = this.#progress
       this.#progress = undefined
+      this.#early = undefined
       this.#sent = this.execution.replaceOutputItems(items, output)
       return output
     }

@@ -25,7 +25,6 @@ import {
   restartKernel,
   runCells,
 } from '../../server/common/wire/editor/messages.js'
-import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
 import { errorMessage } from '../../server/common/wire/errors.js'
 import type { Server } from '../client.js'
 import type { RunEnd } from '../results/result.js'
@@ -251,8 +250,7 @@ export class NotebookController implements Disposable {
     const uri = this.server.uriOf(cell.document.uri)
     const known = this.#executions.get(uri)
     if (known) return known
-    const execution = new CellExecution(cell, this.#controller.createNotebookCellExecution(cell), (progress) => {
-      const command: ViewerCommand = { type: 'progress', cell: cell.document.uri.toString(), progress }
+    const execution = new CellExecution(cell, this.#controller.createNotebookCellExecution(cell), (command) => {
       void this.#messaging.postMessage(command)
     })
     this.#executions.set(uri, execution)

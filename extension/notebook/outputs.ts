@@ -3,9 +3,10 @@
  * text for all other programs.
  */
 import { type NotebookCellOutput, NotebookCellOutputItem, type NotebookDocument } from 'vscode'
+import { earlyHeading } from '../../server/common/wire/blocks/early.js'
 import { type PrintedText, printedMime } from '../../server/common/wire/editor/resultAge.js'
 import { type CellOutput, liveMime, outputKinds } from '../../server/common/wire/output.js'
-import type { LiveOutput } from '../../server/common/wire/progress.js'
+import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
 import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
 import { displayed, valueMime } from '../../server/common/wire/value/display.js'
 import { firstLinesOf } from './cellPlaces.js'
@@ -38,6 +39,13 @@ export function liveItems(cell: string, progress: SimulationProgress): NotebookC
     NotebookCellOutputItem.json(live, liveMime),
     NotebookCellOutputItem.text(`${progress.protocol}: ${progressText(progress)}`),
   ]
+}
+
+/** Output items of a running check that has some verdicts. */
+export function earlyItems(output: EarlyOutput): NotebookCellOutputItem[] {
+  const { protocol, verdicts, status } = output
+  const lines = Object.entries(verdicts).map(([name, found]) => earlyHeading(protocol, name, found).text)
+  return [NotebookCellOutputItem.json(output, liveMime), NotebookCellOutputItem.text([status, ...lines].join('\n'))]
 }
 
 /**

@@ -25,6 +25,10 @@ export function interimText(progress: Progress): string {
   return survivors.length > 0 ? [l10n.t('Survived so far:'), ...survivors.slice(-maxSurvivors)].join('\n  ') : ''
 }
 
+/** Text above the verdicts of a check that runs on. */
+export const statusText = (progress: CheckProgress): string =>
+  [l10n.t('The check is still running.'), ...establishedLines(progress)].join(' ')
+
 export function progressText(progress: Progress): string {
   if (isSimulating(progress)) return simulatingText(progress)
   if (isFollowing(progress)) return followingText(progress)

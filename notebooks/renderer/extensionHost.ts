@@ -55,6 +55,8 @@ export class ExtensionHost {
       keepWalk: (exploration, how) => postMessage({ type: 'keepWalk', exploration, how }),
       onProgress: (cell, listen) =>
         this.#listen((command) => command.type === 'progress' && command.cell === cell && listen(command.progress)),
+      onStatus: (cell, listen) =>
+        this.#listen((command) => command.type === 'status' && command.cell === cell && listen(command.status)),
       layoutGraph: (request) => this.#graphs.ask((id) => postMessage({ type: 'graphWanted', id, request })),
       layoutChart: (request) => this.#charts.ask((id) => postMessage({ type: 'chartWanted', id, request, origin })),
     }

@@ -61,6 +61,8 @@ export interface Host {
   keepWalk?(exploration: Exploration, how: WalkFormat): void
   /** Calls `listen` with the progress of the simulation in a cell. @returns a function that stops the calls */
   onProgress?(cell: string, listen: (progress: SimulationProgress) => void): () => void
+  /** The same for the status of the check in a cell. */
+  onStatus?(cell: string, listen: (status: string) => void): () => void
   /** Calls `show` when a view must show a step. @returns a function that stops the calls */
   onShowStep?(show: (moment: TraceMoment) => void): () => void
 }

@@ -5,7 +5,7 @@ import type { StatechartAt } from '../../server/common/wire/chart/chart.js'
 import type { PrintedText } from '../../server/common/wire/editor/resultAge.js'
 import type { TraceBeside, TraceMoment } from '../../server/common/wire/editor/viewer.js'
 import type { ProtocolCard, Reports } from '../../server/common/wire/output.js'
-import type { LiveOutput } from '../../server/common/wire/progress.js'
+import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
 import { l10n } from '../../server/common/wire/text/l10n.js'
 import type { DisplayedValue } from '../../server/common/wire/value/display.js'
@@ -17,6 +17,7 @@ import { Lazy } from './Lazy.js'
 import { LazyPlots } from './plots/LazyPlots.js'
 import { CheckView } from './report/CheckView.js'
 import { Linked } from './report/Code.js'
+import { EarlyView } from './report/EarlyView.js'
 import { AgeNote, ageStyle } from './report/frame/AgeNote.js'
 import { style } from './style.js'
 
@@ -79,6 +80,7 @@ export function mount(element: HTMLElement, output: CheckReport | ProtocolCard |
 interface Shown extends Reports {
   readonly machine: StatechartAt
   readonly live: LiveOutput
+  readonly early: EarlyOutput
   readonly trace: TraceBeside
   readonly printed: PrintedText
   readonly value: DisplayedValue
@@ -104,6 +106,7 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
     </pre>
   ),
   value: onDemand,
+  early: (output) => <EarlyView output={output} />,
   live: (value) => <LazyPlots value={value} />,
 }
 

@@ -130,6 +130,8 @@ export const purposes: Readonly<Record<string, Traits>> = {
   withoutBound: { rules: [dropPremise], inherits: [...ofRunning, 'memory'], isSpeculative: true },
   sendOrder: { rules: [dropPremise, dropReduction] },
   symmetryGain: { rules: [], inherits: [], isSpeculative: true },
+  // Finds a run of the running search again, for its progress reports.
+  earlyTrace: { rules: [dropPremise] },
   // This thread's part of a hunt in several threads.
   ownThread: { rules: [dropPremise] },
 }

@@ -7,6 +7,8 @@ export const reportStyle = `
 .pn-headline:has(> svg) { padding-left: 26px; } .pn-headline > svg { position: absolute; top: 4px; left: 0; stroke-width: 2.2; }
 .pn-headline > span, .pn-headline h3 { min-width: 0; color: var(--pn-fg); } .pn-headline h3 { font-size: 15px; line-height: 22px; }
 .pn-headline > p { min-width: 0; font-size: 12px; color: var(--pn-muted); }
+.pn .pn-running { margin: 0 0 4px; font-size: 12px; color: var(--pn-muted); }
+.pn-running ~ .pn-headline { padding-left: 26px; }
 .pn .pn-reason { font-size: 14px; line-height: 21px; margin: 0 0 8px; }
 .pn .pn-aftermath { margin: 2px 0 6px; }
 .pn .pn-reason + .pn-aftermath { margin-top: -7px; }

@@ -26,7 +26,7 @@ const walksAfter = { seconds: 1, share: 0.2 }
 /** If they show growth, the trials then get this share of the time. */
 const shareOfTrials = 0.15
 
-export const tryAdvice: Rule = (attempt, secondsLeft) => {
+export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
   const isSample = order !== 'breadth-first' && order !== 'depth-first'
   // Given steps and serial orders belong to the protocol as it is.
@@ -36,6 +36,7 @@ export const tryAdvice: Rule = (attempt, secondsLeft) => {
   return {
     // The grace may be too short for walks and trials, and late pauses are rare.
     *onPause(search) {
+      if (scheduler.mayGiveUp) return false
       if (seconds && seconds - secondsLeft()! > Math.max(walksAfter.seconds, walksAfter.share * seconds))
         yield* trials.anticipate(search, Math.min(deadline!, now() + 1000 * shareOfTrials * seconds))
       return false

@@ -11,7 +11,7 @@ import { reportAbout, type UnknownSummary, unknownSummaries } from '../wire/text
 import { distanceText, reasonOf, verdictText } from '../wire/trace/reason.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { draw, warningLines } from './blocks.js'
-import { acceptLines, otherRunLines, reportText } from './report.js'
+import { acceptLines, otherRunLines, printedAbove, reportText } from './report.js'
 import { blocksText, type Layout, wrap } from './style.js'
 import { runLines } from './trace.js'
 
@@ -80,7 +80,7 @@ function findingLines(
   return [
     ...draw([{ type: 'heading', tone, asExpected, text, notes: [expectationNote(property), ...notes] }], layout),
     ...(summary ? draw([whyUnknown(summary)], layout) : wrap(reasonText(property), layout.width, '  ')),
-    ...(trace ? indentedRun(trace, layout) : []),
+    ...(trace ? (printedAbove(trace, layout) ?? indentedRun(trace, layout)) : []),
     ...otherRunLines(property, layout, (other) => indentedRun(other, layout)),
     ...(trace && accepting.length > 0 ? [''] : []),
     ...accepting,
@@ -88,10 +88,10 @@ function findingLines(
 }
 
 /** The diagram shows how many steps it takes. */
-const reasonText = ({ text, trace }: PropertyReport): string =>
+export const reasonText = ({ text, trace }: PropertyReport): string =>
   verdictText({ text: trace ? text.replace(distanceText(trace), '') : text, trace })
 
-const indentedRun = (trace: Trace, layout: Layout): string[] =>
+export const indentedRun = (trace: Trace, layout: Layout): string[] =>
   runLines(trace, { ...layout, width: layout.width - 2 }).map((line) => line && `  ${line}`)
 
 /** Sizes, faults and bounds. If there is more to say about the code or about a limit, the line says where to read it. */

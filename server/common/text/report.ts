@@ -20,9 +20,9 @@ import { indent, traceTextBelowVerdict } from './trace.js'
  * Verdicts, statistics, limits and what was never reached; then the traces. The text does not end with a line break.
  */
 export function reportText(report: CheckReport, layout: Layout = plainLayout): string {
-  const { style, width } = layout
+  const { style } = layout
   const properties: [string, PropertyReport][] = Object.entries(report.properties)
-  const traceLines = (trace: Trace) => indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))
+  const traceLines = (trace: Trace) => printedAbove(trace, layout) ?? traceLinesOf(trace, layout)
   const blocks = [
     [...headline(report, layout), ...draw([assuming(rankedTexts(report))], layout)],
     draw([properties.length > 0 ? verdicts(report, verdictText) : line('No properties were declared.')], layout),
@@ -43,6 +43,15 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   ]
   return blocksText(blocks, style)
 }
+
+export const traceLinesOf = (trace: Trace, { style, width }: Layout): string[] =>
+  indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))
+
+/** @returns `undefined` if the trace has yet to be drawn */
+export const printedAbove = (trace: Trace, { style, width, isPrinted }: Layout): string[] | undefined =>
+  isPrinted?.(trace)
+    ? wrap(`The counterexample of “${trace.property}” is printed above.`, width, '  ').map(style.dim)
+    : undefined
 
 /** The runs after a property's first one, each with its reason. */
 export const otherRunLines = (

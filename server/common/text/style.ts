@@ -1,5 +1,7 @@
 /** Layout of text: colours and width. */
+
 import { printable, withSigns } from '../wire/text/printable.js'
+import type { Trace } from '../wire/trace/trace.js'
 import { columnsOf } from './columns.js'
 
 /** Colours of a terminal, or none. Each function takes text without colours, and returns it as one line. */
@@ -64,6 +66,8 @@ export interface Layout {
    * for more: then only some numbers and sub-expressions are left out.
    */
   readonly verbose?: boolean
+  /** Was this counterexample printed while its check was running? Then a report only refers to it. */
+  readonly isPrinted?: (trace: Trace) => boolean
 }
 
 /** Default width: wide enough for most pictures, and still readable. */

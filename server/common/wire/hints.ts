@@ -2,6 +2,8 @@
 
 /** A cause of an `unknown`, or a change that may lead to a verdict. */
 export type Hint =
+  /** The states seem endless, so the check has ended soon after an unexpected violation of another property. */
+  | { readonly kind: 'afterViolation' }
   /** Only random walks were made. */
   | { readonly kind: 'walks' }
   /** The runs of a liveness property were judged only in this many of the first states. */

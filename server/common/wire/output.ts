@@ -48,7 +48,7 @@ export const outputKinds = {
   protocol: { mime: 'application/vnd.protocol-notebook.protocol+json', isResult: false },
 } as const satisfies { readonly [Kind in OutputKind]: KindOfOutput }
 
-/** MIME type of the progress of a simulation, which is drawn as long as it runs. */
+/** MIME type of the progress of a simulation or a check, which is drawn as long as it runs. */
 export const liveMime = 'application/vnd.protocol-notebook.live+json'
 
 /** Output of a cell that declares a protocol. */

@@ -27,6 +27,18 @@ export interface LiveOutput {
   readonly progress: SimulationProgress
 }
 
+/** Output of a cell whose check has some verdicts, and runs on. A new `status` reaches the viewer as a message. */
+export interface EarlyOutput {
+  readonly type: 'early'
+  readonly version: 1
+  /** URI of the cell. */
+  readonly cell: string
+  readonly protocol: string
+  readonly verdicts: NonNullable<CheckProgress['verdicts']>
+  /** Sentences about the other properties. */
+  readonly status: string
+}
+
 export const isSimulating = (progress: Progress): progress is SimulationProgress => 'eventsPerSecond' in progress
 
 export const isFollowing = (progress: Progress): progress is LogProgress => 'entries' in progress

@@ -389,6 +389,11 @@ export interface CheckProgress {
   readonly searches?: readonly SearchKind[]
   /** Estimate of the rest of the search, from the sizes of its levels. */
   readonly estimate?: Estimate
+  /**
+   * The verdicts that are final already, by property, once the check has run for two seconds. A `trace` may follow in a
+   * later report, and the check's report may have a shorter one. Only that report says whether a `holds` tests anything.
+   */
+  readonly verdicts?: { readonly [name: string]: PropertyReport }
   /** What is known so far about the properties that are still open. */
   readonly established?: Established
   /** A value that is still growing, possibly without bound. */

@@ -5,6 +5,7 @@ export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index
 export { refuseConnections } from '../semantics/index.js'
 export { withoutEffects } from './actors/withoutEffects.js'
 export type { RemoteSearch } from './attempts/loop.js'
+export { thresholdsOfTools } from './attempts/scheduler/thresholds.js'
 export { type CheckOptions, check, checkWith } from './check.js'
 export { actorAssumptions, assumptionsOf } from './declared/assumptions.js'
 export { protocolCard } from './declared/card.js'

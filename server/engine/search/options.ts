@@ -248,9 +248,9 @@ export function checkFields(protocol: Protocol): Fields<Omit<CheckOptions, 'from
 
 /**
  * Reason why a search ended early. `endless`: the search has no limit, and a value grows as if it had no end. `store`: the
- * store of a cluster takes no more states.
+ * store of a cluster takes no more states. `violation`: the states are endless, and a property is unexpectedly violated.
  */
-export type Ended = 'seconds' | 'memory' | 'cancelled' | 'endless' | 'store'
+export type Ended = 'seconds' | 'memory' | 'cancelled' | 'endless' | 'store' | 'violation'
 
 /** Reasons why the parts of a check ended early. `undefined` for a part that is complete. */
 export interface EndedEarly {

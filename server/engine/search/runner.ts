@@ -52,6 +52,8 @@ export class SearchRunner {
   resumingSeconds = 0
   /** Has the check run out of the time for an endless model, by what its other searches have seen? */
   isOverdue = (): boolean => false
+  /** Work of the check that may run while this search rests between two slices. */
+  onRest: (() => Promise<void>) | undefined
   #isPaused = false
   /** Value of {@link seconds} when an interrupt ended the search. */
   #interruptedAt = Number.POSITIVE_INFINITY
@@ -152,11 +154,11 @@ export class SearchRunner {
     }
   }
 
-  /** Ends a paused search, as if it were interrupted. */
-  supersede(): Promise<Ended> {
+  /** Ends a paused search, by default as if it were interrupted. */
+  supersede(why: Ended = 'cancelled'): Promise<Ended> {
     this.isSuperseded = true
     this.search.expander.stopThreads?.()
-    return this.#endEarly('cancelled')
+    return this.#endEarly(why)
   }
 
   async #endEarly(ended: Ended): Promise<Ended> {
@@ -369,6 +371,7 @@ export class SearchRunner {
     const isLate = this.seconds - this.#resumedAt >= endlessSeconds && isUnlimited(search, options)
     if (isConsistent && isLate && (await inTask(() => progress.advisor?.findGrowth(search)))) return 'endless'
     await pause()
+    if (isConsistent) await this.onRest?.()
     // A checkpoint cannot hold a deferred error.
     const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
     if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()

@@ -3,7 +3,7 @@ import { validateOptions } from '../../../protocols/model/validation/validation.
 import { printable } from '../../common/text/index.js'
 import type { DoubtReport, MutantReport, VariationReport } from '../../common/wire/doubt.js'
 import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
-import { check } from '../../engine/checker/index.js'
+import { checkWith, thresholdsOfTools } from '../../engine/checker/index.js'
 import { now } from '../../engine/confinement/index.js'
 import type { Tool } from '../../runtime/execution/kernel/call.js'
 import { Examiner, outOfTime, threadLost } from './examiner.js'
@@ -39,7 +39,7 @@ async function doubtWith(
   const { signal, progress } = options
   const started = now()
   const elapsed = () => (now() - started) / 1000
-  const checked = await check(protocol, shared)
+  const checked = await checkWith({ thresholds: thresholdsOfTools }, protocol, shared)
   const checkSeconds = elapsed()
   const only = holdingIn(checked)
   const seconds = options.seconds ?? (expect ? Number.POSITIVE_INFINITY : 20 * Math.max(1, checkSeconds))

@@ -8,7 +8,7 @@ import type { Budgets, FrontierReport } from '../../common/wire/frontier.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../common/wire/report.js'
 import { boundsChildren } from '../../engine/checker/bounds.js'
-import { checkWith } from '../../engine/checker/check.js'
+import { checkWith, thresholdsOfTools } from '../../engine/checker/index.js'
 import { withWarnings } from '../../engine/checker/report.js'
 import { now } from '../../engine/confinement/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
@@ -126,7 +126,7 @@ class Exploration {
     seconds: number | undefined,
   ): Promise<CheckReport> {
     const { expect, upTo, progress, seconds: _, ...limits } = options
-    const report = await checkWith({ warnings: this.#warnings }, this.#box.at(point), {
+    const report = await checkWith({ warnings: this.#warnings, thresholds: thresholdsOfTools }, this.#box.at(point), {
       ...limits,
       only,
       ...(seconds !== undefined && { seconds }),

@@ -5,6 +5,7 @@ import {
   coloured,
   cut,
   displayText,
+  earlyText,
   type Layout,
   plain,
   simulationText,
@@ -12,6 +13,7 @@ import {
   widest,
   wrap,
 } from '../../common/text/index.js'
+import { counterexampleOf, earlyKey } from '../../common/wire/blocks/early.js'
 import { estimateText, growthText } from '../../common/wire/estimate.js'
 import { mainPartText } from '../../common/wire/largeParts.js'
 import { type CellOutput, isNotice, type OutputKind, type Reports } from '../../common/wire/output.js'
@@ -23,11 +25,13 @@ import {
   type Progress,
   simulatingText,
 } from '../../common/wire/progress.js'
-import type { CheckProgress } from '../../common/wire/report.js'
+import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
 import type { SimulationReport } from '../../common/wire/simulation/simulation.js'
 import { bytes, number, plural } from '../../common/wire/text/amounts.js'
 import { establishedLines } from '../../common/wire/text/established.js'
 import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import { identityOf } from '../../common/wire/trace/traceIdentity.js'
 import type { Finding } from './findings/finding.js'
 import {
   codeOfReport,
@@ -103,6 +107,8 @@ export class Terminal {
   #latest: string | undefined
   /** What the running check has established. It stays on the screen while the kernel is too busy to report. */
   #established = ''
+  /** The verdicts of running checks that are printed, by their `earlyKey`. */
+  readonly #early = new Map<string, { readonly protocol: string; readonly trace: Trace | undefined }>()
 
   /**
    * @param colours false if the user wants no colours
@@ -136,11 +142,37 @@ export class Terminal {
       case 'protocol':
         // A protocol's card is not printed, because the report of a check repeats its assumptions.
         break
+      case 'check':
+        this.#print(this.#out, `${this.#style.dim(place)}\n${this.#checkText(output.report)}\n\n`)
+        break
       default: {
         const text = textOfReport(output.type, output.report, this.#layout())
         this.#print(this.#out, `${this.#style.dim(place)}\n${text}\n\n`)
       }
     }
+  }
+
+  /** Prints the verdicts that a running check has newly found. @param place `file:line` of the cell */
+  earlyVerdicts(place: string, { protocol, verdicts = {} }: CheckProgress): void {
+    const news = Object.entries(verdicts).filter(([name, found]) => !this.#early.has(earlyKey(protocol, name, found)))
+    if (news.length === 0) return
+    for (const [name, found] of news)
+      this.#early.set(earlyKey(protocol, name, found), { protocol, trace: counterexampleOf(found) })
+    const texts = news.map(([name, found]) => earlyText(protocol, name, found, this.#layout()))
+    this.#print(this.#out, `${this.#style.dim(`${place}: the check is still running`)}\n${texts.join('\n\n')}\n\n`)
+  }
+
+  /** Forgets the verdicts of checks that have ended without a report. */
+  cellEnded(): void {
+    this.#early.clear()
+  }
+
+  #checkText(report: CheckReport): string {
+    const own = [...this.#early].filter(([, { protocol }]) => protocol === report.protocol)
+    for (const [key] of own) this.#early.delete(key)
+    const isPrinted = (other: Trace) =>
+      own.some(([, { trace }]) => trace?.property === other.property && identityOf(trace) === identityOf(other))
+    return textOfReport('check', report, { ...this.#layout(), isPrinted })
   }
 
   error(error: ErrorResult, details: readonly string[] = []): void {

@@ -23,7 +23,7 @@ import {
   type Search,
   unprepared,
 } from '../../engine/search/index.js'
-import { mayHaveLimit } from '../rising/limits.js'
+import { conditionsIn, mayHaveLimit } from '../rising/limits.js'
 
 /** A hunt seldom needs its old steps again. So it is replaced by one with another seed when it has this many bytes. */
 const maxMemory = 2 ** 27
@@ -76,6 +76,15 @@ export class Hunts implements Contender {
 
   doubts({ trace }: PropertyReport): boolean {
     return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
+  }
+
+  mayLimit({ site, unit }: Growing): boolean {
+    const key = site?.path.split(/\W/).findLast(Boolean)
+    return (
+      unit !== 'value' ||
+      !key ||
+      conditionsIn(this.attempt.protocol, [key]).some(({ isRelative, isPlain }) => !isRelative && !isPlain)
+    )
   }
 
   scopeIn(): readonly string[] {

@@ -18,6 +18,7 @@ export const rising: Strategy = {
     return own < 3 * progress * thresholds.portion ? 'fair' : 'remote'
   },
   leads: (_, { progress }) => progress === Number.POSITIVE_INFINITY,
+  handlesRise: true,
   gives: 'all',
   begin: async (attempt) => new (await import('./contender.js')).Rising(attempt),
 }

@@ -108,6 +108,8 @@ export type WalkFormat = 'regression' | 'export'
 export type ViewerCommand =
   /** Progress of the simulation that a cell runs. */
   | { readonly type: 'progress'; readonly cell: string; readonly progress: SimulationProgress }
+  /** What the check that a cell runs knows about its open properties. */
+  | { readonly type: 'status'; readonly cell: string; readonly status: string }
   /** Shows a moment of a trace. A viewer that does not show this trace ignores the message. */
   | { readonly type: 'showStep'; readonly moment: TraceMoment }
   /** Scrolls the notebook to the first result among the outputs of a cell. */

@@ -33,6 +33,8 @@ export interface Attempt {
 export interface Allowance {
   readonly isStopped: boolean
   readonly workLeft: number
+  /** Set by the scheduler of the attempt: are its states endless, with no strategy that could finish? */
+  isHopeless?: () => boolean
   /** Counts work, and waits while none is left. @param search the one that has done it, unless that is a nested one */
   spend(work: number, search?: Search): Proposals<void>
 }
@@ -95,6 +97,8 @@ export interface FollowUp {
 export interface Scheduling {
   /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
   readonly isLeftToOthers: boolean
+  /** May it end the search soon, because of an unexpected violation? Then nobody needs advice on its size. */
+  readonly mayGiveUp: boolean
   enlist(name: string): FollowUp | undefined
 }
 

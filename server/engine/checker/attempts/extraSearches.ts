@@ -24,6 +24,9 @@ export function* checkVariant(
   return found instanceof ProtocolError ? undefined : found
 }
 
+/** Portions of work for the walk that looks for a ceiling of the rising values. */
+export const ceilingPortions = 250
+
 /** Takes long walks as a probe. They have their own model, because the numbers in the search's depend on its threads. */
 export function* walk({ protocol }: Attempt, maxWork: number, aim: 'seekGrowth' | 'seekCeiling'): Proposals<LongWalks> {
   const walks = pure(() => new LongWalks(new Model(protocol), maxWork))

@@ -16,6 +16,7 @@ import { defaultMemory, graceAfter, planOf, type SearchOptions, SearchRunner } f
 import { Model } from '../../semantics/index.js'
 import type { Attempt, FollowUp, Probe, Proposal, Proposals, Request } from './attempt.js'
 import { concludeSearch, withPremises } from './conclusion.js'
+import { EarlyVerdicts } from './earlyVerdicts.js'
 import { EarnedVerdicts } from './earned.js'
 import { forgottenOf } from './orders.js'
 import { PathJudging } from './pathJudging.js'
@@ -83,7 +84,7 @@ class OpenAttempt {
     const timeoutMs = needsTimeout(attempt) ? uncalibratedTimeoutMs : undefined
     this.speculation = proposer?.speculation ?? new Speculation(secondsLeft, timeoutMs)
     const rules = [takeTurns, retryTimeout, ...purposes[attempt.purpose].rules]
-    const scheduler = new Scheduler(strategies, attempt, secondsLeft, () => this.isOverdue)
+    const scheduler = new Scheduler(strategies, attempt, secondsLeft, () => this.isOverdue, this.isMain)
     this.scheduler = scheduler
     this.followUps = [...rules.flatMap((rule) => rule(attempt, secondsLeft, scheduler) ?? []), scheduler]
   }
@@ -152,12 +153,18 @@ export class AttemptLoop {
   #keptCheckpoint: SearchRunner['checkpoint']
   readonly #earned = new EarnedVerdicts()
   readonly #progress = new JointProgress(kindsOf)
+  /** Only if somebody follows the progress. */
+  #early: EarlyVerdicts | undefined
 
   constructor(readonly helpers: Helpers) {}
 
   /** Runs an attempt, and all that follow from it. */
-  run(first: Attempt): Promise<CheckReport> {
-    return this.#progress.during(first, () => this.#runAll(first))
+  async run(first: Attempt): Promise<CheckReport> {
+    if (first.options.progress && first.purpose === 'asked' && !first.options.untilViolation)
+      this.#early ??= new EarlyVerdicts(first, (again) => new AttemptLoop({ warnings: new Set() }).run(again))
+    this.#progress.early = this.#early
+    const report = await this.#progress.during(first, () => this.#runAll(first))
+    return this.#early?.restore(report) ?? report
   }
 
   async #runAll(first: Attempt): Promise<CheckReport> {
@@ -187,6 +194,7 @@ export class AttemptLoop {
           continue
         }
         top.open.hasProposed = true
+        await this.#early?.update()
         if ('probe' in request) await top.open.runProbe(request.probe, request.hasGrace)
         else {
           stack.push(...(waiting.get(request) ?? [begin(top.open.accept(request), request, top.open)]))
@@ -276,12 +284,15 @@ export class AttemptLoop {
       runSlice,
     )
     runner.isOverdue = () => open.isOverdue
+    const early = open.isMain ? this.#early : undefined
+    runner.onRest = this.#early && (() => this.#early!.update())
     try {
       if (runner.checkpoint) {
         runner.checkpoint.orderRead = premises.orderRead
         runner.checkpoint.shortHorizon = premises.shortHorizon
       }
       const paths = new PathJudging(runner, attempt.thresholds)
+      early?.follow({ attempt, runner, paths, scheduler: open.scheduler })
       const nextPause = () =>
         Math.min(paths.pauseAbove, ...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))
       let ended = await runner.run(nextPause())
@@ -294,15 +305,18 @@ export class AttemptLoop {
         let isSuperseded = false
         for (const followUp of runner.search.stopped ? [] : followUps)
           if (followUp.onPause) isSuperseded ||= yield* inTasks(followUp.onPause(runner.search, attempt))
-        ended = await (isSuperseded ? runner.supersede() : runner.run(nextPause()))
+        const why = open.scheduler.hasGivenUp ? 'violation' : undefined
+        ended = await (isSuperseded ? runner.supersede(why) : runner.run(nextPause()))
       }
       this.#progress.noteRest(attempt, runner.search)
       open.resumingSeconds = runner.resumingSeconds
       const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, open.runnerFor(true))
+      early?.conclude(report)
       if (isFinished && runner.search.model.clock && runner.search.done) this.#keptCheckpoint ??= runner.checkpoint
       else if (isFinished) await runner.checkpoint?.remove()
       return report
     } finally {
+      early?.follow(undefined)
       this.#warn(runner.close())
     }
   }

@@ -37,7 +37,7 @@ export class PathJudging {
   /** The same, summed over all early passes. */
   #spentStates = 0
   /** With their traces, because those cannot be made once the states have moved to disk. */
-  readonly #violations: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
+  readonly violations: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
 
   constructor(
     readonly runner: SearchRunner,
@@ -76,7 +76,7 @@ export class PathJudging {
     this.judgedStates = size
     this.#spentStates += size
     const found = await inTask(() => violationsIn(liveness))
-    Object.assign(this.#violations, found)
+    Object.assign(this.violations, found)
     for (const name of Object.keys(found)) search.decideOnPaths(name)
     return undefined
   }
@@ -101,7 +101,7 @@ export class PathJudging {
 
   /** The report with the violations that only an early pass has found. */
   addEarlyVerdicts(report: CheckReport): CheckReport {
-    const early = Object.entries(this.#violations).filter(([name]) => !report.properties[name].trace)
+    const early = Object.entries(this.violations).filter(([name]) => !report.properties[name].trace)
     invariant(
       early.every(([name]) => report.properties[name].verdict !== 'holds'),
       'a violation in the first states is also one in all states',

@@ -12,6 +12,7 @@ const pulseMs = 400
 export class JointProgress {
   /** What the check knows apart from the counts. */
   answer: Pick<CheckProgress, 'established' | 'growing'> = {}
+  early: { readonly progress: Pick<CheckProgress, 'verdicts'> } | undefined
   /** The searches that are running or waiting for their turn, each with its latest report. */
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, which stay when all searches have ended. */
@@ -77,6 +78,7 @@ export class JointProgress {
     return {
       ...(growing && { growing }),
       ...this.#largest!,
+      ...this.early?.progress,
       ...(established && { established }),
       ...(!isPlain && { searches }),
     }

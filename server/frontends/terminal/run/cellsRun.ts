@@ -25,7 +25,8 @@ export interface CellsOptions extends Pick<RunCommand, 'memoryLimitBytes' | 'tim
 export interface RunListener extends ErrorListener {
   /** @param place `file:line` of the cell */
   output(place: string, output: Exclude<CellOutput, { type: 'error' }>): void
-  progress(progress: Progress): void
+  /** @param place `file:line` of the cell */
+  progress(progress: Progress, place: string): void
   /** Called when the expectations of the notebook were changed, or could not be. */
   updated(update: Update): void
   /** @param place `file:line` of the cell */
@@ -158,7 +159,7 @@ export class CellsRun implements RunProgress {
           this.listener.started?.(`${file}:${this.#lineOf(cell)}`)
         },
         output: (cell, output) => this.#receive(cell, output),
-        progress: (_cell, progress) => this.listener.progress?.(progress),
+        progress: (cell, progress) => this.listener.progress?.(progress, `${file}:${this.#lineOf(cell)}`),
         ended: (cell) => {
           this.#running = undefined
           this.listener.ended?.(`${file}:${this.#lineOf(cell)}`)

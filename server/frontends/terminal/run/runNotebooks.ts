@@ -81,11 +81,18 @@ export async function runNotebooks(
         toAll(terminals, (text) => text.error(error, frames))
       },
       typeError: (error) => toAll(texts, (text) => text.typeError(error)),
-      progress: (progress) => turns.printNow(index, () => screen.progress(progress)),
+      progress: (progress, place) =>
+        turns.printNow(index, () => {
+          if ('verdicts' in progress && texts.includes(screen)) screen.earlyVerdicts(place, progress)
+          screen.progress(progress)
+        }),
       updated: (update) => toAll(terminals, (text) => text.updated(file, update)),
       warning: (subject, thrown) => reporting.warn(subject, thrown),
       started: (place) => heartbeat.started(place),
-      ended: (place) => heartbeat.ended(place),
+      ended: (place) => {
+        heartbeat.ended(place)
+        turns.printNow(index, () => screen.cellEnded())
+      },
     })
     if (notebook) toAll(texts, (text) => text.summary(notebook.result))
     notebooks[index] = notebook

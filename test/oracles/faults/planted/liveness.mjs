@@ -60,7 +60,7 @@ export const liveness = {
   },
   earlyViolationIsLost: {
     file: 'server/engine/checker/attempts/pathJudging.ts',
-    replace: 'Object.assign(this.#violations, found)',
+    replace: 'Object.assign(this.violations, found)',
     by: '',
     trap: 'test/server/engine/search/liveness/firstLevels.test.ts',
     test: 'an early violation outlasts a limit',

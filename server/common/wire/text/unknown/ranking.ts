@@ -34,6 +34,13 @@ const endedAtViolation: Rule = ({ report: { verdict, limits, statistics }, name 
   }
 }
 
+/** Such a check has not used its time, so its other causes are only guesses. */
+const afterViolation: Rule = ({ hint }) =>
+  hint('afterViolation') && {
+    cause: l10n.t('The states seem endless, so the check ended soon after the unexpected violation.'),
+    step: l10n.t('Fix that violation. To search on, name it in `expect`, or leave it out with `only`.'),
+  }
+
 /** Whoever expects `unknown` has chosen a sample, and the reader may be a student who must not change the options. */
 const sample: Rule = ({ report: { statistics }, property, hint }) => {
   if (hint('drawnStarts')) {
@@ -104,6 +111,7 @@ const ranking: readonly Rule[] = [
   zeno,
   betweenTicks,
   endedAtViolation,
+  afterViolation,
   sample,
   // The model has no end.
   shortHorizon,

@@ -6,6 +6,7 @@
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
 import { type Established, joinEstablished } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
+import { traitsOf } from '../../../../common/wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
 import { now } from '../../../confinement/index.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
@@ -13,8 +14,10 @@ import { isUnlimited, recordsOfSearch, type Search, type SearchOptions } from '.
 import { searchedSteps } from '../../sentences.js'
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling } from '../attempt.js'
-import { walk } from '../extraSearches.js'
+import { ceilingPortions, walk } from '../extraSearches.js'
+import { areRunsFinal, isAbsenceFinal } from '../finality.js'
 import { isUnknownIn } from '../merge.js'
+import { AfterViolation, endedAfterViolation } from './afterViolation.js'
 import { isFound, nearsEnd, Standing } from './standing.js'
 import { type Contender, type Field, headStartOf, type Known, type Strategy, shareOf } from './strategy.js'
 import { pauseFactor } from './turns.js'
@@ -27,9 +30,6 @@ const unitCost = { core: 1 / 10, strategy: 1 / 4 }
 
 /** A search that seems to near its end is believed until the work has grown by this factor. */
 const endFactor = 8
-
-/** Portions of work for the walk that looks for a ceiling of the rising values. */
-const ceilingPortions = 250
 
 /** Portions of work up to which a search goes on, in order to overturn a guess. */
 const doubtPortions = 500
@@ -47,6 +47,11 @@ export class Scheduler implements Scheduling {
   hasLeader = false
   /** Names of the rising values that have a ceiling; `undefined` until a walk has looked for one. */
   capped: readonly string[] | undefined
+  /** Has it ended an endless search after an unexpected violation? */
+  hasGivenUp = false
+  /** The verdicts of strategies that no later rule can take back, as long as {@link areRunsFinal}. */
+  readonly finalVerdicts: Record<string, PropertyReport> = {}
+  readonly #afterViolation: AfterViolation | undefined
   readonly #started = now()
   readonly #enlisted: Strategy[] = []
   /** In the order of their turns. Empty until the strategies are needed. */
@@ -60,12 +65,20 @@ export class Scheduler implements Scheduling {
   #decider: Entry | undefined
   #outgrownDepth = -1
 
+  /** @param isMain is the attempt's report that of the check? */
   constructor(
     readonly strategies: Readonly<Record<string, Strategy>>,
     readonly attempt: Attempt,
     readonly secondsLeft: () => number | undefined,
     readonly isOverdue: () => boolean,
-  ) {}
+    isMain: boolean,
+  ) {
+    this.#afterViolation = isMain ? new AfterViolation(attempt) : undefined
+  }
+
+  get mayGiveUp(): boolean {
+    return this.#afterViolation?.isPending === true
+  }
 
   /** The work of all strategies. */
   get work(): number {
@@ -100,7 +113,8 @@ export class Scheduler implements Scheduling {
   }
 
   /** Comes after all rules, which may still decide properties. */
-  amend(report: CheckReport): CheckReport {
+  amend(searched: CheckReport): CheckReport {
+    const report = this.hasGivenUp ? endedAfterViolation(searched) : searched
     const { properties } = report
     const established = this.establishedFor(
       Object.keys(properties).filter((name) => properties[name].verdict === 'unknown'),
@@ -145,6 +159,10 @@ export class Scheduler implements Scheduling {
     const isWanted = ({ contender }: Entry) =>
       contender.scopeIn(standing).some((name) => this.#awaited.includes(name) && known.isOpen(name))
     const isDue = (entry: Entry) => isWanted(entry) && workOf(entry) < shareOf(entry.strategy, standing, fieldOf(entry))
+    const { turns } = this.attempt
+    if (turns && search.schedule.work === undefined)
+      turns.isHopeless = () => standing.pilesUpForEver && !this.#entries.some(canFinish)
+    const canFinish = (entry: Entry) => isWanted(entry) && hasHope(entry, standing, fieldOf(entry))
     for (const entry of started) {
       // The searches for bugs keep up with each strategy, however long its turns last.
       const taking = [...new Set([entry, ...started.filter(seeksBugs)])]
@@ -152,18 +170,22 @@ export class Scheduler implements Scheduling {
       const isAtStart = () => !seeksBugs(entry) && workOf(entry) < headStartOf(standing)
       // Half of the time stays for the search and the other strategies.
       const reservedSeconds = (this.secondsLeft() ?? 0) / 2
-      while (this.#mayGoOn(reservedSeconds) && isDue(entry))
+      while (this.#mayGoOn(reservedSeconds) && isDue(entry)) {
         for (const each of taking) {
           if (each !== entry && (isAtStart() || !isDue(each))) continue
           each.begunAt ??= standing.work
           yield* each.contender.takeTurn(known)
           yield* this.#noteGrowth(each, search)
+          this.#noteFinalVerdicts(each, standing)
         }
+        if (yield* this.#givesUp(standing, known, canFinish)) return true
+      }
       this.#decider = taking.find((each) => this.#replacesSearch(each, standing, known))
       if (this.#decider) return true
       const { strategy, begunAt } = entry
       if (begunAt !== undefined && isWanted(entry) && strategy.leads?.(standing, fieldOf(entry))) leader ??= strategy
     }
+    if (yield* this.#givesUp(standing, known, canFinish)) return true
     this.hasLeader = leader !== undefined
     this.isLeftToOthers = this.#valuesRise || leader?.leadsAlone || !this.#awaited.some(known.isOpen)
     const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
@@ -186,7 +208,7 @@ export class Scheduler implements Scheduling {
     const entry = this.#entryOf(strategy)
     if (!entry) return report
     const { contender } = entry
-    const last = contender.lastTurns?.(report)
+    const last = this.hasGivenUp ? undefined : contender.lastTurns?.(report)
     while (last && this.#mayGoOn(0) && workOf(entry) < last.share && last.isWanted()) yield* contender.takeTurn(last)
     for (const each of contender.turns) yield* each.stop()
     return contender.merge(report, this.#decider === entry)
@@ -211,6 +233,40 @@ export class Scheduler implements Scheduling {
     if (this.#isOutgrown) return
     const depth = Math.max(recordsOfSearch, search.levelEnds.length)
     if (contender.outgrows?.(depth)) this.#outgrownDepth = depth
+  }
+
+  #noteFinalVerdicts(entry: Entry, standing: Standing): void {
+    if (!this.#afterViolation) return
+    for (const [name, found] of Object.entries(verdictsOf(entry)))
+      if (!this.finalVerdicts[name] && isFinal(found, entry, standing)) this.finalVerdicts[name] = found
+  }
+
+  /** Ends an endless search soon after an unexpected violation, if no strategy can finish. */
+  *#givesUp(standing: Standing, known: Known, canFinish: (entry: Entry) => boolean): Proposals<boolean> {
+    const { search, attempt } = standing
+    const { properties } = attempt.protocol
+    const isViolated = (name: string) =>
+      !traitsOf(properties[name].kind).isGoal && (isFound(search, name) || this.finalVerdicts[name]?.trace)
+    const open = () => this.#awaited.filter(known.isOpen)
+    const work = effortOf(standing, []) + this.work
+    if (!this.#afterViolation?.isDue(Object.keys(properties).filter(isViolated), open(), work)) return false
+    const hopeful = this.#entries.filter(canFinish)
+    if (!areRunsFinal(attempt, search) || hopeful.some(({ strategy }) => strategy.handlesRise)) return false
+    const mayLimit = (growing: Growing) => this.#entries.some(({ contender }) => contender.mayLimit?.(growing))
+    const isHopeless = hopeful.length === 0 && standing.pilesUpForEver
+    if (!isHopeless && !(yield* this.#afterViolation.hasEndlessValue(search, mayLimit))) return false
+    // The searches for bugs may not have had a turn yet.
+    const openCount = open().length
+    for (const entry of this.#entries.filter((each) => seeksBugs(each) || hopeful.includes(each))) {
+      const share = workOf(entry) + attempt.thresholds.afterViolation
+      while (this.#mayGoOn(0) && workOf(entry) < share && entry.contender.scopeIn(standing).some(known.isOpen)) {
+        entry.begunAt ??= standing.work
+        yield* entry.contender.takeTurn(known)
+        this.#noteFinalVerdicts(entry, standing)
+      }
+    }
+    this.hasGivenUp = this.#mayGoOn(0) && open().length === openCount
+    return this.hasGivenUp
   }
 
   #nextStart(searched: Attempt, progress: number): number {
@@ -240,8 +296,7 @@ export class Scheduler implements Scheduling {
   #fieldOf(entry: Entry, standing: Standing, known: Known, leader: Strategy | undefined): Field {
     const scope = entry.contender.scopeIn(standing)
     const provers = this.#entries.filter((each) => !seeksBugs(each))
-    const ofSearch = standing.work - (1 - unitCost.core) * standing.search.generated
-    const effort = ofSearch + unitCost.strategy * sumOf(provers, workOf)
+    const effort = effortOf(standing, provers)
     return {
       since: entry.begunAt === undefined ? undefined : Math.max(0, standing.work - entry.begunAt),
       coversAll: this.#awaited.filter(known.isOpen).every((name) => scope.includes(name)),
@@ -276,15 +331,15 @@ export class Scheduler implements Scheduling {
       )
     const own = firmVerdictsOf(entry).filter(([name]) => !isFound(standing.search, name))
     if (options.untilViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
-    const isFinal = (name: string) =>
+    const isSettled = (name: string) =>
       isFound(standing.search, name) ||
       this.#entries
         .flatMap(firmVerdictsOf)
         .some(([other, verdict]) => other === name && isLastWord(verdict, standing, this.#valuesRise))
-    if (!own.some(([name]) => isFinal(name)) || !this.#awaited.every(isFinal)) return false
+    if (!own.some(([name]) => isSettled(name)) || !this.#awaited.every(isSettled)) return false
     // Reports omit an implied property that is unknown, so a `holds` would hide that a node may fail.
     const implied = Object.keys(protocol.properties).filter((name) => isImplied(protocol.properties[name]))
-    return implied.every(isFinal) || entry.strategy.gives === 'holds' || this.#awaited.every(known.hasRun)
+    return implied.every(isSettled) || entry.strategy.gives === 'holds' || this.#awaited.every(known.hasRun)
   }
 }
 
@@ -298,6 +353,33 @@ const seeksBugs = ({ strategy }: Entry): boolean => strategy.gives === 'runs'
 
 const workOf = ({ contender }: Entry): number =>
   sumOf(contender.turns, ({ work }) => work) + (contender.scouting?.work ?? 0)
+
+/** See {@link Field.effort}. */
+const effortOf = ({ work, search }: Standing, provers: readonly Entry[]): number =>
+  work - (1 - unitCost.core) * search.generated + unitCost.strategy * sumOf(provers, workOf)
+
+/** Is a strategy that can give `holds` at work, or about to be, with a search that is not known to be endless? */
+function hasHope(entry: Entry, standing: Standing, field: Field): boolean {
+  const { strategy, contender } = entry
+  const prospect = seeksBugs(entry) ? 'none' : strategy.prospect(standing, field)
+  if (prospect === 'none' || prospect === 'remote') return false
+  const waiting = contender.turns.filter(({ hasEnded }) => !hasEnded)
+  return waiting.length === 0 || waiting.some(({ isHopeless }) => !isHopeless?.())
+}
+
+function isFinal(found: PropertyReport, { strategy, contender }: Entry, standing: Standing): boolean {
+  const { attempt } = standing
+  const { verdict, trace } = found
+  // Where values rise, the absence of a run rests on probes, and a real run would overturn it.
+  if (!trace)
+    return verdict !== 'unknown' && !contender.valuesRise && isAbsenceFinal(attempt, found, strategy.gives === 'holds')
+  if (contender.turns.some(({ proposal }) => proposal.evidence?.isRounded)) return false
+  // A run with more messages than the bound allows is dropped if `within` turns out to read their contents.
+  if (strategy.gives !== 'runs' && standing.boundReadsMessages) return false
+  // A complete search overturns a loop that is only guessed.
+  if (trace.raised && (attempt.protocol.within || mayFinish(standing))) return false
+  return !contender.doubts?.(found)
+}
 
 function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, PropertyReport> {
   const mayGive = ({ verdict, trace }: PropertyReport) =>

@@ -72,6 +72,12 @@ export class Standing {
     return !this.boundReadsMessages && this.networkGrows
   }
 
+  /** Stricter than {@link isNetworkEndless}: a set, a capacity or a deadline may end the growth. */
+  get pilesUpForEver(): boolean {
+    const { mailboxes, clock, protocol } = this.search.model
+    return mailboxes.discipline !== 'set' && !clock && !protocol.capacity && this.isNetworkEndless
+  }
+
   /** Has the author bounded something, so that the local states are likely to be finite? */
   get isBounded(): boolean {
     const { within, timers = {} } = this.attempt.protocol

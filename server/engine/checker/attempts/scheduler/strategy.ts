@@ -20,6 +20,8 @@ export interface Strategy {
   leads?(standing: Standing, field: Field): boolean
   /** While it leads, is the search of all states endless, so that no reduction of that is of use? */
   readonly leadsAlone?: true
+  /** Can it finish although a value in a node rises without end? */
+  readonly handlesRise?: true
   /**
    * - `runs`: only verdicts that a run shows.
    * - `holds`: only that a property holds, which includes that no node fails.
@@ -69,6 +71,8 @@ export interface Contender {
   readonly verdicts: CheckReport['properties']
   /** Does this verdict of its own assume that a counter rises for ever, although the code may limit it? */
   doubts?(verdict: PropertyReport): boolean
+  /** May the code limit a value that seems to grow? */
+  mayLimit?(growing: Growing): boolean
   readonly valuesRise?: boolean
   /** What its long runs have seen grow. */
   readonly growing?: Growing | undefined

@@ -18,6 +18,10 @@ export const thresholds = {
   weighsSavings: true,
   /** Time after which a check without limits ends, if its long runs show a value that keeps growing. */
   endlessSeconds,
+  /** Time after which the progress of a check has its verdicts so far. */
+  earlySeconds: 2,
+  /** Least work of an endless check after an unexpected violation, and then of each search for bugs; see `workOf`. */
+  afterViolation: 200_000,
   /** Names of strategies that never start. */
   idle: [] as readonly string[],
   /** Work between two looks at the clock; see `workOf`. Head starts are multiples of it. */
@@ -25,3 +29,10 @@ export const thresholds = {
 }
 
 export type Thresholds = Readonly<typeof thresholds>
+
+/** For a check that a tool makes for its own question. A violation is no news there, and the tool needs all verdicts. */
+export const thresholdsOfTools: Thresholds = {
+  ...thresholds,
+  earlySeconds: Number.POSITIVE_INFINITY,
+  afterViolation: Number.POSITIVE_INFINITY,
+}

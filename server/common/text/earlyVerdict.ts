@@ -1,0 +1,20 @@
+/** A verdict of a check that is still running, as text. */
+import { counterexampleOf, earlyHeading } from '../wire/blocks/early.js'
+import type { PropertyReport } from '../wire/report.js'
+import { draw } from './blocks.js'
+import { indentedRun, reasonText } from './briefReport.js'
+import { traceLinesOf } from './report.js'
+import { type Layout, plainLayout, wrap } from './style.js'
+
+/** A counterexample is drawn as the report would draw it. The text does not end with a line break. */
+export function earlyText(
+  protocol: string,
+  name: string,
+  property: PropertyReport,
+  layout: Layout = plainLayout,
+): string {
+  const trace = counterexampleOf(property)
+  const reason = property.verdict === 'violated' && property.text ? wrap(reasonText(property), layout.width, '  ') : []
+  const run = !trace ? [] : layout.verbose === false ? indentedRun(trace, layout) : ['', ...traceLinesOf(trace, layout)]
+  return [...draw([earlyHeading(protocol, name, property)], layout), ...reason, ...run].join('\n')
+}

@@ -1,0 +1,154 @@
+/**
+ * The final verdicts of a check that is still running, for its progress reports. Writing a trace computes steps, which
+ * would change the numbers and the work of the search. So a second search finds the counterexample again.
+ */
+import { traitsOf } from '../../../common/wire/propertyKinds.js'
+import type { CheckProgress, CheckReport, PropertyReport } from '../../../common/wire/report.js'
+import { now } from '../../confinement/index.js'
+import { awaitedNames } from '../../properties/index.js'
+import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
+import { type Attempt, only } from './attempt.js'
+import { noEvidence } from './evidence.js'
+import { isHarmless } from './extraSearches.js'
+import { areRunsFinal, isAbsenceFinal } from './finality.js'
+import { isUnknownIn, mergeVerdicts } from './merge.js'
+import type { PathJudging } from './pathJudging.js'
+import type { Scheduler } from './scheduler/scheduler.js'
+
+/** A search is repeated once the check has done this many times its work, so that repeating adds little. */
+const repeatFactor = 3
+/** A check with less work than this many portions is only slow because the computer is busy. */
+const minPortions = 5
+
+/** The search that the check was asked for, or one with which it has begun again. */
+export interface MainSearch {
+  readonly attempt: Attempt
+  readonly runner: SearchRunner
+  readonly paths: PathJudging
+  readonly scheduler: Scheduler
+}
+
+/** How far the main search was when it had found a run. */
+interface Sighting {
+  readonly work: number
+  readonly levels: number
+  isRepeated?: true
+}
+
+export class EarlyVerdicts {
+  readonly #started = now()
+  readonly #verdicts: Record<string, PropertyReport> = {}
+  #sightings = new Map<string, Sighting>()
+  #main: MainSearch | undefined
+  #hasWorked = false
+
+  /** @param repeat runs an attempt apart from all others */
+  constructor(
+    readonly first: Attempt,
+    readonly repeat: (attempt: Attempt) => Promise<CheckReport>,
+  ) {}
+
+  /** Empty while the check is short: its report will come soon enough. */
+  get progress(): Pick<CheckProgress, 'verdicts'> {
+    return this.#isLong && Object.keys(this.#verdicts).length > 0 ? { verdicts: { ...this.#verdicts } } : {}
+  }
+
+  get #isLong(): boolean {
+    return this.#hasWorked && now() - this.#started >= 1000 * this.first.thresholds.earlySeconds
+  }
+
+  /** @param main `undefined` when it has ended, so that its states are not kept in memory */
+  follow(main: MainSearch | undefined): void {
+    // A search without the declared bound may find runs that do not count.
+    const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
+    this.#main = isDeclared ? main : undefined
+    this.#sightings = new Map()
+  }
+
+  /** Collects what has become known. No search may be in the middle of a slice. */
+  async update(): Promise<void> {
+    const main = this.#main
+    if (!main) return
+    const { attempt, runner, paths, scheduler } = main
+    const { search } = runner
+    const work = workOf(search.countsNow())
+    this.#hasWorked ||= work + scheduler.work >= minPortions * attempt.thresholds.portion
+    if (!areRunsFinal(attempt, search)) return
+    this.#add({ ...scheduler.finalVerdicts, ...paths.violations })
+    for (const { property } of search.findings) {
+      const sighting = this.#sightings.get(property) ?? { work, levels: search.levelEnds.length }
+      this.#sightings.set(property, sighting)
+      if (this.#isLong) await this.#addFinding(main, property, sighting, work + scheduler.work)
+    }
+  }
+
+  /** Takes the report of the main search, which other searches may follow for a long time. */
+  conclude({ properties }: CheckReport): void {
+    if (!this.#main) return
+    const { attempt, runner } = this.#main
+    const isFinal = ([, found]: [string, PropertyReport]) =>
+      found.trace ? areRunsFinal(attempt, runner.search) : found.verdict !== 'unknown' && isAbsenceFinal(attempt, found)
+    this.#add(Object.fromEntries(Object.entries(properties).filter(isFinal)))
+  }
+
+  /** A check that has begun again may be interrupted before it has found its runs a second time. */
+  restore(report: CheckReport): CheckReport {
+    const lost = Object.entries(this.#verdicts).filter(([name, { trace }]) => trace && isUnknownIn(report, name))
+    return this.first.options.signal?.aborted && lost.length > 0
+      ? mergeVerdicts(report, Object.fromEntries(lost))
+      : report
+  }
+
+  async #addFinding({ attempt, runner }: MainSearch, name: string, sighting: Sighting, work: number): Promise<void> {
+    const { search } = runner
+    // A search that ends in this level does not report a property that it does not wait for.
+    const isInDoubt = !awaitedNames(attempt.protocol).includes(name) && search.levelEnds.length === sighting.levels
+    if (isInDoubt || this.#verdicts[name]?.trace) return
+    const { kind } = attempt.protocol.properties[name]
+    const { isGoal } = traitsOf(kind)
+    // Only a replay shows that a run through merged states is real.
+    const isReal = !search.reductions && !search.isRelative
+    const isDue = !sighting.isRepeated && work >= repeatFactor * sighting.work && !search.sampled
+    if (isDue && !(isGoal && isReal)) {
+      sighting.isRepeated = true
+      this.#add(await this.#findAgain(attempt, search, name))
+    }
+    if (isReal) this.#add({ [name]: { kind, verdict: isGoal ? 'holds' : 'violated', text: '' } })
+  }
+
+  /** @returns no verdict if the second search fails, which is no concern of the check */
+  async #findAgain(attempt: Attempt, search: Search, name: string): Promise<CheckReport['properties']> {
+    const { signal, threads, order, depth, inFlight, reductions, isDirect, memory = defaultMemory } = attempt.options
+    const protocol = only(attempt.protocol, [name])
+    const options = { signal, threads, order, depth, inFlight, isDirect, memory: memory / 2, storage: 'exact' } as const
+    const reduced = typeof reductions === 'object' && { reductions }
+    const again: Attempt = {
+      ...attempt,
+      purpose: 'earlyTrace',
+      protocol,
+      options: { ...options, ...reduced, states: 2 * search.states.size, seconds: this.#main?.scheduler.secondsLeft() },
+      evidence: noEvidence(protocol),
+      audits: [],
+      isSpeculative: true,
+    }
+    try {
+      const { [name]: found } = (await this.repeat(again)).properties
+      return found.trace ? { [name]: found } : {}
+    } catch (error) {
+      if (!isHarmless(error)) throw error
+      return {}
+    }
+  }
+
+  /** A verdict that has been shown stays as it is, and may only get its trace. */
+  #add(verdicts: Readonly<Record<string, Omit<PropertyReport, 'asExpected'>>>): void {
+    for (const [name, { kind, verdict, text, trace }] of Object.entries(verdicts)) {
+      const known = this.#verdicts[name]
+      const isImplied = !(name in this.first.declared.properties)
+      if ((known && (known.trace || !trace)) || (isImplied && verdict === 'holds')) continue
+      const expected = this.first.options.expect?.[name]
+      const asExpected = verdict === (expected ?? 'holds')
+      this.#verdicts[name] = { kind, verdict, text, ...(expected && { expected }), asExpected, ...(trace && { trace }) }
+    }
+  }
+}
