@@ -13,13 +13,12 @@ import { showEveryFailure, showRunToError } from '../engine/checker/attempts/rul
 import { refineTick } from '../engine/checker/attempts/rules/finerTicks.js'
 import { drawFiner, roundLess } from '../engine/checker/attempts/rules/lessRounding.js'
 import { reuseIds } from '../engine/checker/attempts/rules/reuseIds.js'
-import { liftBound } from '../engine/checker/attempts/rules/withoutBound.js'
 import type { SearchOptions } from '../engine/search/index.js'
 import { isLoosened } from '../engine/semantics/index.js'
 import { drawStarts, hunt, mishaps } from './hunts/strategy.js'
 import { deadMessages, heedRefusal, macroSteps, repeatInOneThread } from './macroSteps/strategy.js'
 import { ignoreMessageBound } from './messageSets/ignoreMessageBound.js'
-import { countCopies, messageSets, noteMessageBound } from './messageSets/strategy.js'
+import { countCopies, links, messageSets, noteMessageBound } from './messageSets/strategy.js'
 import { proofs } from './proofs/strategy.js'
 import { chooseReductions, dropReduction, verifyReductions } from './reductions.js'
 import { rising } from './rising/strategy.js'
@@ -30,7 +29,18 @@ import { symmetry } from './symmetry/strategy.js'
 import { variants } from './variants/strategy.js'
 
 /** In the order of their turns. */
-export const strategies = { messageSets, proofs, macroSteps, deadMessages, symmetry, rising, hunt, mishaps, variants }
+export const strategies = {
+  messageSets,
+  links,
+  proofs,
+  macroSteps,
+  deadMessages,
+  symmetry,
+  rising,
+  hunt,
+  mishaps,
+  variants,
+}
 
 /** A strategy takes turns with the search; see `scheduler`. Its place among the rules is where its verdicts join. */
 const beside =
@@ -47,10 +57,9 @@ const inTicks: readonly Rule[] = [
   measureSymmetry, // The search was long: measure what symmetry would save, as advice.
   dropReduction, // A named reduction saves too little, or the core refuses it: search again without the one or the other.
   allowAnySendOrder, // Only the order of a broadcast breaks a named symmetry: search a model with all orders.
-  liftBound, // `within` leaves liveness unknown: search with a network that is a set.
   verifyReductions, // `reductions: 'verify'`: search with each reduction, and compare.
   chooseReductions, // The states are many: pause, and try reductions.
-  ...(['macroSteps', 'deadMessages', 'symmetry', 'messageSets', 'mishaps', 'hunt'] as const).map(beside),
+  ...(['macroSteps', 'deadMessages', 'symmetry', 'messageSets', 'links', 'mishaps', 'hunt'] as const).map(beside),
   lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
 ]
@@ -114,9 +123,14 @@ export const purposes: Readonly<Record<string, Traits>> = {
     inherits: ['states', 'signal', 'progress', 'expect', 'untilViolation'],
     isSpeculative: true,
   },
+  links: {
+    rules: [dropPremise],
+    inherits: ['states', 'signal', 'progress', 'expect', 'untilViolation'],
+    isSpeculative: true,
+  },
   proofs: { rules: [dropPremise], inherits: ['memory', 'signal', 'expect', 'untilViolation'], isSpeculative: true },
   macroSteps: {
-    rules: [dropPremise, heedRefusal, liftBound, lookBeyondBound, repeatInOneThread],
+    rules: [dropPremise, heedRefusal, lookBeyondBound, repeatInOneThread],
     inherits: [...ofRunning, 'states', 'only', 'expect', 'untilViolation'],
     isSpeculative: true,
   },
@@ -127,7 +141,6 @@ export const purposes: Readonly<Record<string, Traits>> = {
   },
   reduction: { rules: [dropPremise, noteRefusal], isSpeculative: true },
   verification: { rules: [dropPremise] },
-  withoutBound: { rules: [dropPremise], inherits: [...ofRunning, 'memory'], isSpeculative: true },
   sendOrder: { rules: [dropPremise, dropReduction] },
   symmetryGain: { rules: [], inherits: [], isSpeculative: true },
   // Finds a run of the running search again, for its progress reports.
@@ -158,11 +171,12 @@ export const kindsOf = (attempts: readonly Attempt[]): SearchKind[] =>
 function kindOf({ purpose, protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
   const named = searchKinds.find((kind) => kind === purpose)
   if (named) return named
+  if (purpose === 'links') return 'messageSets'
   if (order === 'hunt') return 'hunt'
   if (order === 'random' || order === 'priority') return 'walks'
   if (protocol.growing !== declared.growing) return 'growing'
   if (purpose === 'refinedTick' || purpose === 'lessRounding') return 'finerTick'
-  if (purpose === 'withoutBound' || isLoosened(protocol)) return 'looserModel'
+  if (isLoosened(protocol)) return 'looserModel'
   const { partialOrder, symmetry } = typeof reductions === 'object' ? reductions : {}
   return partialOrder ? 'partialOrder' : symmetry ? 'symmetry' : 'allStates'
 }

@@ -4,7 +4,7 @@ import type { Extension } from '../engine/search/assemble.js'
 import type { Plan, SearchOptions } from '../engine/search/plan.js'
 import type { Model } from '../engine/semantics/index.js'
 import { MacroTask } from './macroSteps/task.js'
-import { SetTask } from './messageSets/task.js'
+import { LinkTask, SetTask } from './messageSets/task.js'
 import { ProofTask } from './proofs/task.js'
 
 interface Row {
@@ -16,6 +16,10 @@ export const searches: readonly Row[] = [
   {
     isNeeded: (_, { task }) => task instanceof SetTask,
     load: async () => (await import('./messageSets/search.js')).messageSets,
+  },
+  {
+    isNeeded: (_, { task }) => task instanceof LinkTask,
+    load: async () => (await import('./messageSets/links/search.js')).links,
   },
   {
     isNeeded: (_, { task }) => task instanceof ProofTask,

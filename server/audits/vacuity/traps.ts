@@ -1,30 +1,73 @@
+import type { Fairness } from '../../../protocols/model/index.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { only, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, only, type Proposals, type Rule } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
+import { propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
 
 /** Few enough to be cheap beside a check that needs its reductions. */
 const maxStates = 250_000
 
+/** From every state, some run without faults is fair even in this sense. */
+const utmost: Fairness = {
+  deliveries: 'strong',
+  inputs: 'strong',
+  restarts: 'strong',
+  heals: 'strong',
+  timers: 'weak',
+  chance: 'fair',
+}
+
 const isOpen = ({ kind }: Untested) => kind === 'openTrap'
 const isAboutTraps = ({ kind }: Untested) => ['openTrap', 'timelock', 'restless'].includes(kind)
 
-/** Whether time stops, or runs never rest, shows only in a graph with all steps. So a small one is searched once more. */
+const openIn = ({ properties }: CheckReport): string[] =>
+  Object.keys(properties).filter((name) => properties[name].untested?.some(isOpen))
+
 export const seekTraps: Rule = (attempt) => ({
   *onReport(report) {
-    const properties = { ...report.properties }
-    const names = Object.keys(properties).filter((name) => properties[name].untested?.some(isOpen))
-    const states = Math.min(attempt.options.states ?? maxStates, maxStates)
-    if (names.length === 0 || report.statistics.distinct > states) return report
-    const found = yield* checkVariant(attempt, only(unprepared(attempt.protocol), names), states, 'none')
-    if (!found) return report
-    for (const name of names) {
-      const { verdict, untested: answers = [] } = found.properties[name] ?? {}
-      if (verdict !== 'holds') continue
-      const { untested = [], ...rest } = properties[name]
-      const all = [...untested.filter((each) => !isAboutTraps(each)), ...answers.filter(isAboutTraps)]
-      properties[name] = { ...rest, ...(all.length > 0 && { untested: all }) }
-    }
-    return { ...report, properties }
+    return yield* searchAllSteps(attempt, yield* proveReturns(attempt, report))
   },
 })
+
+/** With retries, the graph of all steps is endless. But if every fair run meets the predicate again, there is no trap. */
+function* proveReturns(attempt: Attempt, report: CheckReport): Proposals {
+  const names = openIn(report).filter((name) => report.properties[name].anyMessages)
+  const returns = propertiesOf(attempt.protocol).flatMap(([name, property]) =>
+    names.includes(name) && property.kind === 'quiescent'
+      ? [[name, { kind: 'infinitelyOften', predicate: property.predicate, options: { fairness: utmost } }] as const]
+      : [],
+  )
+  if (returns.length === 0) return report
+  const variant = { ...unprepared(attempt.protocol), properties: Object.fromEntries(returns) as never }
+  const found = yield* checkVariant(attempt, variant, statesFor(attempt))
+  return answered(report, found, names, () => [])
+}
+
+/** Whether time stops, or runs never rest, shows only in a graph with all steps. So a small one is searched once more. */
+function* searchAllSteps(attempt: Attempt, report: CheckReport): Proposals {
+  const [names, states] = [openIn(report), statesFor(attempt)]
+  if (names.length === 0 || report.statistics.distinct > states) return report
+  const found = yield* checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { reductions: 'none' })
+  return answered(report, found, names, ({ untested = [] }) => untested.filter(isAboutTraps))
+}
+
+const statesFor = ({ options }: Attempt): number => Math.min(options.states ?? maxStates, maxStates)
+
+/** The report with the answers of another check, for the properties that hold in that one. */
+function answered(
+  report: CheckReport,
+  found: CheckReport | undefined,
+  names: readonly string[],
+  answersOf: (property: PropertyReport) => Untested[],
+): CheckReport {
+  const properties = { ...report.properties }
+  for (const name of names) {
+    if (found?.properties[name]?.verdict !== 'holds') continue
+    const { untested = [], ...rest } = properties[name]
+    const all = [...untested.filter((each) => !isAboutTraps(each)), ...answersOf(found.properties[name])]
+    properties[name] = { ...rest, ...(all.length > 0 && { untested: all }) }
+  }
+  return { ...report, properties }
+}

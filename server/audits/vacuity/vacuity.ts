@@ -3,13 +3,22 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { type Attempt, forReader, type Proposals, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
+import {
+  type Attempt,
+  forReader,
+  only,
+  type Proposals,
+  type SearchingAudit,
+} from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { propertyOf } from '../../engine/properties/index.js'
 import { type Search, unprepared } from '../../engine/search/index.js'
 import { falsifiability } from './falsifiable.js'
 import { ingredientsOf } from './ingredients.js'
 import { changeFor, excusedRunIn, type Premise, premisesOf } from './premises.js'
+
+/** Limits of the hunts for a premise. The first is mostly enough. */
+const huntedStates = [2000, 50_000]
 
 export class Vacuity implements SearchingAudit {
   readonly #byProperty = new Map<string, Premise[]>()
@@ -42,12 +51,23 @@ export class Vacuity implements SearchingAudit {
   *#seekPremises(attempt: Attempt, report: CheckReport): Proposals {
     const all = holdingIn(report).flatMap((name) => this.#of(name))
     const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
+    yield* this.#huntPremises(attempt, report)
     if (sought.length === 0) return this.#noteIn(report)
     const properties = Object.fromEntries(sought.map(({ goal }, index) => [`premise ${index}`, goal])) as never
     const { states = Math.max(4 * attempt.thresholds.many, 2 * report.statistics.distinct) } = attempt.options
     const found = yield* checkVariant(attempt, { ...unprepared(attempt.protocol), properties }, states)
     if (found) this.#learn(sought, found)
     return this.#noteIn(report)
+  }
+
+  /** Only a search of real states notices a premise that is no goal, and message sets may have ended all of those early. */
+  *#huntPremises(attempt: Attempt, report: CheckReport): Proposals<void> {
+    const isOpen = (name: string) => this.#of(name).some((premise) => !premise.goal && !this.#occurs.has(premise))
+    for (const states of huntedStates) {
+      const names = holdingIn(report).filter((name) => report.properties[name].anyMessages && isOpen(name))
+      if (names.length === 0) return
+      yield* checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { order: 'hunt', threads: 1 })
+    }
   }
 
   #learn(sought: readonly Premise[], { properties, statistics: { complete } }: CheckReport): void {

@@ -17,14 +17,14 @@ import type { MinimalRun } from '../traces/index.js'
 
 export const allVisited = (search: Search): string =>
   guaranteesOf(search).states === 'covering'
-    ? `It holds with any number of messages: ${covering(search)}`
+    ? `It holds with ${anyNumber(search)}: ${covering(search)}`
     : search.result.counts.distinct === 1
       ? `The only ${visitedBy(search, '')} was visited`
       : `All ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} were visited`
 
 export const noneSatisfies = (search: Search): string =>
   guaranteesOf(search).states === 'covering'
-    ? `No state satisfies it, with any number of messages: ${covering(search)}`
+    ? `No state satisfies it, with ${anyNumber(search)}: ${covering(search)}`
     : search.result.counts.distinct === 1
       ? `The only ${visitedBy(search, '')} does not satisfy it`
       : `None of the ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} satisfies it`
@@ -32,6 +32,12 @@ export const noneSatisfies = (search: Search): string =>
 /** @param facts number of lemmas */
 export const provedFrom = (facts: number): string =>
   `with any number of messages: proved from ${facts > 0 ? `${plural(facts, 'fact')} about` : 'the steps of'} single nodes`
+
+/** A bound or a timer's budget may limit the retries. */
+const anyNumber = ({ outside, model }: Search): string =>
+  outside > 0 || model.timerBudgets.slots.size > 0
+    ? 'any number of messages'
+    : 'any number of retries and messages in flight'
 
 const covering = ({ result }: Search): string =>
   `all reachable states are covered by ${plural(result.counts.distinct, 'visited state')}`

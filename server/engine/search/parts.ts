@@ -6,6 +6,7 @@ import type { ProofReport } from '../../common/wire/proof.js'
 import type { CheckReport, ReductionReport } from '../../common/wire/report.js'
 import type { Finding, ReplayableStates } from '../properties/index.js'
 import type { CodedAction, MovableNumbers, States, SuccessorSink, VectorPair, Vectors } from '../semantics/index.js'
+import type { DebtsAtCuts } from './liveness/debtsAtCuts.js'
 import type { RecordFiles } from './storage/recordFiles.js'
 import type { StateTest } from './vectorPairs.js'
 
@@ -200,6 +201,8 @@ export interface Schedule {
   /** The runs that a sample has covered so far. */
   readonly scope?: Omit<Established, 'properties'>
   readonly stuck?: Stalls | undefined
+  /** Present if it judges the liveness properties itself; see `Liveness.debts`. */
+  readonly debts?: ReadonlyMap<string, DebtsAtCuts>
   /** Memory that it needs beside the store. */
   readonly ownBytes?: number
   /** The last state of the latest long run of a hunt. */

@@ -2,13 +2,13 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { AnyMessagesObstacle } from '../../common/wire/assumptions.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { propertiesOf } from '../../engine/properties/index.js'
+import { kindOf } from '../../engine/code/nodeKind.js'
+import { baselineOf, propertiesOf } from '../../engine/properties/index.js'
 import { type CheckOptions, mayPend } from '../../engine/search/index.js'
 import { callCarriersOf, Model } from '../../engine/semantics/index.js'
 
 /** More messages must never forbid a step. Limits on depth and messages ask about real runs, which sets do not show. */
-export function obstacleToSets(protocol: Protocol, options: CheckOptions): AnyMessagesObstacle | undefined {
-  if (protocol.network.order === 'fifo') return 'fifo'
+export function obstacleToLinks(protocol: Protocol, options: CheckOptions): AnyMessagesObstacle | undefined {
   if (protocol.timing.kind !== 'asynchronous') return 'timing'
   if (protocol.capacity) return 'capacity'
   if (protocol.growing) return 'growing'
@@ -17,6 +17,9 @@ export function obstacleToSets(protocol: Protocol, options: CheckOptions): AnyMe
   return options.inFlight === undefined ? undefined : 'inFlight'
 }
 
+export const obstacleToSets = (protocol: Protocol, options: CheckOptions): AnyMessagesObstacle | undefined =>
+  protocol.network.order === 'fifo' ? 'fifo' : obstacleToLinks(protocol, options)
+
 /** The properties that a finite run decides, whatever is still in flight. */
 export function scopeOf(protocol: Protocol): string[] {
   const model = new Model(protocol)
@@ -24,6 +27,24 @@ export function scopeOf(protocol: Protocol): string[] {
     decidedBy === 'path' || decidedBy === 'deadlock' || judges === 'pairs' || mayPend(model, name) ? [] : [name],
   )
 }
+
+/** All that more runs cannot make true, unless they follow single messages or compare with other runs. */
+export function scopeOfLinks(protocol: Protocol): string[] {
+  const { order, duplication } = protocol.network
+  // Such a network is a set already, in which a delivery takes nothing.
+  if (order !== 'fifo' && duplication === 'unbounded') return []
+  const hasLifetimes = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).expiryEvent)
+  return propertiesOf(protocol).flatMap(([name, property]) => {
+    const { demand, judges, kind } = property
+    const needsRealEnds = kind === 'quiescent' && (hasLifetimes || baselineOf([property]))
+    return demand === 'possible' || judges === 'pairs' || needsRealEnds ? [] : [name]
+  })
+}
+
+/** The properties that sets or links may decide. */
+export const scopeOfBoth = (protocol: Protocol): string[] => [
+  ...new Set([...(protocol.network.order === 'fifo' ? [] : scopeOf(protocol)), ...scopeOfLinks(protocol)]),
+]
 
 /** Proofs are tried only beside message sets. */
 export function noteForBoth({ evidence }: Attempt, reason: string, names?: readonly string[]): void {

@@ -197,7 +197,7 @@ export class SetExpander implements Expander {
     const { symmetry, search } = this
     this.#phases.set(configuration, 0, phase.entered)
     symmetry?.properties.compare(configuration, this.#pair(locals))
-    for (const name of this.#judge.decided(false, entered, entered)) this.#confirm(name, state, edge)
+    for (const name of this.#judge.decided('state', entered, entered)) this.#confirm(name, state, edge)
     // This stands for all steps that change no node, such as losses and ignored messages.
     if (search.judge.judgesSteps) this.#judgeStep(entered, entered, state, edge)
     if (search.stopped) return
@@ -212,7 +212,7 @@ export class SetExpander implements Expander {
   #judgeStep(before: StateVectors, after: StateVectors, state: number, edge: number): void {
     const unread = { kind: ActionKind.heal, a: 0, b: 0 }
     this.symmetry?.properties.compareStep(this.#pair(before.locals), unread, this.#pair(after.locals))
-    for (const name of this.#judge.decided(true, before, after)) this.#confirm(name, state, edge)
+    for (const name of this.#judge.decided('step', before, after)) this.#confirm(name, state, edge)
   }
 
   /** Accepts a finding if the declared network has a run to it. @throws CopiesMatter if it lacks copies for that */

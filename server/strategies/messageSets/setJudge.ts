@@ -6,11 +6,11 @@ import { excludesWithAnyMessages } from '../../engine/search/bounds/upperBound.j
 import { unprepared } from '../../engine/search/incidents.js'
 import type { Search } from '../../engine/search/search.js'
 import { type Model, StateFunction, type StateVectors, Views, watchObject } from '../../engine/semantics/index.js'
-import type { SetTask } from './task.js'
+import type { CoveringTask } from './task.js'
 
 interface Test {
   readonly name: string
-  readonly isOfSteps: boolean
+  readonly of: 'state' | 'step' | 'deadlock'
   decides(before: StateVectors, after: StateVectors): boolean
 }
 
@@ -27,24 +27,26 @@ class WithoutHeld extends Views {
  */
 export class SetJudge {
   #tests: readonly Test[]
+  readonly #closed = new Set<string>()
   readonly #views: Views
   readonly #within: StateFunction<boolean> | undefined
   readonly #isCertainCut: ((state: object) => boolean) | undefined
 
   constructor(
     readonly search: Search,
-    readonly task: SetTask,
+    readonly task: CoveringTask,
   ) {
     const { model } = search
     this.#views = new WithoutHeld(model)
     this.#within = task.within && new StateFunction(this.#views, task.within, truthOf)
     const declared = unprepared(model.protocol).within
     this.#isCertainCut = declared && excludesWithAnyMessages(declared)
-    this.#tests = propertiesOf(model.protocol).map(([name, property]) => ({
-      name,
-      isOfSteps: property.decidedBy === 'step',
-      decides: testOf(model, this.#views, name, property),
-    }))
+    this.#tests = propertiesOf(model.protocol).flatMap(([name, property]) => {
+      const { decidedBy } = property
+      if (decidedBy === 'path') return []
+      const of = decidedBy === 'observations' ? 'state' : decidedBy
+      return { name, of, decides: testOf(model, this.#views, name, property) }
+    })
   }
 
   /** Does `within` admit a configuration while no message is in flight? Then the sets admit it with any messages. */
@@ -57,11 +59,15 @@ export class SetJudge {
     return false
   }
 
-  /** Names of the open properties that a step decides, or else the state after it. */
-  decided(ofSteps: boolean, before: StateVectors, after: StateVectors): string[] {
+  isOpen(name: string): boolean {
+    return !this.#closed.has(name)
+  }
+
+  /** Names of the open properties that a step decides, or the state after it, or that state if it is stuck. */
+  decided(by: Test['of'], before: StateVectors, after: StateVectors): string[] {
     const found: string[] = []
-    for (const { name, isOfSteps, decides } of this.#tests) {
-      if (isOfSteps !== ofSteps) continue
+    for (const { name, of, decides } of this.#tests) {
+      if (of !== by) continue
       this.#views.forget()
       const isDecided = decides(before, after)
       if (this.#views.networkRead) this.abandon(name)
@@ -82,12 +88,14 @@ export class SetJudge {
   }
 
   skip(name: string): void {
+    this.#closed.add(name)
     this.#tests = this.#tests.filter((test) => test.name !== name)
   }
 }
 
 function testOf(model: Model, views: Views, name: string, property: KnownProperty): Test['decides'] {
-  if (property.decidedBy === 'state') {
+  if (property.kind === 'noDeadlock') return () => true
+  if (property.decidedBy === 'state' || property.kind === 'quiescent') {
     const predicate = new StateFunction(views, property.predicate, truthOf)
     return (_, { locals, network }) => evaluate(name, () => predicate.at(locals, network)) === property.decisive
   }

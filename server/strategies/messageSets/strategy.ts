@@ -2,19 +2,20 @@ import { type AnyMessagesObstacle, attemptText, obstacleText, withAssumptions } 
 import { appendTo } from '../../common/wire/collections.js'
 import type { Rule } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { headStartOf, type Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { alsoHoldsText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { isImplied, propertiesOf } from '../../engine/properties/index.js'
 import { optionForAllStates } from '../../engine/search/index.js'
-import { noteForBoth, obstacleToSets, scopeOf } from './scope.js'
+import { noteForBoth, obstacleToLinks, obstacleToSets, scopeOfBoth } from './scope.js'
 import { CopiesMatter } from './task.js'
 
 /** Decides safety with any number of messages. Either search may be endless where the other is not. */
 export const messageSets: Strategy = {
   isRuledOut(attempt) {
     const obstacle = obstacleToSets(attempt.protocol, attempt.options)
-    if (obstacle) noteForBoth(attempt, obstacleText(obstacle))
+    if (obstacle === 'fifo') attempt.evidence.obstacles.note('proofs', obstacleText(obstacle))
+    else if (obstacle) noteForBoth(attempt, obstacleText(obstacle))
     return obstacle !== undefined
   },
   // They may still follow a search of all states that the author insists on.
@@ -35,13 +36,40 @@ export const messageSets: Strategy = {
   begin: async (attempt) => new (await import('./contender.js')).MessageSets(attempt),
 }
 
+/** Message sets that know order and fairness. They decide `fifo`, deadlocks and liveness, but have many more states. */
+export const links: Strategy = {
+  isRuledOut({ protocol, options, evidence }) {
+    const obstacle = obstacleToLinks(protocol, options)
+    if (obstacle) evidence.obstacles.note('messageSets', obstacleText(obstacle))
+    return obstacle !== undefined
+  },
+  from: messageSets.from,
+  prospect(standing, { since, work, progress, leader, valuesRise }) {
+    const { attempt, isBounded, seeksPaths } = standing
+    const isFifo = attempt.protocol.network.order === 'fifo'
+    if (leader && !seeksPaths) return 'none'
+    if (!standing.isNetworkEndless) {
+      const mayHelp = !attempt.options.complete && (isFifo || seeksPaths) && standing.isLong && standing.networkGrows
+      return mayHelp ? 'fair' : 'none'
+    }
+    if (valuesRise || progress === 0) return 'slight'
+    // Without a bound, the hunt first has to look for a value that rises.
+    if (!isBounded && !since) return 'slight'
+    return work < 4 * headStartOf(standing) ? 'good' : 'even'
+  },
+  leads: ({ isNetworkEndless }, { progress, valuesRise }) => isNetworkEndless && progress > 0 && !valuesRise,
+  leadsAlone: true,
+  gives: 'all',
+  begin: async (attempt) => new (await import('./links/contender.js')).Links(attempt),
+}
+
 /** Says of each property that holds under a bound on messages what is known without that bound. */
 export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
   amend(report) {
     if (!evidence.borders.read) return report
     const properties = { ...report.properties }
     let scope: readonly string[] | undefined
-    const isInScope = (name: string) => (scope ??= pure(() => scopeOf(protocol))).includes(name)
+    const isInScope = (name: string) => (scope ??= pure(() => scopeOfBoth(protocol))).includes(name)
     const bounded = new Map<AnyMessagesObstacle | undefined, string[]>()
     for (const [name, property] of propertiesOf(protocol)) {
       const known = properties[name]
@@ -53,7 +81,7 @@ export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
         properties[name] = { ...known, text, anyMessages: true }
         continue
       }
-      const notTried = obstacleToSets(protocol, options) ?? (isInScope(name) ? undefined : 'property')
+      const notTried = obstacleToLinks(protocol, options) ?? (isInScope(name) ? undefined : 'property')
       properties[name] = {
         ...known,
         text: `${known.text} A proof for any number of messages ${attemptText(notTried)}.`,

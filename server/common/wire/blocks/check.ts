@@ -23,9 +23,13 @@ export function holdingNotes(report: CheckReport): Some<string> {
     report.protocol,
     complete && (reductions?.proofs ? l10n.t('proved from facts about single nodes') : l10n.count(distinct, 'state')),
     ...scopeNotes(scopeOfHolding(report)),
-    holdsWithAnyMessages(report) && l10n.t('with any number of messages'),
+    holdsWithAnyMessages(report) && anyMessagesNote(report),
   ]
 }
+
+/** Another bound may limit the retries. */
+const anyMessagesNote = ({ bounds }: CheckReport): string =>
+  bounds?.length ? l10n.t('with any number of messages') : l10n.t('with any number of retries and messages in flight')
 
 /** @param textOf the part of a property's text that the output does not show elsewhere */
 export const verdicts = (report: CheckReport, textOf: (property: PropertyReport, name: string) => string): Block => ({

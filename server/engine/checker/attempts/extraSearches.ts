@@ -1,7 +1,7 @@
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { pure } from '../../confinement/index.js'
-import { LongWalks, NewIncident, prepared } from '../../search/index.js'
+import { LongWalks, NewIncident, prepared, type SearchOptions } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
 import { type Attempt, catchProtocolError, type Proposals, propose, unlessTimedOut } from './attempt.js'
 import { noEvidence } from './evidence.js'
@@ -15,10 +15,10 @@ export function* checkVariant(
   { declared, options: { signal, memory } }: Attempt,
   variant: Protocol,
   states: number,
-  reductions?: 'none',
+  more: Pick<SearchOptions, 'reductions' | 'order' | 'threads'> = {},
 ): Proposals<CheckReport | undefined> {
   const protocol = prepared(variant, declared, [])
-  const options = { signal, memory, states, only: undefined, reductions, storage: 'exact' } as const
+  const options = { signal, memory, states, only: undefined, reductions: undefined, storage: 'exact', ...more } as const
   const proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol) } as const
   const found = yield* catchProtocolError(unlessTimedOut(propose(proposal)))
   return found instanceof ProtocolError ? undefined : found

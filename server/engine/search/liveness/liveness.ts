@@ -66,7 +66,7 @@ export class Liveness {
   /** Properties that fail with a positive probability if random delays are whole ticks, but perhaps not otherwise. */
   readonly drawnInTicks: string[] = []
   /** By property, for those that a bound may leave true: `eventually` and `leadsTo`. Only in a complete search. */
-  readonly debts = new Map<string, DebtsAtCuts>()
+  readonly debts: Map<string, DebtsAtCuts>
   /** Are all liveness properties judged? */
   finished = false
 
@@ -75,6 +75,7 @@ export class Liveness {
     readonly search: Search,
     readonly size = search.states.size,
   ) {
+    this.debts = new Map(search.schedule.debts)
     this.violations.push(...(search.schedule.stuck?.violations.values() ?? []))
   }
 
@@ -87,7 +88,7 @@ export class Liveness {
   get undecided(): string[] {
     const { model, findings, violatedOnPaths, done, sampled, schedule } = this.search
     // Beside other searches, one for bugs judges only its own runs.
-    if (sampled && schedule.work !== undefined) return []
+    if ((sampled && schedule.work !== undefined) || schedule.debts) return []
     return propertiesOf(model.protocol).flatMap(([name, { kind, decidedBy }]) => {
       const isOfPaths = decidedBy === 'path' ? kind !== 'noUnreachableState' : mayPend(model, name)
       const isDecided = findings.some(({ property }) => property === name) || (violatedOnPaths.has(name) && !done)

@@ -170,7 +170,7 @@ const fires = ({ kind, a, b }: CodedAction, { node, place }: Pick<Open, 'node' |
   kind === ActionKind.timer && a === node && indexIn(b) === place
 
 /** @param depth number of the choices that all these outcomes share */
-function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
+export function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
   const [{ edge, choices }] = outcomes
   if (depth === choices.length) return edge
   const branches = [...groupBy(outcomes, (outcome) => outcome.choices[depth].index).values()]

@@ -37,7 +37,7 @@ function* judgeLivingKeys(attempt: Attempt, report: CheckReport): Proposals {
   const dependOnExpiry = new Set<string>()
   const variant = withLivingKeys(only(unprepared(attempt.protocol), names), dependOnExpiry)
   const { states = Math.max(minStates, report.statistics.distinct + 1) } = attempt.options
-  const { properties = {} } = (yield* checkVariant(attempt, variant, states, 'none')) ?? {}
+  const { properties = {} } = (yield* checkVariant(attempt, variant, states, { reductions: 'none' })) ?? {}
   const shown = Object.entries(shownByRun({ ...report, properties })).filter(([name]) => names.includes(name))
   const open = names.filter((name) => {
     const { verdict = 'unknown' } = properties[name] ?? {}

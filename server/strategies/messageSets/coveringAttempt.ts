@@ -1,0 +1,91 @@
+/** One search of sets or of links, and which of its verdicts count for the declared protocol. */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { isOwnFailure, Turns } from '../../engine/checker/attempts/scheduler/turns.js'
+import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.js'
+import { TimedOut } from '../../engine/confinement/index.js'
+import { isImplied } from '../../engine/properties/index.js'
+import { MessageBound, type SearchOptions, workOf } from '../../engine/search/index.js'
+import { BoundFailure } from '../proofs/work.js'
+import { noteForBoth } from './scope.js'
+import type { CoveringTask } from './task.js'
+
+export class CoveringAttempt {
+  readonly turns: Turns
+  /** The bound whose number of messages it ignores; `undefined` if its runs stay inside `within`. */
+  readonly #lifted: MessageBound | undefined
+
+  constructor(
+    readonly attempt: Attempt,
+    purpose: 'messageSets' | 'links',
+    readonly names: readonly string[],
+    readonly options: SearchOptions & { readonly task: CoveringTask },
+  ) {
+    const { within } = attempt.protocol
+    const bound = within && attempt.evidence.borders.read === 'count' ? new MessageBound(within) : undefined
+    this.#lifted = bound
+    const protocol: Protocol = {
+      ...only(attempt.protocol, names),
+      ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
+    }
+    this.turns = new Turns(attempt, { purpose, protocol, options }, (error) => {
+      if (error instanceof BoundFailure) throw error.cause
+      // A machine may fail on a duplicate that the declared network does not have.
+      const failure = error instanceof TimedOut ? error.message : 'the check fails'
+      noteForBoth(attempt, `${failure} if messages may arrive any number of times`)
+      return purpose === 'links' ? isOwnFailure(error) : error instanceof ProtocolError
+    })
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    const { abandoned, hasDoubtfulCuts } = this.options.task
+    const { report } = this.turns
+    // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
+    const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
+    const coversAll = report?.statistics.complete && !mayFail && !hasDoubtfulCuts
+    // `within` may read a message for the first time after its bound was lifted.
+    const areRunsValid =
+      !this.#lifted || !(this.#lifted.hasReadContents || this.attempt.evidence.borders.read === 'contents')
+    return Object.fromEntries(
+      Object.entries(report?.properties ?? {}).filter(([name, { trace, proof }]) =>
+        trace ? areRunsValid : proof || (coversAll && !abandoned.has(name)),
+      ),
+    )
+  }
+
+  /** See `Contender.merge`. @param decided some of its {@link verdicts} */
+  merge(report: CheckReport, isReplaced: boolean, decided = this.verdicts): CheckReport {
+    // A run to an error may be lost, because its search began again or it leaves the bound. Then nothing may hold.
+    const mayFail = Object.entries(this.attempt.protocol.properties).some(
+      ([name, property]) => isImplied(property) && !decided[name] && report.properties[name].verdict === 'unknown',
+    )
+    const verdicts = Object.entries(decided).filter(([, { trace }]) => trace || !mayFail)
+    if (verdicts.length === 0) return report
+    const own = this.turns.report!
+    const properties = { ...report.properties }
+    for (const [name, found] of verdicts) {
+      const known = properties[name]
+      const isNews = found.verdict !== 'unknown' || (known.verdict === 'unknown' && !report.statistics.complete)
+      if (known.trace || !isNews) continue
+      const isBeyond = found.trace && this.#lifted
+      const text = isBeyond
+        ? `${found.text} ${moreMessagesText}`
+        : known.verdict === 'holds'
+          ? `${known.text} ${alsoHoldsText}`
+          : found.text
+      properties[name] = { ...found, text, ...((isBeyond || !found.trace) && { anyMessages: true }) }
+    }
+    const shown = isReplaced ? { ...own, limits: [], properties } : report
+    const hasOthers = isReplaced && Object.keys(properties).some((name) => !own.properties[name])
+    return mergeVerdicts(withAssumptions(shown, foundAssumptions(hasOthers ? report : own)), properties)
+  }
+}
+
+/** The work for a try without the bound on messages that has cut a complete search; `undefined` if none has. */
+export function shareWithoutBound({ evidence, thresholds }: Attempt, { statistics }: CheckReport): number | undefined {
+  const isCut = statistics.complete && statistics.outside > 0 && evidence.borders.read
+  return isCut ? 5 * thresholds.portion + 2 * workOf(statistics) : undefined
+}

@@ -1,0 +1,105 @@
+/** The moves between configurations. The semantics computes each once, and sees at most one message at a time. */
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import { TupleTree } from '../../../engine/interning/index.js'
+import {
+  ActionKind,
+  type CodedAction,
+  emptyMailbox,
+  type Model,
+  nowhere,
+  type Step,
+  type SuccessorSink,
+  Successors,
+  Views,
+} from '../../../engine/semantics/index.js'
+
+export interface Move extends CodedAction {
+  /** The message that it delivers or loses, or {@link noMessage}. */
+  readonly message: number
+  readonly step: Step | undefined
+  /** The messages that enter the network. */
+  readonly sent: readonly number[]
+  readonly target: Configuration
+}
+
+export interface Configuration {
+  readonly id: number
+  readonly vector: Int32Array
+  /** `undefined` until it is judged. */
+  isInside?: boolean
+  /** Can something other than a fault happen without a message? Known with its own moves. */
+  hasProgress?: boolean
+  /** By the message that they need, or by {@link noMessage}. */
+  readonly moves: Map<number, readonly Move[]>
+  readonly losses: Map<number, readonly Move[]>
+}
+
+export const noMessage = -1
+
+export class Configurations {
+  readonly all: Configuration[] = []
+  readonly vectors: TupleTree
+  readonly successors: Successors
+  /** Number of moves. */
+  computed = 0
+  readonly #views: Views
+
+  constructor(readonly model: Model) {
+    this.vectors = new TupleTree(model.width)
+    this.#views = new Views(model)
+    this.successors = new Successors(model, this.#views)
+  }
+
+  of(vector: Int32Array): Configuration {
+    const id = this.vectors.intern(vector)
+    this.all[id] ??= { id, vector: vector.slice(), moves: new Map(), losses: new Map() }
+    return this.all[id]
+  }
+
+  /** Puts a configuration into the vectors of {@link successors}, with one message in flight or none. */
+  load({ vector }: Configuration, message: number): void {
+    const { configuration, network } = this.successors
+    const { envelopes, mailboxes } = this.model
+    configuration.set(vector)
+    network.fill(emptyMailbox)
+    if (message !== noMessage) network[envelopes.all[message].to] = mailboxes.with(emptyMailbox, message)
+  }
+
+  /** The moves that deliver a message, or those that need none. */
+  movesOf(from: Configuration, message: number): readonly Move[] {
+    return from.moves.get(message) ?? this.#compute(from, message, false)
+  }
+
+  /** No machine runs for this, because the message may be unable to arrive in this configuration. */
+  lossOf(from: Configuration, message: number): Move | undefined {
+    return (from.losses.get(message) ?? this.#compute(from, message, true))[0]
+  }
+
+  /** Could the message be delivered, if it were the first of its link? */
+  accepts(from: Configuration, message: number): boolean {
+    return this.movesOf(from, message).some(({ kind }) => kind === ActionKind.deliver)
+  }
+
+  #compute(from: Configuration, message: number, isLoss: boolean): Move[] {
+    const { successors } = this
+    const { envelopes } = this.model
+    const moves: Move[] = []
+    const sink: SuccessorSink = {
+      wants: message === noMessage ? undefined : (kind) => (kind === ActionKind.lose) === isLoss,
+      successor: (kind, a, b, step) => {
+        const target = this.of(successors.configuration)
+        const sent = step?.sent.filter((each) => envelopes.entering(each) !== nowhere) ?? []
+        return moves.push({ kind, a, b, message, step, sent, target }) > 0
+      },
+    }
+    this.load(from, message)
+    if (message === noMessage) {
+      successors.expand(sink)
+      from.hasProgress = successors.progress
+    } else successors.expandMessage(envelopes.all[message].to, 0, sink)
+    if (this.#views.networkRead) throw new ProtocolError('The condition of an input reads `messages`.')
+    this.computed += moves.length
+    from[isLoss ? 'losses' : 'moves'].set(message, moves)
+    return moves
+  }
+}

@@ -1,0 +1,110 @@
+/** Searches of links, beside the search of all states. What one suspects, the next tries with more precision. */
+import { obstacleText } from '../../../common/wire/assumptions.js'
+import { traitsOf } from '../../../common/wire/propertyKinds.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import type { Attempt, Proposals } from '../../../engine/checker/attempts/attempt.js'
+import { unfinished } from '../../../engine/checker/attempts/evidence.js'
+import type { Standing } from '../../../engine/checker/attempts/scheduler/standing.js'
+import type { Contender, Known, LastTurns, Scouting } from '../../../engine/checker/attempts/scheduler/strategy.js'
+import type { Turns } from '../../../engine/checker/attempts/scheduler/turns.js'
+import { isImplied } from '../../../engine/properties/index.js'
+import { defaultMemory, optionForAllStates } from '../../../engine/search/index.js'
+import { CoveringAttempt, shareWithoutBound } from '../coveringAttempt.js'
+import { scopeOfLinks } from '../scope.js'
+import { LinkTask, precisions } from '../task.js'
+
+/** Its states are objects in the heap, which is smaller than the memory of a check. */
+const maxBytes = 500_000_000
+
+export class Links implements Contender {
+  readonly #all: CoveringAttempt[] = []
+  /** Can no other search say more of a liveness property whose runs a bound has cut? */
+  #hasLastWord = false
+
+  constructor(readonly attempt: Attempt) {}
+
+  get turns(): Turns[] {
+    return this.#all.map(({ turns }) => turns)
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.#all.map((each) => this.#verdictsOf(each)))
+  }
+
+  /** Most suspects are real violations, so a second search promises little. */
+  get scouting(): Scouting {
+    return { work: 0, progress: Number(!this.#all[0]?.turns.hasEnded) }
+  }
+
+  scopeIn(standing: Standing): readonly string[] {
+    if (this.#all.length > 0) this.#hasLastWord = standing.isNetworkEndless && !standing.hasDeadLetters
+    return this.#scope
+  }
+
+  *takeTurn({ isOpen, hasRun }: Known): Proposals<void> {
+    if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun)
+    yield* this.#all.at(-1)!.turns.give()
+  }
+
+  lastTurns(report: CheckReport): LastTurns | undefined {
+    const share = shareWithoutBound(this.attempt, report)
+    if (!share) return undefined
+    const hasRun = (name: string) => report.properties[name].trace !== undefined
+    const isOpen = (name: string) => !hasRun(name) && !report.properties[name].anyMessages
+    return { share, hasRun, isOpen, isWanted: () => this.#scope.some(isOpen) }
+  }
+
+  merge(report: CheckReport, isReplaced: boolean): CheckReport {
+    if (report.limits.length > 0 && !isReplaced) this.#noteObstacles()
+    const shown = this.#all.findLast((each) => Object.keys(this.#verdictsOf(each)).length > 0)
+    return this.#all.reduce(
+      (all, each) => each.merge(all, isReplaced && each === shown, this.#verdictsOf(each)),
+      report,
+    )
+  }
+
+  #verdictsOf({ verdicts }: CoveringAttempt): CheckReport['properties'] {
+    const isFinal = ({ kind, verdict }: CheckReport['properties'][string]) =>
+      verdict !== 'unknown' || this.#hasLastWord || !traitsOf(kind).demand
+    return Object.fromEntries(Object.entries(verdicts).filter(([, verdict]) => isFinal(verdict)))
+  }
+
+  get #scope(): readonly string[] {
+    const last = this.#all.at(-1)
+    if (!last) return scopeOfLinks(this.attempt.protocol)
+    const { abandoned } = last.options.task
+    if (!last.turns.hasEnded) return last.names.filter((name) => !abandoned.has(name))
+    const mayRefine = last.turns.report !== undefined && this.#all.length < precisions.length
+    // If a node may fail, no verdict counts.
+    const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
+    return mayRefine ? last.names.filter((name) => mayFail || abandoned.has(name)) : []
+  }
+
+  #begin(open: readonly string[], hasRun: Known['hasRun']): void {
+    const { attempt } = this
+    const { properties, within } = attempt.protocol
+    const names = Object.keys(properties).filter(
+      (name) => open.includes(name) || (isImplied(properties[name]) && !hasRun(name)),
+    )
+    const memory = Math.min(maxBytes, (attempt.options.memory ?? defaultMemory) / 4)
+    const task = new LinkTask(within, precisions[this.#all.length])
+    this.#all.push(new CoveringAttempt(attempt, 'links', names, { memory, task }))
+  }
+
+  #noteObstacles(): void {
+    const { protocol, options, evidence } = this.attempt
+    const note = (reason: string, names?: readonly string[]) => evidence.obstacles.note('messageSets', reason, names)
+    const option = optionForAllStates(options)
+    if (option) note(`\`${option}\` asks for all states`)
+    for (const { task } of this.#all.map((each) => each.options)) {
+      if (task.hasDoubtfulCuts) note('`within` reads the messages in flight')
+      note('it may fail if a message that is sent twice can arrive any number of times', [...task.abandoned])
+    }
+    const scope = scopeOfLinks(protocol)
+    if (this.#all.length > 0) note(unfinished, scope)
+    note(
+      obstacleText('property'),
+      Object.keys(protocol.properties).filter((name) => !scope.includes(name)),
+    )
+  }
+}

@@ -1,0 +1,86 @@
+/** Looks for a real run to what the links have found. They only guide the search, so the run needs no further test. */
+import { appendTo, chainTo, countIn } from '../../../common/wire/collections.js'
+import { Endings } from '../../../engine/search/contentRuns/endings.js'
+import { runOf } from '../../../engine/search/contentRuns/runs.js'
+import type { ShownRun } from '../../../engine/search/parts.js'
+import type { Search } from '../../../engine/search/search.js'
+import { envelopesIn } from '../../../engine/search/vectorPairs.js'
+import { stepsFrom, type VectorPair } from '../../../engine/semantics/index.js'
+import type { Configuration } from './configurations.js'
+import type { LinkStore } from './linkStore.js'
+
+const maxExpansions = 1000
+/** More equal messages in flight seldom help, and retries would add them for ever. */
+const maxCopies = 4
+/** A move towards the goal is worth this many steps, such as a retry and the delivery of its copy. */
+const weight = 4
+
+interface Path {
+  readonly state: VectorPair
+  readonly steps: number
+  readonly before?: Path
+}
+
+/**
+ * A best-first search of real states, by the distance of their configurations from the goal (weighted A*).
+ *
+ * @param goal the configuration in which the property is decided, or from which a step decides it
+ */
+export function guidedRun(
+  search: Search,
+  store: LinkStore,
+  property: string,
+  goal: Configuration,
+): ShownRun | undefined {
+  const distances = distancesTo(goal, store.graph.all)
+  const endings = new Endings(search.model, search.limits, property)
+  const { isOfStuckStates, property: known } = endings.test
+  const seen = new Set<string>()
+  /** By their rank. */
+  const open: Path[][] = []
+  const add = (path: Path): void => {
+    const { configuration, network } = path.state
+    const distance = distances.get(String(configuration))
+    const key = `${configuration} ${network}`
+    if (distance === undefined || seen.has(key)) return
+    seen.add(key)
+    if (network.some((mailbox) => hasTooManyCopies(envelopesIn(search.model, mailbox)))) return
+    open[path.steps + weight * distance] ??= []
+    open[path.steps + weight * distance].push(path)
+  }
+  const statesOf = (path: Path) => chainTo(path).map(({ state }) => state)
+  for (const state of store.starts) add({ state, steps: 0 })
+  for (let count = 0; count < maxExpansions; count++) {
+    const path = open.find((paths) => paths?.length > 0)?.pop()
+    if (!path) break
+    if (isOfStuckStates && endings.from(path.state)) return runOf(search, statesOf(path), { property })
+    const before = endings.numbered(path.state)
+    for (const next of stepsFrom(search.successors, path.state, () => true)) {
+      search.generated++
+      const judged = endings.judge(before, next.action, next)
+      if (judged === 'harmless') add({ state: next, steps: path.steps + 1, before: path })
+      if (judged !== 'decides') continue
+      return known.decidedBy === 'step'
+        ? runOf(search, statesOf(path), { property, last: next.action })
+        : runOf(search, [...statesOf(path), next], { property })
+    }
+  }
+  return undefined
+}
+
+function hasTooManyCopies(messages: readonly number[]): boolean {
+  const counts = new Map<number, number>()
+  return messages.some((message) => countIn(counts, message) > maxCopies)
+}
+
+/** Numbers of moves, by the text of a configuration's vector. */
+function distancesTo(goal: Configuration, all: readonly Configuration[]): Map<string, number> {
+  const sources = new Map<Configuration, Configuration[]>()
+  for (const source of all.filter(Boolean))
+    for (const moves of [...source.moves.values(), ...source.losses.values()])
+      for (const { target } of moves) appendTo(sources, target, source)
+  const distances = new Map([[goal, 0]])
+  for (const [target, distance] of distances)
+    for (const source of sources.get(target) ?? []) if (!distances.has(source)) distances.set(source, distance + 1)
+  return new Map([...distances].map(([{ vector }, distance]) => [String(vector), distance]))
+}

@@ -1,0 +1,162 @@
+import type { Finding } from '../../../engine/properties/index.js'
+import { runOf } from '../../../engine/search/contentRuns/runs.js'
+import type { Expander, ShownRun } from '../../../engine/search/parts.js'
+import type { Search } from '../../../engine/search/search.js'
+import { ActionKind, actionOf, continuesStep, type StateVectors } from '../../../engine/semantics/index.js'
+import { SetJudge } from '../setJudge.js'
+import type { LinkTask } from '../task.js'
+import { type Configuration, type Move, noMessage } from './configurations.js'
+import { guidedRun } from './guidedRun.js'
+import type { Edge, LinkState, LinkStore } from './linkStore.js'
+import type { Link } from './links.js'
+
+/** A move, and the link from which it has taken its message. */
+interface Choice {
+  readonly move: Move
+  readonly left?: Link
+  readonly flushes?: boolean
+}
+
+const bytesOfEdge = 72
+
+/** Expands states whose network consists of links, and judges them. What it finds counts only with a real run. */
+export class LinkExpander implements Expander {
+  readonly isConsistent = true
+  /** Number of the states that are expanded or covered. */
+  cursor = 0
+  readonly judge: SetJudge
+  /** Is a property about paths open? */
+  keepsEdges = false
+  readonly #runs = new Map<string, ShownRun>()
+  readonly #judgedMoves = new WeakSet<Move>()
+  readonly #empty: Int32Array
+
+  constructor(
+    readonly search: Search,
+    readonly store: LinkStore,
+    task: LinkTask,
+  ) {
+    this.judge = new SetJudge(search, task)
+    this.#empty = new Int32Array(search.model.nodes.length)
+  }
+
+  begin(): void {
+    const { search, store } = this
+    for (const { property } of search.findings) this.judge.skip(property)
+    for (const { configuration } of store.all) if (!configuration.isInside) this.#enter(configuration)
+  }
+
+  advance(to: number): void {
+    const { search, store } = this
+    for (; this.cursor < to && store.waiting > 0 && !search.stopped; this.cursor++) {
+      const state = store.next()
+      if (!state.coveredBy) this.#expand(state)
+    }
+  }
+
+  runTo(finding: Finding): ShownRun {
+    return this.#runs.get(finding.property) ?? runOf(this.search, [this.store.starts[finding.state]], finding)
+  }
+
+  #expand(state: LinkState): void {
+    const { configuration } = state
+    const choices = this.#choicesIn(state)
+    if (this.search.judge.judgesStuck && this.#mayBeStuck(state)) this.#judge('deadlock', configuration, configuration)
+    const edges: Edge[] = []
+    // Steps that keep the configuration come first, because their result often covers this state.
+    for (const stays of [true, false]) {
+      for (const choice of choices) {
+        if ((choice.move.target === configuration) !== stays) continue
+        const edge = this.#take(state, choice)
+        if (state.coveredBy || this.search.stopped) return
+        if (edge) edges.push(edge)
+      }
+    }
+    if (!this.keepsEdges) return
+    state.edges = edges
+    this.store.edgeBytes += bytesOfEdge * edges.length
+  }
+
+  #choicesIn({ configuration, network }: LinkState): Choice[] {
+    const { graph } = this.store
+    const choices: Choice[] = graph.movesOf(configuration, noMessage).map((move) => ({ move }))
+    for (const link of network) {
+      for (const { message, rest, same, flushes } of link.heads) {
+        for (const move of graph.movesOf(configuration, message))
+          choices.push({ move, left: move.kind === ActionKind.deliver ? rest : same, flushes })
+      }
+      for (const { message, rest } of link.losses) {
+        const move = graph.lossOf(configuration, message)
+        // A loss from a star would only spend its budget.
+        if (move && (rest !== link || move.target === configuration)) choices.push({ move, left: rest })
+      }
+    }
+    return choices
+  }
+
+  /** Is there a real state among these in which only faults can happen? */
+  #mayBeStuck({ configuration, network }: LinkState): boolean {
+    const mayIdle = ({ current }: Link) =>
+      current.certain.length === 0 ||
+      current.heads.some(({ message }) => !this.store.graph.accepts(configuration, message))
+    return !configuration.hasProgress && network.every(mayIdle)
+  }
+
+  #take({ configuration, network, depth }: LinkState, { move, left, flushes }: Choice): Edge | undefined {
+    const { search, store } = this
+    const { target } = move
+    const next = store.draft.after(network, move, left)
+    if (!next) return undefined
+    const { sent } = store.draft
+    const flushed = flushes ? [...store.draft.flushed, left!.channel] : store.draft.flushed
+    search.generated++
+    if (target.isInside === undefined) this.#locate(target)
+    if (!target.isInside) {
+      search.outside++
+      return { move, to: undefined, left, sent, flushed }
+    }
+    if (search.judge.judgesSteps) this.#judgeMove(configuration, move)
+    const to = store.covering(target, next) ?? (search.hasRoom() ? store.append(target, next, depth + 1) : undefined)
+    return { move, to, left, sent, flushed }
+  }
+
+  #locate(configuration: Configuration): void {
+    const { id, vector } = configuration
+    configuration.isInside = false
+    if (this.judge.isInside(vector, this.#empty)) this.#enter(configuration)
+    else this.search.border.judge({ configuration: vector, network: this.#empty }, id)
+  }
+
+  #enter(configuration: Configuration): void {
+    configuration.isInside = true
+    this.#judge('state', configuration, configuration)
+    // This stands for all steps that change no node, such as the losses that are left out.
+    if (this.search.judge.judgesSteps) this.#judge('step', configuration, configuration)
+  }
+
+  #judgeMove(from: Configuration, move: Move): void {
+    if (this.#judgedMoves.has(move)) return
+    this.#judgedMoves.add(move)
+    const isRest =
+      move.kind === ActionKind.timer && continuesStep(actionOf(this.search.model, move, from.vector[move.a]))
+    if (!isRest) this.#judge('step', from, move.target)
+  }
+
+  #judge(what: Parameters<SetJudge['decided']>[0], before: Configuration, after: Configuration): void {
+    const { search, store, judge } = this
+    for (const property of judge.decided(what, this.vectorsOf(before), this.vectorsOf(after))) {
+      const run = guidedRun(search, store, property, before)
+      if (!run) {
+        judge.abandon(property)
+        continue
+      }
+      this.#runs.set(property, run)
+      search.findings.push({ property, state: 0, ...(run.finding.last && { last: run.finding.last }) })
+      judge.decide(property)
+    }
+  }
+
+  vectorsOf({ id, vector }: Configuration): StateVectors {
+    return { configuration: id, locals: vector, network: this.#empty }
+  }
+}

@@ -1,0 +1,114 @@
+/** The kept states as a graph for fair paths. Its labels are those of all actions but deliveries; see `recurrence.ts`. */
+import type { Fairness } from '../../../../protocols/model/index.js'
+import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { type FairGraph, FairLabels, Obligations } from '../../../engine/search/index.js'
+import type { Draws, Fork } from '../../../engine/search/liveness/endComponents.js'
+import { forkOf } from '../../../engine/search/liveness/stateDraws.js'
+import { ActionKind, indexIn } from '../../../engine/semantics/index.js'
+import { type Configuration, type Configurations, type Move, noMessage } from './configurations.js'
+import { type Edge, kept, type LinkState } from './linkStore.js'
+
+/** What configurations owe, and what their moves settle, under one fairness. */
+export class MoveLabels {
+  readonly labels: FairLabels
+  readonly #obligations: Obligations
+  readonly #owed = new Map<Configuration, readonly number[]>()
+  readonly #settled = new Map<Move, readonly number[]>()
+
+  constructor(
+    readonly graph: Configurations,
+    fairness: Fairness,
+  ) {
+    this.labels = new FairLabels(graph.model, { ...fairness, deliveries: 'none' })
+    this.#obligations = new Obligations(graph.successors, this.labels)
+  }
+
+  owedBy(configuration: Configuration): readonly number[] {
+    return getOrMake(this.#owed, configuration, () => {
+      this.#label(configuration, noMessage)
+      return this.#obligations.owed
+    })
+  }
+
+  settledBy(move: Move, from: Configuration): readonly number[] {
+    if (move.kind === ActionKind.lose) return []
+    if (!this.#settled.has(move)) this.#label(from, move.message)
+    return this.#settled.get(move)!
+  }
+
+  #label(configuration: Configuration, message: number): void {
+    const moves = this.graph.movesOf(configuration, message)
+    const settled: (readonly number[])[] = []
+    this.graph.load(configuration, message)
+    this.#obligations.label(Int32Array.from(moves.flatMap(({ kind, a, b }) => [kind, a, b])), moves.length, settled)
+    for (const [at, move] of moves.entries()) this.#settled.set(move, settled[at])
+  }
+}
+
+const noTimers = { due: 0, notDue: 0, carried: [] }
+
+export class LinkGraph implements FairGraph, Pick<Draws, 'openIn' | 'at'> {
+  targets = new Int32Array(0)
+  settled: readonly (readonly number[])[] = []
+  owed: readonly number[] = []
+  /** The edges that no fair run takes infinitely often. They still count as possible. */
+  readonly removed = new Set<Edge>()
+  /** Number of edges that {@link expand} has given. */
+  work = 0
+
+  constructor(
+    readonly states: readonly LinkState[],
+    readonly moveLabels: MoveLabels,
+  ) {}
+
+  get size(): number {
+    return this.states.length
+  }
+
+  expand(state: number): number {
+    const { moveLabels } = this
+    const { configuration, edges = [] } = this.states[state]
+    this.work += edges.length
+    this.owed = moveLabels.owedBy(configuration)
+    this.settled = edges.map(({ move }) => moveLabels.settledBy(move, configuration))
+    if (this.targets.length < edges.length) this.targets = new Int32Array(2 * edges.length)
+    for (const [at, edge] of edges.entries())
+      this.targets[at] = edge.to && !this.removed.has(edge) ? kept(edge.to).id : -1
+    return edges.length
+  }
+
+  levelOf(label: number): number {
+    return this.moveLabels.labels.levelOf(label)
+  }
+
+  groupOf(label: number): number {
+    return this.moveLabels.labels.groupOf(label)
+  }
+
+  inOrder(count: number): Iterable<number> {
+    return Array(count).keys()
+  }
+
+  predecessor(): number {
+    return -1
+  }
+
+  openIn(): number {
+    return 0
+  }
+
+  /** The outcomes of one step are the edges that have its action, and take its message from the same place. */
+  at(state: number): ReturnType<Draws['at']> {
+    const edges = this.states[state].edges!
+    const drawn = [...edges.entries()].filter(([, { move }]) => move.step?.choices?.some(({ isChance }) => isChance))
+    const steps = groupBy(drawn, ([, { move, left }]) => `${move.kind} ${move.a} ${indexIn(move.b)} ${left?.id}`)
+    const forks = [...steps.values()].map(
+      (own): Fork =>
+        forkOf(
+          own.map(([edge, { move }]) => ({ edge, choices: move.step!.choices! })),
+          0,
+        ),
+    )
+    return { forks, passages: edges.map(() => noTimers) }
+  }
+}

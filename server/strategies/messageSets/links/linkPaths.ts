@@ -1,0 +1,128 @@
+/** Judges the liveness properties in a graph of links. It only rules violations out, and abandons what it suspects. */
+import { instancesOf } from '../../../../protocols/model/forEach.js'
+import { getOrMake } from '../../../common/wire/collections.js'
+import {
+  fairnessFor,
+  isOwedAtStart,
+  type KnownProperty,
+  propertiesOf,
+  StatePredicate,
+  StateValue,
+} from '../../../engine/properties/index.js'
+import { type Forbidden, forbiddenBy, isOfPathsIn } from '../../../engine/search/index.js'
+import type { DebtsAtCuts } from '../../../engine/search/liveness/debtsAtCuts.js'
+import { Views } from '../../../engine/semantics/index.js'
+import type { LinkExpander } from './linkExpander.js'
+import { LinkGraph, MoveLabels } from './linkGraph.js'
+import { kept, type LinkState } from './linkStore.js'
+import { Recurrence } from './recurrence.js'
+
+type PathProperty = Parameters<typeof forbiddenBy>[0]
+
+export class LinkPaths {
+  /** By property, as of the latest pass; see `Liveness.debts`. */
+  readonly debts = new Map<string, DebtsAtCuts>()
+  readonly #labels = new Map<string, MoveLabels>()
+  #finishedWork = 0
+  #graph: LinkGraph | undefined
+
+  constructor(readonly expander: LinkExpander) {}
+
+  /** Number of the edges that all passes have looked at. */
+  get work(): number {
+    return this.#finishedWork + (this.#graph?.work ?? 0)
+  }
+
+  get open(): [string, KnownProperty][] {
+    const { search, judge } = this.expander
+    return propertiesOf(search.model.protocol).filter(([name]) => isOfPathsIn(search.model, name) && judge.isOpen(name))
+  }
+
+  /** Judges the states that are expanded. Yields often. */
+  *run(): Generator<void, void> {
+    for (const [name, property] of this.open) {
+      this.debts.delete(name)
+      for (const instance of instancesOf(property)) {
+        if (!(yield* this.#mayViolate(name, property, instance as PathProperty))) continue
+        this.expander.judge.abandon(name)
+        break
+      }
+    }
+  }
+
+  *#mayViolate(name: string, property: KnownProperty, instance: PathProperty): Generator<void, boolean> {
+    const { search, store } = this.expander
+    const fairness = fairnessFor(search.model.protocol, property)
+    const labels = getOrMake(this.#labels, JSON.stringify(fairness), () => new MoveLabels(store.graph, fairness))
+    let hasReadMessages = false
+    const forbidden = this.#forbiddenBy(name, instance, () => {
+      hasReadMessages = true
+    })
+    const owing = yield* owingStates(store.all, forbidden)
+    if (forbidden.entered) this.#noteDebts(name, owing)
+    this.#finishedWork = this.work
+    this.#graph = new LinkGraph(store.all, labels)
+    const mayStay = yield* new Recurrence(this.#graph, store.draft.table, fairness).mayStay(owing, forbidden)
+    return mayStay || hasReadMessages
+  }
+
+  /** @param onRead called if a function of the property reads the messages in flight, which it does not get to see */
+  #forbiddenBy(name: string, property: PathProperty, onRead: () => void): Forbidden {
+    const { search, store } = this.expander
+    const { model } = search
+    const views = new Views(model)
+    const inState =
+      <T>(of: { at(configuration: number, locals: Int32Array, network: Int32Array): T }) =>
+      (state: number): T => {
+        const { configuration, locals, network } = this.expander.vectorsOf(store.all[state].configuration)
+        const value = of.at(configuration, locals, network)
+        if (views.networkRead) onRead()
+        return value
+      }
+    const observer = model.observers.all.findIndex((each) => each.property === name && each.mayPend)
+    const starts = new Set(store.all.slice(0, store.starts.length).map((state) => kept(state).id))
+    return forbiddenBy(
+      property,
+      (predicate) => inState(new StatePredicate(name, views, predicate)),
+      (value) => inState(new StateValue(name, views, value)),
+      {
+        isPending: (state) => model.observers.pending(observer, store.all[state].configuration.vector),
+        mistake: (state) => model.observers.mistake(observer, store.all[state].configuration.vector),
+      },
+      (state) => starts.has(state) && isOwedAtStart(model, name),
+    )
+  }
+
+  /** A `forEach` is cut in debt if any of its instances is. */
+  #noteDebts(name: string, owing: ReadonlySet<LinkState>): void {
+    const { model, hasStartOutside } = this.expander.search
+    const { timerBudgets } = model
+    const debts = getOrMake(this.debts, name, () => ({
+      isOutside: hasStartOutside && isOwedAtStart(model, name),
+      timers: new Set<string>(),
+    }))
+    for (const { configuration, edges } of owing) {
+      if (edges!.some(({ to }) => !to)) debts.isOutside = true
+      for (const { timer } of timerBudgets.overdrawn(configuration.vector))
+        debts.timers.add(timerBudgets.keyOf(timer.name))
+    }
+  }
+}
+
+/** Number of states between two yields. */
+const stride = 256
+
+/** The expanded states in which a forbidden path may stay. */
+function* owingStates(all: readonly LinkState[], { among, entered }: Forbidden): Generator<void, Set<LinkState>> {
+  const owing = new Set<LinkState>()
+  for (const state of all) {
+    if (state.id % stride === 0) yield
+    if (state.edges && among(state.id) && (entered?.(state.id) ?? true)) owing.add(state)
+  }
+  let count = 0
+  for (const { edges } of entered ? owing : []) {
+    if (++count % stride === 0) yield
+    for (const { to } of edges!) if (to && kept(to).edges && among(kept(to).id)) owing.add(kept(to))
+  }
+  return owing
+}

@@ -1,0 +1,192 @@
+/**
+ * A link stands for many queues. It is a list of certain messages and of stars: `a {b, c}*` is every queue that has an
+ * `a`, and then any sequence of `b` and `c`, even the empty one. In an unordered network, each distinct message has a
+ * link of its own. `docs/internals/retries.md` has the argument.
+ */
+import { getOrMake } from '../../../common/wire/collections.js'
+import { changeByDelivery, currentStart, type Model } from '../../../engine/semantics/index.js'
+
+/** A certain message is an envelope. A star is a sorted list of them. */
+export type Item = number | readonly number[]
+
+/** A message that may be delivered next. */
+export interface Head {
+  readonly message: number
+  /** The link after its delivery, and after the delivery of a duplicate. */
+  readonly rest: Link
+  readonly same: Link
+  /** Does the delivery end a connection, and so lose or replace other messages? */
+  readonly flushes: boolean
+}
+
+export interface Loss {
+  readonly message: number
+  readonly rest: Link
+}
+
+const isStar = (item: Item | undefined): item is readonly number[] => typeof item === 'object'
+const isCertain = (item: Item): item is number => typeof item === 'number'
+const sorted = (messages: Iterable<number>): number[] => [...new Set(messages)].sort((a, b) => a - b)
+
+const fits = (item: Item, star: Item | undefined): boolean =>
+  isStar(star) && (isStar(item) ? item.every((message) => star.includes(message)) : star.includes(item))
+
+/** The links between two nodes, or of one message. Equal lists of items are one `Link`. */
+export class Channel {
+  readonly empty: Link
+  readonly #links = new Map<string, Link>()
+
+  constructor(
+    readonly table: LinkTable,
+    readonly index: number,
+    readonly from: number,
+    readonly to: number,
+  ) {
+    this.empty = this.linkOf([])
+  }
+
+  linkOf(items: readonly Item[]): Link {
+    const normal = widened(items)
+    return getOrMake(this.#links, JSON.stringify(normal), () => new Link(this, this.table.size++, normal))
+  }
+}
+
+/** Among adjacent stars, a message spans one interval, and no star lies within its neighbour. So links are finitely many. */
+function widened(items: readonly Item[]): readonly Item[] {
+  for (const [at, here] of items.entries()) {
+    if (!isStar(here)) continue
+    const next = items[at + 1]
+    if (fits(here, next) || fits(here, items[at - 1])) return widened(items.toSpliced(at, 1))
+    // `{a}* a` is `a {a}*`.
+    if (here.length === 1 && here[0] === next) return widened(items.toSpliced(at, 2, next, here))
+    for (let later = at + 2; isStar(next) && isStar(items[later]); later++) {
+      const gaps = here.filter((message) => !fits(message, next) && fits(message, items[later]))
+      if (gaps.length > 0) return widened(items.with(at + 1, sorted([...next, ...gaps])))
+    }
+  }
+  return items
+}
+
+export class Link {
+  readonly certain: readonly number[]
+  readonly messages: readonly number[]
+  readonly hasStar: boolean
+  #heads: readonly Head[] | undefined
+  #losses: readonly Loss[] | undefined
+  #asStar: Link | undefined
+  /** By twice the message, plus 1 for a star. */
+  readonly #appended = new Map<number, Link>()
+  readonly #covered = new Map<Link, boolean>()
+
+  constructor(
+    readonly channel: Channel,
+    readonly id: number,
+    readonly items: readonly Item[],
+  ) {
+    this.certain = items.filter(isCertain)
+    this.messages = sorted(items.flat())
+    this.hasStar = this.certain.length < items.length
+  }
+
+  with(message: number, asStar: boolean): Link {
+    return getOrMake(this.#appended, 2 * message + Number(asStar), () =>
+      this.channel.linkOf([...this.items, asStar ? [message] : message]),
+    )
+  }
+
+  /** The link that has these messages in any number and order. */
+  get asStar(): Link {
+    this.#asStar ??= this.items.length > 0 ? this.channel.linkOf([this.messages]) : this
+    return this.#asStar
+  }
+
+  /** One envelope for each item. Notices are certain, so they have the indices of their items. */
+  get queue(): number[] {
+    return this.items.map((item) => (isStar(item) ? item[0] : item))
+  }
+
+  /** The link without what is left of a replaced connection, which need not arrive. */
+  get current(): Link {
+    const start = this.channel.table.model.connections ? currentStart(this.#envelopes) : 0
+    return start > 0 ? this.channel.linkOf(this.items.slice(start)) : this
+  }
+
+  /** Does it stand for every queue that the other one stands for? */
+  covers(other: Link): boolean {
+    if (other === this || !this.hasStar) return other === this
+    return getOrMake(this.#covered, other, () => isWithin(other.items, 0, this.items, 0))
+  }
+
+  get heads(): readonly Head[] {
+    this.#heads ??= this.items.flatMap((_, at) => this.#headsAt(at))
+    return this.#heads
+  }
+
+  get losses(): readonly Loss[] {
+    this.#losses ??= [
+      ...sorted(this.items.filter(isStar).flat()).map((message) => ({ message, rest: this })),
+      ...this.items.flatMap((item, at) =>
+        isStar(item) ? [] : { message: item, rest: this.channel.linkOf(this.items.toSpliced(at, 1)) },
+      ),
+    ]
+    return this.#losses
+  }
+
+  get #envelopes(): Model['envelopes']['all'] {
+    return this.queue.map((message) => this.channel.table.model.envelopes.all[message])
+  }
+
+  /** The stars before a head were empty, so they disappear. A notice may overtake, and so may the message behind it. */
+  #headsAt(at: number): Head[] {
+    const { channel, items } = this
+    const { envelopes } = channel.table.model
+    const queue = this.#envelopes
+    const item = items[at]
+    const first = queue[at].isNotice ? at : items.slice(0, at).findLastIndex(isCertain) + 1
+    const mayOvertake =
+      queue[at].isNotice || (queue[first - 1]?.isNotice && envelopes.overlaps(channel.from, channel.to))
+    if (first > 0 && !mayOvertake) return []
+    const kept = items.toSpliced(first, at - first)
+    const { lost, replaced } = changeByDelivery(queue.toSpliced(first, at - first), first)
+    const rest = isStar(item) ? [...kept] : kept.toSpliced(first, 1)
+    if (replaced !== undefined) rest[replaced] = envelopes.replaced(rest[replaced] as number)
+    const links = { rest: channel.linkOf(rest.slice(lost)), same: channel.linkOf(kept) }
+    // Taking a message from an earlier star leaves a larger link.
+    const messages = isStar(item) ? item.filter((message) => !fits(message, items[at - 1])) : [item]
+    return messages.map((message) => ({ message, ...links, flushes: lost > 0 || replaced !== undefined }))
+  }
+}
+
+/** Does `outer`, from one index on, stand for all queues of `inner` from another? It may miss that, but never invents it. */
+function isWithin(inner: readonly Item[], i: number, outer: readonly Item[], o: number): boolean {
+  if (o === outer.length) return i === inner.length
+  if (!isStar(outer[o])) return inner[i] === outer[o] && isWithin(inner, i + 1, outer, o + 1)
+  const isAbsorbed = i < inner.length && fits(inner[i], outer[o]) && isWithin(inner, i + 1, outer, o)
+  return isAbsorbed || isWithin(inner, i, outer, o + 1)
+}
+
+export class LinkTable {
+  /** Number of links. */
+  size = 0
+  readonly #channels = new Map<number, Channel>()
+  readonly #ofMessages: Channel[] = []
+
+  constructor(readonly model: Model) {}
+
+  channelOf(message: number): Channel {
+    if (this.#ofMessages[message]) return this.#ofMessages[message]
+    const { from, to } = this.model.envelopes.all[message]
+    const isOrdered = this.model.mailboxes.discipline === 'fifo'
+    this.#ofMessages[message] = isOrdered ? this.between(from, to) : this.#channel(message, from, to)
+    return this.#ofMessages[message]
+  }
+
+  /** Only in a `fifo` network. */
+  between(from: number, to: number): Channel {
+    return this.#channel(from * this.model.nodes.length + to, from, to)
+  }
+
+  #channel(key: number, from: number, to: number): Channel {
+    return getOrMake(this.#channels, key, () => new Channel(this, this.#channels.size, from, to))
+  }
+}

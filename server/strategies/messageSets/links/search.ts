@@ -1,0 +1,71 @@
+import type { Extension } from '../../../engine/search/assemble.js'
+import { type Schedule, workOf } from '../../../engine/search/parts.js'
+import { Search } from '../../../engine/search/search.js'
+import { Successors } from '../../../engine/semantics/index.js'
+import { shorterRun } from '../../hunts/hunt/shorterRun.js'
+import type { LinkTask } from '../task.js'
+import { LinkExpander } from './linkExpander.js'
+import { LinkPaths } from './linkPaths.js'
+import { LinkStore } from './linkStore.js'
+
+export const links: Extension = {
+  replace(model, options) {
+    const task = options.task as LinkTask
+    const store = new LinkStore(model, task.precision)
+    return new Search(new Successors(model), options, options.complete ?? false, {
+      store,
+      expander: (search) => new LinkExpander(search, store, task),
+      reductions: () => [{ report: { messageSets: { counted: [] } } }],
+      schedule: (_, expander) => new LinkSchedule(expander),
+      chooseRun: shorterRun,
+    })
+  },
+}
+
+/** Number of states that are expanded before the clock is read again. */
+const stride = 8
+/** Paths are judged early, so that a suspect property is soon left to the searches of real states. */
+const earlyPasses = { first: 2000, factor: 4 }
+
+class LinkSchedule implements Schedule {
+  readonly kind = 'other'
+  readonly #paths: LinkPaths
+  #isDone = false
+  readonly #steps = this.#run()
+
+  constructor(readonly expander: LinkExpander) {
+    this.#paths = new LinkPaths(expander)
+  }
+
+  get depth(): number {
+    return this.expander.store.depth
+  }
+
+  get queue(): number {
+    return this.#isDone ? 0 : Math.max(1, this.expander.store.waiting)
+  }
+
+  get debts(): LinkPaths['debts'] {
+    return this.#paths.debts
+  }
+
+  get work(): number {
+    const { search, store } = this.expander
+    const generated = 4 * search.generated + 10 * store.graph.computed + store.compared / 8 + this.#paths.work
+    return workOf({ generated, localSteps: search.model.localStates.computed })
+  }
+
+  advance(): void {
+    this.#steps.next()
+  }
+
+  *#run(): Generator<void, void> {
+    const { expander } = this
+    for (let due = earlyPasses.first; expander.store.waiting > 0; due *= earlyPasses.factor) {
+      expander.keepsEdges = this.#paths.open.length > 0
+      for (; expander.store.waiting > 0 && expander.cursor < due; yield) expander.advance(expander.cursor + stride)
+      yield* this.#paths.run()
+    }
+    this.#isDone = !expander.search.stopped
+  }
+}
