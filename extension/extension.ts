@@ -19,6 +19,7 @@ import { NotebookController } from './notebook/controller.js'
 import { registerFileWarnings } from './notebook/fileWarnings.js'
 import { registerFolding } from './notebook/folding.js'
 import { withNotebooks } from './notebook/notebookFiles.js'
+import { registerFollowAdvice } from './notebook/protocols/followAdvice.js'
 import { registerProtocolCalls } from './notebook/protocols/protocolCall.js'
 import { notebookSerializer } from './notebook/serializer.js'
 import { registerCellStatus, registerKernelStatus } from './notebook/status.js'
@@ -70,6 +71,7 @@ export function activate(context: ExtensionContext): void {
     registerWalks(server, controller),
     ...registerProtocolCalls(server, controller),
     registerExplore(server, controller, viewers),
+    registerFollowAdvice(server, controller, viewers),
     registerCharts(server, viewers),
     registerStatechart(server, viewers, selected),
     viewers,

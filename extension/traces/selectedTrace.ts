@@ -163,7 +163,7 @@ export function selectionAt(notebook: NotebookDocument, message: AboutMoment): S
   return found && { cell: found.cell, protocol, trace: found.trace, step }
 }
 
-const cellOf = (origin: unknown): string | undefined => (origin as Partial<OutputOrigin> | undefined)?.cell
+export const cellOf = (origin: unknown): string | undefined => (origin as Partial<OutputOrigin> | undefined)?.cell
 
 const isTraceOf =
   ({ protocol, property, trace: identity }: TraceMoment) =>

@@ -51,6 +51,8 @@ export class ExtensionHost {
       nodeChosen: (node) => postMessage({ type: 'nodeChosen', ...(node !== undefined && { node }) }),
       walk: (asked) => this.#walks.ask((id) => postMessage({ type: 'walkAsked', id, asked })),
       exploreFrom: (protocol, trace, steps) => postMessage({ type: 'exploreFrom', protocol, trace, steps, origin }),
+      followAdvice: ({ protocol, statistics: { seconds } }, code) =>
+        postMessage({ type: 'followAdvice', code, protocol, seconds, origin }),
       runAgain: (walk) => postMessage({ type: 'runAgain', walk }),
       keepWalk: (exploration, how) => postMessage({ type: 'keepWalk', exploration, how }),
       onProgress: (cell, listen) =>

@@ -15,6 +15,7 @@ import type { GraphRequest, LaidGraph } from '../../server/common/wire/chart/gra
 import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
 import type { TraceMoment, WalkFormat } from '../../server/common/wire/editor/viewer.js'
 import type { Exploration, WalkAnswer, WalkRequest } from '../../server/common/wire/exploring/exploring.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
 import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
 import type { SourcePosition } from '../../server/common/wire/sourcePosition.js'
 import type { NodeId, Trace } from '../../server/common/wire/trace/trace.js'
@@ -55,6 +56,8 @@ export interface Host {
   walk?(asked: WalkRequest): Promise<WalkAnswer>
   /** Begins a walk at a step of a trace. If absent, there is no button for it. */
   exploreFrom?(protocol: string, trace: Trace, steps: number): void
+  /** Inserts an advised change into the call of a check, and runs it again. If absent, there is no button for it. */
+  followAdvice?(report: CheckReport, code: string): void
   /** Runs the cell of a walk again. */
   runAgain?(walk: string): void
   /** Exports the trace of a walk, or adds a cell that replays it. */

@@ -31,6 +31,7 @@ import { Lazy } from '../Lazy.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
+import { AdviceButton } from './AdviceButton.js'
 import { Blocks } from './Blocks.js'
 import { Code } from './Code.js'
 import { Assumptions } from './frame/Assumptions.js'
@@ -68,7 +69,10 @@ export function CheckView({ report }: { report: CheckReport }) {
   const reason =
     !trace && !isSummarised && (verdict === 'violated' || verdict === 'unknown') && properties[names[0]].text
   const unknowns = summaries.map((summary) => (
-    <Blocks of={[whyUnknown(summary, summary.names.join() === names.join() ? undefined : report)]} />
+    <>
+      <Blocks of={[whyUnknown(summary, summary.names.join() === names.join() ? undefined : report)]} />
+      <AdviceButton report={report} code={summary.code} />
+    </>
   ))
   const warnings = <Warnings texts={warningsOf(report)} />
   const offered = isGood || !hasLine ? (traced.find((name) => name === opened.open) ?? traced.at(0)) : undefined

@@ -6,7 +6,7 @@ import type { Hint } from '../../common/wire/hints.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../common/wire/report.js'
 import type { FinishedSearch } from '../../engine/checker/audit.js'
-import { isLimitOfSize, setNetwork } from '../../engine/checker/limits.js'
+import { isLimitOfSize } from '../../engine/checker/limits.js'
 import {
   type CheckOptions,
   defaultMemory,
@@ -62,24 +62,25 @@ export function withGrowth({ estimate: _, ...report }: CheckReport, found: Growi
   if (report.growing) return { ...report, growing: found }
   const open = Object.values(report.properties).filter(({ verdict, text }) => verdict === 'unknown' && text)
   const hidesLiveness = open.every(({ kind }) => traitsOf(kind).decidedBy === 'path')
-  if (hidesLiveness) return { ...report, growing: { ...found, hidesLiveness } }
-  return { ...report, growing: found, limits: report.limits.map((limit) => withBound(limit, found)) }
+  const limits = report.limits.map((limit) => (hidesLiveness ? withoutBound(limit, found) : withBound(limit, found)))
+  return { ...report, growing: { ...found, ...(hidesLiveness && { hidesLiveness }) }, limits }
 }
 
 /** Advises a bound instead of more time or a higher limit, if the state space is infinite or seems to be. */
 function withBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
   if (!growing || limit.limit === 'fingerprints') return limit
   if (growing.endless) return { ...limit, advice: 'Add a bound: without one, the search cannot finish.' }
-  const guess = 'Add a bound: without one, the search may never finish.'
-  if (limit.limit === 'cancelled') return { ...limit, advice: guess }
-  return limit.limit === 'seconds' ? { ...limit, advice: `${guess} If the model is finite, raise \`seconds\`.` } : limit
+  return isOfTime(limit) ? { ...limit, advice: 'Add a bound: without one, the search may never finish.' } : limit
 }
+
+const isOfTime = ({ limit }: LimitReport): boolean => limit === 'seconds' || limit === 'cancelled'
 
 /** For liveness properties: a bound cuts the endless runs that decide them. */
 function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
   const { limit: name, value } = limit
   if (growing?.endless && name !== 'fingerprints')
     return { ...limit, advice: 'No higher limit lets the search finish.' }
+  if (growing && isOfTime(limit)) return { ...limit, advice: 'The search may never finish.' }
   if (name === 'memory') return { ...limit, advice: 'To go on, check fewer nodes, or lower the budgets.' }
   return name === 'states' || name === 'inFlight' ? { ...limit, advice: `Raise \`${name}\` above ${value}.` } : limit
 }
@@ -88,7 +89,7 @@ function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitRe
 function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
   if (!ended) return limits
-  const finders = [idBound, deadLetters, setNetwork, fewerNodes, symmetry, hunt, moreMemory]
+  const finders = [idBound, deadLetters, fewerNodes, symmetry, hunt, moreMemory]
   const hints = [...(ended.hints ?? []), ...finders.flatMap((find) => find(outcome, ended) ?? [])]
   return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
 }

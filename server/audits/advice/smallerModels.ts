@@ -1,14 +1,21 @@
-/** Changes to a protocol under which a search might end. None of them is advice until it has been tried. */
-import { type Machines, synchronous, type View } from '../../../protocols/model/index.js'
-import { groupBy } from '../../common/wire/collections.js'
+/**
+ * Changes to a protocol under which a search might end. None of them is advice until it has been tried. They make the
+ * model smaller, but leave its network and its timing alone: a bug that needs a late message must stay.
+ */
+import { compileFunction } from 'node:vm'
+import type { Protocol } from '../../../protocols/model/index.js'
+import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
-import type { Hint } from '../../common/wire/hints.js'
+import { baseName, type Hint } from '../../common/wire/hints.js'
 import { keyText } from '../../common/wire/text/source.js'
+import type { LongWalks } from '../../engine/search/growth/longWalks.js'
 import type { Model } from '../../engine/semantics/index.js'
+import { type Condition, ValueBounds } from './valueBounds.js'
 
 /** Rises of a value, or firings of a timer: enough for a second leader, or for a retry that races with another. */
 const rounds = 2
-const maxInFlight = 5
+/** The numbers of rises that are tried in turn. With terms, each further one multiplies the states. */
+const risesToTry = [1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
 
 export interface Change {
   /** The argument of `with`, and its source text without the braces. */
@@ -18,23 +25,10 @@ export interface Change {
   readonly cuts?: boolean | undefined
 }
 
-/** A part of a `within`, which reads one member of the state. */
-interface Condition {
-  readonly member: string
-  readonly code: string
-  test(state: View<Machines>): boolean
-}
+/** Changes that give ever larger models. */
+export type Series = readonly Change[]
 
-const fewMessages: Condition = {
-  member: 'messages',
-  code: `messages.length <= ${maxInFlight}`,
-  test: ({ messages }) => messages.length <= maxInFlight,
-}
-
-const instantMessages: Change = {
-  fields: { timing: synchronous({ delta: 0 }) },
-  code: 'timing: synchronous({ delta: 0 })',
-}
+const fewMessages: Condition = { member: 'messages', test: '.length <= 5' }
 
 export const noSleeps: Change = {
   fields: { timers: { sleep: { max: 0 } } },
@@ -43,29 +37,35 @@ export const noSleeps: Change = {
 }
 
 /** Those that keep most of the question come first. */
-export function changesFor(model: Model, growing: readonly Growing[], hints: readonly Hint[]): Change[] {
+export function changesFor(
+  declared: Protocol,
+  walks: LongWalks,
+  growing: readonly Growing[],
+  hints: readonly Hint[],
+): Series[] {
+  const { model } = walks
   const pilesUp = growing.some(({ unit }) => unit === 'messages')
-  const maySetHelp = pilesUp && growing.length === 1 && hints.some(({ kind }) => kind === 'setNetwork')
-  // A second `within` would replace the author's.
-  const within = (all: readonly Condition[]) => (model.protocol.within || all.length === 0 ? [] : [withinOf(all)])
-  const conditions = conditionsOn(model, growing)
-  const values = within(conditions)
+  const own = new ValueBounds(walks, walks.withoutCopies(growing))
+  const all = new ValueBounds(walks, growing)
+  const rising = (bounds: ValueBounds, ...more: Condition[]): Series =>
+    (bounds.size === 0 ? [0] : bounds.differAtStart ? [0, ...risesToTry] : risesToTry).flatMap((rises) =>
+      withinOf(declared, [...bounds.conditions(rises), ...more]),
+    )
   // With a timing, a budget for heartbeats would stop time before the first election.
   const timers = model.clock ? [] : recurringTimers(model, growing[0]?.endless?.with)
   const budgets = timers.length > 0 ? [budgetsFor(timers)] : []
+  const bounded = growing.length > 0 ? [...withinOf(declared, own.conditions(rounds)), ...budgets] : []
   const fewerNodes = hints.flatMap((hint) =>
     hint.kind === 'nodes' ? setting(['nodes', hint.role, 'count'], Math.ceil(hint.count / 2)) : [],
   )
-  const combinations = [
+  return [
     hints.some((hint) => hint.kind === 'loop' && hint.code) ? [noSleeps] : [],
-    values,
-    maySetHelp ? [setting(['network', 'duplication'], 'unbounded')] : [],
-    pilesUp ? within([...conditions, fewMessages]) : [],
-    timers.length > 0 && model.envelopes.all.length > 0 ? [instantMessages, ...values] : [],
+    rising(own),
+    all.size > own.size ? rising(all) : [],
+    pilesUp && !declared.within ? rising(own, fewMessages) : [],
     budgets,
-    ...fewerNodes.map((fewer) => [fewer, ...(growing.length > 0 ? [...values, ...budgets] : [])]),
-  ]
-  return combinations.filter((all) => all.length > 0).map(combined)
+    ...fewerNodes.map((fewer) => [combined([fewer, ...bounded])]),
+  ].filter((series) => series.length > 0)
 }
 
 const combined = (all: readonly Change[]): Change => ({
@@ -74,9 +74,9 @@ const combined = (all: readonly Change[]): Change => ({
   cuts: all.some(({ cuts }) => cuts),
 })
 
-function setting([key, ...rest]: readonly string[], value: string | number): Change {
+function setting([key, ...rest]: readonly string[], value: number): Change {
   if (rest.length > 0) return nested(key, setting(rest, value))
-  return { fields: { [key]: value }, code: `${key}: ${typeof value === 'string' ? `'${value}'` : value}` }
+  return { fields: { [key]: value }, code: `${key}: ${value}` }
 }
 
 const nested = (key: string, { fields, code }: Change): Change => ({
@@ -89,30 +89,17 @@ const budgetsFor = (timers: readonly string[]): Change => ({
   cuts: true,
 })
 
-const withinOf = (all: readonly Condition[]): Change => ({
-  fields: { within: (state: View<Machines>) => all.every(({ test }) => test(state)) },
-  code: `within: ({ ${all.map(({ member }) => member).join(', ')} }) => ${all.map(({ code }) => code).join(' && ')}`,
-  cuts: true,
-})
-
-/** For each role, a bound on the keys of its context that are growing numbers or collections. */
-function conditionsOn({ localStates, nodes }: Model, growing: readonly Growing[]): Condition[] {
-  const bounds = growing.flatMap(({ site }) => {
-    if (!site || ![site.role, site.path].every((name) => /^[a-z_$][\w$]*$/i.test(name))) return []
-    const { role, path: key } = site
-    const first = localStates.all.find(({ node }) => nodes[node].role === role)?.context ?? {}
-    const value = Reflect.get(first, key)
-    const member = ['length', 'size'].find((name) => value?.[name] !== undefined)
-    const sizeIn = (context: object): number => (member ? Reflect.get(context, key)[member] : Reflect.get(context, key))
-    if (typeof sizeIn(first) !== 'number') return []
-    const most = sizeIn(first) + rounds
-    return { role, sizeIn, most, code: `context.${key}${member ? `.${member}` : ''} <= ${most}` }
-  })
-  return [...groupBy(bounds, ({ role }) => role)].map(([role, own]) => ({
-    member: role,
-    code: `${role}.every(({ context }) => ${own.map(({ code }) => code).join(' && ')})`,
-    test: (state) => state[role].every(({ context }) => own.every(({ sizeIn, most }) => sizeIn(context) <= most)),
-  }))
+/** A `within` that keeps the author's. The trial runs the very code that is advised. */
+function withinOf(declared: Protocol, all: readonly Condition[]): Change[] {
+  if (all.length === 0) return []
+  const tests = (owner: string) => all.map(({ member, test }) => `${owner}${member}${test}`).join(' && ')
+  const source = (nonNull: string) =>
+    declared.within
+      ? `(state) => ${baseName}.within${nonNull}(state) && ${tests('state.')}`
+      : `({ ${all.map(({ member }) => member).join(', ')} }) => ${tests('')}`
+  // The name of a role may be a reserved word.
+  const within = unlessThrown(() => compileFunction(`return ${source('')}`, [baseName])(declared))
+  return within ? [{ fields: { within }, code: `within: ${source('!')}`, cuts: true }] : []
 }
 
 /**

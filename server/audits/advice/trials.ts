@@ -1,4 +1,4 @@
-/** After a limit, long walks name what grows, and short checks try smaller models. No verdict rests on them. */
+/** After a limit, long walks name what grows, and short checks try smaller models. No `holds` rests on them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
@@ -11,20 +11,23 @@ import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { isHarmless, walk } from '../../engine/checker/attempts/extraSearches.js'
 import { isFound } from '../../engine/checker/attempts/scheduler/standing.js'
 import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
-import { isLimitOfSize, setNetwork } from '../../engine/checker/limits.js'
+import { isLimitOfSize } from '../../engine/checker/limits.js'
 import { now } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
 import type { LongWalks } from '../../engine/search/growth/longWalks.js'
 import { graceAfter, prepared, type Search, workOf } from '../../engine/search/index.js'
 import { withGrowth } from './nextSteps.js'
-import { type Change, changesFor } from './smallerModels.js'
+import { changesFor, type Series } from './smallerModels.js'
+import { acceptsRuns, withRunOf } from './trialRuns.js'
 
 /** A walk or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
-const portions = { min: 1, max: 32, share: 1 / 16 }
+const portions = { min: 1, minOfWalk: 4, max: 32, share: 1 / 16 }
 /** A search with a limit on time takes the walks once it has used this much of it. */
 const walksAfter = { seconds: 1, share: 0.2 }
 /** If they show growth, the trials then get this share of the time. */
-const shareOfTrials = 0.15
+const shareOfTrials = 0.2
+/** A series of rising bounds may do the work of this many trials. */
+const trialsPerSeries = 4
 
 export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
@@ -33,12 +36,16 @@ export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   if (attempt.isSpeculative || isSample || from || baselineOf(attempt.declared.properties)) return undefined
   const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
   const trials = new Trials(attempt)
+  // The grace may be too short for walks and trials.
+  function* anticipateIfDue(search: Search): Proposals<void> {
+    if (scheduler.mayGiveUp) return
+    if (seconds && seconds - secondsLeft()! > Math.max(walksAfter.seconds, walksAfter.share * seconds))
+      yield* trials.anticipate(search, shareOfTrials * seconds, deadline!)
+  }
+  scheduler.afterTurn = anticipateIfDue
   return {
-    // The grace may be too short for walks and trials, and late pauses are rare.
     *onPause(search) {
-      if (scheduler.mayGiveUp) return false
-      if (seconds && seconds - secondsLeft()! > Math.max(walksAfter.seconds, walksAfter.share * seconds))
-        yield* trials.anticipate(search, Math.min(deadline!, now() + 1000 * shareOfTrials * seconds))
+      yield* anticipateIfDue(search)
       return false
     },
     onReport: (report) => trials.advise(report, deadline),
@@ -53,22 +60,24 @@ interface Budget {
 
 class Trials {
   readonly #tried = new Map<string, Hint>()
+  /** By property, the trial whose counterexample is a run of the declared protocol, too. */
+  readonly #violations = new Map<string, CheckReport>()
   #walks: LongWalks | undefined
 
   constructor(readonly attempt: Attempt) {}
 
   /** Walks and tries once, while the search pauses. */
-  *anticipate(search: Search, deadline: number): Proposals<void> {
+  *anticipate(search: Search, seconds: number, latest: number): Proposals<void> {
     if (this.#walks) return
-    const { protocol, thresholds } = this.attempt
+    const { declared, protocol, thresholds } = this.attempt
     const maxWork = portions.max * thresholds.portion
     this.#walks = yield* walk(this.attempt, maxWork, 'seekGrowth')
-    const { model, growing } = this.#walks
-    if (protocol.within || growing.length === 0) return
+    const { growing } = this.#walks
+    if (growing.length === 0) return
+    const deadline = Math.min(latest, now() + 1000 * seconds)
     const open = declaredNames(protocol).filter((name) => !isFound(search, name))
-    const hint = setNetwork({ search })
-    for (const change of changesFor(model, growing, hint ? [hint] : []))
-      yield* this.#try(change, open, { maxWork, deadline })
+    for (const series of changesFor(declared, this.#walks, growing, []))
+      yield* this.#try(series, open, { maxWork, deadline })
   }
 
   *advise(report: CheckReport, deadline: number | undefined): Proposals {
@@ -81,18 +90,22 @@ class Trials {
     const isTiny = !report.growing && !loops && report.statistics.distinct < attempt.thresholds.first
     if (!limit || isTiny || open.length === 0 || (this.#isOver(deadline) && !this.#walks)) return report
     const maxWork = this.#workAfter(report)
-    const walks = this.#walks ?? (yield* walk(attempt, maxWork, 'seekGrowth'))
-    // The walks do not heed `within`.
-    const growing = joined(report.growing, attempt.protocol.within ? [] : walks.growing)
+    const walkWork = Math.max(maxWork, portions.minOfWalk * attempt.thresholds.portion)
+    const walks = this.#walks ?? (yield* walk(attempt, walkWork, 'seekGrowth'))
+    const growing = joined(report.growing, walks.growing)
     const isLarge = loops || growing.length > 0 || report.statistics.distinct > attempt.thresholds.few
-    for (const change of isLarge ? changesFor(walks.model, growing, hints) : [])
-      yield* this.#try(change, open, { maxWork, deadline })
+    for (const series of isLarge ? changesFor(attempt.declared, walks, growing, hints) : [])
+      yield* this.#try(series, open, { maxWork, deadline })
     const properties = { ...report.properties }
     for (const [name, hint] of this.#tried)
-      if (open.includes(name))
+      if (open.includes(name) && !this.#violations.has(name))
         properties[name] = { ...properties[name], hints: [...(properties[name].hints ?? []), hint] }
-    const [first, ...others] = growing
-    const advised = { ...report, properties }
+    const [first, ...others] = walks.withoutCopies(growing)
+    let advised: CheckReport = { ...report, properties }
+    for (const [name, trial] of this.#violations) if (open.includes(name)) advised = withRunOf(advised, trial, name)
+    // The advice about the limits of a search is of no use once its properties are decided.
+    if (open.every((name) => this.#violations.has(name)))
+      return { ...advised, limits: [], estimate: undefined, large: undefined, growing: undefined }
     return first ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) }) : advised
   }
 
@@ -107,25 +120,40 @@ class Trials {
     return this.attempt.options.signal?.aborted || now() >= deadline
   }
 
-  *#try({ fields, code, cuts }: Change, open: readonly string[], { maxWork, deadline }: Budget): Proposals<void> {
+  /** Tries ever larger models, and keeps the verdicts of the largest one in which the check has ended. */
+  *#try(series: Series, open: readonly string[], { maxWork, deadline }: Budget): Proposals<void> {
     const traits = (name: string) => traitsOf(this.attempt.protocol.properties[name].kind)
-    const names = open.filter((name) => !this.#tried.has(name) && (!cuts || traits(name).decidedBy !== 'path'))
-    if (names.length === 0 || this.#isOver(deadline)) return
-    // A fault may name a node that the change removes.
-    const declared = unlessThrown(() => this.attempt.declared.with(fields), ProtocolError)
-    if (!declared || !names.every((name) => name in declared.properties)) return
-    const turns = new Turns(this.attempt, this.#proposalFor(declared, names, deadline), isHarmless)
-    while (!turns.hasEnded && turns.work < maxWork) yield* turns.give()
-    const found = turns.report
-    yield* turns.stop()
-    if (!found) return
-    const untaken = neverTaken(found)
-    const isKnown = found.statistics.complete && (found.exercised || untaken.length > 0)
-    for (const name of names) {
-      const { verdict } = found.properties[name]
-      // A goal that the smaller model cannot reach is no answer.
-      if (verdict === 'unknown' || (verdict === 'violated' && traits(name).isGoal)) continue
-      this.#tried.set(name, { kind: 'tried', code: `.with({ ${code} })`, verdict, ...(isKnown && { untaken }) })
+    let names = open.filter((name) => !this.#tried.has(name) && (!series[0].cuts || traits(name).decidedBy !== 'path'))
+    let workLeft = maxWork * Math.min(series.length, trialsPerSeries)
+    for (const { fields, code } of series) {
+      if (names.length === 0 || this.#isOver(deadline)) return
+      // A fault may name a node that the change removes.
+      const declared = unlessThrown(() => this.attempt.declared.with(fields), ProtocolError)
+      if (!declared || !names.every((name) => name in declared.properties)) return
+      const turns = new Turns(this.attempt, this.#proposalFor(declared, names, deadline), isHarmless)
+      while (!turns.hasEnded && turns.work < workLeft) yield* turns.give()
+      const found = turns.report
+      yield* turns.stop()
+      if (!found) return
+      // A short search never pauses, and so has told its turns nothing.
+      const work = Math.max(turns.work, workOf(found.statistics))
+      workLeft -= work
+      // A transition that always leaves the bound is taken, but nothing is known of what follows it.
+      const untaken = [
+        ...new Set([...neverTaken(found), ...(found.bounds ?? []).flatMap((each) => each.alwaysCuts ?? [])]),
+      ]
+      const isKnown = found.statistics.complete && (found.exercised || untaken.length > 0)
+      for (const name of names) {
+        const { verdict, trace } = found.properties[name]
+        // A goal that the smaller model cannot reach is no answer.
+        if (verdict === 'unknown' || (verdict === 'violated' && traits(name).isGoal)) continue
+        const isDeclaredRun = trace && Object.keys(fields).join() === 'within' && acceptsRuns(this.attempt)
+        if (verdict === 'violated' && isDeclaredRun) this.#violations.set(name, found)
+        this.#tried.set(name, { kind: 'tried', code: `.with({ ${code} })`, verdict, ...(isKnown && { untaken }) })
+      }
+      if (found.limits.length > 0 || work > workLeft) return
+      // A run needs no larger model.
+      names = names.filter((name) => !found.properties[name].trace)
     }
   }
 

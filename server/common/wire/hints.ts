@@ -1,5 +1,10 @@
 /** What a check has learnt about an `unknown` that its numbers do not show. `text/unknown` ranks and words it. */
 
+/** In the code of a `tried` hint, the name of the protocol whose `within` the code extends. */
+export const baseName = 'base'
+
+export const extendsBound = (code: string): boolean => code.includes(`=> ${baseName}.within!(`)
+
 /** A cause of an `unknown`, or a change that may lead to a verdict. */
 export type Hint =
   /** The states seem endless, so the check has ended soon after an unexpected violation of another property. */
@@ -37,7 +42,7 @@ export type Hint =
   | { readonly kind: 'timers'; readonly code: string }
   /** A run that raises counters for ever violates the property, so it leaves every `within` that bounds them. */
   | { readonly kind: 'violatedWithoutBound' }
-  /** The network may be made a set, which holds each message once. */
+  /** The network may be made a set. Only stored reports of earlier releases have it, and it is not shown. */
   | { readonly kind: 'setNetwork' }
   /** Messages pile up at a node that has crashed for good. */
   | { readonly kind: 'deadLetters'; readonly node: string }

@@ -1,6 +1,5 @@
 /** The limits that a search has met, and the sentences of the verdicts that they leave unknown. */
 
-import type { Hint } from '../../common/wire/hints.js'
 import type { LimitReport } from '../../common/wire/report.js'
 import { number, plural, rounded } from '../../common/wire/text/amounts.js'
 import type { KnownProperty } from '../properties/index.js'
@@ -66,13 +65,6 @@ export function limitsMet(
 
 export const isLimitOfSize = ({ limit }: LimitReport): boolean =>
   limit === 'states' || limit === 'seconds' || limit === 'memory'
-
-/** A network that is a set holds each message once, so sending again makes no new state. */
-export function setNetwork({ search: { model } }: { readonly search: Search }): Hint | undefined {
-  const { order, duplication } = model.protocol.network
-  const mayHelp = model.envelopes.all.length > 0 && order !== 'fifo' && duplication !== 'unbounded'
-  return mayHelp ? { kind: 'setNetwork' } : undefined
-}
 
 export function unknownText(search: Search, limits: readonly LimitReport[], { isGoal }: KnownProperty): string {
   if (search.schedule.unknownText) return search.schedule.unknownText(isGoal === true)

@@ -11,7 +11,6 @@ import type { FairViolation, Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
 import { traceWriter } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText, luckText } from './fairnessText.js'
-import { setNetwork } from './limits.js'
 import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
 
 /**
@@ -75,10 +74,7 @@ export function pathVerdict(
   }
   // Only `within` excuses runs: the other bounds may not even be the author's.
   const isExcused = owed?.isOutside === false && !boundsOf(search)
-  if (search.outside > 0 && !isExcused) {
-    const hint = setNetwork({ search })
-    return { verdict: 'unknown', text: beyondBound(search), ...(hint && { hints: [hint] }) }
-  }
+  if (search.outside > 0 && !isExcused) return { verdict: 'unknown', text: beyondBound(search) }
   const paid = isUncut() ? '' : ', and no run is truncated while its goal is pending'
   return {
     verdict: 'holds',
@@ -126,10 +122,7 @@ export function overdrawnTimer({ model, states, configurations }: Search): strin
   })
 }
 
-/**
- * Sentence for states that `within` cut: why the verdict is unknown, and which settings make the
- * states finite without a bound.
- */
+/** Sentence for states that a bound has cut: why the verdict is unknown, and what to change. */
 function beyondBound(search: Search): string {
   const { model } = search
   const cut = `No violation was found, but ${stoppedAt(search)}, and there may be one outside of the bound`
@@ -137,16 +130,7 @@ function beyondBound(search: Search): string {
     return `${cut}. Raise the bound, or limit the events on which children are spawned.`
   const others = boundsOf(search)
   if (others) return `${cut}. Make ${listed(others)} larger.`
-  const { timing } = model.protocol
-  const sends = model.envelopes.all.length > 0
-  const settings = [
-    ...(setNetwork({ search }) ? ["`network: { duplication: 'unbounded' }`, which counts equal messages once"] : []),
-    ...(sends && timing.kind === 'asynchronous'
-      ? ['`timing: synchronous(...)`, which keeps few messages in flight']
-      : []),
-  ]
-  if (settings.length === 0) return `${cut}. Remove \`within\`, or replace it with a guard in a machine.`
-  return `${cut}. Remove \`within\`: the number of states may be finite with ${settings.join(', or with ')}.`
+  return `${cut}. Remove \`within\`, or replace it with a guard in a machine.`
 }
 
 const timeStandsStill =

@@ -3,10 +3,12 @@
  * answers its questions about what cells declare and call. Nothing is evaluated.
  */
 
+import { insertionsForAdvice } from '../../common/wire/editor/advice.js'
 import { cellFacts } from '../../common/wire/editor/cellFacts.js'
 import { cellCode, type NotebookCode } from '../../common/wire/editor/messages.js'
 import { unattendedCells } from '../../runtime/execution/compile/unattended.js'
 import { codeKeys } from '../../runtime/execution/freshness.js'
+import { adviceInsertions } from '../../runtime/language/adviceInsertions.js'
 import { factsOf } from '../../runtime/language/cellFacts.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
@@ -21,6 +23,7 @@ export function register({ connection, notebooks, texts }: Server): void {
     const open = notebooks.all.flatMap((notebook) => notebooks.analysed(notebook))
     return texts.map((text) => factsOf(open.find((cell) => cell.text === text) ?? { id: 'cell', text }))
   })
+  answer(connection, insertionsForAdvice, adviceInsertions)
   notebooks.onChange(report)
   texts.onChange((where) => {
     if (where === 'disk') notebooks.all.forEach(report)

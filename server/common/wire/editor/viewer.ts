@@ -95,6 +95,14 @@ export type ViewerMessage =
       readonly steps: number
       readonly origin?: unknown
     }
+  /** The reader wants to make the advised change. `protocol` and the check's `seconds` tell the reports of a cell apart. */
+  | {
+      readonly type: 'followAdvice'
+      readonly code: string
+      readonly protocol: string
+      readonly seconds: number
+      readonly origin?: unknown
+    }
   /** The reader wants to rerun the cell that started the `explore` session. */
   | { readonly type: 'runAgain'; readonly walk: string }
   /** The reader wants to save the run of an `explore` session, up to the current step. */

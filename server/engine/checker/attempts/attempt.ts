@@ -99,6 +99,8 @@ export interface Scheduling {
   readonly isLeftToOthers: boolean
   /** May it end the search soon, because of an unexpected violation? Then nobody needs advice on its size. */
   readonly mayGiveUp: boolean
+  /** Runs after each turn of a strategy, for a rule that cannot wait: one pause may last most of the time. */
+  afterTurn?: (search: Search) => Proposals<void>
   enlist(name: string): FollowUp | undefined
 }
 

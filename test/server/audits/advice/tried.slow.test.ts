@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine, setup } from 'xstate'
-import { type Protocol, protocol, send, synchronous } from '../../../../protocols/model/index.js'
+import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
 import { SizeAdvisor } from '../../../../server/audits/advice/sizeAdvisor.js'
 import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
+import { withAdvice } from './withAdvice.js'
 
 const server = setup({
   types: { context: {} as { round: number; epoch: number } },
@@ -52,29 +53,41 @@ async function adviceOn(model: object, more: CheckOptions = {}) {
   assert.equal(report.properties.fine.verdict, 'unknown')
   const tried = report.properties.fine.hints?.find((hint) => hint.kind === 'tried')
   if (tried) {
-    const changed = new Function('model', 'synchronous', `return model${tried.code}`)(model, synchronous)
+    const changed = withAdvice(model, tried.code)
     assert.equal((await check(changed, options)).verdict, tried.verdict)
   }
   return { ...unknownSummaries(report)[0], tried }
 }
 
-test('all keys that grow are named and bounded, and the transitions beyond the bound are listed', async () => {
+test('all keys that grow are named, and get the largest bound that is tried', async () => {
   const advice = await adviceOn(rounds)
   assert.match(advice.cause, /`round` and `epoch` keep growing/)
-  assert.match(advice.step, /context.round <= 2 && context.epoch <= 3/)
-  assert.match(advice.trial!, /never takes `[^`]*isOld[^`]*`\.$/)
+  assert.match(advice.step, /context.round <= 100 && context.epoch <= 101/)
   assert.deepEqual(await adviceOn(rounds, { threads: 2 }), advice)
 })
 
-test("the author's bound stays, and only timers that set each other get budgets", async () => {
-  const { tried } = await adviceOn(rounds.with({ within: ({ server }) => server[0].context.round < 10_000 }))
-  assert.equal(tried?.code, '.with({ timers: { 10: { max: 2 }, 20: { max: 2 } } })')
+test("the author's bound is extended", async () => {
+  const { tried, step } = await adviceOn(rounds.with({ within: ({ server }) => server[0].context.round < 10_000 }))
+  assert.match(tried!.code, /^\.with\({ within: \(state\) => base\.within!\(state\) && state\.server\.every/)
+  assert.match(step, /where `base` is the protocol\.$/)
 })
 
-test('the timer that resends is named, and liveness gets a change that cuts no run', async () => {
+test('the timer that resends is named, and no other timing or network is advised', async () => {
   const { cause, step } = await adviceOn(pings, { reductions: 'none' })
   assert.match(cause, /timer `resend` piles up messages/)
-  assert.equal(step, 'Check it `.with({ timing: synchronous({ delta: 0 }) })`.')
+  assert.match(step, /^No smaller model is known/)
+})
+
+test('nor is it shown for a stored report that has such advice', async () => {
+  const report = await check(pings, { states: 700, threads: 1, reductions: 'none' })
+  for (const code of [
+    '.with({ timing: synchronous({ delta: 0 }) })',
+    ".with({ network: { duplication: 'unbounded' } })",
+  ]) {
+    const hints = [{ kind: 'tried', code, verdict: 'holds' }, { kind: 'setNetwork' }] as const
+    const stored = { ...report, properties: { fine: { ...report.properties.fine, hints } } }
+    assert.deepEqual(unknownSummaries(stored), unknownSummaries(report))
+  }
 })
 
 test('a value that long runs have named stays the cause when messages provably pile up', async () => {

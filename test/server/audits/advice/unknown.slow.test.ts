@@ -138,15 +138,14 @@ const cases: Record<string, Case> = {
   'a growing value': {
     report: () => checked(endless, { only: ['natural', 'stays'], states: 300 }),
     says: [
-      /infinite: `total` of `counter`.*\nCheck it `.with\({ within: \({ counter }\) => counter.every\(.* <= 2\) }\)`/,
+      /infinite: `total` of `counter`.*\nCheck it `.with\({ within: \({ counter }\) => counter.every\(.* <= 100\) }\)`/,
       /infinite: `total` of `counter`.*\nNo smaller model is known.*Stop the growth with a guard/,
     ],
     next: () => checked(bounded, safety),
   },
   'a growing network': {
     report: () => checked(beats, { states: 300 }),
-    says: [/infinite: timer `10` piles up messages\.\nCheck it .*duplication: 'unbounded'/],
-    next: () => checked(beats.with({ network: { duplication: 'unbounded' } }), {}),
+    says: [/infinite: timer `10` piles up messages\.\nNo smaller model is known.*Stop the growth/],
   },
   'a bound, beside a violation': {
     // With its strategies, the check would show that `stays` holds without the bound.
@@ -158,7 +157,7 @@ const cases: Record<string, Case> = {
   },
   'a bound on messages': {
     report: () => checked(beats.with({ within: ({ messages }) => messages.length <= 2 }), {}),
-    says: [/\nReplace that bound with `network: { duplication: 'unbounded' }`/],
+    says: [/\nReplace that bound with a guard/],
   },
   'the budget of a timer': {
     report: () => checked(beats.with({ timers: { 10: { max: 2 } } }), {}),

@@ -48,7 +48,7 @@ test('what lies behind a bound is unknown, and the bound is named', async () => 
   )
 })
 
-test('where messages make the states infinite, both ways to do without a bound are named', async () => {
+test('where messages make the states infinite, no other network or timing is advised', async () => {
   const caller = setup({}).createMachine({
     initial: 'calling',
     states: {
@@ -67,7 +67,7 @@ test('where messages make the states infinite, both ways to do without a bound a
   })
   const { verdict, text } = (await check(calls)).properties['it wakes up']
   assert.equal(verdict, 'unknown')
-  assert.match(text, /duplication: 'unbounded'.*timing: synchronous\(/s)
+  assert.doesNotMatch(text, /duplication|synchronous/)
   const asSet = await check(calls.with({ network: { duplication: 'unbounded' } }))
   assert.equal(asSet.properties['it wakes up'].verdict, 'holds')
   assert.equal(

@@ -51,9 +51,11 @@ export const growth: Rule = (situation) => {
   return { ...causeAt(clause, growing), ...next }
 }
 
-function stepAgainst({ unit, isUnread }: Growing, situation: Situation): Pick<Diagnosis, 'step' | 'trial'> {
+function stepAgainst({ unit, isUnread }: Growing, situation: Situation): Pick<Diagnosis, 'step' | 'trial' | 'code'> {
   if (isUnread) return { step: l10n.t('Remove it: nothing reads it, so no verdict changes.') }
   if (unit === 'age') return { step: l10n.t('Give the timing a `horizon`: the greatest age that the code compares.') }
-  const step = l10n.t('No smaller model is known to finish. Stop the growth with a guard in the machine.')
-  return triedStep(situation) ?? { step }
+  return triedStep(situation) ?? { step: stopGrowthText() }
 }
+
+export const stopGrowthText = (): string =>
+  l10n.t('No smaller model is known to finish. Stop the growth with a guard in the machine.')

@@ -5,6 +5,7 @@ import { unfinished } from '../../obstacles.js'
 import type { LimitReport } from '../../report.js'
 import { rounded } from '../amounts.js'
 import { l10n } from '../l10n.js'
+import { stopGrowthText } from './endless.js'
 import { causeAt, type Diagnosis, maxLineChars, type Rule, type Situation } from './situation.js'
 import { triedStep } from './tried.js'
 
@@ -16,15 +17,13 @@ const raise = 10
 export const largeSpace: Rule = (situation) => {
   const limit = situation.limit('states', 'seconds', 'memory', 'cancelled') ?? situation.limit('fingerprints')
   if (!limit) return undefined
-  const found = firstStep(limit, situation)
   // Then the search that the report counts is not the one that had most of the time, and no reduction would end it.
   const { obstacles = [] } = situation.report
   const countersRise = obstacles.some(({ search, reason }) => search === 'growing' && reason === unfinished)
-  if (!situation.isLiveness || !countersRise) return found
+  if (!situation.isLiveness || !countersRise) return firstStep(limit, situation)
   return {
     cause: l10n.t('Counters rise without end, and a second search, with relative counters, did not finish.'),
-    step: found.step,
-    trial: found.trial,
+    ...(triedStep(situation) ?? { step: stopGrowthText() }),
   }
 }
 

@@ -66,7 +66,7 @@ const violatedWithoutBound: Rule = ({ hint }) =>
   }
 
 /** A higher limit may still find a goal inside the bound, but cannot make a liveness property hold. */
-const bound: Rule = ({ report: { statistics, limits }, property, isLiveness, hint }) => {
+const bound: Rule = ({ report: { statistics, limits }, property, isLiveness }) => {
   const declared = (property?.bounds ?? []).filter(({ kind }) => kind !== 'depth' && kind !== 'inFlight')
   const hasCut = declared.length > 0 || statistics.outside > 0
   if (!hasCut || (limits.length > 0 && !isLiveness)) return undefined
@@ -79,8 +79,6 @@ const bound: Rule = ({ report: { statistics, limits }, property, isLiveness, hin
   }
   const cause = l10n.t('The bound `{0}` cuts runs short, and liveness depends on how they go on.', text)
   if (kind === 'timer') return { cause, step: l10n.t('Remove that budget from `timers`.') }
-  if (kind === 'messages' && hint('setNetwork'))
-    return { cause, step: l10n.t("Replace that bound with `network: { duplication: 'unbounded' }`.") }
   return { cause, step: l10n.t('Replace that bound with a guard in the machine, or with a `max` on an input.') }
 }
 

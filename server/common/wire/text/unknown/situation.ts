@@ -9,6 +9,8 @@ export interface Diagnosis {
   readonly cause: string
   /** The change that is most likely to lead to a verdict. */
   readonly step: string
+  /** The call of `with` that makes that change, if it has been tried. */
+  readonly code?: string
   /** What came of trying that change. */
   readonly trial?: string
   /** The place in the source that `cause` names. */

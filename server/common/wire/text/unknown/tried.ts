@@ -1,14 +1,21 @@
 /** The advice that a short check has tried. */
+import { baseName, extendsBound } from '../../hints.js'
 import { l10n } from '../l10n.js'
 import type { Diagnosis, Situation } from './situation.js'
 
 const maxListed = 3
+/** Stored reports of earlier releases advise another timing or network, which can hide the bug. */
+const changesKind = /^\.with\(\{ (timing|network):/
 
-export function triedStep({ hint }: Situation): Pick<Diagnosis, 'step' | 'trial'> | undefined {
+export function triedStep({ hint }: Situation): Pick<Diagnosis, 'step' | 'trial' | 'code'> | undefined {
   const found = hint('tried')
-  if (!found) return undefined
+  if (!found || changesKind.test(found.code)) return undefined
+  const { code } = found
   return {
-    step: l10n.t('Check it `{0}`.', found.code),
+    step: extendsBound(code)
+      ? l10n.t('Check it `{0}`, where `{1}` is the protocol.', code, baseName)
+      : l10n.t('Check it `{0}`.', code),
+    code,
     trial: found.verdict === 'violated' ? l10n.t('It is violated in that model.') : holdsText(found.untaken),
   }
 }

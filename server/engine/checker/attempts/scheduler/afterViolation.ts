@@ -49,7 +49,7 @@ export class AfterViolation {
   /** Do long walks show a value that rises without a ceiling? @param mayLimit does the code suggest one? */
   *hasEndlessValue(search: Search, mayLimit: (growing: Growing) => boolean): Proposals<boolean> {
     const { attempt } = this
-    // Walks heed no `within`, and merge no states.
+    // A bound may end the growth where no walk gets to, and walks merge no states.
     if (attempt.protocol.within || search.isRelative) return false
     if (this.#hasEndlessValue !== undefined) return this.#hasEndlessValue
     const { portion } = attempt.thresholds

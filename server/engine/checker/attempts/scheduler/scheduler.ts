@@ -43,8 +43,11 @@ interface Entry {
 
 export class Scheduler implements Scheduling {
   isLeftToOthers = false
+  afterTurn: Scheduling['afterTurn']
   /** Was some strategy getting somewhere at the last pause? */
   hasLeader = false
+  /** What grows only while a reply is late, which a hunt seldom sees; `undefined` until a walk has looked for it. */
+  #retried: readonly Growing[] | undefined
   /** Names of the rising values that have a ceiling; `undefined` until a walk has looked for one. */
   capped: readonly string[] | undefined
   /** Has it ended an endless search after an unexpected violation? */
@@ -99,6 +102,8 @@ export class Scheduler implements Scheduling {
 
   /** Has a long run shown growth beyond the depth of an unlimited search, which therefore has no end in sight? */
   get seemsEndless(): boolean {
+    const depth = this.#standing?.search.levelEnds.length ?? 0
+    if (this.#retried?.some(({ largest }) => largest > depth)) return true
     return this.#isOutgrown && this.capped !== undefined && this.growing !== undefined
   }
 
@@ -175,6 +180,7 @@ export class Scheduler implements Scheduling {
           if (each !== entry && (isAtStart() || !isDue(each))) continue
           each.begunAt ??= standing.work
           yield* each.contender.takeTurn(known)
+          if (this.afterTurn) yield* this.afterTurn(search)
           yield* this.#noteGrowth(each, search)
           this.#noteFinalVerdicts(each, standing)
         }
@@ -227,6 +233,8 @@ export class Scheduler implements Scheduling {
   *#noteGrowth({ contender }: Entry, search: Search): Proposals<void> {
     const { options, thresholds } = this.attempt
     if (!isUnlimited(search, options)) return
+    if (!this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3)
+      this.#retried ??= (yield* walk(this.attempt, ceilingPortions * thresholds.portion, 'seekEndlessRetries')).growing
     // Short checks do without this walk. Late pauses are rare, so it cannot wait until the time is up.
     if (this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3)
       this.capped ??= (yield* walk(this.attempt, ceilingPortions * thresholds.portion, 'seekCeiling')).capped

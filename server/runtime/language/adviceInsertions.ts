@@ -1,0 +1,43 @@
+/** Finds where a cell takes the advice of one of its checks. It only inserts text, and only at the right call. */
+import ts from 'typescript'
+import type { AdvisedCheck, Insertion } from '../../common/wire/editor/advice.js'
+import { baseName, extendsBound } from '../../common/wire/hints.js'
+import { parseCell } from './cells.js'
+import { calledName } from './syntax.js'
+
+/** @returns `null` if the reports cannot be matched with the calls, as when a loop or a function makes them */
+export function adviceInsertions({ text, code, report, reports }: AdvisedCheck): Insertion[] | null {
+  const { tree } = parseCell({ id: 'cell', text })
+  const calls = tree.statements.flatMap(valuesOf).flatMap(checkIn)
+  const subject = calls.length === reports ? calls[report]?.arguments[0] : undefined
+  if (!subject || ts.isSpreadElement(subject)) return null
+  const around = (before: string, after: string) =>
+    subject.getText().includes(after)
+      ? []
+      : [...(before ? [{ offset: subject.getStart(), text: before }] : []), { offset: subject.end, text: after }]
+  if (!extendsBound(code)) return ts.isLeftHandSideExpression(subject) ? around('', code) : around('(', `)${code}`)
+  if (ts.isIdentifier(subject) && subject.text !== 'state')
+    return around(
+      '',
+      code.replace(`${baseName}.within`, () => `${subject.text}.within`),
+    )
+  // The bound runs in every state, so it must not make the protocol again.
+  if (subject.getText().includes(code)) return []
+  return [
+    { offset: subject.getStart(), text: `((${baseName}) => ${baseName}${code})(` },
+    { offset: subject.end, text: ')' },
+  ]
+}
+
+/** The expressions that a statement evaluates exactly once. */
+function valuesOf(statement: ts.Statement): ts.Expression[] {
+  if (ts.isExpressionStatement(statement)) return [statement.expression]
+  if (!ts.isVariableStatement(statement)) return []
+  return statement.declarationList.declarations.flatMap(({ initializer }) => initializer ?? [])
+}
+
+/** Only checks that are awaited report in the order of their calls. */
+function checkIn(value: ts.Expression): ts.CallExpression[] {
+  const call = ts.isAwaitExpression(value) ? value.expression : undefined
+  return call && ts.isCallExpression(call) && calledName(call) === 'check' ? [call] : []
+}

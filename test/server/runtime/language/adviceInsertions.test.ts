@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { adviceInsertions } from '../../../../server/runtime/language/adviceInsertions.js'
+
+function advised(text: string, report = 0, reports = 1, code = '.with({ within })'): string | undefined {
+  const insertions = adviceInsertions({ text, code, report, reports })
+  return insertions?.reduceRight((all, each) => all.slice(0, each.offset) + each.text + all.slice(each.offset), text)
+}
+
+test('the advice is inserted into the call that has reported, and only once', () => {
+  const text = 'await check(a(true))\nconst report = await check(a(false) /* fixed */, { seconds: 1 })'
+  const once = advised(text, 1, 2)!
+  assert.equal(once, text.replace('a(false)', 'a(false).with({ within })'))
+  assert.equal(advised(once, 1, 2), once)
+  assert.equal(advised('await check(x ? a : b)'), 'await check((x ? a : b).with({ within }))')
+})
+
+test('a bound that extends another refers to the protocol, without making it again', () => {
+  const code = '.with({ within: (state) => base.within!(state) && more })'
+  assert.equal(advised('await check(raft)', 0, 1, code), `await check(raft${code.replace('base', 'raft')})`)
+  assert.equal(advised('await check(raft(3))', 0, 1, code), `await check(((base) => base${code})(raft(3)))`)
+})
+
+test('nothing is inserted if the call is not certain', () => {
+  assert.equal(advised('for (const each of all) await check(each)'), undefined)
+  assert.equal(advised('await checkBoth()\nawait check(a)', 0, 3), undefined)
+  assert.equal(advised('await Promise.all([check(a), check(b)])', 0, 2), undefined)
+  assert.equal(advised('await check(...given)'), undefined)
+  assert.equal(advised('await check(a)', -1), undefined)
+})
