@@ -2,8 +2,14 @@
 import type { NotebookCell, NotebookCellOutput, NotebookDocument } from 'vscode'
 import type { Exploration } from '../../server/common/wire/exploring/exploring.js'
 import { reportOfWalk } from '../../server/common/wire/exploring/walkReport.js'
-import { outputKinds } from '../../server/common/wire/output.js'
-import { type ReportedTrace, tracedMimes, tracesOfReport } from '../../server/common/wire/outputTraces.js'
+import { liveMime, outputKinds } from '../../server/common/wire/output.js'
+import {
+  type ReportedTrace,
+  tracedMimes,
+  tracesOfEarly,
+  tracesOfReport,
+} from '../../server/common/wire/outputTraces.js'
+import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
 import { isRepeatable } from '../../server/common/wire/trace/trace.js'
 import { valuesIn } from '../notebook/outputs.js'
 
@@ -48,7 +54,11 @@ function tracesInOutput(output: NotebookCellOutput): readonly ReportedTrace[] {
   const { items } = output
   const known = read.get(output)
   if (known?.items === items) return known.traces
-  const traces = valuesIn<Parameters<typeof tracesOfReport>[0]>([output], ...tracedMimes).flatMap(tracesOfReport)
+  const running = valuesIn<EarlyOutput | LiveOutput>([output], liveMime)
+  const traces = [
+    ...valuesIn<Parameters<typeof tracesOfReport>[0]>([output], ...tracedMimes).flatMap(tracesOfReport),
+    ...running.flatMap((each) => (each.type === 'early' ? tracesOfEarly(each) : [])),
+  ]
   read.set(output, { items, traces })
   return traces
 }

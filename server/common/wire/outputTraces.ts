@@ -3,12 +3,14 @@
  * one.
  */
 import { type Assumption, assuming } from './assumptions.js'
+import { counterexampleOf } from './blocks/early.js'
 import { coverageOfRuns } from './chart/chartCoverage.js'
 import type { DoubtReport } from './doubt.js'
 import { reportOfTrace } from './exploring/walkReport.js'
 import type { FrontierProperty, FrontierReport } from './frontier.js'
 import type { LogReport } from './log.js'
 import { type OutputKind, outputKinds, type Reports } from './output.js'
+import type { EarlyOutput } from './progress.js'
 import type { CheckReport } from './report.js'
 import { firstRunOf, type SimulatedProperty, type SimulationReport } from './simulation/simulation.js'
 import type { Trace } from './trace/trace.js'
@@ -71,6 +73,13 @@ export const tracedMimes: readonly string[] = (Object.keys(tracesOf) as OutputKi
 
 /** Returns the traces of a report in the order in which it shows them. */
 export const tracesOfReport = (report: Reported): ReportedTrace[] => tracesOf[report.type](report as never)
+
+/** The counterexamples that a running check shows. */
+export const tracesOfEarly = ({ protocol, verdicts }: EarlyOutput): ReportedTrace[] =>
+  Object.entries(verdicts).flatMap(([property, found]) => {
+    const trace = counterexampleOf(found)
+    return trace ? [{ report: reportOfTrace(protocol, trace), property, trace }] : []
+  })
 
 function reportedTrace(
   of: CheckReport | DoubtReport | FrontierReport | SimulationReport,

@@ -8,8 +8,10 @@ const notebook = `\`\`\`ts protocol
 import { check, protocol } from 'protocol-notebook'
 import { assign, setup } from 'xstate'
 
-const raise = assign({ epoch: ({ context }: any) => context.epoch + 1 })
-const machine = setup({}).createMachine({ context: { epoch: 0 }, on: { beat: { actions: raise } } })
+const machine = setup({ types: { context: {} as { epoch: number } } }).createMachine({
+  context: { epoch: 0 },
+  on: { beat: { actions: assign({ epoch: ({ context }) => context.epoch + 1 }) } },
+})
 const epochs = protocol({
   name: 'Epochs',
   nodes: { node: { machine, count: 3 } },
@@ -25,12 +27,28 @@ const epochs = protocol({
 \`\`\`ts protocol
 await check(epochs, { threads: 1, expect: { low: 'violated' } })
 \`\`\`
+
+\`\`\`ts protocol
+let reports = 0
+await check(epochs, {
+  threads: 1,
+  expect: { low: 'violated' },
+  progress: ({ verdicts }) => void (verdicts?.low?.trace && ++reports > 3 && process.exit(1)),
+})
+\`\`\`
 `
 
 scene('verdicts of a running check', async (code, page) => {
   await code.open('early.protocol.md', notebook)
-  await code.evaluate(({ commands }) => void commands.executeCommand('notebook.execute'))
-  await code.reveal(1)
+  const start = async (index) => {
+    const ranges = [{ start: index, end: index + 1 }]
+    await code.evaluate(
+      ({ commands }, ranges) => void commands.executeCommand('notebook.cell.execute', { ranges }),
+      ranges,
+    )
+    await code.reveal(index)
+  }
+  await start(1)
   const outputs = await frameWith(page, '.pn-running')
   await outputs.locator('.pn-headline', { hasText: '“rises” holds' }).waitFor()
   const trace = outputs.locator('.pn-trace')
@@ -45,8 +63,15 @@ scene('verdicts of a running check', async (code, page) => {
     await code.setTheme(theme)
     await screenshot(page, `early/running-${theme}`)
   }
-  await code.command('notebook.cancelExecution')
+  await page.getByRole('button', { name: 'Interrupt' }).first().click()
   await outputs.locator('.pn-running').waitFor({ state: 'detached' })
-  await outputs.locator('.pn-headline', { hasText: '“low” is violated' }).waitFor()
+  await outputs.locator('.pn-properties li.pn-bad', { hasText: 'low' }).waitFor()
   await screenshot(page, 'early/interrupted')
+
+  await start(2)
+  await outputs.locator('.pn-running', { hasText: 'ended without a report' }).waitFor()
+  await outputs.locator('.pn-running ~ div').getByRole('button', { name: 'Open Beside' }).click()
+  const groups = () => code.evaluate(({ window }) => window.tabGroups.all.length)
+  await until('the counterexample is beside the notebook', async () => (await groups()) === 2)
+  await screenshot(page, 'early/kept')
 })
