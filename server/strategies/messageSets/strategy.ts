@@ -52,10 +52,13 @@ export const links: Strategy = {
       const mayHelp = !attempt.options.complete && (isFifo || seeksPaths) && standing.isLong && standing.networkGrows
       return mayHelp ? 'fair' : 'none'
     }
-    if (valuesRise || progress === 0) return 'slight'
+    if (valuesRise) return 'slight'
+    const isLong = work > 4 * headStartOf(standing)
+    // Most suspects are real violations, so the other searches have the first try.
+    if (progress === 0) return standing.work < headStartOf(standing) ? 'none' : isLong ? 'fair' : 'even'
     // Without a bound, the hunt first has to look for a value that rises.
     if (!isBounded && !since) return 'slight'
-    return work < 4 * headStartOf(standing) ? 'good' : 'even'
+    return isLong ? 'even' : 'good'
   },
   leads: ({ isNetworkEndless }, { progress, valuesRise }) => isNetworkEndless && progress > 0 && !valuesRise,
   leadsAlone: true,

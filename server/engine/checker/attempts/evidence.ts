@@ -25,6 +25,8 @@ export interface Evidence {
   grain?: number
   /** The levels of the last search, if it was breadth-first and kept all states in memory as they are. */
   levelEnds?: readonly number[]
+  /** Has a search with more runs than the endless one met what may be a violation? */
+  hasSuspects?: boolean
   /** The properties that an even finer tick has decided, because of random delays. */
   drawnFiner?: readonly string[]
   /** The properties that a strategy has decided, whose attempt has looked beyond the bound itself. */

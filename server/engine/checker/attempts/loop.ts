@@ -291,7 +291,7 @@ export class AttemptLoop {
         runner.checkpoint.orderRead = premises.orderRead
         runner.checkpoint.shortHorizon = premises.shortHorizon
       }
-      const paths = new PathJudging(runner, attempt.thresholds)
+      const paths = new PathJudging(runner, attempt)
       early?.follow({ attempt, runner, paths, scheduler: open.scheduler })
       const nextPause = () =>
         Math.min(paths.pauseAbove, ...followUps.flatMap((followUp) => followUp.pauseAbove?.(attempt) ?? []))

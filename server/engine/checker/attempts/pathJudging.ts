@@ -18,8 +18,8 @@ import {
 } from '../../search/index.js'
 import { loadTraceWriter } from '../../traces/index.js'
 import { violationsIn } from '../report.js'
+import type { Attempt } from './attempt.js'
 import { mergeVerdicts } from './merge.js'
-import type { Thresholds } from './scheduler/thresholds.js'
 import { pauseFactor } from './scheduler/turns.js'
 
 /** All early passes together judge at most this share of the states that the search is expected to have. */
@@ -41,9 +41,9 @@ export class PathJudging {
 
   constructor(
     readonly runner: SearchRunner,
-    readonly thresholds: Thresholds,
+    readonly attempt: Pick<Attempt, 'thresholds' | 'evidence'>,
   ) {
-    this.#dueAbove = this.#mayJudgeEarly ? thresholds.first : Number.POSITIVE_INFINITY
+    this.#dueAbove = this.#mayJudgeEarly ? attempt.thresholds.first : Number.POSITIVE_INFINITY
   }
 
   /** See {@link Search.pauseAbove}. A search that pauses by its work does so often enough. */
@@ -65,7 +65,9 @@ export class PathJudging {
     if (search.states.size <= this.#dueAbove) return undefined
     const mayJudge = this.#mayJudgeEarly
     this.#dueAbove = mayJudge ? search.states.size * pauseFactor : Number.POSITIVE_INFINITY
-    if (!mayJudge || workOf(search.countsNow()) < shortSearchPortions * this.thresholds.portion) return undefined
+    const { thresholds, evidence } = this.attempt
+    const isShort = workOf(search.countsNow()) < shortSearchPortions * thresholds.portion
+    if (!mayJudge || (isShort && !evidence.hasSuspects)) return undefined
     // Only whole levels are the same for any number of threads. The last one is not expanded yet.
     const affordable = earlyShare * expectedStates(search) - this.#spentStates
     const size = search.levelEnds.slice(0, -1).findLast((end) => end <= affordable)

@@ -18,6 +18,7 @@ const maxBytes = 500_000_000
 
 export class Links implements Contender {
   readonly #all: CoveringAttempt[] = []
+  #standing: Standing | undefined
   /** Can no other search say more of a liveness property whose runs a bound has cut? */
   #hasLastWord = false
 
@@ -31,24 +32,30 @@ export class Links implements Contender {
     return Object.assign({}, ...this.#all.map((each) => this.#verdictsOf(each)))
   }
 
-  /** Most suspects are real violations, so a second search promises little. */
+  /** It is 0 once the first search has ended. */
   get scouting(): Scouting {
     return { work: 0, progress: Number(!this.#all[0]?.turns.hasEnded) }
   }
 
   scopeIn(standing: Standing): readonly string[] {
-    if (this.#all.length > 0) this.#hasLastWord = standing.isNetworkEndless && !standing.hasDeadLetters
+    this.#standing = standing
     return this.#scope
   }
 
   *takeTurn({ isOpen, hasRun }: Known): Proposals<void> {
+    // A standing can be read only while its search pauses.
+    const isEndless = this.#standing?.isNetworkEndless === true
+    this.#hasLastWord = isEndless && !this.#standing!.hasDeadLetters
     if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun)
-    yield* this.#all.at(-1)!.turns.give()
+    const { turns, options } = this.#all.at(-1)!
+    yield* turns.give()
+    if (isEndless && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspects = true
   }
 
   lastTurns(report: CheckReport): LastTurns | undefined {
     const share = shareWithoutBound(this.attempt, report)
     if (!share) return undefined
+    this.#standing = undefined
     const hasRun = (name: string) => report.properties[name].trace !== undefined
     const isOpen = (name: string) => !hasRun(name) && !report.properties[name].anyMessages
     return { share, hasRun, isOpen, isWanted: () => this.#scope.some(isOpen) }
