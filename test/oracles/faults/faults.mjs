@@ -17,6 +17,7 @@ import { liveness } from './planted/liveness.mjs'
 import { oracles } from './planted/oracles.mjs'
 import { proofs } from './planted/proofs.mjs'
 import { reductions } from './planted/reductions.mjs'
+import { retries } from './planted/retries.mjs'
 import { semantics } from './planted/semantics.mjs'
 import { simulations } from './planted/simulations.mjs'
 import { traces } from './planted/traces.mjs'
@@ -31,6 +32,7 @@ const areas = {
   oracles,
   proofs,
   reductions,
+  retries,
   semantics,
   simulations,
   traces,

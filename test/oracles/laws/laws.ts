@@ -23,6 +23,7 @@ import { neutralOptions, timeLimited } from './neutralOptions.js'
 import { handlerSpec, storeSpec, variedBy, withHandlers, withSyncs } from './random/drawProtocols.js'
 import { silentWays } from './random/writes.js'
 import { remembered } from './remembered.js'
+import { retries } from './retries.js'
 import { runsAreRuns } from './runsAreRuns.js'
 import { scheduler } from './scheduler.js'
 import { type Law, outcomeOf, type Trial } from './support/law.js'
@@ -51,6 +52,7 @@ export const laws = {
   goodWeather: { law: goodWeather, perSeed: 8 },
   mishapScope: { law: mishapScope, perSeed: 20 },
   drawnStarts: { law: drawnStarts, perSeed: 4 },
+  retries: { law: retries, perSeed: 15 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

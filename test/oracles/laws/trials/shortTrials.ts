@@ -37,6 +37,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   drawnStarts: [0, 1],
   mishapScope: [seedOfSyncs, 3],
   macroSteps: [seedOfHandlers, 3],
+  retries: [0, 2],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -59,6 +60,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   drawnStarts: ['runs', { 0: 3 }],
   mishapScope: ['searches', { 0: 6, [seedOfConnections]: 3, [seedOfHandlers]: 2 }],
   macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3 }],
+  retries: ['runs', { 0: 12, [seedOfConnections]: 4, [seedOfHandlers]: 3 }],
 }
 
 export function testSamples(): void {

@@ -4,6 +4,8 @@ import { type Message, type Protocol, protocol, reply, send } from '../../../../
 import { reportText } from '../../../../server/common/text/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { worthThreads } from '../../../../server/engine/search/options.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { checkWith } from '../../../../server/engine/checker/check.js'
 import { longTest, test } from '../../../effort.js'
 import { ccfPreVote } from '../../../models/bugs/ccfPreVote.js'
 import { replay } from '../../../oracles/reference/replay.js'
@@ -62,7 +64,7 @@ test('safety holds with any number of messages in a network that grows, although
   assert.ok(report.properties['one unpaid'].trace?.shortest)
   assert.deepEqual(report.statistics.reductions, { messageSets: { counted: ['pay'] } })
   assert.deepEqual([report.statistics.complete, report.limits, report.impossibleFaults], [true, [], undefined])
-  assert.match(reportText(report), /It holds with any number of messages/)
+  assert.match(reportText(report), /It holds with any number of retries and messages in flight/)
 })
 
 test('a hunt stays a hunt in a network that grows', async () => {
@@ -107,7 +109,7 @@ test('properties that sets cannot judge are left to the search of all states', a
   const names = ['paid once', 'few messages', 'no lost payment', 'ends done', 'gets paid'] as const
   assert.deepEqual(
     names.map((name) => properties[name].verdict),
-    ['holds', 'unknown', 'violated', 'unknown', 'unknown'],
+    ['holds', 'unknown', 'violated', 'holds', 'holds'],
   )
   assert.equal(limits[0].limit, 'states')
 })
@@ -176,7 +178,10 @@ test('a check does not hold while the sets can neither show nor rule out an unha
     inputs: { till: [{ event: { type: 'add', amount: 1 }, max: 19 }] },
     properties: ({ always }) => ({ positive: always(({ till }) => till[0].context.sum >= 0) }),
   })
-  assert.equal((await check(overflowing, { threads, states: 2500 })).verdict, 'unknown')
+  const options = { threads, states: 2500 }
+  const withoutLinks = { thresholds: { ...thresholds, idle: ['links'] } }
+  assert.equal((await checkWith(withoutLinks, overflowing, options)).verdict, 'unknown')
+  assert.equal((await check(overflowing, options)).verdict, 'violated')
 })
 
 test('the rest of `within` stays in force', async () => {
@@ -201,7 +206,8 @@ test('the rest of `within` stays in force', async () => {
 
 test('a verdict stays within the bound if sets are endless, or if a condition reads the messages', async () => {
   const roomy = market.with({ within: ({ messages }) => messages.length <= 2 })
-  const endless = await check(roomy, { threads, only: ['no refund'] })
+  const withoutLinks = { thresholds: { ...thresholds, idle: ['links'] } }
+  const endless = await checkWith(withoutLinks, roomy, { threads, only: ['no refund'] })
   const tipped = roomy.with({
     inputs: { shop: [{ event: { type: 'pay' } as never, max: 3, when: ({ messages }) => messages.length > 5 }] },
   })

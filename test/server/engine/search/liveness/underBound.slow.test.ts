@@ -159,15 +159,17 @@ test('the verdict names the bound, and does not claim any number of messages', a
     within: ({ messages }) => messages.length <= 2,
     properties: ({ eventually }) => ({ ticks: eventually(({ a: [a] }) => a.context.count === 1) }),
   })
-  const { verdict, bounds, anyMessages, text } = (await check(notes)).properties.ticks
+  const { verdict, bounds, anyMessages, text } = (await check(notes, { depth: 100 })).properties.ticks
   assert.deepEqual([verdict, anyMessages], ['holds', undefined])
   assert.deepEqual(
     bounds?.map((bound) => bound.text),
     ['≤ 2 messages'],
   )
   assert.match(text, /no run is truncated while its goal is pending.*any number of messages was not tried/)
-  const lossy = (await check(notes.with({ network: { loss: 'unbounded' } }))).properties.ticks
-  assert.deepEqual([lossy.verdict, lossy.bounds, lossy.anyMessages], ['holds', undefined, true])
+  for (const loss of [undefined, 'unbounded'] as const) {
+    const proved = (await check(notes.with({ network: { loss } }))).properties.ticks
+    assert.deepEqual([proved.verdict, proved.bounds, proved.anyMessages], ['holds', undefined, true])
+  }
 })
 
 const places = ['s0', 's1', 's2', 's3', 's4']

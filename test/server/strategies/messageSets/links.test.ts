@@ -1,0 +1,193 @@
+/** The default check of protocols that retry without a bound. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assign } from 'xstate'
+import { type Machines, protocol, reply, send, toss } from '../../../../protocols/model/index.js'
+import { check } from '../../../../server/engine/checker/index.js'
+import { precisions } from '../../../../server/strategies/messageSets/task.js'
+import { type Actions, type Claim, type Config, isIn, node, type State, type Trap } from '../../../trap.js'
+import { searchedLinks } from './searchedLinks.js'
+
+type World = Omit<Trap, 'holds' | 'options'>
+
+const fifo = { order: 'fifo' } as const
+const tell = (type: string) => send('b1', { type })
+const repeating = (name: string, entry: Actions, on = {}) => ({
+  entry,
+  after: { 100: { target: name, reenter: true } },
+  on,
+})
+const asker = node({
+  initial: 'asking',
+  states: { asking: repeating('asking', tell('ask'), { ack: 'done' }), done: {} },
+})
+const acker = node({ on: { ask: { actions: reply({ type: 'ack' }) } } })
+const asking = { nodes: { a: asker, b: acker }, network: { ...fifo, loss: { max: 1 } } }
+
+const finishes: Claim = ({ eventually }) => eventually(isIn('done'))
+const staysGood: Claim = ({ always }) => always(({ b: [b] }) => !b.matches('bad'))
+const modelOf = (world: World, claim: Claim) =>
+  protocol<Machines, string>({ name: 'retries', ...world, properties: (kinds) => ({ claim: claim(kinds as never) }) })
+const judged = async (world: World, claim: Claim) =>
+  (await check(modelOf(world, claim), { threads: 1, states: 100_000 })).properties.claim
+
+async function assertProved(world: World, claim: Claim): Promise<void> {
+  const { verdict, mayBeVacuous, text } = await judged(world, claim)
+  assert.deepEqual([verdict, mayBeVacuous], ['holds', undefined], text)
+  assert.match(text, /with any number of retries and messages in flight/)
+}
+
+const worlds: Record<string, Partial<World>> = {
+  'a loss under fifo': {},
+  'any loss and strong fairness': { network: { loss: 'unbounded' }, fairness: { deliveries: 'strong' } },
+  'any duplicates under fifo': { network: { ...fifo, duplication: 'unbounded' } },
+  'a crash in the middle of a step': {
+    faults: { crash: { max: 1, nodes: ['b'], midStep: true, losesMessages: true } },
+    fairness: { restarts: 'weak' },
+  },
+  'a partition that heals': { faults: { partition: { max: 1 } }, fairness: { heals: 'weak' } },
+  'connections that break': { network: { ...fifo, connections: { breaks: { max: 2 } } } },
+  'connections that overlap': { network: { ...fifo, connections: { breaks: { max: 2 }, overlap: true } } },
+}
+
+for (const [name, world] of Object.entries(worlds))
+  test(`a retry gets its answer with ${name}`, () => assertProved({ ...asking, ...world }, finishes))
+
+test('the report counts the states that cover all others', async () => {
+  const report = await check(modelOf(asking, finishes), { threads: 1 })
+  assert.equal(report.properties.claim.anyMessages, true)
+  assert.equal(report.statistics.complete, true)
+  assert.ok(report.statistics.distinct < 100)
+})
+
+test('`quiescent` and `converges` hold with their check marks', async () => {
+  await assertProved(asking, ({ quiescent }) => quiescent(isIn('done')))
+  await assertProved(asking, ({ converges }) => converges(({ a: [a] }) => [a.value, 'done']))
+})
+
+test('a coin that may ignore every retry holds only with probability 1', async () => {
+  const moody = node({ on: { ask: { guard: () => toss(0.5), actions: reply({ type: 'ack' }) } } })
+  const world = { ...asking, nodes: { a: asker, b: moody } }
+  assert.equal((await judged(world, finishes)).verdict, 'violated')
+  await assertProved({ ...world, fairness: { chance: 'fair' } }, finishes)
+})
+
+test('a message that another run sends twice still arrives', async () => {
+  const ack = send('a1', { type: 'ack' })
+  const states = {
+    s0: { after: { 10: { actions: [ack, ack], target: 'end' }, 20: 's1' } },
+    s1: { after: { 10: { actions: ack, target: 'end' } } },
+    end: {},
+  }
+  const twice = node({ initial: 's0', states })
+  const world = { nodes: { a: asker, b: twice }, network: fifo }
+  const proofs = precisions.map((precision) => searchedLinks(modelOf(world, finishes), 1000, precision).ruledOut)
+  assert.deepEqual(proofs, [[], ['claim']])
+  assert.equal((await judged(world, finishes)).verdict, 'holds')
+})
+
+test('a witness is a real run, even if it is far beyond the search of all states', () => {
+  const rounds = 40
+  const next = {
+    guard: ({ context, event }) => event.seq === context.seq && context.seq < rounds,
+    target: 'asking',
+    reenter: true,
+    actions: assign({ seq: ({ context }) => context.seq + 1 }),
+  } as Config['always']
+  const ask = send('b1', ({ context }) => ({ type: 'ask', seq: context.seq }))
+  const a = node({
+    context: { seq: 0 },
+    initial: 'asking',
+    states: { asking: repeating('asking', ask, { ack: next }) },
+  })
+  const b = node({ on: { ask: { actions: reply(({ event }) => ({ type: 'ack', seq: event.seq })) } } })
+  const isAtEnd = ({ a: [a] }: State) => a.context.seq === rounds
+  const { search, found } = searchedLinks(
+    modelOf({ nodes: { a, b }, network: fifo }, ({ reachable }) => reachable(isAtEnd)),
+    100_000,
+  )
+  assert.deepEqual(found, ['claim'])
+  assert.ok(search.runTo(search.findings[0]).run.states.size > 2 * rounds)
+})
+
+test('a star has any number of copies, but a counterexample needs real ones', () => {
+  const counting = node({
+    initial: 's0',
+    states: { s0: { on: { x: 's1' } }, s1: { on: { x: 's2' } }, s2: { on: { x: 'bad' } }, bad: {} },
+  })
+  const outcomes = [2, 3].map((copies) => {
+    const nodes = { a: node({ entry: Array(copies).fill(tell('x')) }), b: counting }
+    const { found, ruledOut } = searchedLinks(modelOf({ nodes, network: fifo }, staysGood), 1000)
+    return [found, ruledOut]
+  })
+  assert.deepEqual(outcomes, [
+    [[], []],
+    [['claim'], []],
+  ])
+})
+
+test('where unhandled messages are kept, strong fairness lets one starve behind others', async () => {
+  const a = node({
+    initial: 'asking',
+    states: { asking: repeating('asking', [tell('noise'), tell('ask')], { ack: 'done' }), done: {} },
+  })
+  const b = node({ on: { noise: { actions: assign({}) }, ask: { actions: reply({ type: 'ack' }) } } })
+  const modelWith = (unhandled: 'keep' | 'consume') =>
+    modelOf(
+      { nodes: { a, b }, network: { ...fifo, loss: 'unbounded', unhandled }, fairness: { deliveries: 'strong' } },
+      finishes,
+    )
+  assert.equal((await check(modelWith('keep'), { inFlight: 4 })).verdict, 'violated')
+  assert.deepEqual(searchedLinks(modelWith('keep'), 1000).ruledOut, [])
+  assert.deepEqual(searchedLinks(modelWith('consume'), 1000).ruledOut, ['claim'])
+})
+
+test('links keep the order of their stars', () => {
+  const sending = (first: string, second: string) => ({
+    actions: [first, first, second, second].map(tell),
+    target: 'sent',
+  })
+  const inTurn = node({
+    initial: 's0',
+    states: { s0: { on: { x: 'end', y: 's1' } }, s1: { on: { x: 'bad' } }, end: {}, bad: {} },
+  })
+  for (const [one, other] of [
+    ['x', 'y'],
+    ['y', 'x'],
+  ]) {
+    const a = node({
+      initial: 'choosing',
+      states: { choosing: { on: { one: sending(one, other), other: sending(other, one) } }, sent: {} },
+    })
+    const inputs = { a: ['one', 'other'].map((type) => ({ event: { type }, max: 'unbounded' as const })) }
+    const model = modelOf({ nodes: { a, b: inTurn }, network: fifo, inputs }, staysGood)
+    assert.deepEqual(searchedLinks(model, 1000).ruledOut, [])
+  }
+})
+
+test('a bound that truncates a pending goal leaves it unknown, and the check ends', async () => {
+  const tries = node({
+    context: { tries: 0 },
+    initial: 'asking',
+    states: {
+      asking: {
+        entry: tell('ask'),
+        after: { 100: { target: 'asking', reenter: true } },
+        on: { ack: 'done', give: { actions: assign({ tries: ({ context }) => context.tries + 1 }) } },
+      },
+      done: {},
+    },
+  })
+  const inputs = { a: [{ event: { type: 'give' }, max: 'unbounded' as const }] }
+  const within = ({ a: [a] }: State) => a.context.tries <= 2
+  const { properties, limits } = await check(
+    modelOf({ ...asking, nodes: { a: tries, b: acker }, inputs, within }, finishes),
+  )
+  assert.deepEqual([properties.claim.verdict, limits], ['unknown', []])
+})
+
+test('a property that reads the messages in flight is not proved', async () => {
+  const isBusy = ({ messages }: State) => messages.length > 0
+  const model = modelOf(asking, ({ leadsTo }) => leadsTo(isBusy, ({ a: [a] }) => a.matches('asking')))
+  assert.deepEqual(searchedLinks(model, 1000).ruledOut, [])
+})
