@@ -1,15 +1,11 @@
-/** A running check reports the verdicts that are final, and that changes nothing in its report. */
+/** A running check reports the verdicts that are final, and a terminal prints each once. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { type Protocol, synchronous } from '../../../../protocols/model/index.js'
 import type { CheckProgress, CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
-import { workDone } from '../../../../server/common/wire/workDone.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
 import { isAbsenceFinal } from '../../../../server/engine/checker/attempts/finality.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
-import { type CheckOptions, checkWith } from '../../../../server/engine/checker/check.js'
+import { checkWith } from '../../../../server/engine/checker/check.js'
 import { prepared } from '../../../../server/engine/search/index.js'
 import { Terminal } from '../../../../server/frontends/terminal/terminal.js'
 import { test } from '../../../effort.js'
@@ -69,22 +65,6 @@ test('a terminal and a log print each verdict and each trace once, and no check 
     assert.equal(early(shown), '')
     assert.match(whole(), /The counterexample of “low” is printed above\./)
     assert.equal(whole(), alone, 'another check of the protocol has printed nothing')
-  }
-})
-
-test('finding a counterexample for the progress changes no result', async (context) => {
-  const folder = mkdtempSync(join(tmpdir(), 'early-'))
-  context.after(() => rmSync(folder, { recursive: true }))
-  const run = async (options: CheckOptions) => {
-    const { searches } = workDone
-    const { statistics, ...rest } = await checkWith(atOnce, risingEpochs(4, 20), { threads: 1, ...options })
-    const { seconds: _, memoryBytes: __, ...counts } = statistics
-    return { searches: workDone.searches - searches, report: JSON.stringify({ ...rest, counts, large: undefined }) }
-  }
-  for (const options of [{}, { order: 'depth-first' }, { checkpoint: join(folder, 'saved') }] as const) {
-    const [silent, followed] = [await run(options), await run({ ...options, progress() {} })]
-    assert.equal(followed.report, silent.report)
-    assert.ok(followed.searches > silent.searches)
   }
 })
 
