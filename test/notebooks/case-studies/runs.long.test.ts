@@ -14,7 +14,9 @@ for (const { name } of studies.notebooks)
     assert.equal(status, 0, stderr)
     const { notebooks }: RunDocument = JSON.parse(stdout)
     const [bug, fix, bugInScopeOfFix] = notebooks[0].checks
-    assert.deepEqual([bug.verdict, bugInScopeOfFix.verdict], ['violated', 'violated'])
+    assert.equal(bug.verdict, 'violated')
+    // A bound or an incomplete search can hide the bug, so the study must find it again in that scope.
+    if (fix.verdict !== 'holds' || fix.bounds || bugInScopeOfFix) assert.equal(bugInScopeOfFix?.verdict, 'violated')
 
     const text = readFileSync(studyFile(name), 'utf8').replace(/\s+/g, ' ')
     const [{ trace }] = Object.values(bug.properties)
