@@ -28,7 +28,7 @@ import { carries, eachEntry, stepsOf, valuesAt } from './sites.js'
 /** Steps of a walk. Messages pile up much faster than a term rises. */
 const lengths = { calm: 600, hasty: 120, starved: 200 }
 /** Limits of the walk to a ceiling. Each step copies a growing collection or mailbox, so their `size` has one too. */
-const farthest = { steps: 256 * lengths.calm, starved: 16 * lengths.calm, size: 1000, ms: 10_000 }
+const farthest = { steps: 256 * lengths.calm, starved: 4 * lengths.calm, size: 1000, ms: 10_000 }
 
 interface Visit extends VectorPair {
   readonly inFlight: number

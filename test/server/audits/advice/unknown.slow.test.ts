@@ -156,7 +156,8 @@ const cases: Record<string, Case> = {
     ],
   },
   'a bound on messages': {
-    report: () => checked(beats.with({ within: ({ messages }) => messages.length <= 2 }), {}),
+    // A limit on messages keeps message sets from deciding it.
+    report: () => checked(beats.with({ within: ({ messages }) => messages.length <= 2 }), { inFlight: 100 }),
     says: [/\nReplace that bound with a guard/],
   },
   'the budget of a timer': {

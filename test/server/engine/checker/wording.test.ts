@@ -65,7 +65,8 @@ test('where messages make the states infinite, no other network or timing is adv
     within: ({ messages }) => messages.length < 3,
     properties: ({ eventually }) => ({ 'it wakes up': eventually(({ other: [node] }) => node.matches('awake')) }),
   })
-  const { verdict, text } = (await check(calls)).properties['it wakes up']
+  // A limit on messages keeps message sets from deciding it.
+  const { verdict, text } = (await check(calls, { inFlight: 100 })).properties['it wakes up']
   assert.equal(verdict, 'unknown')
   assert.doesNotMatch(text, /duplication|synchronous/)
   const asSet = await check(calls.with({ network: { duplication: 'unbounded' } }))

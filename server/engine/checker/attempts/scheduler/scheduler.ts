@@ -90,9 +90,8 @@ export class Scheduler implements Scheduling {
 
   /** What long runs have seen grow. A breadth-first search is seldom deep enough to notice it. */
   get growing(): Growing | undefined {
-    return this.#entries
-      .flatMap(({ contender }) => contender.growing ?? [])
-      .find(({ of }) => !this.capped?.includes(of))
+    const seen = this.#entries.flatMap(({ contender }) => contender.growing ?? [])
+    return seen.find(({ of }) => !this.capped?.includes(of)) ?? this.#retried?.[0]
   }
 
   /** What is known about the properties that are open at present. */
@@ -233,7 +232,8 @@ export class Scheduler implements Scheduling {
   *#noteGrowth({ contender }: Entry, search: Search): Proposals<void> {
     const { options, thresholds } = this.attempt
     if (!isUnlimited(search, options)) return
-    if (!this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3)
+    // These walks are short, and cannot wait: a later turn of the search with relative counters may last for minutes.
+    if (!this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 40)
       this.#retried ??= (yield* walk(this.attempt, ceilingPortions * thresholds.portion, 'seekEndlessRetries')).growing
     // Short checks do without this walk. Late pauses are rare, so it cannot wait until the time is up.
     if (this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3)
