@@ -6,7 +6,6 @@ import type { ProofReport } from '../../common/wire/proof.js'
 import type { CheckReport, ReductionReport } from '../../common/wire/report.js'
 import type { Finding, ReplayableStates } from '../properties/index.js'
 import type { CodedAction, MovableNumbers, States, SuccessorSink, VectorPair, Vectors } from '../semantics/index.js'
-import type { DebtsAtCuts } from './liveness/debtsAtCuts.js'
 import type { RecordFiles } from './storage/recordFiles.js'
 import type { StateTest } from './vectorPairs.js'
 
@@ -104,6 +103,14 @@ export interface Stalls {
   readonly violations: ReadonlyMap<string, StuckPath>
   /** The states of a run after which good weather has neither met the goal, nor shown a loop. */
   readonly suspicions: ReadonlyMap<string, readonly number[]>
+}
+
+/** What cuts the runs that owe a goal. */
+export interface DebtsAtCuts {
+  /** Does one leave `within`? */
+  isOutside: boolean
+  /** Keys in `timers` of the budgets that one would exceed. */
+  readonly timers: Set<string>
 }
 
 /** A path from an initial state, by the numbers of its states. */

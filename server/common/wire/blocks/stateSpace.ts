@@ -23,6 +23,8 @@ function extentText(report: CheckReport): string {
   if (hunt) return l10n.t('searched for violations')
   if (isCut(report)) return l10n.t('cut by a limit')
   if (storage) return l10n.t('explored with fingerprints, so a state may be missing')
+  const hints = Object.values(report.properties).flatMap((each) => each.hints ?? [])
+  if (hints.some(({ kind }) => kind === 'afterViolation')) return l10n.t('explored until soon after a violation')
   return l10n.t('explored until every property was decided')
 }
 

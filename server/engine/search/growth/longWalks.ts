@@ -263,6 +263,8 @@ export class LongWalks {
   /** @param withheld type of the messages that may be lost, but not delivered */
   #after(from: Visit, withheld?: string): Visit[] {
     const { envelopes, localStates } = this.model
+    // A long queue has few steps, but the semantics looks at each of its messages.
+    this.#generated += from.inFlight
     copyInto(this.#successors, from)
     const all = mapSteps(this.#successors, ({ kind, a, b }, step) => {
       this.#generated++

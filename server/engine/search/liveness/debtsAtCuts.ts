@@ -3,16 +3,9 @@
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { Views } from '../../semantics/index.js'
 import { MessageBound } from '../bounds/messageBound.js'
+import type { DebtsAtCuts } from '../parts.js'
 import type { Forbidden } from './forbidden.js'
 import type { StateGraph } from './stateGraph.js'
-
-/** What cuts the runs that owe a goal. */
-export interface DebtsAtCuts {
-  /** Does one leave `within`? */
-  isOutside: boolean
-  /** Keys in `timers` of the budgets that one would exceed. */
-  readonly timers: Set<string>
-}
 
 /** Number of states between two yields. */
 const stride = 512

@@ -14,11 +14,11 @@ import {
   type StateValue,
 } from '../../properties/index.js'
 import { ActionKind, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
-import type { LoopStep, Recurrence, Run } from '../parts.js'
+import type { DebtsAtCuts, LoopStep, Recurrence, Run } from '../parts.js'
 import { mayPend } from '../plan.js'
 import type { Search } from '../search.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
-import { type DebtsAtCuts, debtsAtCuts, isCutByCount } from './debtsAtCuts.js'
+import { debtsAtCuts, isCutByCount } from './debtsAtCuts.js'
 import type { StateTest } from './fairGraph.js'
 import { FairPaths } from './fairPaths.js'
 import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'

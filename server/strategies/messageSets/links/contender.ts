@@ -8,6 +8,7 @@ import type { Standing } from '../../../engine/checker/attempts/scheduler/standi
 import type { Contender, Known, LastTurns, Scouting } from '../../../engine/checker/attempts/scheduler/strategy.js'
 import type { Turns } from '../../../engine/checker/attempts/scheduler/turns.js'
 import { isImplied } from '../../../engine/properties/index.js'
+import { Growth } from '../../../engine/search/growth/growth.js'
 import { defaultMemory, optionForAllStates } from '../../../engine/search/index.js'
 import { CoveringAttempt, shareWithoutBound } from '../coveringAttempt.js'
 import { scopeOfLinks } from '../scope.js'
@@ -18,6 +19,8 @@ const maxBytes = 500_000_000
 
 export class Links implements Contender {
   readonly #all: CoveringAttempt[] = []
+  /** A node that counts its deliveries has endless states here, even if no walk sees it grow. */
+  #growth: Growth | undefined
   #standing: Standing | undefined
   /** Can no other search say more of a liveness property whose runs a bound has cut? */
   #hasLastWord = false
@@ -49,6 +52,8 @@ export class Links implements Contender {
     if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun)
     const { turns, options } = this.#all.at(-1)!
     yield* turns.give()
+    if (turns.search && this.#growth?.model !== turns.search.model) this.#growth = new Growth(turns.search.model)
+    if (turns.search) this.#growth!.measure()
     if (isEndless && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspects = true
   }
 
@@ -95,7 +100,9 @@ export class Links implements Contender {
     )
     const memory = Math.min(maxBytes, (attempt.options.memory ?? defaultMemory) / 4)
     const task = new LinkTask(within, precisions[this.#all.length])
-    this.#all.push(new CoveringAttempt(attempt, 'links', names, { memory, task }))
+    const begun = new CoveringAttempt(attempt, 'links', names, { memory, task })
+    begun.turns.isHopeless = () => this.#growth?.found !== undefined
+    this.#all.push(begun)
   }
 
   #noteObstacles(): void {

@@ -1,8 +1,10 @@
 /** The kept states as a graph for fair paths. Its labels are those of all actions but deliveries; see `recurrence.ts`. */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake, groupBy } from '../../../common/wire/collections.js'
-import { type FairGraph, FairLabels, Obligations } from '../../../engine/search/index.js'
 import type { Draws, Fork } from '../../../engine/search/liveness/endComponents.js'
+import type { FairGraph } from '../../../engine/search/liveness/fairGraph.js'
+import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
+import { Obligations } from '../../../engine/search/liveness/obligations.js'
 import { forkOf } from '../../../engine/search/liveness/stateDraws.js'
 import { ActionKind, indexIn } from '../../../engine/semantics/index.js'
 import { type Configuration, type Configurations, type Move, noMessage } from './configurations.js'

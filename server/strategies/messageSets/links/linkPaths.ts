@@ -9,8 +9,9 @@ import {
   StatePredicate,
   StateValue,
 } from '../../../engine/properties/index.js'
-import { type Forbidden, forbiddenBy, isOfPathsIn } from '../../../engine/search/index.js'
-import type { DebtsAtCuts } from '../../../engine/search/liveness/debtsAtCuts.js'
+import { type Forbidden, forbiddenBy } from '../../../engine/search/liveness/forbidden.js'
+import type { DebtsAtCuts } from '../../../engine/search/parts.js'
+import { isOfPathsIn } from '../../../engine/search/plan.js'
 import { Views } from '../../../engine/semantics/index.js'
 import type { LinkExpander } from './linkExpander.js'
 import { LinkGraph, MoveLabels } from './linkGraph.js'

@@ -1,5 +1,5 @@
 /** A network of links, and what a step does to it. */
-import { envelopesIn } from '../../../engine/search/index.js'
+import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, isDownForGood, type LinkQueues, type Model } from '../../../engine/semantics/index.js'
 import type { Precision } from '../task.js'
 import type { Move } from './configurations.js'

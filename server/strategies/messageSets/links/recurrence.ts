@@ -4,9 +4,10 @@
  */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake, groupBy } from '../../../common/wire/collections.js'
-import { FairLabels, type Forbidden, isOneValue } from '../../../engine/search/index.js'
 import { endComponentsIn } from '../../../engine/search/liveness/endComponents.js'
 import { FairComponents, type SetTest } from '../../../engine/search/liveness/fairComponents.js'
+import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
+import { type Forbidden, isOneValue } from '../../../engine/search/liveness/forbidden.js'
 import { ActionKind } from '../../../engine/semantics/index.js'
 import { type Configuration, noMessage } from './configurations.js'
 import type { LinkGraph } from './linkGraph.js'
