@@ -233,7 +233,7 @@ export class Scheduler implements Scheduling {
     const { options, thresholds } = this.attempt
     if (!isUnlimited(search, options)) return
     // These walks are short, and cannot wait: a later turn of the search with relative counters may last for minutes.
-    if (!this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 40)
+    if (!this.growing && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 40)
       this.#retried ??= (yield* walk(this.attempt, ceilingPortions * thresholds.portion, 'seekEndlessRetries')).growing
     // Short checks do without this walk. Late pauses are rare, so it cannot wait until the time is up.
     if (this.#valuesRise && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3)
