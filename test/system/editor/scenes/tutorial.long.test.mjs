@@ -62,7 +62,6 @@ async function tryLenses(code, page) {
   // The declared faults, at rates for you to adjust. A run may exceed their budgets.
   chaos: {
     crash: { every: { kind: 'exponential', mean: 5000 }, down: 500, nodes: ['server'], atMost: 1 },
-    duplication: 0.01,
   },
 })`,
     'await explore(model)',
