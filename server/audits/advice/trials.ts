@@ -109,11 +109,14 @@ class Trials {
     return first ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) }) : advised
   }
 
-  #workAfter({ statistics }: CheckReport): number {
+  #workAfter({ statistics, limits }: CheckReport): number {
     const { portion } = this.attempt.thresholds
     // Rounded, because the counts of a cut search depend a little on its threads.
     const done = 2 ** Math.ceil(Math.log2(workOf(statistics) / portion))
-    return portion * Math.max(portions.min, Math.min(portions.max, done), portions.share * done)
+    // If the time for an endless model is up, other searches may have done nearly all the work.
+    const isOverdue = !this.attempt.options.seconds && limits.some(({ limit }) => limit === 'seconds')
+    const least = isOverdue ? portions.max : portions.min
+    return portion * Math.max(least, Math.min(portions.max, done), portions.share * done)
   }
 
   #isOver(deadline = Number.POSITIVE_INFINITY): boolean {

@@ -43,7 +43,7 @@ test('duelling proposers are not live under a bound either', async () => {
 })
 
 test('a check without options ends with the advice, and asks for no more time', async () => {
-  const overdue = { thresholds: { ...thresholds, endlessSeconds: 0 } }
+  const overdue = { thresholds: { ...thresholds, portion: 2000, endlessSeconds: 0 } }
   const report: CheckReport = await checkWith(overdue, fencedLock(true), { threads: 1 })
   assert.match(adviceOn(report).code!, /context\.token <= /)
   assert.doesNotMatch(reportText(report), /more time|raise `seconds`|multiply/i)
