@@ -114,7 +114,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   parts: [
     ['store', 'store', 20_000],
     ['log', 'log'],
-    ['rush', 'rush'],
+    ['rush', 'rush', 20_000],
     ['service', 'service'],
     ['forwarding', 'forwarding'],
     ['watching', 'watching'],
@@ -204,7 +204,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   traitors: [
     ['army, signed', "signed(army(3, 'commander1'))", 4000],
     ['army', "army(4, 'lieutenant2')", 20_000],
-    ['payments', 'payments'],
+    ['payments', 'payments', 20_000],
   ],
   // Both transactions read both accounts, so a lock on the whole database passes. No total is exactly 60, and `!waits`
   // matters only to the variant that waits. A client that may read an account twice exceeds the limit on states.

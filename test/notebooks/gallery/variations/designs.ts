@@ -309,7 +309,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
       [known('a lost word counts as a second traitor', ['validity']), 'limit', 'limit'],
       { only: ['validity'], states: 20_000 },
     ),
-    right('payments', { fixed: 'one customer, and one courier' }, ['holds', 'declared', 'fixed size']),
+    right('payments', { fixed: 'one customer, and one courier' }, ['holds', 'holds', 'fixed size']),
     wrong("army(3, 'lieutenant2')", 'lieutenant', 'validity', { larger: point('five generals are enough', 'limit') }),
     wrong("army(3, 'commander1').with({ nodes: { lieutenant: { machine: obedient } } })", 'lieutenant', 'agreement', {
       needsHunt: true,
