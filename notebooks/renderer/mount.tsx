@@ -17,7 +17,6 @@ import { Lazy } from './Lazy.js'
 import { LazyPlots } from './plots/LazyPlots.js'
 import { CheckView } from './report/CheckView.js'
 import { Linked } from './report/Code.js'
-import { EarlyView } from './report/EarlyView.js'
 import { AgeNote, ageStyle } from './report/frame/AgeNote.js'
 import { style } from './style.js'
 
@@ -94,7 +93,7 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
   frontier: onDemand,
   simulation: onDemand,
   sweep: onDemand,
-  exploration: onDemand,
+  exploration: (first) => <Lazy load={() => import('./explore/entry.js')} value={first} />,
   plots: (group) => <LazyPlots value={group} />,
   logReport: onDemand,
   protocol: onDemand,
@@ -106,7 +105,7 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
     </pre>
   ),
   value: onDemand,
-  early: (output) => <EarlyView output={output} />,
+  early: onDemand,
   live: (value) => <LazyPlots value={value} />,
 }
 

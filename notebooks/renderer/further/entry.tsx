@@ -3,11 +3,10 @@
 import type { JSX } from 'preact'
 import { stateSpace } from '../../../server/common/wire/blocks/stateSpace.js'
 import type { Reports } from '../../../server/common/wire/output.js'
+import type { EarlyOutput } from '../../../server/common/wire/progress.js'
 import type { DisplayedValue } from '../../../server/common/wire/value/display.js'
 import { DoubtView } from '../doubt/DoubtView.js'
 import { doubtStyle } from '../doubt/doubtStyle.js'
-import { ExplorerView } from '../explore/ExplorerView.js'
-import { exploreStyle } from '../explore/exploreStyle.js'
 import { FrontierView } from '../frontier/FrontierView.js'
 import { frontierStyle } from '../frontier/frontierStyle.js'
 import { drawingOf } from '../Lazy.js'
@@ -15,6 +14,8 @@ import { LogView } from '../log/LogView.js'
 import { ProtocolView } from '../protocol/ProtocolView.js'
 import { protocolStyle } from '../protocol/protocolStyle.js'
 import { Blocks } from '../report/Blocks.js'
+import { EarlyView } from '../report/EarlyView.js'
+import { ProofFacts, type ShownProofs } from '../report/ProofFacts.js'
 import { campaignStyle } from '../simulation/campaignStyle.js'
 import { SimulationView } from '../simulation/SimulationView.js'
 import { SweepView } from '../simulation/SweepView.js'
@@ -22,6 +23,8 @@ import { ValueView } from '../value/ValueView.js'
 import { valueStyle } from '../value/valueStyle.js'
 
 interface Shown extends Reports {
+  readonly early: EarlyOutput
+  readonly proofs: ShownProofs
   readonly value: DisplayedValue
 }
 
@@ -32,14 +35,15 @@ const views = {
   frontier: (report) => <FrontierView report={report} />,
   simulation: (report) => <SimulationView report={report} />,
   sweep: (report) => <SweepView report={report} />,
-  exploration: (first) => <ExplorerView first={first} />,
+  early: (output) => <EarlyView output={output} />,
   logReport: (report) => <LogView report={report} />,
+  proofs: (proofs) => <ProofFacts {...proofs} />,
   protocol: (card) => <ProtocolView card={card} />,
   value: ({ display }) => <ValueView display={display} />,
 } satisfies { readonly [Type in keyof Shown]?: (report: Shown[Type]) => JSX.Element }
 
 export type FurtherReport = Shown[keyof typeof views]
 
-const style = exploreStyle + campaignStyle + doubtStyle + frontierStyle + protocolStyle + valueStyle
+const style = campaignStyle + doubtStyle + frontierStyle + protocolStyle + valueStyle
 
 export const drawing = drawingOf(style, (report: FurtherReport) => views[report.type](report as never))

@@ -36,6 +36,12 @@ test('so is what draws values and further reports', async () => {
   assert.doesNotMatch(text, /\beval\(|new Function\b/)
 })
 
+test('so is what draws the explorer', async () => {
+  const { text } = await bundled('notebooks/renderer/explore/entry.tsx')
+  assert.ok(gzipSync(text).length < 84_000)
+  assert.doesNotMatch(text, /\beval\(|new Function\b/)
+})
+
 test('so is what draws schedules', async () => {
   const { text } = await bundled('notebooks/renderer/trace/schedule/entry.tsx')
   assert.ok(gzipSync(text).length < 28_000)

@@ -113,7 +113,11 @@ const settings: Record<string, Setting> = {
     faults: {},
     fairness: { deliveries: 'strong' },
   },
-  flaps: { network: {}, faults: { crash: { max: 'unbounded' as never, nodes: ['q'] } }, fairness: { restarts: 'weak' } },
+  flaps: {
+    network: {},
+    faults: { crash: { max: 'unbounded' as never, nodes: ['q'] } },
+    fairness: { restarts: 'weak' },
+  },
   parted: { network: {}, faults: { partition: { max: 1, shape: 'one-way' } }, fairness: {} },
 }
 
