@@ -55,7 +55,7 @@ export const links: Strategy = {
     if (valuesRise) return 'slight'
     const isLong = work > 4 * headStartOf(standing)
     // Most suspects are real violations, so the other searches have the first try.
-    if (progress === 0) return standing.work < headStartOf(standing) ? 'none' : isLong ? 'fair' : 'even'
+    if (progress === 0) return standing.work < 5 * attempt.thresholds.portion ? 'none' : isLong ? 'fair' : 'even'
     // Without a bound, the hunt first has to look for a value that rises.
     if (!isBounded && !since) return 'slight'
     return isLong ? 'even' : 'good'

@@ -17,13 +17,15 @@ export class JointProgress {
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, which stay when all searches have ended. */
   #largest: CheckProgress | undefined
+  #name = ''
   #isSilent = true
   #failure: { readonly error: unknown } | undefined
 
   constructor(readonly kindsOf: (attempts: readonly Attempt[]) => SearchKind[]) {}
 
   /** Reports for all work that does not do so itself, such as hunts, proofs and probes, between two of its slices. */
-  async during<T>({ options: { progress } }: Attempt, work: () => Promise<T>): Promise<T> {
+  async during<T>({ declared, options: { progress } }: Attempt, work: () => Promise<T>): Promise<T> {
+    this.#name = declared.name
     if (!progress) return work()
     const pulse = timers.setInterval(() => {
       try {
@@ -78,6 +80,8 @@ export class JointProgress {
     return {
       ...(growing && { growing }),
       ...this.#largest!,
+      // The largest search may be a trial of advice, which has another name.
+      protocol: this.#name,
       ...this.early?.progress,
       ...(established && { established }),
       ...(!isPlain && { searches }),
