@@ -191,3 +191,10 @@ test('a property that reads the messages in flight is not proved', async () => {
   const model = modelOf(asking, ({ leadsTo }) => leadsTo(isBusy, ({ a: [a] }) => a.matches('asking')))
   assert.deepEqual(searchedLinks(model, 1000).ruledOut, [])
 })
+
+test('a goal that is pending after `from` stays pending, and the messages of those steps stay in flight', async () => {
+  const options = { threads: 1, states: 100_000, from: [{ timer: '100', at: 'a1' }] } as const
+  assert.equal((await check(modelOf(asking, finishes), options)).verdict, 'holds')
+  const deaf = { ...asking, fairness: { deliveries: { ack: 'none' } } } as const
+  assert.notEqual((await check(modelOf(deaf, finishes), { ...options, states: 5000 })).verdict, 'holds')
+})
