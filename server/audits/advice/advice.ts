@@ -65,7 +65,7 @@ function hintText(hint: Hint): string | undefined {
   }
 }
 
-/** One sentence for each reason: `No proof or message sets: the network is FIFO.` */
+/** One sentence for each reason: "No proof or message sets: the timing is not asynchronous." */
 function obstacleTexts(obstacles: readonly Obstacle[]): string[] {
   const alike = groupBy(obstacles, ({ reason, properties }) => JSON.stringify([reason, properties]))
   return [...alike.values()].map((all) => {

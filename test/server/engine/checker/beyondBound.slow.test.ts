@@ -150,9 +150,11 @@ test('a `within` that reads a message anywhere, or demands messages, is neither 
 })
 
 test('a verdict says why no proof for any number of messages was tried', async () => {
-  const { properties, assumed } = await check(beats.with({ network: { order: 'fifo' } }))
-  assert.match(properties.few.text, /was not tried, because the network is FIFO/)
-  assert.deepEqual(assumed?.at(-1), { kind: 'messageBound', properties: ['few'], notTried: 'fifo' })
+  const inOrder = beats.with({ network: { order: 'fifo' } })
+  const { properties, assumed } = await check(inOrder, { depth: 1000 })
+  assert.match(properties.few.text, /was not tried, because `depth` is set/)
+  assert.deepEqual(assumed?.at(-1), { kind: 'messageBound', properties: ['few'], notTried: 'depth' })
+  assert.match((await check(inOrder)).properties.few.text, /It also holds with any number of messages/)
 })
 
 longTest('message sets start whenever the network grows, whatever `within` says of the messages', async () => {

@@ -192,12 +192,15 @@ const bursts = protocol({
 })
 
 test('without that bound a check may end as unknown, and so does one whose `within` reads messages', async () => {
-  const endless = await check(bursts, { threads, states: 200 })
+  const withoutLinks = { threads, depth: 1000 }
+  const endless = await check(bursts, { ...withoutLinks, states: 200 })
   assert.equal(endless.verdict, 'unknown')
   assert.match(endless.properties.counts.text, /^The bound `≤ 1 message` cuts “source: sending burst” every time, so/)
   const within: typeof bursts.within = ({ messages }) =>
     messages.length <= 1 && messages.every(({ to }) => to !== 'source1')
-  assert.equal((await check(bursts.with({ within }), { threads })).verdict, 'unknown')
+  assert.equal((await check(bursts.with({ within }), withoutLinks)).verdict, 'unknown')
+  const { verdict, anyMessages } = (await check(bursts.with({ within }), { threads })).properties.counts
+  assert.deepEqual([verdict, anyMessages], ['holds', true])
 })
 
 const follows = (node: { matches(state: 'following'): boolean }) => node.matches('following')

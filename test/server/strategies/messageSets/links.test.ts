@@ -131,7 +131,13 @@ test('where unhandled messages are kept, strong fairness lets one starve behind 
     initial: 'asking',
     states: { asking: repeating('asking', [tell('noise'), tell('ask')], { ack: 'done' }), done: {} },
   })
-  const b = node({ on: { noise: { actions: assign({}) }, ask: { actions: reply({ type: 'ack' }) } } })
+  const b = node({
+    context: { isOdd: false },
+    on: {
+      noise: { actions: assign({ isOdd: ({ context }) => !context.isOdd }) },
+      ask: { actions: reply({ type: 'ack' }) },
+    },
+  })
   const modelWith = (unhandled: 'keep' | 'consume') =>
     modelOf(
       { nodes: { a, b }, network: { ...fifo, loss: 'unbounded', unhandled }, fairness: { deliveries: 'strong' } },
@@ -157,9 +163,20 @@ test('links keep the order of their stars', () => {
   ]) {
     const a = node({
       initial: 'choosing',
-      states: { choosing: { on: { one: sending(one, other), other: sending(other, one) } }, sent: {} },
+      // The first input makes stars of both messages.
+      states: {
+        choosing: {
+          on: {
+            first: { ...sending('x', 'y'), target: 'aside' },
+            one: sending(one, other),
+            other: sending(other, one),
+          },
+        },
+        sent: {},
+        aside: {},
+      },
     })
-    const inputs = { a: ['one', 'other'].map((type) => ({ event: { type }, max: 'unbounded' as const })) }
+    const inputs = { a: ['first', 'one', 'other'].map((type) => ({ event: { type }, max: 'unbounded' as const })) }
     const model = modelOf({ nodes: { a, b: inTurn }, network: fifo, inputs }, staysGood)
     assert.deepEqual(searchedLinks(model, 1000).ruledOut, [])
   }

@@ -56,8 +56,8 @@ for (const way of ways) {
   test(`a check holds although a machine ${way} on a duplicate that only message sets have`, async () => {
     const report = await checkTrapped(way, oneJob)
     assert.equal(report.verdict, 'holds')
-    // Sets that have failed on a duplicate count the copies.
-    assert.equal(report.properties.safe.anyMessages, way === 'throws' || undefined)
+    // Sets that have failed on a duplicate count the copies, and links send that message only once.
+    assert.equal(report.properties.safe.anyMessages, true)
   })
 
   test(`a property holds although it ${way} beyond the bound`, async () => {

@@ -129,7 +129,7 @@ test('where only a bound on messages leaves it open, what is sent for ever arriv
     const report = await check(bounded as never as ReturnType<typeof link>)
     assert.ok(report.statistics.outside > 0)
     assert.equal(report.properties['both arrive'].verdict, 'holds')
-    assert.match(report.properties['both arrive'].text, /without `within`, too/)
+    assert.match(report.properties['both arrive'].text, /with any number of retries and messages in flight/)
   }
   const weak = { ...link('weak').with({ network: { duplication: { max: 0 } } }), within: () => true }
   assert.notEqual((await check(weak as never as ReturnType<typeof link>, { states: 50 })).verdict, 'holds')
