@@ -14,6 +14,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import { reportText } from '../../../../server/common/text/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
+import { checkAt } from './withThresholds.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the tests build protocols of several shapes
 type Any = any
@@ -87,7 +88,8 @@ test('a search that `fifo` or a timing makes endless ends with the verdict of th
     [fifo, ['fifo']],
     [{ timing: partiallySynchronous({ delta: 100 }) }, ['timing']],
   ] as const) {
-    const report = await checked(election(changes), { states: 1_000_000 })
+    // Links would decide it under `fifo`.
+    const report = await checkAt({ idle: ['links'] }, election(changes) as never, { threads: 1, states: 1_000_000 })
     const { verdict, text, without: lacking } = report.properties['one leader']
     assert.deepEqual([verdict, lacking, report.limits], ['holds', without, []])
     assert.match(text, /any number of messages.* This was checked without (`fifo`|the timing), in a model that has all/)
