@@ -17,7 +17,7 @@ export class JointProgress {
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, which stay when all searches have ended. */
   #largest: CheckProgress | undefined
-  #name = ''
+  #name: string | undefined
   #isSilent = true
   #failure: { readonly error: unknown } | undefined
 
@@ -81,7 +81,7 @@ export class JointProgress {
       ...(growing && { growing }),
       ...this.#largest!,
       // The largest search may be a trial of advice, which has another name.
-      protocol: this.#name,
+      ...(this.#name !== undefined && { protocol: this.#name }),
       ...this.early?.progress,
       ...(established && { established }),
       ...(!isPlain && { searches }),

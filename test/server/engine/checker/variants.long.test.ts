@@ -92,7 +92,10 @@ test('a search that `fifo` or a timing makes endless ends with the verdict of th
     const report = await checkAt({ idle: ['links'] }, election(changes) as never, { threads: 1, states: 1_000_000 })
     const { verdict, text, without: lacking } = report.properties['one leader']
     assert.deepEqual([verdict, lacking, report.limits], ['holds', without, []])
-    assert.match(text, /any number of .*messages.* This was checked without (`fifo`|the timing), in a model that has all/)
+    assert.match(
+      text,
+      /any number of .*messages.* This was checked without (`fifo`|the timing), in a model that has all/,
+    )
     assert.equal(report.assumptions.includes('messages between two nodes stay in order'), changes === fifo)
   }
 })
