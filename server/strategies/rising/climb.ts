@@ -1,9 +1,11 @@
 /**
- * Looks for counters that rise without end. A breadth-first search sees few of their values, and most random runs soon
- * stop raising them, for example because a leader is elected. So short random walks start from the states in which a
- * counter has risen most often. The result is a guess, which only decides what a check tries.
+ * Looks for counters that rise without end. A breadth-first search sees few of their values, so the long runs of the
+ * check tell. But most of those soon stop raising them, for example because a leader is elected. Until one shows a
+ * counter, short random walks start from the states in which a number has risen most often. The result is a guess,
+ * which only decides what a check tries.
  */
 import { getOrMake } from '../../common/wire/collections.js'
+import type { Growing } from '../../common/wire/estimate.js'
 import { workOf } from '../../engine/search/parts.js'
 import { Random } from '../../engine/search/random.js'
 import { envelopesIn } from '../../engine/search/vectorPairs.js'
@@ -16,7 +18,7 @@ import {
   type VectorPair,
   Views,
 } from '../../engine/semantics/index.js'
-import { largestByKey, visitNumbers } from './numbersByKey.js'
+import { keyOf, largestByKey, visitNumbers } from './numbersByKey.js'
 
 /** A counter has no end if one run raises it this many more times than there are nodes, which it might only count. */
 const fewestRises = 10
@@ -78,6 +80,14 @@ export class Climb {
     return workOf({ generated: this.#generated, localSteps: this.model.localStates.computed })
   }
 
+  /** Takes over the counters that long runs have shown, together with those that its own walks have raised as often. */
+  learn(rising: readonly Growing[]): void {
+    const shown = rising.flatMap(({ unit, site }) => (unit === 'value' && site ? keyOf(this.model, site.path) : []))
+    if (shown.length === 0) return
+    const raised = [...this.#ledges].flatMap(([key, ledges]) => (2 * ledges.length >= this.rises ? key : []))
+    this.#conclude([...new Set([...shown, ...raised])])
+  }
+
   /** Walks until it has found counters, or has done this much more work. Yields often. */
   *run(work: number): Generator<void, void> {
     for (const until = this.work + work; !this.found && this.work < until; ) yield* this.#walk(this.#chooseStart())
@@ -122,9 +132,12 @@ export class Climb {
     this.rises = Math.max(this.rises, rises)
     if (rises < fewestRises + this.model.nodes.length) return
     // Other counters rise along with it, though perhaps not each time.
-    const keys = [...place.records].flatMap(([other, record]) => (2 * record.rises >= rises ? other : [])).sort()
+    this.#conclude([...place.records].flatMap(([other, record]) => (2 * record.rises >= rises ? other : [])))
+  }
+
+  #conclude(keys: readonly string[]): void {
     const isZero = ({ records }: Place) => keys.some((each) => records.get(each)?.largest === 0)
-    this.found = { keys, hasZero: this.#starts.some(isZero) }
+    this.found = { keys: keys.toSorted(), hasZero: this.#starts.some(isZero) }
   }
 
   #placeOf(state: VectorPair, earlier: Place['records']): Place {

@@ -3,6 +3,7 @@
  * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { Growing } from '../../common/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
@@ -90,10 +91,10 @@ export class Rising implements Contender {
     return this.#hasSign ? names : []
   }
 
-  *takeTurn({ isOpen }: Known): Proposals<void> {
+  *takeTurn({ isOpen, rising = [] }: Known): Proposals<void> {
     const { growing } = this.attempt.protocol
     if (growing) this.#guesses ??= new Guesses(this.attempt.protocol, { keys: growing.keys, hasZero: false })
-    if (!this.#guesses) return yield* this.#climbOn()
+    if (!this.#guesses) return yield* this.#climbOn(rising)
     const turns = waitingIn(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
     yield* turns.give()
     if (!turns.report) return
@@ -154,11 +155,12 @@ export class Rising implements Contender {
     return this.#isBeyondBound ? { ...protocol, within: undefined } : protocol
   }
 
-  *#climbOn(): Proposals<void> {
+  *#climbOn(rising: readonly Growing[]): Proposals<void> {
     const { protocol, declared, thresholds } = this.attempt
     const walked = prepared(this.#protocolFor([]), declared, incidentsOf(protocol))
     try {
       const climb = (this.#climb ??= pure(() => new Climb(new Model(walked))))
+      climb.learn(rising)
       yield { probe: { bytes: 0, isSpeculative: true, run: () => climb.run(thresholds.portion) } }
       if (climb.found) this.#guesses = new Guesses(protocol, climb.found)
     } catch (error) {

@@ -1,4 +1,5 @@
 import { fieldsOf, hasItems, isObject, keysIn, partsOf } from '../../engine/confinement/index.js'
+import { eachEntry, stepsOf } from '../../engine/search/growth/sites.js'
 import type { Model } from '../../engine/semantics/index.js'
 
 /** Calls `visit` for each whole number in a value, with the innermost key that could name a counter in `growing`. */
@@ -16,12 +17,20 @@ export function visitNumbers(
   }
   const fields = fieldsOf(value) ?? value
   for (const name of keysIn(fields)) {
-    // Keys with a `$` are the library's own. Ids and numbers are those of a table, which its own key names.
+    // Keys with a `$` are the library's own.
     if (name.startsWith('$')) continue
-    const isOfTable = /^\d/.test(name) || model.nodes.some(({ id }) => id === name)
-    visitNumbers(model, fields[name as never], visit, isOfTable ? key : name)
+    visitNumbers(model, fields[name as never], visit, isOfTable(model, name) ? key : name)
   }
 }
+
+/** The key under which {@link visitNumbers} finds the number at a path such as `log[].term`, if it does. */
+export function keyOf(model: Model, path: string): string[] {
+  const names = stepsOf(path).filter((step) => step !== eachEntry && !isOfTable(model, step))
+  return names.some((name) => name.startsWith('$')) ? [] : names.slice(-1)
+}
+
+/** Ids and numbers are the keys of a table, which its own key names. */
+const isOfTable = ({ nodes }: Model, name: string): boolean => /^\d/.test(name) || nodes.some(({ id }) => id === name)
 
 export function largestByKey(model: Model, value: unknown): Map<string, number> {
   const largest = new Map<string, number>()

@@ -27,8 +27,10 @@ export function* checkVariant(
 /** Portions of work for the walk that looks for a ceiling of the rising values. */
 export const ceilingPortions = 250
 
+export type Aim = 'seekRetries' | 'seekGrowth' | 'seekCeiling'
+
 /** Takes long walks as a probe. They have their own model, because the numbers in the search's depend on its threads. */
-export function* walk({ protocol }: Attempt, maxWork: number, aim: 'seekGrowth' | 'seekCeiling'): Proposals<LongWalks> {
+export function* walk({ protocol }: Attempt, maxWork: number, aim: Aim): Proposals<LongWalks> {
   const walks = pure(() => new LongWalks(new Model(protocol), maxWork))
   try {
     yield { probe: { bytes: 0, isSpeculative: true, run: () => walks[aim]() }, hasGrace: true }

@@ -65,14 +65,17 @@ export class LongWalks {
   }
 
   *seekGrowth(): Iterable<unknown> {
-    yield* this.#learnMessages()
-    const starved: Visit[][] = []
-    for (const type of this.#messageTypes()) starved.push(yield* this.#starvedWalk(lengths.starved, type))
+    const starved = yield* this.#starvedWalks()
     // If only starved runs are endless, the calm walk would back out of dead ends until its work is used up.
     const share = starved.some((run) => this.#growthAlong(run).length > 0) ? 1 / 8 : 1
     const calm = yield* this.#walk(lengths.calm, (next) => this.#calmMerit(next), share * this.maxWork)
     for (const run of [calm, ...starved]) this.#noteValues(run)
     this.#notePile(yield* this.#walk(lengths.hasty, ({ inFlight }) => inFlight, this.maxWork, true))
+  }
+
+  /** Takes only the starved walks, which are the runs that a search for bugs lacks. */
+  *seekRetries(): Iterable<unknown> {
+    for (const run of yield* this.#starvedWalks()) this.#noteValues(run)
   }
 
   /** A bound on the others also bounds the copies. */
@@ -130,6 +133,13 @@ export class LongWalks {
       if (all.some(({ unit, largest }) => unit !== 'value' && largest > farthest.size)) break
     }
     return measured()
+  }
+
+  *#starvedWalks(): Generator<unknown, Visit[][]> {
+    yield* this.#learnMessages()
+    const runs: Visit[][] = []
+    for (const type of this.#messageTypes()) runs.push(yield* this.#starvedWalk(lengths.starved, type))
+    return runs
   }
 
   /** A model knows only the messages of the steps that it has taken. */

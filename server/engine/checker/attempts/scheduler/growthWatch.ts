@@ -6,7 +6,7 @@ import type { Growing } from '../../../../common/wire/estimate.js'
 import { now } from '../../../confinement/index.js'
 import { isUnlimited, recordsOfSearch, type Search } from '../../../search/index.js'
 import type { Attempt, Proposals } from '../attempt.js'
-import { ceilingPortions, walk } from '../extraSearches.js'
+import { type Aim, ceilingPortions, walk } from '../extraSearches.js'
 import type { Standing } from './standing.js'
 import { type Contender, headStartOf } from './strategy.js'
 
@@ -38,7 +38,12 @@ export class GrowthWatch {
 
   /** Does a value rise that the code does not seem to limit? Unlike {@link growing}, this does not depend on the time. */
   get risesFreely(): boolean {
-    return this.#found.some((each) => isInNode(each) && !this.#mayLimit(each))
+    return this.rising.some((each) => !this.#mayLimit(each))
+  }
+
+  /** The values that rise in the long runs so far. This does not depend on the time. */
+  get rising(): readonly Growing[] {
+    return this.#found.filter(isInNode)
   }
 
   /** Has a long run shown growth beyond this depth, so that an unlimited search has no end in sight? */
@@ -54,7 +59,8 @@ export class GrowthWatch {
     // Short checks do without the walk to a ceiling. Late pauses are rare, so it cannot wait until the time is up.
     const isLate = isUnlimited(search, options) && now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3
     const isLong = isLate || (!isBounded && standing.work >= headStartOf(standing))
-    if (isLong && !this.#seen.some(isInNode) && standing.hasTimers) yield* this.#takeShortWalks()
+    if (isLong && !this.#seen.some(isInNode) && standing.hasTimers)
+      this.#walked ??= yield* this.#risingIn('seekRetries')
     if (isLate && !this.capped && (this.#seen.some(isInNode) || this.contenders().some((each) => each.valuesRise))) {
       const { capped, growing } = yield* walk(this.attempt, ceilingPortions * thresholds.portion, 'seekCeiling')
       this.capped = capped
@@ -71,7 +77,9 @@ export class GrowthWatch {
     // A bound may end the growth where no walk gets to, and walks merge no states.
     if (attempt.protocol.within || search.isRelative) return false
     if (this.#hasEndlessValue !== undefined) return this.#hasEndlessValue
-    const rising = yield* this.#takeShortWalks()
+    // The searches for bugs may not have had a turn yet.
+    if (this.rising.length === 0) this.#walked = yield* this.#risingIn('seekGrowth')
+    const { rising } = this
     // A narrow search may get to a ceiling that is too high for a walk.
     const [suspects, portions] = keepsWidening(search)
       ? [rising, walkPortions]
@@ -94,10 +102,9 @@ export class GrowthWatch {
     return this.contenders().some((each) => each.mayLimit?.(growing))
   }
 
-  *#takeShortWalks(): Proposals<readonly Growing[]> {
+  *#risingIn(aim: Aim): Proposals<readonly Growing[]> {
     const maxWork = walkPortions * this.attempt.thresholds.portion
-    this.#walked ??= (yield* walk(this.attempt, maxWork, 'seekGrowth')).growing.filter(isInNode)
-    return this.#walked
+    return (yield* walk(this.attempt, maxWork, aim)).growing.filter(isInNode)
   }
 }
 

@@ -177,7 +177,11 @@ export class Scheduler implements Scheduling {
           if (each !== entry && (isAtStart() || !isDue(each))) continue
           if (seeksBugs(each) && taking.some((other) => other !== each && comesFirst(other))) continue
           each.begunAt ??= standing.work
-          yield* each.contender.takeTurn({ ...known, isEndless: this.#isEndless(standing) })
+          yield* each.contender.takeTurn({
+            ...known,
+            isEndless: this.#isEndless(standing),
+            rising: this.#growth.rising,
+          })
           if (this.afterTurn) yield* this.afterTurn(search)
           if (seeksBugs(each)) yield* this.#growth.update(standing)
           this.#noteFinalVerdicts(each, standing)

@@ -80,6 +80,8 @@ export interface Known {
   isOpen(name: string): boolean
   /** See {@link Field.isEndless}. */
   readonly isEndless?: boolean
+  /** The values that rise in the long runs so far. */
+  readonly rising?: readonly Growing[]
 }
 
 /** A strategy at work for one attempt. */
