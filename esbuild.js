@@ -99,12 +99,14 @@ const bundles = [
   },
   { file: 'renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
   { file: 'whole-renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
-  ...['further', 'chart', 'plots', 'explore', 'explore/map', 'trace/comparison', 'trace/schedule'].map((folder) => ({
-    file: `${basename(folder)}.js`,
-    entry: `notebooks/renderer/${folder}/entry.tsx`,
-    options: browser,
-    names: 'short',
-  })),
+  ...'further chart plots scenes stage explore explore/map trace/comparison trace/schedule'
+    .split(' ')
+    .map((folder) => ({
+      file: `${basename(folder)}.js`,
+      entry: `notebooks/renderer/${folder}/entry.tsx`,
+      options: browser,
+      names: 'short',
+    })),
   {
     file: 'svg.js',
     entry: 'notebooks/renderer/svg/index.ts',

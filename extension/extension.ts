@@ -7,6 +7,7 @@ import { registerCharts } from './charts/answers.js'
 import { registerStatechart } from './charts/statechart.js'
 import { startServer } from './client.js'
 import { registerDebugging } from './debug/register.js'
+import { registerLiveRuns } from './explore/liveRuns.js'
 import { registerExplore, registerWalks } from './explore/walks.js'
 import { registerGallery } from './gallery/register.js'
 import { registerStages } from './labs/register.js'
@@ -69,6 +70,7 @@ export function activate(context: ExtensionContext): void {
     registerRegressionCell(server, traceEditor),
     registerOpenSource(viewers),
     registerWalks(server, controller),
+    registerLiveRuns(server, controller),
     ...registerProtocolCalls(server, controller),
     registerExplore(server, controller, viewers),
     registerFollowAdvice(server, controller, viewers),

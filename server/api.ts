@@ -76,7 +76,8 @@ export { simulate, sweep, type Threads } from './runtime/execution/nodeSimulatio
 export { type ExploreOptions, explore } from './tools/explorer/index.js'
 export type { LoggedFact, LogNames, LogReading } from './tools/replay/index.js'
 export { type ReplayOptions, replay } from './tools/replay/index.js'
-export type { RecordedRun, Simulation, SweepOptions } from './tools/simulator/index.js'
+export type { PlayOptions, RecordedRun, Simulation, SweepOptions } from './tools/simulator/index.js'
+export { play } from './tools/simulator/index.js'
 
 // Engine helpers that stay exported for compatibility. They are redeclared so that the deprecation warnings reach
 // users, but not our own code.

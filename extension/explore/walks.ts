@@ -5,8 +5,8 @@ import { momentOf, type ViewerCommand, type ViewerMessage } from '../../server/c
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { addBelow, chooseProtocolOf, runAndReveal } from '../notebook/protocols/protocolCall.js'
-import { traceAt } from '../traces/selectedTrace.js'
-import { cellOfWalk, keepExploration, runsIn } from '../traces/shownTraces.js'
+import { cellOf, traceAt } from '../traces/selectedTrace.js'
+import { keepExploration, runsIn } from '../traces/shownTraces.js'
 import type { Viewers } from '../viewers/viewers.js'
 
 export function registerWalks(server: Server, controller: NotebookController): Disposable {
@@ -25,7 +25,7 @@ export function registerWalks(server: Server, controller: NotebookController): D
       void messaging.postMessage(command, editor)
     }
     if (request.type === 'runAgain') {
-      const cell = cellOfWalk(notebook, request.walk)
+      const cell = notebook.getCells().find(({ document }) => document.uri.toString() === cellOf(request.origin))
       if (cell) void controller.run(notebook, [cell])
     }
     if (request.type === 'keepWalk') {

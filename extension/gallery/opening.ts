@@ -11,14 +11,16 @@ type Facts = ReadonlyMap<string, CellFacts>
 
 /**
  * Returns the cells up to the first check that expects a violation, without those that start real programs. Later cells
- * are included up to the next one with an `await`: they finish instantly, and may show a statechart.
+ * are included up to the next one with an `await`: they finish instantly, as `play` does, and may show a statechart.
  */
 export function openingOf(cells: readonly Cell[], facts: Facts): Opening | undefined {
   const code = cells.flatMap(({ kind, text }, index) => (kind === 'code' ? [{ ...facts.get(text), index }] : []))
   const withoutPrograms = code.filter(({ calls }) => !calls?.includes('drive'))
   const first = withoutPrograms.find(({ expectsViolation }) => expectsViolation)
   if (!first) return undefined
-  const end = code.find(({ awaits, index }) => index > first.index && awaits)?.index ?? cells.length
+  const end =
+    code.find(({ awaits, calls, index }) => index > first.index && awaits && !calls?.includes('play'))?.index ??
+    cells.length
   return withoutPrograms.map(({ index }) => index).filter((index) => index < end)
 }
 

@@ -45,10 +45,6 @@ export const tracesInCell = (cell: NotebookCell): ShownTrace[] =>
 export const runsIn = (notebook: NotebookDocument): ShownTrace[] =>
   tracesIn(notebook).filter(({ trace }) => isRepeatable(trace))
 
-/** The cell whose output shows a walk. */
-export const cellOfWalk = (notebook: NotebookDocument, walk: string): NotebookCell | undefined =>
-  notebook.getCells().find(({ outputs }) => outputs.flatMap(walksIn).some((each) => each.walk === walk))
-
 /** Traces in an output. The objects stay the same as long as the output does not change. */
 function tracesInOutput(output: NotebookCellOutput): readonly ReportedTrace[] {
   // VS Code replaces the items of an output inside their array, so only an item tells whether they are new.

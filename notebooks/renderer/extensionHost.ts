@@ -7,6 +7,7 @@ import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
 import { momentOf, type ViewerCommand, type ViewerMessage } from '../../server/common/wire/editor/viewer.js'
 import type { WalkAnswer } from '../../server/common/wire/exploring/exploring.js'
 import { OpenRequests } from '../../server/common/wire/openRequests.js'
+import type { LiveAnswer } from '../../server/common/wire/simulation/playback.js'
 import type { Host } from './host.js'
 
 type PostMessage = (message: ViewerMessage) => void
@@ -17,6 +18,7 @@ export class ExtensionHost {
   readonly #charts = new OpenRequests<Chart | undefined>()
   readonly #graphs = new OpenRequests<LaidGraph | undefined>()
   readonly #walks = new OpenRequests<WalkAnswer>()
+  readonly #liveRuns = new OpenRequests<LiveAnswer>()
   /** Ages of the outputs by their cells. */
   #ages: Extract<ViewerCommand, { type: 'ages' }>['ages'] = {}
 
@@ -27,6 +29,7 @@ export class ExtensionHost {
     if (command.type === 'chart') this.#charts.answer(command.id, command.chart ?? undefined)
     if (command.type === 'graph') this.#graphs.answer(command.id, command.graph ?? undefined)
     if (command.type === 'walked') this.#walks.answer(command.id, command.answer)
+    if (command.type === 'steered') this.#liveRuns.answer(command.id, command.answer)
   }
 
   /** @param origin origin of the output, which the extension gets back with the messages about it */
@@ -53,7 +56,9 @@ export class ExtensionHost {
       exploreFrom: (protocol, trace, steps) => postMessage({ type: 'exploreFrom', protocol, trace, steps, origin }),
       followAdvice: ({ protocol, statistics: { seconds } }, code) =>
         postMessage({ type: 'followAdvice', code, protocol, seconds, origin }),
-      runAgain: (walk) => postMessage({ type: 'runAgain', walk }),
+      steer: (asked) => this.#liveRuns.ask((id) => postMessage({ type: 'steerAsked', id, asked })),
+      keepRun: (session, { options }) => postMessage({ type: 'keepRun', session, options, origin }),
+      runAgain: () => postMessage({ type: 'runAgain', origin }),
       keepWalk: (exploration, how) => postMessage({ type: 'keepWalk', exploration, how }),
       onProgress: (cell, listen) =>
         this.#listen((command) => command.type === 'progress' && command.cell === cell && listen(command.progress)),

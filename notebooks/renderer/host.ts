@@ -16,6 +16,7 @@ import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
 import type { TraceMoment, WalkFormat } from '../../server/common/wire/editor/viewer.js'
 import type { Exploration, WalkAnswer, WalkRequest } from '../../server/common/wire/exploring/exploring.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
+import type { LiveAnswer, LiveRequest, LiveRequests } from '../../server/common/wire/simulation/playback.js'
 import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
 import type { SourcePosition } from '../../server/common/wire/sourcePosition.js'
 import type { NodeId, Trace } from '../../server/common/wire/trace/trace.js'
@@ -58,8 +59,12 @@ export interface Host {
   exploreFrom?(protocol: string, trace: Trace, steps: number): void
   /** Inserts an advised change into the call of a check, and runs it again. If absent, there is no button for it. */
   followAdvice?(report: CheckReport, code: string): void
-  /** Runs the cell of a walk again. */
-  runAgain?(walk: string): void
+  /** Sends a request about a live cluster to the kernel. If absent, only its recording can be played. */
+  steer?(asked: LiveRequest): Promise<LiveAnswer>
+  /** Adds a cell that repeats the run of a live cluster. */
+  keepRun?(session: string, kept: LiveRequests['keep']['answer']): void
+  /** Runs the cell of the output again. */
+  runAgain?(): void
   /** Exports the trace of a walk, or adds a cell that replays it. */
   keepWalk?(exploration: Exploration, how: WalkFormat): void
   /** Calls `listen` with the progress of the simulation in a cell. @returns a function that stops the calls */

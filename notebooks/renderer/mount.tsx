@@ -86,6 +86,7 @@ interface Shown extends Reports {
 }
 
 const loadFurther = () => import('./further/entry.js')
+const loadScenes = () => import('./scenes/entry.js')
 const onDemand = (report: FurtherReport) => <Lazy load={loadFurther} value={report} />
 
 const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Element } = {
@@ -108,7 +109,8 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
   ),
   value: onDemand,
   early: onDemand,
-  live: (value) => <LazyPlots value={value} />,
+  live: (value) => <Lazy load={loadScenes} value={value} />,
+  playback: (value) => <Lazy load={loadScenes} value={value} />,
 }
 
 /** Chooses a view by the `type` of the output, so that one renderer serves all MIME types of the extension. */

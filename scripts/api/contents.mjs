@@ -29,7 +29,7 @@ export const topics = {
   traces: { title: 'Traces', exports: 'explore replay', sources: /trace|explor|model\/(runs|pictures)/ },
   simulation: {
     title: 'Simulation',
-    exports: 'simulate sweep allMetrics milliseconds seconds minutes hours',
+    exports: 'simulate sweep play allMetrics milliseconds seconds minutes hours',
     sources: /simulat|estimate/i,
   },
   scenarios: {

@@ -9,7 +9,7 @@ const host = ts.createCompilerHost(options)
 const { fileExists } = host
 /** Folders that declare nothing public. Types are quoted as they are written, so reading these would only cost time. */
 const unread =
-  /^(node_modules|server\/\w+\/(confinement|semantics|language|traces|properties|exchange|text|(search|simulator)\/(?!campaign)\w+))\//
+  /^(node_modules|server\/\w+\/(confinement|semantics|language|traces|properties|exchange|text|(search|simulator)\/(?!campaign|live)\w+))\//
 host.fileExists = (file) => !unread.test(relative(root, file).replaceAll('\\', '/')) && fileExists(file)
 const program = ts.createProgram(entries, options, host)
 const checker = program.getTypeChecker()

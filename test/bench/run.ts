@@ -21,6 +21,7 @@ const parts: Record<string, () => unknown> = {
   interrupts: script('interrupts.js'),
   driver: script('driver.js'),
   cluster: script('cluster.js'),
+  live: script('../../../test/bench/live.mjs'),
   editing: () => import('./editing/editing.js'),
   machines: () => import('./machines/machines.js'),
 }

@@ -1,7 +1,7 @@
 /** Plans the cell that a lens adds: which protocols it can refer to, where it belongs, and what it must import. */
 import type { CellFacts } from '../../../server/common/wire/editor/cellFacts.js'
 
-export type LensFunction = 'check' | 'doubt' | 'explore' | 'simulate'
+export type LensFunction = 'check' | 'doubt' | 'explore' | 'play' | 'simulate'
 
 /** Name of the whole library, for a notebook that has a `check` or a `simulate` of its own. */
 const namespace = 'protocolNotebook'
@@ -48,7 +48,7 @@ interface OfferedProtocol {
 }
 
 /** Other functions also take a scenario, or a function that makes protocols. */
-const takingProtocols = ['check', 'doubt', 'explore']
+const takingProtocols = ['check', 'doubt', 'explore', 'play']
 
 /** The protocols that cells declare or check, the one nearest to the cursor first. */
 export function offeredProtocols(cells: readonly CellFacts[], cursor: CellLine): OfferedProtocol[] {

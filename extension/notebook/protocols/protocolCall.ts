@@ -7,6 +7,7 @@ import {
   checkProtocol,
   doubtProtocol,
   exploreProtocol,
+  playProtocol,
 } from '../../../server/common/wire/editor/messages.js'
 import type { Server } from '../../client.js'
 import { addCell, revealResult } from '../../viewers/results.js'
@@ -42,6 +43,7 @@ export function registerProtocolCalls(server: Server, controller: NotebookContro
     registerCheckProtocol(server, controller),
     commands.registerCommand('protocolNotebook.check', calling('check', l10n.t('Select a protocol to check'))),
     commands.registerCommand(exploreProtocol, calling('explore', l10n.t('Select a protocol to explore'))),
+    commands.registerCommand(playProtocol, calling('play', l10n.t('Select a protocol to play'))),
     commands.registerCommand(doubtProtocol, calling('doubt', l10n.t('Select a protocol to doubt'))),
   ]
 }

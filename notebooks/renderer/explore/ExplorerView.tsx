@@ -1,4 +1,4 @@
-/** A walk through a protocol: its diagram with the next steps, and a search for a state. The rest is folded. */
+/** A walk through a protocol: its stage, its diagram with the next steps, and a search for a state. The rest is folded. */
 
 import { useMemo, useState } from 'preact/hooks'
 import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
@@ -17,6 +17,7 @@ import { ReachBar } from './ReachBar.js'
 import { useWalk, type WalkInView } from './useWalk.js'
 import { useWalkKeys, type WalkKeys } from './useWalkKeys.js'
 import { WalkScreen } from './WalkScreen.js'
+import { WalkStage } from './WalkStage.js'
 
 export function ExplorerView({ first }: { first: Exploration }) {
   const walk = useWalk(first)
@@ -36,7 +37,8 @@ export function ExplorerView({ first }: { first: Exploration }) {
       <Heading tone={isViolated ? 'bad' : undefined} notes={[isViolated && protocol]}>
         {isViolated ? l10n.t('Violated here: {0}', listed(violated)) : title}
       </Heading>
-      {endReason !== undefined && <Ended reason={endReason} walk={exploration.walk} />}
+      {endReason !== undefined && <Ended reason={endReason} />}
+      <WalkStage walk={walk} reading={reading} />
       <WalkScreen walk={walk} keys={keys} reading={reading} />
       <InitialStates exploration={exploration} enabled={idle} onBegin={(start) => void ask({ do: 'begin', start })} />
       <ReachBar
@@ -101,7 +103,7 @@ function Buttons({ walk: { exploration, step, idle }, keys }: { walk: WalkInView
 }
 
 /** Says why a walk cannot go on. */
-function Ended({ reason, walk }: { reason: string; walk: string }) {
+function Ended({ reason }: { reason: string }) {
   const { runAgain } = useHost()
   return (
     <p class="pn-headline pn-open">
@@ -109,7 +111,7 @@ function Ended({ reason, walk }: { reason: string; walk: string }) {
       <span>
         {reason}{' '}
         {runAgain && (
-          <button type="button" onClick={() => runAgain(walk)}>
+          <button type="button" onClick={() => runAgain()}>
             {l10n.t('Run the cell again')}
           </button>
         )}

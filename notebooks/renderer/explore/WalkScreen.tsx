@@ -6,7 +6,7 @@ import { optionsFor, viewOf } from '../trace/reading/options.js'
 import type { Reading } from '../trace/reading/reading.js'
 import { slotOfSteps } from '../trace/reading/slots.js'
 import { Screen } from '../trace/Screen.js'
-import { Happening, StateAfter } from '../trace/step/StepPanel.js'
+import { Happening, hasPicture, StateAfter } from '../trace/step/StepPanel.js'
 import { type Move, Stepper } from '../trace/step/Stepper.js'
 import { useMeasure, useWidth } from '../useSize.js'
 import { ActionList } from './actions/ActionList.js'
@@ -56,7 +56,7 @@ export function WalkScreen({ walk, keys, reading }: Props) {
               enabled={idle}
               onChoose={(action) => void ask({ do: 'choose', at, action })}
             />
-            <StateAfter reading={reading} step={step} />
+            {hasPicture(reading) && <StateAfter reading={reading} step={step} />}
           </div>
         </Screen>
       )}

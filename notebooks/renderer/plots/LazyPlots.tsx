@@ -1,4 +1,4 @@
-/** Placeholder for plots and scenes in an output. The code that draws them is loaded when the first one is needed. */
+/** Placeholder for plots in an output. The code that draws them is loaded when the first one is needed. */
 
 import type { Plot } from '../../../server/common/wire/simulation/plot.js'
 import { Lazy } from '../Lazy.js'
@@ -16,6 +16,6 @@ export function LazyPlots({ value }: { value: Plotted }) {
 /** A report opens with one plot, unless its cell draws plots itself or it has a trace. */
 function expectedPlots(value: Plotted): readonly (Plot | undefined)[] {
   if (value.type === 'plots') return value.plots
-  if (value.type === 'live' || value.type === 'coverage') return []
+  if (value.type === 'coverage') return []
   return value.plotted || (value.type === 'simulation' && value.run.trace) ? [] : [undefined]
 }

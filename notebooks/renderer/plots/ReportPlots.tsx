@@ -5,9 +5,11 @@ import { contentOf, plotsOf } from '../../../server/common/plots/plotsOf.js'
 import type { Plot } from '../../../server/common/wire/simulation/plot.js'
 import type { SimulationReport, SweepReport } from '../../../server/common/wire/simulation/simulation.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { useHost } from '../host.js'
+import { Lazy } from '../Lazy.js'
 import { Disclosure } from '../report/frame/Disclosure.js'
-import { cuesOf } from '../scenes/cues.js'
-import { Replay, watchText } from '../scenes/Replay.js'
+import { cuesOf, watchText } from '../scenes/cues.js'
+import { keptRuns } from '../scenes/keptRuns.js'
 import { useOwnId } from '../useOwnId.js'
 import { useAuthorsPlots } from './authorsPlots.js'
 import { focused, withoutIdleEnd } from './focus.js'
@@ -16,10 +18,15 @@ import { PlotGrid, useSharedView } from './PlotGrid.js'
 export function ReportPlots({ report }: { report: SimulationReport | SweepReport }) {
   const id = useOwnId('unfolded')
   const shared = useSharedView()
-  const [watches, setWatches] = useState(false)
+  const { steer } = useHost()
+  const [watches, setWatches] = useState(keptRuns.get(report.protocol)?.isResuming === true)
   const [showsMore, setShowsMore] = useState(false)
   const all = useMemo(() => plotsOf(report).map((plot) => ({ ...plot, source: sourceOf(plot, report) })), [report])
   const cues = useMemo(() => (report.type === 'simulation' ? cuesOf(withoutIdleEnd(report.run)) : []), [report])
+  const replay = useMemo(() => {
+    const isPossible = report.type === 'simulation' && (cues.length > 0 || (steer && !report.driven))
+    return isPossible ? ({ type: 'replay', report, cues } as const) : undefined
+  }, [report])
   const authors = useAuthorsPlots()
   const unseen = useMemo(() => all.filter((plot) => !authors.has(contentOf(plot))), [all, authors])
   const plots = useMemo(
@@ -32,7 +39,7 @@ export function ReportPlots({ report }: { report: SimulationReport | SweepReport
   return (
     <>
       {first > 0 && <PlotGrid plots={plots.slice(0, first)} shared={shared} />}
-      {cues.length > 0 && (
+      {replay && (
         <Disclosure open={watches} onToggle={setWatches} controls={`${id}-playback`}>
           {watchText(cues[0])}
         </Disclosure>
@@ -45,7 +52,7 @@ export function ReportPlots({ report }: { report: SimulationReport | SweepReport
         </Disclosure>
       )}
       <div class="pn-unfolded" id={`${id}-playback`}>
-        {watches && <Replay cues={cues} />}
+        {watches && replay && <Lazy load={() => import('../scenes/entry.js')} value={replay} />}
       </div>
       <div class="pn-unfolded" id={`${id}-plots`}>
         {showsMore && <PlotGrid plots={more} shared={shared} />}

@@ -1,11 +1,8 @@
-/** Entry of the file that draws plots and scenes. LazyPlots.tsx loads it. */
+/** Entry of the file that draws plots. LazyPlots.tsx loads it. */
 import { useLayoutEffect } from 'preact/hooks'
-import type { LiveOutput } from '../../../server/common/wire/progress.js'
 import type { PlotGroup } from '../../../server/common/wire/simulation/plot.js'
 import type { SimulationReport, SweepReport } from '../../../server/common/wire/simulation/simulation.js'
 import { drawingOf } from '../Lazy.js'
-import { Live } from '../scenes/Live.js'
-import { sceneStyle } from '../scenes/sceneStyle.js'
 import { addAuthorsPlots } from './authorsPlots.js'
 import { CoverageView } from './CoverageView.js'
 import { PlotGrid } from './PlotGrid.js'
@@ -16,11 +13,9 @@ export type Plotted =
   | PlotGroup
   | SimulationReport
   | SweepReport
-  | LiveOutput
   | { readonly type: 'coverage'; readonly report: SimulationReport }
 
-export const drawing = drawingOf(plotStyle + sceneStyle, (value: Plotted) => {
-  if (value.type === 'live') return <Live cell={value.cell} first={value.progress} />
+export const drawing = drawingOf(plotStyle, (value: Plotted) => {
   if (value.type === 'coverage') return <CoverageView report={value.report} />
   return value.type === 'plots' ? <AuthorsPlots plots={value.plots} /> : <ReportPlots report={value} />
 })

@@ -3,13 +3,15 @@
  * not wait for the view. When a scene ends or the user skips it, the newest scene follows.
  */
 
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { simulatingText } from '../../../server/common/wire/progress.js'
 import type { Scene } from '../../../server/common/wire/simulation/scene.js'
 import type { SimulationProgress } from '../../../server/common/wire/simulation/simulation.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { useHost } from '../host.js'
 import { ScenePlayer } from './ScenePlayer.js'
+import { sceneRecording } from './sources.js'
+import { usePlayhead } from './useClock.js'
 
 export function Live({ cell, first }: { cell: string; first: SimulationProgress }) {
   const host = useHost()
@@ -44,13 +46,18 @@ export function Live({ cell, first }: { cell: string; first: SimulationProgress 
         value={(run - 1) * duration + time}
         aria-label={l10n.t('Simulated virtual time')}
       />
-      {scene && (
-        <ScenePlayer scene={scene} plays onEnd={showNewest}>
-          <button type="button" onClick={showNewest} title={l10n.t('Skip to the newest scene')}>
-            {l10n.t('Newest')}
-          </button>
-        </ScenePlayer>
-      )}
+      {scene && <RecentScene scene={scene} showNewest={showNewest} />}
     </article>
+  )
+}
+
+function RecentScene({ scene, showNewest }: { scene: Scene; showNewest: () => void }) {
+  const recording = useMemo(() => sceneRecording(scene), [scene])
+  return (
+    <ScenePlayer playhead={usePlayhead(recording, undefined, true)} onEnd={showNewest}>
+      <button type="button" onClick={showNewest} title={l10n.t('Skip to the newest scene')}>
+        {l10n.t('Newest')}
+      </button>
+    </ScenePlayer>
   )
 }

@@ -1,43 +1,68 @@
-/** Playback of a finished run, from shortly before one of its moments. */
+/** Playback of the run that a simulation's report shows, from shortly before one of its moments. */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { type Playback, sessionOf } from '../../../server/common/wire/simulation/playback.js'
+import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
 import { inSeconds } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { scrollNotebookTo } from '../beside/scrollTo.js'
+import { useHost } from '../host.js'
+import { Cluster } from './Cluster.js'
 import { type Cue, startOf } from './cues.js'
-import { ScenePlayer } from './ScenePlayer.js'
+import { keptRuns } from './keptRuns.js'
+import { recordingOf, sceneRecording } from './sources.js'
 import { prefersReducedMotion } from './useClock.js'
 
-export function Replay({ cues }: { cues: readonly Cue[] }) {
+/** @param cues empty if the report has no recording, as with many nodes */
+export function Replay({ report, cues }: { report: SimulationReport; cues: readonly Cue[] }) {
+  const { protocol, run, driven } = report
+  const session = sessionOf(report)
   const [chosen, choose] = useState(0)
-  const cue = cues[chosen]
-  const start = useMemo(() => startOf(cue), [cue])
+  const cue: Cue | undefined = cues[chosen]
+  const start = useMemo(() => cue && startOf(cue), [cue])
+  const opened = useOpened(cue ? undefined : session)
+  const recording = useMemo(() => (cue ? sceneRecording(cue.scene) : opened && recordingOf(opened)), [cue, opened])
   const root = useRef<HTMLDivElement>(null)
   const isRevealed = useRevealed(root)
+  const [isResuming] = useState(() => keptRuns.get(protocol)?.isResuming)
   return (
     <div ref={root}>
       {' '}
-      <ScenePlayer scene={cue.scene} start={start} plays={isRevealed && !prefersReducedMotion()}>
-        {cues.length > 1 && (
-          <select
-            aria-label={l10n.t('Moment to watch')}
-            value={String(chosen)}
-            onChange={({ currentTarget }) => choose(Number(currentTarget.value))}
-          >
-            {cues.map((each, index) => (
-              <option value={String(index)}>{cueText(each)}</option>
-            ))}
-          </select>
-        )}
-      </ScenePlayer>
+      {opened === null && <p>{l10n.t('The report has no recording of this run. Run the cell again to watch it.')}</p>}
+      {recording && (
+        <Cluster
+          {...{ protocol, recording, start }}
+          session={driven ? undefined : session}
+          end={run.time}
+          plays={isRevealed && !isResuming && !prefersReducedMotion()}
+        >
+          {cues.length > 1 && (
+            <select
+              aria-label={l10n.t('Moment to watch')}
+              value={String(chosen)}
+              onChange={({ currentTarget }) => choose(Number(currentTarget.value))}
+            >
+              {cues.map((each, index) => (
+                <option value={String(index)}>{cueText(each)}</option>
+              ))}
+            </select>
+          )}
+        </Cluster>
+      )}
     </div>
   )
 }
 
-export const watchText = ({ kind }: Cue): string =>
-  kind === 'fault'
-    ? l10n.t('Watch the first fault')
-    : l10n.t(kind === 'violation' ? 'Watch the violation' : 'Watch the run')
+/** Asks the kernel for the beginning of a run. @returns `null` if it does not have the run */
+function useOpened(session: string | undefined): Playback | null | undefined {
+  const { steer } = useHost()
+  const [opened, setOpened] = useState<Playback | null>()
+  useEffect(() => {
+    if (session)
+      void steer?.({ do: 'open', session }).then((answer) => setOpened('playback' in answer ? answer.playback : null))
+  }, [])
+  return opened
+}
 
 function cueText({ kind, about = '', at }: Cue): string {
   if (kind === 'beginning' || kind === 'end') return l10n.t(kind === 'end' ? 'The end' : 'The beginning')

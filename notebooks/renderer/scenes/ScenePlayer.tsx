@@ -1,183 +1,135 @@
-/** Plays a scene of a run in virtual time, at a chosen speed or step by step. */
-
+/** Plays a run in virtual time, at a chosen speed or event by event. */
 import type { ComponentChildren } from 'preact'
-import { useMemo, useRef } from 'preact/hooks'
-import { unpacked } from '../../../server/common/wire/simulation/parts.js'
-import { fates, type Scene, type ScenePictures } from '../../../server/common/wire/simulation/scene.js'
+import { useMemo, useRef, useState } from 'preact/hooks'
+import { paletteOf } from '../../../server/common/wire/chart/stateColours.js'
+import type { Cast, Frame, Pace } from '../../../server/common/wire/simulation/frame.js'
 import { clockTime } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { Picture } from '../../../server/common/wire/trace/picture.js'
-import { markOf } from '../plots/charts/markStyles.js'
+import { journeyText, Stage, type Steering } from '../stage/Stage.js'
 import { PictureView } from '../trace/picture/PictureView.js'
 import { useWidth } from '../useSize.js'
-import { colourAt } from './colourAt.js'
-import { type Moment, momentOf } from './moment.js'
-import { SceneBar } from './SceneBar.js'
-import { Stage } from './Stage.js'
-import { type Clock, type Playing, speeds, useClock } from './useClock.js'
+import type { Playhead } from './playhead.js'
+import { keysOf, SceneBar } from './SceneBar.js'
+import { useClock } from './useClock.js'
 
-interface Props extends Playing {
+interface Props {
+  readonly playhead: Playhead
+  /** The slider goes at least up to this time. */
+  readonly end?: number | undefined
+  readonly steering?: Steering | undefined
+  /** Takes the place of the sentence about the messages in flight. */
+  readonly status?: ComponentChildren
+  /** Does the reader choose what to do, so that the time must stand still? */
+  readonly isHeld?: boolean
+  /** See `useClock`. */
+  readonly onEnd?: () => void
   /** Additional controls. */
   readonly children?: ComponentChildren
 }
 
-/** From this width on, the protocol's picture stands beside the stage, not above it. */
-const sideBySidePx = 620
+/** From this width on, the protocol's picture stands beside the stage, not below it. */
+const sideBySidePx = 760
 
-export function ScenePlayer({ children, ...playing }: Props) {
-  const { scene } = playing
+export function ScenePlayer({ playhead, end: least = 0, steering, status, isHeld = false, onEnd, children }: Props) {
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
-  const clock = useClock(playing)
-  const moment = momentOf(scene, clock.time)
-  const description = textOf(scene, moment)
-  const { pictures } = scene
-  const pictureWidth = pictures && width >= sideBySidePx ? Math.min(420, Math.round(0.38 * width)) : 0
-  const picture = pictures && (
-    <ScenePicture scene={scene} pictures={pictures} moment={moment} width={pictureWidth || undefined} />
-  )
-  const stage = (
-    <section
-      tabindex={0}
-      aria-label={l10n.t(
-        'Nodes and messages. Space: play and pause; arrow keys: previous and next event; plus and minus: speed. {0}',
-        description,
-      )}
-    >
-      {width > 0 && <Stage scene={scene} moment={moment} width={width - pictureWidth} />}
-    </section>
-  )
+  const [hasMenu, setHasMenu] = useState(false)
+  useClock(playhead, root, isHeld || hasMenu, onEnd)
+  const { frame, source, playing, furthest } = playhead
+  const { cast } = source
+  const colourOf = useColours(cast, frame)
+  const end = Number.isFinite(source.to) ? source.to : endOf(source.pace, least, furthest)
+  const pictureWidth = frame.picture && width >= sideBySidePx ? Math.min(440, Math.round(0.4 * width)) : 0
+  const description = textOf(cast, frame)
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the keys of what is inside
-    <div class="pn-scene" ref={root} onKeyDown={keysOf(scene, clock)}>
-      <SceneBar clock={clock}>{children}</SceneBar>
-      <input
-        type="range"
-        class="pn-scenerange"
-        aria-label={l10n.t('Virtual time')}
-        aria-valuetext={clockTime(clock.time)}
-        min={scene.from}
-        max={scene.to}
-        step={(scene.to - scene.from) / 1000 || 1}
-        value={clock.time}
-        onInput={({ currentTarget }) => clock.setTime(Number(currentTarget.value))}
-      />
-      {pictures ? (
-        <div class={`pn-withpicture ${pictureWidth ? '' : 'pn-stacked'}`}>
-          {!pictureWidth && picture}
-          {stage}
-          {pictureWidth > 0 && picture}
-        </div>
-      ) : (
-        stage
-      )}
-      <p class="pn-scenetext" aria-live={clock.playing ? 'off' : 'polite'}>
-        {description}
+    <div class="pn-scene" ref={root} onKeyDown={keysOf(playhead, end)}>
+      <SceneBar playhead={playhead} end={end}>
+        {children}
+      </SceneBar>
+      <div class={`pn-withpicture ${pictureWidth ? '' : 'pn-stacked'}`}>
+        <section
+          tabindex={0}
+          aria-label={l10n.t(
+            'Nodes and messages. Space: play and pause; arrow keys: previous and next event; plus and minus: speed. {0}',
+            description,
+          )}
+        >
+          {width > 0 && (
+            <Stage
+              {...{ cast, frame, colourOf, steering }}
+              time={playhead.shownTime}
+              width={width - pictureWidth}
+              onHold={setHasMenu}
+            />
+          )}
+        </section>
+        {frame.picture && (
+          <FramePicture
+            picture={frame.picture}
+            since={frame.acted}
+            colourOf={(id) => colourOf(cast.nodes.findIndex((node) => node.id === id))}
+            width={pictureWidth || undefined}
+          />
+        )}
+      </div>
+      <p class="pn-scenetext" aria-live={playing && !status ? 'off' : 'polite'}>
+        {status ?? description}
       </p>
-      <SceneKey scene={scene} />
     </div>
   )
 }
 
-/** Returns the handler for the playback shortcuts, which the stage's label lists. */
-function keysOf(scene: Scene, clock: Clock): (event: KeyboardEvent) => void {
-  const changeSpeed = (by: 1 | -1) => {
-    const at = speeds.indexOf(clock.speed as (typeof speeds)[number]) + by
-    clock.setSpeed(speeds[Math.max(0, Math.min(speeds.length - 1, at))])
-  }
-  const keys: { readonly [key: string]: () => void } = {
-    ' ': clock.toggle,
-    ArrowRight: () => clock.step(1),
-    ArrowLeft: () => clock.step(-1),
-    Home: () => clock.setTime(scene.from),
-    End: () => clock.setTime(scene.to),
-    '+': () => changeSpeed(1),
-    '=': () => changeSpeed(1),
-    '-': () => changeSpeed(-1),
-  }
-  return (event) => {
-    const act = keys[event.key]
-    const isField = event.target instanceof HTMLSelectElement || event.target instanceof HTMLInputElement
-    const isButton = event.target instanceof HTMLButtonElement && event.key === ' '
-    if (!act || isField || isButton || event.ctrlKey || event.metaKey || event.altKey) return
-    act()
-    event.preventDefault()
-    event.stopPropagation()
-  }
+/** A live run has no end, so its slider doubles whenever the time gets there. */
+function endOf({ latency, timer = 2 * latency }: Pace, least: number, furthest: number): number {
+  const first = least || 10 * timer
+  return first * 2 ** Math.max(0, Math.ceil(Math.log2(furthest / first)))
+}
+
+/** Gives each node the colour of its state, among the states that the playback has shown. */
+function useColours(cast: Cast, { nodes }: Frame): (node: number) => number | undefined {
+  const seen = useMemo(() => new Set<string>(), [cast])
+  for (const { state, condition } of nodes) if (!condition) seen.add(state)
+  const palette = useMemo(() => paletteOf(seen, cast.stateOrder), [seen, seen.size])
+  return (node) => (!nodes[node] || nodes[node].condition ? undefined : palette.get(nodes[node].state))
 }
 
 /** Maximum number of messages to list in a description. If there are more, only their count is given. */
 const maxListed = 3
 
-/** Description of a moment, in one or two sentences. */
-function textOf({ nodes, types }: Scene, { flights, faults }: ReturnType<typeof momentOf>): string {
-  const texts = flights.map(({ type, from, to, fate }) =>
-    l10n.t(
-      fate === 'lost' ? '{0} from {1} to {2}, which will be lost' : '{0} from {1} to {2}',
-      types[type],
-      nodes[from],
-      nodes[to],
-    ),
-  )
+/** Description of a frame, in one or two sentences. */
+function textOf(cast: Cast, { messages, faults = [] }: Frame): string {
   const underWay =
-    texts.length === 0
+    messages.length === 0
       ? l10n.t('No message is in flight.')
-      : texts.length <= maxListed
-        ? l10n.t('In flight: {0}.', texts.join('; '))
-        : l10n.t('{0} messages are in flight.', texts.length)
-  return [underWay, ...faults.map(({ text }) => `${text}.`)].join(' ')
+      : messages.length <= maxListed
+        ? l10n.t('In flight: {0}.', messages.map((message) => journeyText(cast, message)).join('; '))
+        : l10n.t('{0} messages are in flight.', messages.length)
+  return [underWay, ...faults.map((text) => `${text}.`)].join(' ')
 }
 
-/** Legend of a scene: the types of its messages. */
-function SceneKey({ scene }: { scene: Scene }) {
-  const types = [...new Set(scene.messages.map(([type]) => type))].sort((a, b) => a - b)
-  return (
-    <ul class="pn-scenekey">
-      {types.map((type) => (
-        <li>
-          <svg width="12" height="12" viewBox="-6 -6 12 12" aria-hidden="true">
-            <path d={markOf(type).marker} style={{ fill: markOf(type).colour }} class="pn-marker" />
-          </svg>
-          {scene.types[type]}
-        </li>
-      ))}
-      <li>
-        <svg width="12" height="12" viewBox="-6 -6 12 12" aria-hidden="true">
-          <path d="M-4 -4L4 4M4 -4L-4 4" class="pn-lostmark" />
-        </svg>
-        {l10n.t('lost')}
-      </li>
-    </ul>
-  )
-}
-
-interface ScenePictureProps {
-  readonly scene: Scene
-  readonly pictures: ScenePictures
-  readonly moment: Moment
+interface FramePictureProps {
+  readonly picture: Picture
+  readonly since: number
+  readonly colourOf: (id: string) => number | undefined
   /** Width in CSS pixels. Default: all that is available. */
   readonly width: number | undefined
 }
 
-/** Shows the protocol's own picture of a moment in a scene. */
-function ScenePicture({ scene, pictures: { parts, shown }, moment, width }: ScenePictureProps) {
-  const pictures = useMemo(() => {
-    const values = unpacked(parts)
-    return shown.map(([, picture]) => values[picture] as Picture)
-  }, [parts])
-  const now = Math.max(0, shown.filter(([time]) => time <= moment.time).length - 1)
-  const [since] = shown[now]
-  return (
-    <PictureView
-      pictures={pictures}
-      shown={now}
-      title={l10n.t('State since {0}', clockTime(since))}
-      width={width}
-      colourOf={(id) => {
-        const node = scene.nodes.indexOf(id)
-        return node < 0 ? undefined : colourAt(scene, moment, node)
-      }}
-      isLost={scene.messages.some(([, , , , ended, fate]) => ended === since && fates[fate] === 'lost')}
-    />
+/** The number of pictures that decide the sizes and colours of the next one. */
+const maxPictures = 50
+
+/** Shows the protocol's own picture, and marks what differs from the one before. */
+function FramePicture({ picture, since, colourOf, width }: FramePictureProps) {
+  const earlier = useRef<Picture[]>([])
+  const text = useMemo(() => JSON.stringify(picture), [picture])
+  const [pictures, title] = useMemo(() => {
+    earlier.current = [...earlier.current, picture].slice(-maxPictures)
+    return [earlier.current, l10n.t('State since {0}', clockTime(since))] as const
+  }, [text])
+  return useMemo(
+    () => <PictureView {...{ pictures, title, width, colourOf }} shown={pictures.length - 1} isLost={false} />,
+    [pictures, width, since],
   )
 }

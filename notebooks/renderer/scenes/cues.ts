@@ -1,7 +1,7 @@
 /** Moments of a run that are worth watching, and where and how fast their playback starts. */
 import type { Scene } from '../../../server/common/wire/simulation/scene.js'
 import type { RunRecord } from '../../../server/common/wire/simulation/simulation.js'
-import { paceOf } from './moment.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
 
 export interface Cue {
   readonly kind: 'fault' | 'violation' | 'beginning' | 'end'
@@ -19,6 +19,8 @@ export interface Start {
   readonly speed: number
 }
 
+/** Real seconds that a typical message takes at the base pace. */
+export const messageSeconds = 0.8
 /** Playback starts at most this long before the cued moment, in seconds of real time. */
 const leadInSeconds = 2
 /** Time after a fault within which the nodes should be seen to react, in seconds of real time. */
@@ -51,11 +53,25 @@ export function cuesOf({
 /** Starts shortly before a fault or a violation, and fast enough to show what the nodes do about a fault. */
 export function startOf({ kind, at, scene }: Cue): Start {
   if (kind === 'beginning' || kind === 'end') return { time: scene.from, speed: 1 }
-  const pace = paceOf(scene)
+  const pace = latencyOf(scene) / messageSeconds
   const busy = kind === 'fault' ? busyTime(scene, at, reactionTo(scene, at)) : 0
   const speed = startSpeeds.find((each) => busy <= reactionSeconds * pace * each) ?? Math.max(...startSpeeds)
   return { time: Math.max(scene.from, at - leadInSeconds * pace * speed), speed }
 }
+
+/** The median time that a message of a scene takes, in milliseconds. */
+export function latencyOf({ messages, from, to }: Scene): number {
+  const flights = messages
+    .map(([, , , sent, ended]) => ended - sent)
+    .filter((time) => time > 0)
+    .sort((a, b) => a - b)
+  return flights[flights.length >> 1] ?? Math.max(1, (to - from) / 25)
+}
+
+export const watchText = (cue: Cue | undefined): string =>
+  cue?.kind === 'fault'
+    ? l10n.t('Watch the first fault')
+    : l10n.t(cue?.kind === 'violation' ? 'Watch the violation' : 'Watch the run')
 
 /** Time of the first change of a state after a fault; the time of the fault if there is none. */
 const reactionTo = ({ changes }: Scene, at: number): number => changes.find(([time]) => time > at)?.[0] ?? at

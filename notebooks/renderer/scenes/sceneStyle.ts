@@ -1,40 +1,22 @@
-import { forcedHues, hues } from '../plots/charts/hues.js'
-
-/** Style sheet for scenes. */
+/** Style sheet for playbacks. */
 export const sceneStyle = `
-.pn-scene, .pn-live {
-  ${hues}
-}
-.pn-scene { margin-top: 8px; max-width: 760px; } .pn-scene:has(.pn-picture) { max-width: 1100px; }
-.pn-scene .pn-withpicture { margin: 4px 0 6px; }
-.pn-live progress { width: 100%; max-width: 760px; height: 6px; accent-color: var(--pn-focus); }
-.pn-scenebar { display: flex; flex-wrap: wrap; gap: 4px 8px; align-items: center; }
-.pn .pn-scenebar button { display: inline-flex; gap: 4px; align-items: center; }
-.pn-scenebar label { display: inline-flex; gap: 5px; align-items: center; }
-.pn-scenebar select {
+.pn-scene { margin-top: 8px; max-width: 860px; } .pn-scene:has(.pn-picture) { max-width: 1200px; }
+.pn-scene .pn-withpicture { margin: 2px 0 4px; border-top: 0; }
+.pn-scene .pn-stacked > .pn-picture { border-bottom: 0; border-top: 1px solid var(--pn-border); }
+.pn-scene .pn-withpicture > section:first-child { padding: 4px 0; align-self: center; }
+.pn-live progress { width: 100%; max-width: 860px; height: 6px; accent-color: var(--pn-focus); }
+.pn-scene select {
   font: inherit; font-size: 12px; color: var(--vscode-dropdown-foreground, inherit); background: var(--vscode-dropdown-background, Canvas);
   border: 1px solid var(--vscode-dropdown-border, var(--pn-border)); border-radius: 3px; padding: 1px 4px; max-width: 100%;
 }
 .pn-scenetime { margin-left: auto; font-variant-numeric: tabular-nums; }
 .pn-scenerange { width: 100%; margin: 6px 0 0; accent-color: var(--pn-focus); }
-.pn-scene section { display: block; }
-.pn-stage text { font: 11px var(--vscode-font-family, system-ui, sans-serif); fill: var(--pn-fg); text-anchor: middle; }
-.pn-way { stroke: var(--pn-muted); stroke-opacity: .3; stroke-dasharray: 2 3; fill: none; }
-.pn-actor circle { stroke: var(--pn-c); fill: var(--pn-c); stroke-width: 2; fill-opacity: .18; }
-.pn-actor .pn-actorname { font-weight: 600; }
-.pn-actor .pn-actorstate { fill: var(--pn-muted); font-size: 10px; paint-order: stroke; stroke: var(--pn-bg); stroke-width: 3px; }
-.pn-isdown circle { stroke: var(--pn-muted) !important; fill: none !important; stroke-dasharray: 3 3; }
-.pn-isabsent circle { stroke: var(--pn-muted) !important; fill: none !important; stroke-dasharray: 1 4; }
-.pn-isabsent .pn-actorname { opacity: .4; }
-.pn-isdown .pn-actorname { opacity: .4; }
-.pn-crossed, .pn-lostmark { stroke: var(--pn-red); stroke-width: 2; fill: none; }
-.pn-actor .pn-cutoff { stroke: var(--pn-purple); stroke-dasharray: 1 4; stroke-linecap: round; fill: none; stroke-width: 3; }
-.pn-stage .pn-flightname { text-anchor: start; font-size: 10px; paint-order: stroke; stroke: var(--pn-bg); stroke-width: 3px; }
-.pn-scenetext { min-height: 3em; }
-.pn-scenekey { display: flex; flex-wrap: wrap; gap: 2px 12px; font-size: 12px; }
-.pn-scenekey li { display: inline-flex; gap: 4px; align-items: center; }
-.pn-scene .pn-marker { stroke: var(--pn-bg); stroke-width: 1; }
-@media (forced-colors: active) {
-  .pn-scene, .pn-live { ${forcedHues} }
-}
+.pn .pn-scenetext { min-height: 24px; }
+.pn-history { display: flex; gap: 8px; align-items: flex-start;  }
+.pn .pn-history ol { display: flex; flex-wrap: wrap; gap: 4px; margin: 0; padding: 0; list-style: none; min-width: 0; }
+.pn-history li { display: flex; border: 1px solid var(--pn-border); border-radius: 11px; overflow: hidden; }
+.pn-history li.pn-isahead { border-style: dashed; opacity: .7; }
+.pn .pn-history li button { color: inherit; background: none; border: 0; border-radius: 0; padding: 1px 7px; white-space: normal; text-align: left; }
+.pn-scene .pn-withpicture > .pn-picture { max-height: 440px; }
+.pn-broken { margin-top: 10px; }
 `

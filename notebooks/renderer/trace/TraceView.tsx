@@ -2,9 +2,11 @@
 import type { ComponentChildren } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { happeningText } from '../../../server/common/wire/trace/happening.js'
 import { causeLines } from '../../../server/common/wire/trace/mishaps.js'
 import { errorLinkOf, reasonOf } from '../../../server/common/wire/trace/reason.js'
 import { hasSchedule } from '../../../server/common/wire/trace/schedule/hasSchedule.js'
+import { startOf, stepOf } from '../../../server/common/wire/trace/stepNumbers.js'
 import { isRepeatable, type Trace } from '../../../server/common/wire/trace/trace.js'
 import { traceTitle } from '../../../server/common/wire/trace/traceTexts.js'
 import type { Charted } from '../chart/charted.js'
@@ -65,6 +67,7 @@ function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => Schedul
   const measure = useMeasure(root)
   const viewer = useViewer(protocol, trace, at, scheduleOf)
   const [other, setOther] = useState<Trace>()
+  const [isStaged, setStaged] = useState(false)
   const title = traceTitle(trace)
   // Nothing is drawn until the width is known, because it would be drawn again at once.
   if (!width) return <section class="pn-trace" ref={root} aria-label={title} />
@@ -83,6 +86,7 @@ function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => Schedul
           <Code text={text} />
         </p>
       ))}
+      {isStaged && !compared && <Staged viewer={viewer} />}
       {compared ? (
         <Lazy
           load={() => import('./comparison/entry.js')}
@@ -100,7 +104,7 @@ function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => Schedul
       {warnings}
       {viewer.keys && <KeyHelp />}
       <Details
-        lead={<TraceButtons protocol={protocol} viewer={viewer} />}
+        lead={<TraceButtons {...{ protocol, viewer, isStaged, setStaged }} />}
         subjects={{
           ...(!compared && stepSubjects(viewer, charted)),
           [l10n.t('Steps')]: <TraceTable trace={trace} />,
@@ -141,12 +145,42 @@ function SingleTrace({ protocol, viewer, width, measure }: SingleTraceProps) {
   )
 }
 
+const loadStage = () => import('../stage/entry.js')
+
+/** The selected step on the stage. */
+function Staged({ viewer: { reading, step, player } }: { viewer: Viewer }) {
+  const { trace } = reading
+  const caption = step > 0 ? `${stepOf(trace, step)}: ${happeningText(trace, trace.steps[step - 1])}` : startOf(trace)
+  return <Lazy load={loadStage} value={{ reading, step, player, caption }} />
+}
+
+interface TraceButtonsProps {
+  readonly protocol: string
+  readonly viewer: Viewer
+  readonly isStaged: boolean
+  readonly setStaged: (isStaged: boolean) => void
+}
+
 /** Buttons that open a trace in another view. They are visible without expanding the details. */
-function TraceButtons({ protocol, viewer: { reading, step } }: { protocol: string; viewer: Viewer }) {
+function TraceButtons({ protocol, viewer: { reading, step, player }, isStaged, setStaged }: TraceButtonsProps) {
   const { openBeside, debugTrace } = useHost()
   const { trace } = reading
+  const toggleStage = () => {
+    if (player.playing === isStaged) player.toggle()
+    setStaged(!isStaged)
+  }
   return (
     <>
+      {trace.purpose !== 'record' && (
+        <button
+          type="button"
+          aria-pressed={isStaged}
+          title={l10n.t('Watch the nodes and messages move')}
+          onClick={toggleStage}
+        >
+          {l10n.t('Animate')}
+        </button>
+      )}
       {openBeside && (
         <button
           type="button"

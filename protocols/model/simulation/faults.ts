@@ -38,6 +38,27 @@ export type Fault =
   /** The clock of the node jumps ahead by `by`, or back if `by` is negative. Its timers follow the clock. */
   | { readonly fault: 'clockJump'; readonly node: NodeId; readonly by: Milliseconds }
   | { readonly fault: 'input'; readonly node: NodeId; readonly event: EventObject }
+  /** A pending timer with this name runs out now. */
+  | { readonly fault: 'fire'; readonly node: NodeId; readonly timer: string }
+  /**
+   * One message in flight is lost, or arrives `by` milliseconds later. `index` counts the messages of this type on this
+   * link, from 0 for the oldest, which is the default. A message in the queue of its receiver is not affected.
+   */
+  | {
+      readonly fault: 'lose'
+      readonly from: NodeId
+      readonly to: NodeId
+      readonly type: string
+      readonly index?: number
+    }
+  | {
+      readonly fault: 'delay'
+      readonly from: NodeId
+      readonly to: NodeId
+      readonly type: string
+      readonly index?: number
+      readonly by: Milliseconds
+    }
   /** A Byzantine node sends a message. */
   | { readonly fault: 'lie'; readonly node: NodeId; readonly to: NodeId; readonly message: EventObject }
 

@@ -7,6 +7,7 @@ import type { RunStep } from '../runs.js'
 import { call } from '../validation/shape.js'
 import { validateOptions } from '../validation/validation.js'
 import type { Milliseconds } from './duration.js'
+import type { TimedFault } from './faults.js'
 import type { Metric } from './metrics.js'
 import type { Deadline, RoleOf, ScenarioOptions } from './options.js'
 import { script } from './scenario.js'
@@ -46,6 +47,13 @@ export interface SimulationOptions<R extends Machines = Machines, P extends stri
   readonly tick?: number
   /** Seed of the first run, a whole number. The same seed gives the same run on every machine. Default: 1. */
   readonly seed?: number
+  /** Faults in addition to those of `timeline` and `chaos`. *Keep as a cell* writes what you did in a live cluster here. */
+  readonly interventions?: readonly TimedFault[]
+  /**
+   * Time at which a run ends, in milliseconds. Unlike another `duration`, it changes nothing that happens before: the
+   * protocol's inputs, and the moment at which the network stabilises, still depend on `duration`. Default: `duration`.
+   */
+  readonly until?: Milliseconds
   /** Number of runs. Their seeds are `seed`, `seed + 1`, ... Default: 1. */
   readonly runs?: number
   /**

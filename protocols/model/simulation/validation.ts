@@ -58,9 +58,8 @@ export function scenarioFields(protocol: Protocol, { places }: ScenarioOptions):
   const machines = Object.values(protocol.nodes).map(({ machine }) => machine)
   const events = eventNames([['*'], ...machines.map(eventsOf)])
   const delays: Names = { known: union(machines.map(delaysOf)), lack: 'is not a delay of a machine' }
-  const ids: Names = { known: nodesOf(protocol).map(({ id }) => id), lack: 'is not a node' }
   return {
-    duration: number('a finite number of milliseconds above 0, as in seconds(10)', (value) => value > 0),
+    duration,
     goal: nameOf({
       known: Object.keys(protocol.properties).filter((name) => protocol.properties[name].kind === 'reachable'),
       lack: 'is not a `reachable` property',
@@ -78,7 +77,7 @@ export function scenarioFields(protocol: Protocol, { places }: ScenarioOptions):
         ? listOf(workload(targets))(value, path, fail)
         : workload(targets)(value as Workload, path, fail),
     timeline: (value, path, fail) => {
-      if (typeof value !== 'function') listOf(recorded(ids))(value as readonly TimedFault[], path, fail)
+      if (typeof value !== 'function') recordedFaults(protocol)(value as readonly TimedFault[], path, fail)
     },
     chaos: object(chaos(targets)),
     deadlines: (value, path, fail) => {
@@ -94,6 +93,11 @@ export function scenarioFields(protocol: Protocol, { places }: ScenarioOptions):
     warmUp: time,
   }
 }
+
+export const duration = number('a finite number of milliseconds above 0, as in seconds(10)', (value) => value > 0)
+
+export const recordedFaults = (protocol: Protocol): Shape<readonly TimedFault[]> =>
+  listOf(recorded({ known: nodesOf(protocol).map(({ id }) => id), lack: 'is not a node' }))
 
 export const propertiesOf = ({ properties }: Protocol): Names => ({
   known: Object.keys(properties),
@@ -262,6 +266,9 @@ function recorded(ids: Names): Shape<TimedFault> {
       slow: { at, node, factor: needed(above('')), timers: flag },
       clockJump: { at, node, by: needed(finite) },
       input: { at, node, event: needed(event) },
+      fire: { at, node, timer: needed(text) },
+      lose: { at, from: node, to: node, type: needed(text), index: whole(0) },
+      delay: { at, from: node, to: node, type: needed(text), index: whole(0), by: needed(above(' milliseconds')) },
       lie: { at, node, to: node, message: needed(event) },
     },
     'a recorded fault, as in { fault: "crash", node: "server1", at: 1000 }',

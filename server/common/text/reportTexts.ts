@@ -7,6 +7,7 @@ import { cardText } from './card.js'
 import { doubtText } from './doubt.js'
 import { explorationText } from './exploration.js'
 import { frontierText } from './frontier.js'
+import { playbackText } from './playback.js'
 import { plotsText } from './plot.js'
 import { reportText } from './report.js'
 import { simulationText } from './simulation.js'
@@ -21,6 +22,7 @@ const texts: { readonly [Kind in OutputKind]: (report: Reports[Kind], layout?: L
   simulation: simulationText,
   sweep: sweepText,
   exploration: explorationText,
+  playback: playbackText,
   plots: plotsText,
   logReport: ({ trace }, layout = plainLayout) => traceText(trace, { style: layout.style, width: layout.width }),
   protocol: cardText,

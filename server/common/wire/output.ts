@@ -8,6 +8,7 @@ import type { FrontierReport } from './frontier.js'
 import type { LogReport } from './log.js'
 import type { StateOutline } from './outline.js'
 import type { CheckReport } from './report.js'
+import type { Playback } from './simulation/playback.js'
 import type { PlotGroup } from './simulation/plot.js'
 import type { SimulationReport, SweepReport } from './simulation/simulation.js'
 import type { SourcePosition } from './sourcePosition.js'
@@ -22,6 +23,7 @@ export interface Reports {
   simulation: SimulationReport
   sweep: SweepReport
   exploration: Exploration
+  playback: Playback
   plots: PlotGroup
   logReport: LogReport
   protocol: ProtocolCard
@@ -45,6 +47,7 @@ export const outputKinds = {
   simulation: { mime: 'application/vnd.protocol-notebook.simulation+json', isResult: true },
   sweep: { mime: 'application/vnd.protocol-notebook.sweep+json', isResult: true },
   exploration: { mime: 'application/vnd.protocol-notebook.exploration+json', isResult: true },
+  playback: { mime: 'application/vnd.protocol-notebook.playback+json', isResult: true },
   plots: { mime: 'application/vnd.protocol-notebook.plots+json', isResult: false },
   logReport: { mime: 'application/vnd.protocol-notebook.log+json', isResult: false },
   protocol: { mime: 'application/vnd.protocol-notebook.protocol+json', isResult: false },

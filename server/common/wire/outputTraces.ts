@@ -56,6 +56,7 @@ const tracesOf = {
   logReport: ({ file, trace }: LogReport) => [{ report: reportOfTrace(file, trace), property: file, trace }],
   // A walk continues in the kernel, so the trace stored in its output is incomplete.
   exploration: undefined,
+  playback: undefined,
   sweep: undefined,
   plots: undefined,
   protocol: undefined,

@@ -24,6 +24,7 @@ const traits = {
   drive: ['reports', 'expects', 'namesRoles', 'reworded', 'noSearch', 'hasEffects'],
   cover: ['reports', 'namesRoles', 'reworded', 'hasEffects'],
   explore: ['namesRoles', 'reworded'],
+  play: ['namesRoles', 'reworded', 'noSearch'],
   replay: ['reports', 'expects', 'namesRoles', 'reworded'],
   conforms: ['reports', 'expects', 'namesRoles', 'noSearch'],
   openLog: ['readsFiles'],

@@ -21,10 +21,14 @@ export class Pictures {
   /** Picture of the last state, as JSON. */
   #last: string
 
-  /** @param earlier pictures of the trace that this one continues; they are not changed */
+  /**
+   * @param earlier pictures of the trace that this one continues; they are not changed
+   * @param maxEntries of a log, only this many last places are drawn
+   */
   constructor(
     readonly protocol: Protocol,
     earlier?: Pictures,
+    readonly maxEntries = Number.POSITIVE_INFINITY,
   ) {
     this.#parts = earlier ? earlier.#parts : 0
     this.#last = earlier ? earlier.#last : ''
@@ -46,10 +50,20 @@ export class Pictures {
   #pictureOf(state: object): Picture {
     const { picture, declaredAt } = this.protocol
     try {
-      const figures = figuresOf(picture!(state as never))
+      const figures = figuresOf(picture!(state as never))?.map(([title, whole]) => {
+        const longest = whole.kind === 'log' ? Math.max(0, ...whole.rows.map(({ cells }) => cells.length)) : 0
+        const skipped = Math.max(0, longest - this.maxEntries)
+        return [title, skipped > 0 ? withoutFirst(whole, skipped) : whole, skipped] as const
+      })
       const fault = figures ? this.#tooLarge(figures.map(([, figure]) => figure)) : noFigures
       if (fault) return { figures: [], fault: `${fault}${placeIn(declaredAt)}` }
-      return { figures: figures!.map(([title, figure]) => ({ ...(title && { title }), ...drawn(figure) })) }
+      return {
+        figures: figures!.map(([title, figure, skipped]) => ({
+          ...(title && { title }),
+          ...drawn(figure),
+          ...(skipped > 0 && { skipped }),
+        })),
+      }
     } catch (error) {
       const [message, stack] = error instanceof Error ? [error.message, error.stack] : [String(error)]
       return { figures: [], fault: `The picture failed: ${message}${placeIn(stack, declaredAt)}` }
@@ -80,6 +94,15 @@ function figuresOf(picture: unknown): (readonly [title: string, figure: DrawnFig
   const titled = typeof picture === 'object' && picture !== null ? Object.entries(picture) : []
   return titled.length > 0 && titled.every(([, figure]) => isFigure(figure)) ? titled : undefined
 }
+
+const withoutFirst = (log: DrawnFigure, skipped: number): DrawnFigure => ({
+  ...log,
+  rows: log.rows.map((row) => ({
+    ...row,
+    cells: row.cells.slice(skipped),
+    ...(row.committed !== undefined && { committed: Math.max(0, row.committed - skipped) }),
+  })),
+})
 
 const isFigure = (value: unknown): value is DrawnFigure =>
   typeof value === 'object' && value !== null && 'kind' in value && typeof value.kind === 'string' && 'rows' in value

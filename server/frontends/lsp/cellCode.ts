@@ -5,11 +5,12 @@
 
 import { insertionsForAdvice } from '../../common/wire/editor/advice.js'
 import { cellFacts } from '../../common/wire/editor/cellFacts.js'
-import { cellCode, type NotebookCode } from '../../common/wire/editor/messages.js'
+import { cellCode, keptRun, type NotebookCode } from '../../common/wire/editor/messages.js'
 import { unattendedCells } from '../../runtime/execution/compile/unattended.js'
 import { codeKeys } from '../../runtime/execution/freshness.js'
 import { adviceInsertions } from '../../runtime/language/adviceInsertions.js'
 import { factsOf } from '../../runtime/language/cellFacts.js'
+import { keptRunText } from '../../runtime/language/keptRun.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
 
@@ -24,6 +25,7 @@ export function register({ connection, notebooks, texts }: Server): void {
     return texts.map((text) => factsOf(open.find((cell) => cell.text === text) ?? { id: 'cell', text }))
   })
   answer(connection, insertionsForAdvice, adviceInsertions)
+  answer(connection, keptRun, keptRunText)
   notebooks.onChange(report)
   texts.onChange((where) => {
     if (where === 'disk') notebooks.all.forEach(report)

@@ -9,6 +9,7 @@ import {
   checkProtocol,
   doubtProtocol,
   exploreProtocol,
+  playProtocol,
   showStatechart,
 } from '../../common/wire/editor/messages.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
@@ -164,6 +165,7 @@ function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holds: boole
   return [
     ...run('play', 'check', index.checks),
     ...run('pulse', 'simulate', index.simulations),
+    ...call(playProtocol, `$(play-circle) ${l10n.t('Play')}`, l10n.t('Watch a live cluster, and break it')),
     ...call(exploreProtocol, `$(type-hierarchy) ${l10n.t('Explore')}`, l10n.t('Choose what happens, step by step')),
     ...(holds
       ? call(

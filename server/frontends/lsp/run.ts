@@ -15,6 +15,7 @@ import {
   restartKernel,
   runCells,
   staleCells,
+  steer,
   walk,
 } from '../../common/wire/editor/messages.js'
 import { heedingTypes } from '../../runtime/execution/mistyped.js'
@@ -71,6 +72,11 @@ export function register(server: Server, ran: () => void): () => void {
   answer(connection, inspect, async ({ notebook, cell, inquiry }) => sessionOf(notebook).inspect(cell, inquiry))
 
   answer(connection, walk, async ({ notebook, asked }) => (await sessions.get(notebook)?.walk(asked)) ?? kernelGone)
+  answer(
+    connection,
+    steer,
+    async ({ notebook, asked }) => (await sessions.get(notebook)?.steer(asked)) ?? { gone: true as const },
+  )
 
   const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.analysed(notebook))
   notebooks.onChange(update)

@@ -206,6 +206,7 @@ export const documented: { readonly [Kind in OutputKind]: Documented<Kind> | und
   sweep: { list: 'sweeps', codeOf: codeOfSweep },
   doubt: { list: 'doubts', codeOf: codeOfDoubt },
   exploration: undefined,
+  playback: undefined,
   plots: undefined,
   logReport: undefined,
   protocol: undefined,

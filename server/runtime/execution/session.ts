@@ -12,6 +12,7 @@ import type { Answers, AnswerTo, Inquiry } from '../../common/wire/exploring/ins
 import { OpenRequests } from '../../common/wire/openRequests.js'
 import type { CellError, CellOutput } from '../../common/wire/output.js'
 import type { Progress } from '../../common/wire/progress.js'
+import type { LiveAnswer, LiveRequest } from '../../common/wire/simulation/playback.js'
 import { capital, plural } from '../../common/wire/text/amounts.js'
 import { analyseCells, type CellSource, type LinkedCell, tooDeep } from '../language/cells.js'
 import { answerTo } from './compile/answers.js'
@@ -108,6 +109,7 @@ export class NotebookSession {
   #kernelEnd: KernelEnd | undefined
   #running: Running | undefined
   readonly #walkRequests = new OpenRequests<WalkAnswer>()
+  readonly #liveRequests = new OpenRequests<LiveAnswer>()
   readonly #inquiries = new OpenRequests<Answers[keyof Answers]>()
   #queue: Promise<void> = Promise.resolve()
   /** Number of times that the queue was emptied. A queued job starts only if this number has not changed. */
@@ -171,6 +173,13 @@ export class NotebookSession {
     const kernel = this.#kernel
     if (!kernel) return Promise.resolve(kernelGone)
     return this.#walkRequests.ask((request) => kernel.send({ type: 'walk', request, asked }))
+  }
+
+  /** Likewise for a live cluster. */
+  steer(asked: LiveRequest): Promise<LiveAnswer> {
+    const kernel = this.#kernel
+    if (!kernel) return Promise.resolve({ gone: true })
+    return this.#liveRequests.ask((request) => kernel.send({ type: 'steer', request, asked }))
   }
 
   /**
@@ -330,6 +339,9 @@ export class NotebookSession {
       case 'readFunction':
         this.hasReadFunctions = true
         break
+      case 'steered':
+        this.#liveRequests.answer(message.request, message.answer)
+        break
       case 'walked':
         this.#walkRequests.answer(message.request, message.answer)
         break
@@ -375,6 +387,7 @@ export class NotebookSession {
   #afterKernel({ reason, status, cause }: KernelEnd): void {
     this.#kernel = this.#kernelEnd = undefined
     this.#walkRequests.answerAll(kernelGone)
+    this.#liveRequests.answerAll({ gone: true })
     this.#inquiries.failAll(new Error('the kernel has ended. Run the cell again.'))
     for (const [id, run] of this.#runs) this.#runs.set(id, { ...run, text: undefined, usable: false })
     const why = cause ? `${reason} ${cause.name}: ${cause.message.replace(/\.?$/, '.')}` : reason

@@ -8,7 +8,7 @@ import { calledName } from './syntax.js'
 /** @returns `null` if the reports cannot be matched with the calls, as when a loop or a function makes them */
 export function adviceInsertions({ text, code, report, reports }: AdvisedCheck): Insertion[] | null {
   const { tree } = parseCell({ id: 'cell', text })
-  const calls = tree.statements.flatMap(valuesOf).flatMap(checkIn)
+  const calls = awaitedCalls(tree, 'check')
   const subject = calls.length === reports ? calls[report]?.arguments[0] : undefined
   if (!subject || ts.isSpreadElement(subject)) return null
   const around = (before: string, after: string) =>
@@ -36,8 +36,9 @@ function valuesOf(statement: ts.Statement): ts.Expression[] {
   return statement.declarationList.declarations.flatMap(({ initializer }) => initializer ?? [])
 }
 
-/** Only checks that are awaited report in the order of their calls. */
-function checkIn(value: ts.Expression): ts.CallExpression[] {
-  const call = ts.isAwaitExpression(value) ? value.expression : undefined
-  return call && ts.isCallExpression(call) && calledName(call) === 'check' ? [call] : []
-}
+/** The calls of a tool that a cell makes exactly once. Only those that are awaited report in the order of their calls. */
+export const awaitedCalls = ({ statements }: ts.SourceFile, tool: string): ts.CallExpression[] =>
+  statements.flatMap(valuesOf).flatMap((value) => {
+    const call = ts.isAwaitExpression(value) ? value.expression : undefined
+    return call && ts.isCallExpression(call) && calledName(call) === tool ? [call] : []
+  })

@@ -72,7 +72,7 @@ const variedBy = ({ expression, arguments: given }: ts.CallExpression): ts.Expre
 function readRun(call: ts.CallExpression): CellFacts['runs'] {
   const name = calledName(call)
   const [subject, options] = call.arguments
-  if (!subject || !(runFunctions.includes(name) || name === 'explore')) return []
+  if (!subject || !(runFunctions.includes(name) || name === 'explore' || name === 'play')) return []
   // XState has a `check` too, which takes a guard.
   if (ts.isLiteralExpression(subject) || ts.isArrowFunction(subject) || ts.isObjectLiteralExpression(subject)) return []
   return [

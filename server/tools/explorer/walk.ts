@@ -24,8 +24,11 @@ import {
   writtenStepText,
 } from '../../engine/following/index.js'
 import { declaredNames, StateSpace, withBoundOnChildren, withImpliedProperty } from '../../engine/properties/index.js'
+import { Agenda, pairOf } from '../../engine/search/index.js'
 import {
+  ActionKind,
   type CodedAction,
+  indexIn,
   isFault,
   isSameAction,
   Model,
@@ -185,6 +188,8 @@ export class Walk {
   enabled(): EnabledAction[] {
     return pure(() => {
       const before = vectorsOf(this.#states, this.#present.state)
+      const agenda = new Agenda(this.#states.model, () => 0)
+      const dues = agenda.duesIn(pairOf(this.#states, this.#present.state))
       return this.#possible().map(({ coded, action, actor, to, after, inside }) => {
         const node = this.#states.model.nodes[actor]
         const moment = this.#placeAfter(coded)
@@ -193,6 +198,7 @@ export class Walk {
           step,
           ...(node && { node: node.id }),
           fault: isFault(coded.kind),
+          ...(coded.kind === ActionKind.timer && { delay: agenda.timesLeft(dues, actor)[indexIn(coded.b)] }),
           to,
           ...(!inside && { outside: true as const }),
           violates: this.#properties.violated(after, () => isStuck(this.#states, to), { before, action }),

@@ -31,7 +31,7 @@ export function pacedOptions(where: string, protocol: Protocol, options: Options
   validateNames(where, protocol, options, others)
   const own = Object.fromEntries(Object.entries(options).filter(([name]) => !others.includes(name)))
   const merged = mergedOptions(protocol, own)
-  validateSimulation(protocol, merged)
+  validateSimulation(protocol, merged, ['until', 'interventions'])
   return merged
 }
 

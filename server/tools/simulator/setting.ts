@@ -41,13 +41,16 @@ export class Setting {
   readonly protocol: Protocol
   /** Like `protocol`, it lacks what the option `only` leaves out. */
   readonly options: Options
+  /** Time at which a run ends, in microseconds. */
   readonly duration: number
+  /** Time over which the protocol's inputs are spread. It differs from {@link duration} with the option `until`. */
+  readonly span: number
   readonly sample: number
   readonly warmUp: number
   /** Time after which no workload makes a request, in microseconds; Infinity without workloads. */
   readonly loadEnd: number
   readonly entries: readonly Entry[]
-  /** Faults of a recorded timeline; empty if the timeline is a script. */
+  /** Faults of a recorded timeline, and the interventions. */
   readonly recorded: readonly TimedFault[]
   /** The runs that `from` may mean. Each simulated run begins with one of them; empty without that option. */
   readonly firstSteps: readonly FirstSteps[]
@@ -88,13 +91,15 @@ export class Setting {
     this.protocol = withImpliedProperty(from ? following(protocol, numbersIn(from)) : protocol, declared)
     this.options = options
     const { duration = seconds(60), timeline, available } = options
-    this.duration = toMicros(duration)
-    this.sample = toMicros(options.sample ?? duration / 200)
+    const { until = duration, interventions = [] } = options
+    this.duration = toMicros(until)
+    this.span = toMicros(duration)
+    this.sample = toMicros(options.sample ?? until / 200)
     this.warmUp = toMicros(options.warmUp ?? 0)
     const ends = ([options.workload ?? []].flat() as Workload[]).map(endOf)
     this.loadEnd = ends.length > 0 ? Math.max(...ends) : Number.POSITIVE_INFINITY
     this.entries = typeof timeline === 'function' ? (entriesOf(timeline as never) as readonly Entry[]) : []
-    this.recorded = Array.isArray(timeline) ? timeline : []
+    this.recorded = [...(Array.isArray(timeline) ? timeline : []), ...interventions]
     const { timing } = protocol
     this.delta = timing.kind === 'asynchronous' ? undefined : timing.delta
     this.skew = timing.kind === 'asynchronous' ? undefined : timing.skew

@@ -1,5 +1,6 @@
 /** Validation of the options of `simulate` and `sweep`. */
 
+import { omit } from 'es-toolkit'
 import {
   allMetrics,
   isScenario,
@@ -10,7 +11,7 @@ import {
 } from '../../../protocols/model/index.js'
 import { propertyError } from '../../../protocols/model/refusal.js'
 import { serialNameIn } from '../../../protocols/model/roles/serialProperty.js'
-import { scenarioFields } from '../../../protocols/model/simulation/validation.js'
+import { duration, recordedFaults, scenarioFields } from '../../../protocols/model/simulation/validation.js'
 import {
   anything,
   byName,
@@ -32,11 +33,17 @@ import type { Options } from './setting.js'
 
 /**
  * @param options with those of the scenario
+ * @param refused options that count as unknown
  * @throws ProtocolError for the first fault found
  */
-export function validateSimulation(protocol: Protocol, options: Options): void {
+export function validateSimulation(
+  protocol: Protocol,
+  options: Options,
+  refused: readonly (keyof Options)[] = [],
+): void {
   const where = `The simulation of "${protocol.name}"`
-  validateOptions<AllOptions>(where, forSimulation(where, protocol, options), simulationFields(protocol, options))
+  const fields = omit(simulationFields(protocol, options), refused)
+  validateOptions<object>(where, forSimulation(where, protocol, options), fields)
   const serial = serialNameIn(protocol)
   if (serial !== undefined)
     throw propertyError(
@@ -74,6 +81,8 @@ const simulationFields = (protocol: Protocol, options: Options): Fields<AllOptio
   },
   tick: fromFields.tick,
   seed: whole(0),
+  interventions: recordedFaults(protocol),
+  until: duration,
   runs: whole(1),
   threads: whole(1),
   cluster: flag,

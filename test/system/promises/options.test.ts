@@ -48,6 +48,7 @@ const calls = {
   OpenOptions: (options: kit.OpenOptions): Promise<kit.SystemLog> => kit.openLog('run.jsonl', options),
   PathOptions: (options: kit.PathOptions) =>
     protocol.with({ properties: ({ eventually }) => ({ ends: eventually(() => true, options) }) }),
+  PlayOptions: (options: kit.PlayOptions) => kit.play(protocol, options),
   PlotOptions: (options: kit.PlotOptions): kit.CurvePlot[] => [
     kit.plot.bars(simulation, 'latency', options),
     kit.plot.cdf(simulation, 'latency', options),

@@ -75,13 +75,18 @@ const comparedRows = (rows: readonly ItemRow[], before: ItemRows | undefined, co
   })
 
 /** Queues and logs. Items that the last step removed are crossed out. */
-export function ItemsFigure({ figure: { kind, rows }, before, colourOf, groupColour }: FigureProps<ItemRows>) {
-  const all = comparedRows(rows, before, kind === 'log' ? comparedByPlace : compared)
+export function ItemsFigure({ figure, before, colourOf, groupColour }: FigureProps<ItemRows>) {
+  const { kind, rows, skipped = 0 } = figure
+  const all = comparedRows(
+    rows,
+    before?.skipped === figure.skipped ? before : undefined,
+    kind === 'log' ? comparedByPlace : compared,
+  )
   const places = Math.max(0, ...all.map(({ items }) => items.length))
   return (
     <RowTable
       kind={kind}
-      columns={kind === 'log' ? Array.from({ length: places }, (_, place) => place + 1) : undefined}
+      columns={kind === 'log' ? Array.from({ length: places }, (_, place) => skipped + place + 1) : undefined}
     >
       {all.map(({ row, was, items }) => (
         <tr>
@@ -104,7 +109,7 @@ export function ItemsFigure({ figure: { kind, rows }, before, colourOf, groupCol
                   ))}
                 </td>
               )}
-          {items.length === 0 && <td class="pn-muted">{l10n.t('empty')}</td>}
+          {items.length === 0 && <td class="pn-muted">{skipped > 0 ? '…' : l10n.t('empty')}</td>}
         </tr>
       ))}
     </RowTable>

@@ -92,7 +92,7 @@ export function Happening({ trace, step }: { trace: Trace; step: TraceStep }) {
 }
 
 /** True if the protocol of a trace draws its states. */
-const hasPicture = ({ states }: Reading): boolean => states[0].picture !== undefined
+export const hasPicture = ({ states }: Reading): boolean => states[0].picture !== undefined
 
 function TracePicture({ reading, step }: SummaryProps) {
   const { trace, states, colourOf } = reading

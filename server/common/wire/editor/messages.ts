@@ -7,9 +7,10 @@ import type { AnswerTo, Inquiry } from '../exploring/inspection.js'
 import type { CellOutput } from '../output.js'
 import type { Progress } from '../progress.js'
 import type { CheckReport } from '../report.js'
+import type { LiveAnswer, LiveRequest } from '../simulation/playback.js'
 import type { Translations } from '../text/l10n.js'
 import type { PaletteName } from '../text/palettes.js'
-import type { Trace } from '../trace/trace.js'
+import type { JsonValue, Trace } from '../trace/trace.js'
 import type { TextFormat } from '../trace/traceFormats.js'
 import type { BreakpointPlace, ProtocolInCell } from './breakpointPlaces.js'
 import type { CountPlace, SourceOffset, SourceRange, TraceInCell, TracePlaces } from './places.js'
@@ -78,6 +79,25 @@ export const restartKernel: RequestOf<{ notebook: string }, null> = { method: 'p
 
 /** Sends a request about an `explore` session (a walk) to the kernel of a notebook. It does not start a kernel. */
 export const walk: RequestOf<{ notebook: string; asked: WalkRequest }, WalkAnswer> = { method: 'protocolNotebook/walk' }
+
+/** Likewise for a live cluster. */
+export const steer: RequestOf<{ notebook: string; asked: LiveRequest }, LiveAnswer> = {
+  method: 'protocolNotebook/steer',
+}
+
+export interface KeptRun {
+  /** Text of the cell that shows the run. */
+  readonly text: string
+  readonly tool: 'play' | 'simulate'
+  /** Index of the run's output among the cell's outputs of this tool, and their number. */
+  readonly report: number
+  readonly reports: number
+  /** They replace or extend those of the call. */
+  readonly options: { readonly [name: string]: JsonValue }
+}
+
+/** Returns the cell that repeats a run, or only the options if the call is not known. */
+export const keptRun: RequestOf<KeptRun, { text: string; isCell: boolean }> = { method: 'protocolNotebook/keptRun' }
 
 /** Client to server: the workspace has become trusted (the extension sends it from `onDidGrantWorkspaceTrust`). */
 export const trustChanged: NotificationOf<{ trusted: boolean }> = { method: 'protocolNotebook/trustChanged' }
@@ -260,6 +280,9 @@ export interface CheckProtocol {
 
 /** Command that opens the explorer of a protocol. Argument: a {@link ChosenProtocol}. */
 export const exploreProtocol = 'protocolNotebook.explore'
+
+/** Command that opens a protocol as a live cluster. Argument: a {@link ChosenProtocol}. */
+export const playProtocol = 'protocolNotebook.play'
 
 /** Command that doubts a protocol. Argument: a {@link ChosenProtocol}. */
 export const doubtProtocol = 'protocolNotebook.doubt'

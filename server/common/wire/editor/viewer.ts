@@ -6,6 +6,7 @@ import type { Chart, ChartRequest, MachineOfRole, MachineRef, StatechartAt } fro
 import type { GraphRequest, LaidGraph } from '../chart/graph.js'
 import type { Exploration, WalkAnswer, WalkRequest } from '../exploring/exploring.js'
 import type { CheckReport } from '../report.js'
+import type { LiveAnswer, LiveRequest, LiveRequests } from '../simulation/playback.js'
 import type { SimulationProgress } from '../simulation/simulation.js'
 import type { SourcePosition } from '../sourcePosition.js'
 import type { NodeId, Trace } from '../trace/trace.js'
@@ -103,8 +104,12 @@ export type ViewerMessage =
       readonly seconds: number
       readonly origin?: unknown
     }
-  /** The reader wants to rerun the cell that started the `explore` session. */
-  | { readonly type: 'runAgain'; readonly walk: string }
+  /** A request about a live cluster. The answer is a `steered` with the same `id`. */
+  | { readonly type: 'steerAsked'; readonly id: number; readonly asked: LiveRequest }
+  /** The reader wants a cell that repeats the run of a live cluster. */
+  | ({ readonly type: 'keepRun'; readonly session: string; readonly origin?: unknown } & LiveRequests['keep']['answer'])
+  /** The reader wants to rerun the cell of the output. */
+  | { readonly type: 'runAgain'; readonly origin?: unknown }
   /** The reader wants to save the run of an `explore` session, up to the current step. */
   | { readonly type: 'keepWalk'; readonly exploration: Exploration; readonly how: WalkFormat }
   | RasterAnswer
@@ -132,6 +137,8 @@ export type ViewerCommand =
   | { readonly type: 'graph'; readonly id: number; readonly graph: LaidGraph | null }
   /** Answer to the `walkAsked` with the same `id`. */
   | { readonly type: 'walked'; readonly id: number; readonly answer: WalkAnswer }
+  /** Answer to the `steerAsked` with the same `id`. */
+  | { readonly type: 'steered'; readonly id: number; readonly answer: LiveAnswer }
   /** All outputs of the notebook that are not current, by the URIs of their cells. */
   | { readonly type: 'ages'; readonly ages: { readonly [cell: string]: ResultAge | undefined } }
   | RasterRequest

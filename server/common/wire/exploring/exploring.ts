@@ -12,6 +12,8 @@ export interface EnabledAction {
   readonly node?: NodeId
   /** True if the action is a fault: a crash, a loss, a duplicate, a partition, or a message of a byzantine node. */
   readonly fault: boolean
+  /** For a timer: its delay in milliseconds, or the least of its range. */
+  readonly delay?: number
   /** Number of the state after the action. Equal states have equal numbers. */
   readonly to: number
   /** True if the next state lies outside the protocol's `within`, so that checks do not explore it. */

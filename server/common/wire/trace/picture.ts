@@ -41,6 +41,8 @@ export interface Table extends Titled {
 export interface ItemRows extends Titled {
   readonly kind: 'boxes' | 'queue' | 'log'
   readonly rows: readonly ItemRow[]
+  /** Number of first places of a log that are left out. `items` and `committed` count from there. */
+  readonly skipped?: number
 }
 
 export interface ItemRow extends Thing {

@@ -13,10 +13,12 @@ import { type Tree, treeOf } from '../actors/tree.js'
 export const ignores = (snapshot: AnyMachineSnapshot, event: EventObject): boolean =>
   !event.type.startsWith('xstate.') &&
   !mayConcern(treeOf(snapshot), event) &&
-  snapshot._nodes.every(
-    (node: AnyStateNode) => !node.always?.length && !descriptors(node).some((own) => matches(own, event.type)),
-  ) &&
+  snapshot._nodes.every((node: AnyStateNode) => !node.always?.length && !hasTransition(node, event)) &&
   isWhole(snapshot._nodes)
+
+/** Has a state a transition of its own for the event, whatever its guard says? */
+export const hasTransition = (node: AnyStateNode, { type }: EventObject): boolean =>
+  descriptors(node).some((own) => matches(own, type))
 
 /** A message may be for a child, and any step may release generated names. */
 const mayConcern = (tree: Tree | undefined, event: EventObject): boolean =>

@@ -8,7 +8,7 @@ import type { CheckProgress, CheckReport } from '../../../common/wire/report.js'
 import type { ToolName } from '../../../common/wire/tools.js'
 import type { CheckOptions, RemoteSearch } from '../../../engine/checker/index.js'
 import type { Walk } from '../../../tools/explorer/index.js'
-import type { OtherMachines } from '../../../tools/simulator/index.js'
+import type { LiveRun, OtherMachines } from '../../../tools/simulator/index.js'
 import type { Exports } from '../modules/packages.js'
 import type { KernelXState } from '../modules/projectXState.js'
 import type { Recorded } from '../modules/sources.js'
@@ -30,6 +30,8 @@ export interface RunSink {
   subject(value: unknown): void
   /** Called when an `explore` session begins. @returns the session's id */
   walk(walk: Walk): string
+  /** Called with a run that an output can steer. @returns its id, which is new unless one is given */
+  live(live: LiveRun, session?: string): string
   output(output: CellOutput): void
   progress(progress: Progress): void
   /** Called when a call begins. @param ended resolves when it has ended, in whatever way */

@@ -19,6 +19,7 @@ import { outputsOfError } from './display.js'
 import { type Expression, Inspections } from './inspections.js'
 import type { Answer, CompiledCell, FromKernel, Outcome, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
+import { LiveRuns } from './liveRuns.js'
 import { cellErrorOf, SourceError, setLayout } from './stacks.js'
 import { CellStream, type StreamSink } from './streams.js'
 import { otherValues, unreadableValues } from './thread.js'
@@ -49,6 +50,7 @@ export class CellServer {
   readonly #record = new Map<string, Answer>()
   /** Cells by their specifiers. */
   readonly #cells = new Map<string, KnownCell>()
+  readonly #liveRuns = new LiveRuns()
   readonly #walks = new Walks(() => Object.assign({}, ...[...this.#cells.values()].map(({ exports }) => exports)))
   readonly #counterexamples = new Counterexamples()
   readonly #inspections = new Inspections()
@@ -96,6 +98,11 @@ export class CellServer {
         void this.#walks
           .answer(message.asked)
           .then((answer) => this.#send({ type: 'walked', request: message.request, answer }))
+        break
+      case 'steer':
+        void this.#liveRuns
+          .answer(message.asked)
+          .then((answer) => this.#send({ type: 'steered', request: message.request, answer }))
         break
       case 'inspect':
         void this.#inspect(message)
@@ -193,6 +200,7 @@ export class CellServer {
       progress: (progress) => this.#send({ type: 'progress', cell: id, progress }),
       called: (ended) => this.#follow(ended, run),
       walk: (walk) => this.#walks.add(walk),
+      live: (live, session) => this.#liveRuns.add(live, session),
       subject: (value) => {
         subjects.push(value)
         this.#walks.remember(value)

@@ -4,6 +4,7 @@ import type { WalkAnswer, WalkRequest } from '../../../common/wire/exploring/exp
 import type { Answers, Inquiry } from '../../../common/wire/exploring/inspection.js'
 import type { CellError, CellOutput } from '../../../common/wire/output.js'
 import type { Progress } from '../../../common/wire/progress.js'
+import type { LiveAnswer, LiveRequest } from '../../../common/wire/simulation/playback.js'
 import type { Found } from '../../language/project/findImport.js'
 import type { NotebookLayout } from '../placeNames.js'
 
@@ -70,6 +71,7 @@ export type ToKernel =
   /** Asks the kernel to stop all calls, to send their reports, and to exit. */
   | { readonly type: 'end' }
   | { readonly type: 'walk'; readonly request: number; readonly asked: WalkRequest }
+  | { readonly type: 'steer'; readonly request: number; readonly asked: LiveRequest }
   /** Asks about a trace that a cell has shown. `code` is the compiled expression of a question that evaluates one. */
   | {
       readonly type: 'inspect'
@@ -107,6 +109,7 @@ export type FromKernel =
   /** Code has converted a function to a string. */
   | { readonly type: 'readFunction' }
   | { readonly type: 'walked'; readonly request: number; readonly answer: WalkAnswer }
+  | { readonly type: 'steered'; readonly request: number; readonly answer: LiveAnswer }
   | { readonly type: 'source'; readonly request: number; readonly question: Question }
   | { readonly type: 'inspected'; readonly request: number; readonly answer: Answers[keyof Answers] }
   | { readonly type: 'inspected'; readonly request: number; readonly error: string }

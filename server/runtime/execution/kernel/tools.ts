@@ -1,5 +1,6 @@
 /** The tools of the core, and the loading of those that features add. */
 import { isProtocol, type Protocol, type SimulationOptions } from '../../../../protocols/model/index.js'
+import { sessionOf } from '../../../common/wire/simulation/playback.js'
 import { type ToolName, toolNames } from '../../../common/wire/tools.js'
 import { type CheckOptions, checkWith } from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
@@ -9,10 +10,13 @@ import { type ExploreOptions, walkOf } from '../../../tools/explorer/index.js'
 import { replay } from '../../../tools/replay/index.js'
 import {
   type EmbeddingOptions,
+  liveRunOf,
+  playWith,
   pointOf,
   resolveOptions,
   type SweepOptions,
   serveRunner,
+  shownRunOf,
   simulate,
   sweep,
   threadPoolOf,
@@ -48,7 +52,9 @@ export const tools: { [Name in ToolName]?: Tool } = {
       // Check-as-you-type runs no simulation, but underlines an invalid option.
       if (call.settings.trial && isProtocol(protocol)) resolveOptions(protocol, options)
       call.admit(protocol)
-      return call.show(await simulate(protocol, { ...options, ...embeddingOf(call), ...call.controls(options) }))
+      const report = await simulate(protocol, { ...options, ...embeddingOf(call), ...call.controls(options) })
+      call.sink.live(shownRunOf(protocol, resolveOptions(protocol, options), report), sessionOf(report))
+      return call.show(report)
     },
     serve: async (protocol, options: SimulationOptions) => serveRunner(protocol, options),
   },
@@ -67,6 +73,13 @@ export const tools: { [Name in ToolName]?: Tool } = {
       call.admit(protocol)
       const walk = await walkOf(protocol, { ...options, signal: call.controls(options).signal })
       return call.show(await inTask(() => walk.exploration(call.sink.walk(walk))))
+    },
+  },
+  play: {
+    async run(call, protocol: Protocol, options: SimulationOptions = {}) {
+      if (call.settings.trial && isProtocol(protocol)) liveRunOf(protocol, options)
+      call.admit(protocol)
+      return call.show(await playWith((live) => call.sink.live(live), protocol, options))
     },
   },
   replay: {

@@ -35,6 +35,7 @@ const kinds = new Map<unknown, readonly [name: string, subject: string, result?:
   ['simulation', ['Simulation', 'protocol']],
   ['sweep', ['Sweep', 'protocol']],
   ['exploration', ['Exploration', 'protocol']],
+  ['playback', ['Playback', 'protocol']],
   ['plot', ['Plot', 'title']],
   ['log', ['Log', 'file']],
 ])

@@ -22,6 +22,7 @@ interface FaultTarget extends OpenWorld {
   isAbsent(node: number): boolean
   readonly presence: Presence
   relink(): void
+  fire(node: number, timer: number): void
   readonly timers: Timers
   lie(node: number, to: number, message: EventObject): void
 }
@@ -80,6 +81,13 @@ export class Faults {
       case 'input':
         this.#note(fault)
         return this.run.give(this.#number(fault.node), fault.event, { onTaken: struck })
+      case 'fire':
+        this.#fire(fault)
+        break
+      case 'lose':
+      case 'delay':
+        this.#disturb(fault)
+        break
       case 'lie':
         this.#addBand('lie', `${fault.node} lies to ${fault.to}`, [fault.node, fault.to])
         this.#note(fault)
@@ -194,6 +202,37 @@ export class Faults {
     this.#recordChange(node, text)
     this.#note(fault)
     this.run.timers.adjust(this.#number(node), (clocks) => clocks.jump(this.#number(node), toMicros(by)))
+  }
+
+  #fire(fault: FaultOf<'fire'>): void {
+    const { run } = this
+    const node = this.#number(fault.node)
+    const { timers } = run.memory.model.localStates.all[run.state[node]]
+    const spans = run.timers.spansOf(node)
+    const dueOf = (place: number) => spans[place]?.[1] ?? Number.MAX_VALUE
+    const named = [...timers.keys()].filter((place) => timers[place].name === fault.timer)
+    if (named.length === 0) return
+    this.#note(fault)
+    run.fire(node, named.sort((one, other) => dueOf(one) - dueOf(other))[0])
+  }
+
+  #disturb(fault: FaultOf<'lose' | 'delay'>): void {
+    const { traffic, memory } = this.run
+    const [from, to] = [this.#number(fault.from), this.#number(fault.to)]
+    const envelopeIn = (slot: number) => memory.model.envelopes.all[traffic.flights.envelope[slot]]
+    const slot = traffic.oldestFirst
+      .filter((each) => envelopeIn(each).from === from && envelopeIn(each).to === to)
+      .filter((each) => envelopeIn(each).sent.type === fault.type)
+      .at(fault.index ?? 0)
+    if (slot === undefined || envelopeIn(slot).isNotice || traffic.queued.includes(slot)) return
+    this.#note(fault)
+    if (fault.fault === 'lose') traffic.intercept(slot)
+    else traffic.delay(slot, toMicros(fault.by))
+  }
+
+  /** The faults that last, in words. */
+  get inForce(): string[] {
+    return [...this.#open.values()].map(({ text }) => text)
   }
 
   /** Updates a node's fault intervals when it becomes absent or present, for any reason. */

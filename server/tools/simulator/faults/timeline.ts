@@ -1,6 +1,6 @@
 /** Schedules the faults of a scenario: scripted, recorded and random ones. */
 
-import type { Command, Entry, Fault, Link } from '../../../../protocols/model/index.js'
+import type { Command, Entry, Fault, Link, TimedFault } from '../../../../protocols/model/index.js'
 import { samplerOf, spanOf } from '../chance/sampling.js'
 import type { Judging } from '../judging/judging.js'
 import { toMicros } from '../run/time.js'
@@ -27,14 +27,17 @@ export class Timeline {
   start(): void {
     const { run } = this
     const { setting } = run
-    for (const [index, { at, ...fault }] of setting.recorded.entries()) {
-      const act = () => this.#inflict(fault, run.effects.due(`recorded ${index}`))
-      // Such a crash may interrupt a node's first step, which ends before any event.
-      if (at === 0 && fault.fault === 'crash' && fault.afterSends !== undefined) act()
-      else run.later(toMicros(at), act)
-    }
+    for (const [index, fault] of setting.recorded.entries()) this.add(fault, index)
     for (const [index, entry] of setting.entries.entries()) this.#await(entry, index)
     if (setting.options.chaos) new ChaosSource(run, setting.options.chaos, this.#overlaps).start()
+  }
+
+  /** Schedules a recorded fault. @param index its place among those of the run */
+  add({ at, ...fault }: TimedFault, index: number): void {
+    const act = () => this.#inflict(fault, this.run.effects.due(`recorded ${index}`))
+    // Such a crash may interrupt a node's first step, which ends before any event.
+    if (at === 0 && fault.fault === 'crash' && fault.afterSends !== undefined) act()
+    else this.run.later(toMicros(at), act)
   }
 
   #await(entry: Entry, index: number): void {

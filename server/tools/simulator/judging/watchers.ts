@@ -101,6 +101,8 @@ class RunningMonitor {
 
 /** Length at which a history is judged for the first time. After that, it is judged whenever its length has doubled. */
 const firstJudged = 64
+/** Length of a history up to which a reader sees its violation at once. */
+const maxWatched = 256
 
 export class Watchers {
   readonly #monitors: RunningMonitor[] = []
@@ -112,6 +114,7 @@ export class Watchers {
   readonly #agreements: { readonly name: string; readonly property: OperationsProperty; readonly limit: number }[] = []
   #history: HistoryEvent[] = []
   #nextJudged = firstJudged
+  #isWatched = false
   #isInOvertime = false
   /** Names of the violated properties, which are not judged again. */
   #decided = new Set<string>()
@@ -196,8 +199,10 @@ export class Watchers {
     }
   }
 
-  restart(): void {
+  /** @param isWatched should a short history be judged after each of its events? */
+  restart(isWatched = false): void {
     for (const monitor of this.#monitors) monitor.restart()
+    this.#isWatched = isWatched
     this.causalities?.restart()
     this.#isInOvertime = false
     this.#history = []
@@ -221,7 +226,7 @@ export class Watchers {
     if (this.#history.length >= this.#nextJudged) {
       this.#nextJudged *= 2
       this.#judgeHistory(violated)
-    }
+    } else if (this.#isWatched && this.#history.length < maxWatched) this.#judgeHistory(violated)
   }
 
   /** Judges the whole history of a run that is over. */

@@ -19,6 +19,8 @@ import { toMicros, toMillis } from './time.js'
 import type { World } from './world.js'
 
 interface Timer {
+  /** True time at which it was set. */
+  readonly since: number
   /** Time that the node's clock shows when the timer fires. */
   readonly due: number
   /** Sequence number, which breaks ties between timers that are due at the same time. */
@@ -60,6 +62,13 @@ export class Timers {
     for (const timer of removed) timer.version++
   }
 
+  /** When each timer of a node was set and runs out, in milliseconds; `undefined` for one that is never due. */
+  spansOf(node: number): (readonly [set: number, due: number] | undefined)[] {
+    return (this.#pending[node] ?? []).map(({ since, due }) =>
+      due === anyTime ? undefined : [toMillis(since), toMillis(this.#paced.when(node, due, this.run.now))],
+    )
+  }
+
   /** Removes all timers of a node. */
   clear(node: number): void {
     for (const timer of this.#pending[node] ?? []) timer.version++
@@ -85,7 +94,7 @@ export class Timers {
   }
 
   #set(node: number, delay: number, now: number): Timer {
-    const timer = { due: this.#paced.shows(node, now) + delay, order: this.#count++, version: 0 }
+    const timer = { since: now, due: this.#paced.shows(node, now) + delay, order: this.#count++, version: 0 }
     this.#alarm(node, timer, now)
     return timer
   }

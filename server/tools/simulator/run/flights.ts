@@ -11,6 +11,8 @@ export class Flights {
   readonly to: number[] = []
   /** Time at which the message was sent, or at which the input came to the node's queue. */
   readonly since: number[] = []
+  /** Time at which the message reaches its receiver, or has reached it. */
+  readonly due: number[] = []
   /** Slot of the other copy of a duplicated message, while both copies are in flight; else {@link noCopy}. */
   readonly otherCopy: number[] = []
   /** Version of the slot. It changes when events in the queue that refer to the slot become outdated. */
@@ -45,6 +47,7 @@ export class Flights {
     this.envelope[slot] = envelope
     this.to[slot] = to
     this.since[slot] = since
+    this.due[slot] = since
     this.otherCopy[slot] = noCopy
     this.#taken[slot] = true
     this.#tally(slot, 1)

@@ -48,7 +48,7 @@ export class Inputs {
 
   start(): void {
     const { run } = this
-    const { protocol, duration, options } = run.setting
+    const { protocol, span, duration, options } = run.setting
     const random = run.random('inputs')
     const ids = idsByRole(protocol)
     for (const [role, inputs] of Object.entries(protocol.inputs)) {
@@ -59,14 +59,14 @@ export class Inputs {
         const events = eventsFor(event, ids)
         const source: Source = { role, nodes, events, isAllowed, input, waiting: [], blocked: [] }
         this.#sources.push(source)
-        const count =
-          max === 'unbounded' ? Math.ceil(duration / unboundedPeriodMicros) : max - this.#givenBefore(source)
+        const count = max === 'unbounded' ? Math.ceil(span / unboundedPeriodMicros) : max - this.#givenBefore(source)
         // Such an input is a reaction, like a failure detector's. A random delay would dominate the workload's figures.
         const isPrompt = options.workload && when
         for (let i = 0; i < count; i++) {
-          const time = Math.floor(random.unit() * duration)
+          const time = Math.floor(random.unit() * span)
           this.#schedule(source, isPrompt && i === 0 ? 0 : time, random)
         }
+        if (max === 'unbounded' && duration > span) run.later(span, () => this.#repeat(source, random))
       }
     }
   }
@@ -74,18 +74,24 @@ export class Inputs {
   /** Resumes the retries that the duration has cut off, and keeps unbounded inputs coming at the same rate. */
   startOvertime(): void {
     const { run } = this
-    const { duration } = run.setting
+    const { span, duration } = run.setting
     const random = run.random('inputs in overtime')
-    const period = Math.ceil(duration / Math.ceil(duration / unboundedPeriodMicros))
     for (const source of this.#sources) {
       for (const _ of source.waiting) this.#poll(() => this.#retry(source))
       this.#watchClocks(source)
-      const repeat = (): void => {
-        this.#schedule(source, run.now + 1 + random.below(period), random)
-        run.later(run.now + period, repeat)
-      }
-      if (source.input.max === 'unbounded') repeat()
+      if (source.input.max !== 'unbounded' || duration > span) continue
+      if (duration === span) this.#repeat(source, random)
+      else run.later(span, () => this.#repeat(source, random))
     }
+  }
+
+  /** Keeps an unbounded input coming at the same rate. */
+  #repeat(source: Source, random: Random): void {
+    const { run } = this
+    const { span } = run.setting
+    const period = Math.ceil(span / Math.ceil(span / unboundedPeriodMicros))
+    this.#schedule(source, run.now + 1 + random.below(period), random)
+    run.later(run.now + period, () => this.#repeat(source, random))
   }
 
   #schedule(source: Source, time: number, random: Random): void {
@@ -155,9 +161,9 @@ export class Inputs {
 
   /** @returns whether the run lasts until the call */
   #poll(call: () => void): boolean {
-    const { duration } = this.run.setting
-    const next = this.run.now + Math.ceil(duration / pollsPerRun)
-    const lasts = next < duration || this.run.isInOvertime
+    const { span } = this.run.setting
+    const next = this.run.now + Math.ceil(span / pollsPerRun)
+    const lasts = next < span || this.run.isInOvertime
     if (lasts) this.run.later(next, call)
     return lasts
   }

@@ -61,6 +61,8 @@ export interface RunData {
   readonly requests?: EventObject[]
   /** True for a run in real time, which must not outlast its duration. */
   readonly isPaced?: boolean
+  /** True if a reader has to see a wrong history at once, and not only at the end. */
+  readonly isWatched?: boolean
 }
 
 /** Bounds the cost of a deadline that is far longer than the run. @param events those within the duration */
@@ -90,12 +92,13 @@ export class Run {
   readonly traffic: Traffic
   readonly judging: Judging
   readonly faults: Faults
+  readonly script: Timeline
   readonly choices: Choices
   readonly steps: NodeSteps
   readonly presence = new Presence(this)
   readonly effects = new Effects()
   readonly workloads: Workloads = new Workloads(this)
-  readonly #inputs = new Inputs(this)
+  readonly inputs = new Inputs(this)
   memory: StepCache
   /** Request that a workload is giving to a node. Set only if the run is recorded. */
   asked: Asked | undefined
@@ -124,7 +127,17 @@ export class Run {
     readonly setting: Setting,
     readonly seed: number,
     readonly stop: boolean | undefined,
-    { recorded, coverage, detail, fine, pictured, requests, chosenAtStart, isPaced = false }: RunData = {},
+    {
+      recorded,
+      coverage,
+      detail,
+      fine,
+      pictured,
+      requests,
+      chosenAtStart,
+      isPaced = false,
+      isWatched = false,
+    }: RunData = {},
   ) {
     this.#isPaced = isPaced
     this.#coverage = coverage
@@ -132,7 +145,7 @@ export class Run {
     if (setting.memory.isFull) setting.memory = setting.memory.renewed()
     this.memory = setting.memory
     this.memory.judge.restart()
-    setting.watchers.restart()
+    setting.watchers.restart(isWatched)
     this.log = new EventLog(recorded)
     this.traffic = new Traffic(this)
     this.memory.views.flights = this.traffic.flights
@@ -160,6 +173,7 @@ export class Run {
     this.#inputsLeft = new InputsLeft(this)
     this.faults = new Faults(this)
     this.judging = new Judging(this)
+    this.script = new Timeline(this)
     this.#begin()
   }
 
@@ -199,7 +213,7 @@ export class Run {
         return true
       }
       this.film?.past?.add()
-      if (this.#inputs.giveUnblocked()) continue
+      if (this.inputs.giveUnblocked()) continue
       const next = queue.next
       if (next <= duration) this.#samples.upTo(next)
       else if (!this.isInOvertime) {
@@ -310,7 +324,7 @@ export class Run {
     }
     this.ledger.endStep(node)
     this.workloads.clients.get(node)?.moved()
-    this.#inputs.moved(node)
+    this.inputs.moved(node)
   }
 
   #fire(node: number, timer: number): void {
@@ -418,8 +432,8 @@ export class Run {
       else this.inflict({ fault: 'leave', node: memory.model.nodes[node].id })
     }
     if (this.prefix) this.#takePrefix(this.prefix)
-    new Timeline(this).start()
-    this.#inputs.start()
+    this.script.start()
+    this.inputs.start()
     this.workloads.start()
     judging.judgeConditions()
     for (const node of memory.model.nodes.keys()) this.#finishStep(node)
@@ -487,7 +501,7 @@ export class Run {
     this.meter = this.film = this.#stateNames = this.#coverage = undefined
     deadlines.startOvertime()
     watchers.startOvertime()
-    this.#inputs.startOvertime()
+    this.inputs.startOvertime()
     if (stable >= duration) this.later(stable, () => this.#stabilise())
   }
 

@@ -245,6 +245,28 @@ export class Traffic {
     return slots.filter((slot) => this.flights.envelope[slot] >= 0)
   }
 
+  /** Slots of all messages, in the order of sending. */
+  get oldestFirst(): number[] {
+    const { flights } = this
+    const slots = [...flights.slots()].filter((slot) => flights.envelope[slot] >= 0)
+    return slots.sort((one, other) => flights.since[one] - flights.since[other] || one - other)
+  }
+
+  /** Loses a message that travels or waits, but is in no queue. */
+  intercept(slot: number): void {
+    this.#parked[this.flights.to[slot]].delete(slot)
+    this.spendLoss()
+    this.lose(slot)
+  }
+
+  /** Lets such a message arrive later. @param by microseconds */
+  delay(slot: number, by: number): void {
+    const { flights } = this
+    this.#parked[flights.to[slot]].delete(slot)
+    flights.version[slot]++
+    this.#schedule(this.arrive, Math.max(flights.due[slot], this.run.now) + by, slot)
+  }
+
   /** Counts a loss that was not drawn against the protocol's budget. */
   spendLoss(): void {
     this.#losses = Math.max(0, this.#losses - 1)
@@ -334,6 +356,7 @@ export class Traffic {
   /** Schedules the arrival of a message, or the end of its service time. Nothing happens if its slot is outdated. */
   #schedule(handle: (slot: number) => void, time: number, slot: number): void {
     const version = this.flights.version[slot]
+    if (handle !== this.served) this.flights.due[slot] = time
     this.run.later(time, () => {
       if (this.flights.version[slot] === version) handle.call(this, slot)
     })

@@ -199,7 +199,7 @@ class Claim {
 
   /** Demands that nothing else had to happen before the last action. */
   #end(): void {
-    const { chaos = {}, duration = 60_000 } = this.setting.options
+    const { chaos = {} } = this.setting.options
     const end = this.actions.length
     const { envelopes } = this.schedule.model
     for (const [envelope, times] of this.#sent) {
@@ -216,7 +216,7 @@ class Claim {
       const isCrash = fault === 'crash' && this.#lastCrash > 0
       this.#before(isCrash ? this.#lastCrash : 0, end, (isCrash ? 0 : from) + microsOf(rule.every).most)
     }
-    this.#before(0, end, Math.min(toMicros(duration), this.#script()))
+    this.#before(0, end, Math.min(this.setting.duration, this.#script()))
     this.#requests.end(end)
   }
 

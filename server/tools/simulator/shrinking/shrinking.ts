@@ -205,7 +205,9 @@ function* withFewerFaults(
   const earlier = first.setting.triggers.size === 0 ? first.setting : undefined
   let best = first
   function* attempt(chaos: Chaos, faults: Options['timeline']): Generator<undefined, boolean> {
-    const fewer: Options = { ...options, chaos: { ...chaos, from, until }, timeline: faults }
+    // The recorded faults include the interventions.
+    const interventions = faults === options.timeline ? options.interventions : undefined
+    const fewer: Options = { ...options, chaos: { ...chaos, from, until }, timeline: faults, interventions }
     // A violation that comes later than in the first run is no improvement.
     const found = yield* recorded(new Setting(protocol, fewer, earlier), seed, property, effort, first.at)
     if (!found) return false

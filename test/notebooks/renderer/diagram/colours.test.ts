@@ -3,8 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { laneMarksOf } from '../../../../notebooks/renderer/plots/charts/laneChart.js'
-import { colourAt } from '../../../../notebooks/renderer/scenes/colourAt.js'
-import { momentOf } from '../../../../notebooks/renderer/scenes/moment.js'
+import { sceneRecording } from '../../../../notebooks/renderer/scenes/sources.js'
 import { readingOf } from '../../../../notebooks/renderer/trace/reading/reading.js'
 import { check, plot, protocol, simulate } from '../../../../server/api.js'
 import { colours, paletteOf } from '../../../../server/common/wire/chart/stateColours.js'
@@ -30,7 +29,9 @@ test('traces, variants, plots and scenes colour a state by its place in the mach
   const lanes = plot.states(report)
   assert.equal(laneMarksOf(lanes)('off').look, 'pn-c2')
   const [scene] = report.run.scenes
-  assert.equal(colourAt(scene, momentOf(scene, scene.to), 0), 1)
+  const { cast, frameAt } = sceneRecording(scene)
+  const [{ state }] = frameAt(scene.to).nodes
+  assert.equal(paletteOf([state], cast.stateOrder).get(state), 1)
 })
 
 test('a trace that was stored without the order still tells its states apart', () => {

@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { repository } from '../../../../scripts/locations.mjs'
 import { frameWith, isOnScreen } from '../../../support/host/looking.mjs'
+import { recordAnimation } from './animation.mjs'
 import { galleryText, scene } from './scene.mjs'
 
 const picture = path.join(repository, 'extension', 'media', 'counterexample.png')
@@ -24,6 +25,8 @@ scene('the front page', async (code, page) => {
   for (const part of [outputs.locator('h1'), output]) assert.ok(await isOnScreen(page, part))
   if (process.env.PROTOCOL_NOTEBOOK_PICTURES) await renewPicture(page, output)
 })
+
+if (process.env.PROTOCOL_NOTEBOOK_PICTURES) scene("the front page's animation", recordAnimation)
 
 /** From the editor's tab to the end of the output. */
 async function renewPicture(page, output) {

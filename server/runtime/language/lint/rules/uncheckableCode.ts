@@ -47,7 +47,7 @@ export const impureCode: Rule = {
     yield* fetchesInHandlers(index)
     const calls = (names: RegExp) => index.reader.sources.files.some(({ text }) => names.test(text))
     // A simulation has its own time and random numbers.
-    const isOnlySimulated = calls(/\b(simulate|sweep)\(/) && !calls(/\b(check|explore|doubt|frontier|cover)\(/)
+    const isOnlySimulated = calls(/\b(simulate|sweep|play)\(/) && !calls(/\b(check|explore|doubt|frontier|cover)\(/)
     const hasMeaning = (called: string) =>
       (isOnlySimulated && called in meanings) ||
       index.protocols.some(({ node }) => meanings[called]?.test(node.getSourceFile().text))

@@ -1,0 +1,45 @@
+import { forcedHues, hues } from '../plots/charts/hues.js'
+
+/** Style sheet for the stage. */
+export const stageStyle = `
+.pn-stagebox { ${hues} position: relative; flex: none; }
+.pn-stage { display: block; user-select: none; }
+.pn-stage text { font: 11px var(--vscode-font-family, system-ui, sans-serif); fill: var(--pn-fg); text-anchor: middle; }
+.pn-stage [role=button] { cursor: pointer; } .pn .pn-stage [role=button]:focus { outline: none; }
+.pn-target { fill: transparent; stroke: none; stroke-width: 1.5; }
+.pn-stage [role=button]:hover > .pn-target { fill: var(--pn-selection); }
+.pn-target.pn-isoffered { stroke: var(--pn-muted); stroke-width: 1; }
+.pn-target.pn-ischosen, .pn-stage [role=button]:focus-visible > .pn-target { stroke: var(--pn-focus); stroke-width: 2; }
+.pn-way { stroke: var(--pn-muted); stroke-opacity: .35; stroke-dasharray: 2 3; fill: none; }
+.pn-cutlink { stroke: var(--pn-purple); stroke-width: 1.5; opacity: .7; fill: none; }
+.pn-body { stroke: var(--pn-c); fill: color-mix(in srgb, var(--pn-c) 22%, var(--pn-bg)); stroke-width: 2; }
+.pn-arc { stroke: var(--pn-fg); stroke-width: 2.5; opacity: .7; fill: none; } .pn-arc + .pn-arc { stroke-width: 1.5; }
+.pn-offer { fill: var(--pn-green); stroke: var(--pn-bg); stroke-width: 3; paint-order: stroke; }
+.pn-stage .pn-actorname { font-weight: 600; font-size: 12px; }
+.pn-actorlabel, .pn-flightname { paint-order: stroke; stroke: var(--pn-bg); stroke-width: 3px; stroke-linejoin: round; }
+.pn-actorstate { font-weight: 700; } .pn-actorkey { fill: var(--pn-muted); }
+:is(.pn-actor-down, .pn-actor-absent) .pn-body { stroke: var(--pn-muted); fill: none; stroke-dasharray: 3 3; }
+.pn-actor-absent .pn-body { stroke-dasharray: 1 4; }
+:is(.pn-actor-down, .pn-actor-absent) .pn-actorname { opacity: .3; }
+.pn-crossed, .pn-lostmark { stroke: var(--pn-red); stroke-width: 2; fill: none; }
+.pn-cutoff { stroke: var(--pn-purple); stroke-dasharray: 1 5; stroke-linecap: round; fill: none; stroke-width: 3; }
+.pn-flightname { pointer-events: none; }
+.pn-stagebox .pn-marker { stroke: var(--pn-bg); stroke-width: .7; }
+.pn .pn-stagekey { display: flex; flex-wrap: wrap; justify-content: center; gap: 0 12px; font-size: 12px; min-height: 18px; }
+.pn-stagekey li { display: inline-flex; gap: 4px; align-items: center; }
+.pn-menu {
+  position: absolute; z-index: 3; overflow: auto; padding: 4px; font-size: 12px; border-radius: 5px;
+  color: var(--vscode-menu-foreground, var(--pn-fg)); background: var(--vscode-menu-background, var(--pn-bg));
+  border: 1px solid var(--vscode-menu-border, var(--pn-border)); box-shadow: 0 2px 8px var(--vscode-widget-shadow, #0004);
+}
+.pn-menu > b { display: block; padding: 2px 6px 4px; }
+.pn .pn-menu button { display: flex; gap: 7px; width: 100%; padding: 3px 6px; text-align: left; white-space: normal; color: inherit; background: none; border: 0; }
+.pn-menu button svg { flex: none; margin-top: 2px; }
+.pn .pn-menu dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0 10px; margin-top: 4px; padding: 4px 6px 2px; border-top: 1px solid var(--pn-border); }
+.pn .pn-menu :is(dt, dd) { font-size: 12px; overflow-wrap: anywhere; } .pn-menu dt { color: var(--pn-muted); }
+.pn-stagebar { display: flex; flex-wrap: wrap; gap: 4px 8px; align-items: center; }
+.pn .pn-stagebar button { display: inline-flex; gap: 4px; align-items: center; }
+.pn-tracestage { margin: 6px 0; }
+@media (prefers-reduced-motion: no-preference) { .pn-tracestage .pn-flight { transition: transform .6s ease-in-out; } }
+@media (forced-colors: active) { .pn-stagebox { ${forcedHues} } }
+`
