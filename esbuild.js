@@ -7,27 +7,25 @@
  *     --library         with --editor, also fills dist/, from the same bundles
  *     --platform NAME   takes the TypeScript 7 of another platform, such as win32-x64
  */
-import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import {
-  chmodSync,
-  copyFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { basename, dirname, join, relative } from 'node:path'
+import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { parseArgs, promisify } from 'node:util'
+import { parseArgs } from 'node:util'
 import { build, context } from 'esbuild'
+import { copy } from './scripts/build/copy.mjs'
+import { plugins } from './scripts/build/plugins.mjs'
+import {
+  copyTypes,
+  emitDeclarations,
+  entryPoints,
+  typedPackages,
+  writeEntryTypes,
+  writeFallbackTypes,
+} from './scripts/build/types.mjs'
 import { importSource } from './scripts/importSource.mjs'
-import { copyCompiler, ownPlatform, tsc } from './scripts/nativeCompiler.mjs'
+import { copyCompiler, ownPlatform } from './scripts/nativeCompiler.mjs'
 import { noticesFor } from './scripts/notices/notices.mjs'
-import { usedDeclarations } from './scripts/usedDeclarations.mjs'
 
 const root = dirname(fileURLToPath(import.meta.url))
 const {
@@ -116,116 +114,6 @@ const bundles = [
 ].filter(({ file }) => library || isForEditor(file))
 
 /**
- * TypeScript is several times the size of all the rest: one file of it serves every bundle. One module of each loads
- * it, because esbuild would copy its 2,200 exports for every importer.
- */
-const shareTypeScript = {
-  name: 'share TypeScript',
-  setup({ initialOptions, onResolve, onLoad }) {
-    // Some commands do not need it. Besides, an ES module would first search all of it for the names of its exports.
-    const isLazy = initialOptions.format === 'esm' || initialOptions.outfile.endsWith('cli.cjs')
-    const lazy = `import module from 'node:module'
-      const load = module.createRequire(import.meta.url)
-      let ts
-      export default new Proxy({}, { get: (_, name) => (ts ??= load('./typescript.cjs'))[name] })`
-    const contents = isLazy ? lazy : "export default require('./typescript.cjs')"
-    onResolve({ filter: /^typescript$/ }, ({ path }) => ({ path, namespace: 'required' }))
-    onResolve({ filter: /^\.\/typescript\.cjs$/ }, ({ path }) => ({ path, external: true }))
-    onLoad({ filter: /^/, namespace: 'required' }, () => ({ contents }))
-  },
-}
-
-/** These packages build large tables when they are loaded, of emoji and of HTML's entities. That waits for their first call. */
-const deferTables = {
-  name: 'defer tables',
-  setup({ initialOptions, onResolve, onLoad }) {
-    // V8 would compile such an expression as soon as it reads the bundle.
-    initialOptions.supported = { ...initialOptions.supported, 'regexp-set-notation': false }
-    onResolve({ filter: /^(string-width|markdown-it)$/ }, ({ path }) => ({ path, namespace: 'deferred' }))
-    onLoad({ filter: /^/, namespace: 'deferred' }, ({ path }) => ({
-      contents: `export default (...args) => require(${JSON.stringify(fileURLToPath(import.meta.resolve(path)))}).default(...args)`,
-      resolveDir: root,
-    }))
-  },
-}
-
-/**
- * Imports of the list of features that a bundle leaves out. A kernel has no command. `run` starts without the other
- * commands, because they contain the engines, which it leaves to its kernels.
- */
-const omitted = {
-  'kernel.cjs': /\/(frontends|reporters|grading)\/|(Command|\/arguments)\.js$/,
-  'run-cli.cjs': /(Command|\/fault)\.js$/,
-}
-
-const omitCommands = {
-  name: 'omit commands',
-  setup({ initialOptions, onResolve }) {
-    const bundle = basename(initialOptions.outfile)
-    if (!omitted[bundle]) return
-    onResolve({ filter: omitted[bundle] }, ({ path, importer }) => {
-      const isListed = /(features.index|terminal.commands)\.ts$/.test(importer)
-      const isOwn = bundle === 'run-cli.cjs' && path.includes('/run/')
-      return isListed && !isOwn ? { path, external: true, sideEffects: false } : undefined
-    })
-  },
-}
-
-/** The kernel prefers the XState of the notebook's project to the one in its bundle. */
-const preferProjectXState = {
-  name: "prefer the project's XState",
-  setup({ initialOptions, onResolve, onLoad }) {
-    if (!initialOptions.outfile.endsWith('kernel.cjs')) return
-    onResolve({ filter: /^xstate(\/|$)/, namespace: 'file' }, ({ path }) => ({ path, namespace: 'preferred' }))
-    onLoad({ filter: /^/, namespace: 'preferred' }, ({ path }) => ({
-      contents: `const { projectXState } = require('./server/runtime/execution/modules/projectXState.ts')
-        module.exports = projectXState('${path}') ?? require('${path}')`,
-      resolveDir: root,
-    }))
-  },
-}
-
-/** The drivers take what is public of the model from the API, so that there is one class `ProtocolError`. */
-const shareModel = {
-  name: 'share the model',
-  setup({ initialOptions, onResolve, onLoad }) {
-    if (!initialOptions.outfile.endsWith('drivers.cjs')) return
-    onResolve({ filter: /\/model\/index\.js$|^\.\/api\.cjs$/ }, () => ({ path: './api.cjs', external: true }))
-    onResolve({ filter: /\/refusal\.js$/, namespace: 'file' }, () => ({ path: 'refusal', namespace: 'shared' }))
-    onLoad({ filter: /^/, namespace: 'shared' }, () => ({
-      contents: "export * from './protocols/model/refusal.ts'; export { ProtocolError } from './api.cjs'",
-      resolveDir: root,
-    }))
-  },
-}
-
-/** lua-redis-wasm imports its glue code by a computed name, which code in a kernel cannot do. */
-const bundleLua = {
-  name: 'bundle Lua',
-  setup({ onLoad }) {
-    onLoad({ filter: /[\\/]lua-redis-wasm[\\/]dist[\\/]index\.node\.mjs$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace('import(moduleUrl)', "import('./redis_lua.mjs')"),
-    }))
-  },
-}
-
-/**
- * The renderer fetches what draws statecharts, plots, maps, schedules or further reports when there is one to draw. Each bundle
- * is named after its folder. An exported page can fetch nothing, so it has the whole renderer.
- */
-const loadOnDemand = {
-  name: 'load on demand',
-  setup({ initialOptions, onResolve }) {
-    if (initialOptions.outfile.endsWith('whole-renderer.js')) return
-    onResolve({ filter: /\/entry\.js$/ }, ({ kind, path, resolveDir }) =>
-      kind === 'dynamic-import'
-        ? { path: `./${basename(join(resolveDir, path, '..'))}.js`, external: true }
-        : undefined,
-    )
-  },
-}
-
-/**
  * Node.js 20 refuses `import()` in code that starts from V8's code cache. So the import of a fixed name becomes
  * `require`, and that of a computed name fails the build: use server/runtime/execution/bundles.ts.
  */
@@ -243,7 +131,7 @@ function optionsOf({ file, entry, options, names, startsQuickly, isForeign }) {
     outfile: join(dist, startsQuickly ? 'code' : '', file),
     absWorkingDir: root,
     bundle: true,
-    plugins: [shareTypeScript, deferTables, omitCommands, preferProjectXState, shareModel, bundleLua, loadOnDemand],
+    plugins,
     metafile: true,
     // ours keep their names: users send us stacks
     minifyWhitespace: isSmall,
@@ -263,68 +151,6 @@ function finishBundle(file) {
   const escaped = (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`
   const text = readFileSync(file, 'utf8').replace(/[\u0080-\uffff]/g, escaped)
   writeFileSync(file, `${text}// digest ${createHash('sha1').update(text).digest('hex')}\n`)
-}
-
-/** The declarations of what programs import, by the name of its files in dist/. */
-const entryPoints = { api: 'server/api.d.ts', drivers: 'protocols/drivers/index.d.ts' }
-
-/** Further threads would each compute XState's types again. */
-function emitDeclarations() {
-  const args = [tsc, '-p', 'server/tsconfig.api.json', '--outDir', declarations, '--singleThreaded']
-  return promisify(execFile)(process.execPath, args, { cwd: root })
-}
-
-/** Only npm's package needs the declarations in one file, which takes API Extractor longer than all bundles take. */
-async function writeEntryTypes(file, types, hasLibrary) {
-  if (production && hasLibrary)
-    (await import('./scripts/publicApi.js')).writeDeclarations(join(declarations, types), file)
-  else writeFileSync(file, `export * from './types/protocol-notebook/${types.replace('.d.ts', '.js')}'\n`)
-  copyFileSync(file, file.replace(/ts$/, 'cts'))
-}
-
-/** Packages whose declarations every notebook has. */
-const typedPackages = ['xstate', '@types/node', '@types-22/node', '@types-24/node', '@types-26/node', 'undici-types']
-
-/** Writes the declarations of the libraries for the language service, in the folders of server/runtime/language/types/typesLayout.ts. */
-function copyTypes() {
-  const types = join(dist, 'types')
-  const lib = join(root, 'node_modules/typescript/lib')
-  for (const name of readdirSync(lib)) {
-    if (/^lib\.(es|decorators).*\.d\.ts$/.test(name) && !name.endsWith('.full.d.ts'))
-      copy(lib, name, join(types, 'typescript-lib'))
-  }
-  for (const folder of typedPackages.map((name) => join('node_modules', name))) {
-    for (const name of readdirSync(join(root, folder), { recursive: true })) {
-      // These are for earlier versions of TypeScript.
-      if (/^ts\d/.test(name)) continue
-      if (/\.d\.m?ts$|(^|[/\\])package\.json$/.test(name)) copy(root, join(folder, name), types)
-    }
-  }
-  const parts = join(root, 'protocols/library/parts')
-  for (const name of readdirSync(parts).filter((each) => each.endsWith('.ts'))) copy(parts, name, join(types, 'parts'))
-  for (const [path, text] of usedDeclarations(Object.values(entryPoints).map((name) => join(declarations, name)))) {
-    const target = join(types, 'protocol-notebook', relative(declarations, path))
-    mkdirSync(dirname(target), { recursive: true })
-    writeFileSync(target, text)
-  }
-}
-
-/** For extension/fallbackTypes.ts. Each name is a pattern, because a pattern gives way to an installed package. */
-function writeFallbackTypes() {
-  const specifiers = ['.', 'node_modules/xstate'].flatMap((folder) => {
-    const { name, exports } = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'))
-    return Object.keys(exports).flatMap((path) => (path.endsWith('.json') ? [] : name + path.slice(1)))
-  })
-  const declared = (name) => `declare module '${name.replace(/.$/, '*$&')}' { export * from '${name}' }\n`
-  const folder = join(dist, 'types/fallback')
-  // Outside `node_modules`, an automatic import would name a path into this version of the extension.
-  const library = join(folder, 'node_modules/protocol-notebook')
-  cpSync(join(dist, 'types/protocol-notebook'), library, { recursive: true })
-  const exports = { '.': `./${entryPoints.api}`, './drivers': `./${entryPoints.drivers}` }
-  writeFileSync(join(library, 'package.json'), JSON.stringify({ type: 'module', exports }))
-  // Without a manifest here, `protocol-notebook` would mean the enclosing package.
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module' }))
-  writeFileSync(join(folder, 'index.d.ts'), specifiers.map(declared).join(''))
 }
 
 /** Node.js would end a damaged installation with exit code 1, which means a violation. */
@@ -356,7 +182,7 @@ async function writeEntries(folder, hasLibrary) {
   writeFileSync(entry('main.cjs'), `module.exports = require(${choice})\n`)
   for (const [name, types] of Object.entries(entryPoints)) {
     if (hasLibrary) writeFileSync(entry(`${name}.js`), `export * from './${name}.cjs'\n`)
-    await writeEntryTypes(entry(`${name}.d.ts`), types, hasLibrary)
+    await writeEntryTypes(entry(`${name}.d.ts`), types, declarations, production && hasLibrary)
   }
 }
 
@@ -367,19 +193,13 @@ async function writeSnippets() {
   writeFileSync(join(dist, 'snippets.json'), JSON.stringify(Object.fromEntries(entries)))
 }
 
-function copy(from, name, to) {
-  const target = join(to, name)
-  mkdirSync(dirname(target), { recursive: true })
-  copyFileSync(join(from, name), target)
-}
-
 // esbuild is a Go program, and would spend much of its time on collecting garbage. So would TypeScript 7.
 process.env.GOGC ??= '400'
 rmSync(dist, { recursive: true, force: true })
 const missing = bundles.filter(({ entry }) => !existsSync(join(root, entry)))
 const present = bundles.filter((bundle) => !missing.includes(bundle))
 const faults = missing.map(({ file, entry }) => `dist/${file} was not built: its entry ${entry} does not exist`)
-const emitted = emitDeclarations().catch((error) => faults.push(error.stdout || error.message))
+const emitted = emitDeclarations(declarations).catch((error) => faults.push(error.stdout || error.message))
 if (watch) {
   for (const bundle of present) await (await context(optionsOf(bundle))).watch()
 } else {
@@ -396,8 +216,8 @@ if (watch) {
 }
 try {
   await emitted
-  copyTypes()
-  writeFallbackTypes()
+  copyTypes(declarations, dist)
+  writeFallbackTypes(dist)
   copyCompiler(platform, join(dist, 'compiler'))
   // Their packages look for these beside the bundle.
   copy(join(root, 'node_modules/libpg-query/wasm'), 'libpg-query.wasm', dist)
