@@ -41,7 +41,7 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
         RESULTS: ${{ inputs.results }}
         MATRIX: ${{ inputs.matrix }}
-      run: node "$GITHUB_ACTION_PATH/ci/action.mjs"
+      run: node "$GITHUB_ACTION_PATH/action/action.mjs"
 
     # The build is saved at once, because actions/cache would save nothing in a job that finds a violation.
     - id: build
@@ -50,7 +50,7 @@ runs:
         path: ${{ steps.plan.outputs.dist }}
         key: ${{ steps.plan.outputs.build-key }}
     - shell: bash
-      run: sh "$GITHUB_ACTION_PATH/ci/build.sh"
+      run: sh "$GITHUB_ACTION_PATH/action/build.sh"
     - if: steps.build.outputs.cache-hit != 'true'
       uses: actions/cache/save@v6
       with:
@@ -75,7 +75,7 @@ runs:
       run: |
         args=()
         while IFS= read -r -d '' word; do args+=("$word"); done < "$ARGUMENTS_FILE"
-        exec sh "$GITHUB_ACTION_PATH/ci/check.sh" "${args[@]}"
+        exec sh "$GITHUB_ACTION_PATH/action/check.sh" "${args[@]}"
 
     - if: inputs.merge != ''
       uses: actions/download-artifact@v8
@@ -91,7 +91,7 @@ runs:
         shopt -s nullglob
         files=("$SHARDS"/*/results.json)
         [ "${#files[@]}" -gt 0 ] || files=("$SHARDS/results.json")
-        exec sh "$GITHUB_ACTION_PATH/ci/check.sh" --merge "${files[@]}"
+        exec sh "$GITHUB_ACTION_PATH/action/check.sh" --merge "${files[@]}"
 
     - if: always() && steps.plan.outputs.name != ''
       uses: actions/upload-artifact@v7

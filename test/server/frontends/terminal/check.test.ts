@@ -1,6 +1,16 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -10,17 +20,17 @@ import { pingPong } from '../../runtime/execution/protocols.js'
 
 const root = fileURLToPath(new URL('../../../../..', import.meta.url))
 
-longTest('ci/check.sh marks the transition that breaks a property, and keeps the results', (context) => {
+longTest('action/check.sh marks the transition that breaks a property, and keeps the results', (context) => {
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
   context.after(() => rmSync(folder, { recursive: true }))
   const [clone, project] = ['clone', 'project'].map((name) => join(folder, name))
   for (const each of [join(clone, 'dist'), project]) mkdirSync(each, { recursive: true })
   // A clone in which the program is built already.
-  cpSync(join(root, 'ci'), join(clone, 'ci'), { recursive: true })
+  cpSync(join(root, 'action'), join(clone, 'action'), { recursive: true })
   symlinkSync(cli, join(clone, 'dist/cli.js'))
   writeFileSync(join(project, 'ping.protocol.md'), `\`\`\`ts protocol\n${pingPong}\nawait check(pingPong)\n\`\`\`\n`)
   const check = (...args: string[]) =>
-    spawnSync('sh', [join(clone, 'ci/check.sh'), ...args], {
+    spawnSync('sh', [join(clone, 'action/check.sh'), ...args], {
       ...{ cwd: project, encoding: 'utf8' },
       env: { ...process.env, GITHUB_ACTIONS: 'true', GITHUB_WORKSPACE: project, GITHUB_STEP_SUMMARY: '' },
     })
@@ -40,13 +50,36 @@ longTest('ci/check.sh marks the transition that breaks a property, and keeps the
   assert.match(merged.stdout, /^::error file=ping\.protocol\.md/m)
 })
 
+test('ci/check.sh, which older pipelines name, forwards its arguments, its folder and the exit code', (context) => {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
+  context.after(() => rmSync(folder, { recursive: true }))
+  const clone = join(folder, 'a clone')
+  for (const name of ['action', 'ci']) cpSync(join(root, name), join(clone, name), { recursive: true })
+  mkdirSync(join(clone, 'dist'))
+  const echo = 'console.log(JSON.stringify([process.cwd(), ...process.argv.slice(2)])); process.exitCode = 3'
+  writeFileSync(join(clone, 'dist/cli.js'), echo)
+  const [older, present] = ['ci', 'action'].map((name) =>
+    spawnSync('sh', [`a clone/${name}/check.sh`, '--grep', 'two phase'], { cwd: folder, encoding: 'utf8' }),
+  )
+  assert.equal(older.status, 3, older.stderr)
+  assert.equal(older.stdout, present.stdout)
+  const [cwd, command, ...args] = JSON.parse(older.stdout)
+  assert.deepEqual([cwd, command, ...args.slice(-2)], [folder, 'run', '--grep', 'two phase'])
+})
+
+test('the scripts that action.yml names exist', () => {
+  const named = [...readFileSync(join(root, 'action.yml'), 'utf8').matchAll(/\$GITHUB_ACTION_PATH\/([^"]+)/g)]
+  const present = readdirSync(join(root, 'action')).map((name) => `action/${name}`)
+  assert.deepEqual(new Set(named.map(([, path]) => path)), new Set(present))
+})
+
 /** Runs the first step of action.yml in a folder with a copy of it. @returns its outputs, and the CLI's arguments */
 function planIn(folder: string, inputs: Record<string, string>) {
   const output = join(folder, 'output')
   writeFileSync(output, '')
   const defaults = { NOTEBOOKS: '.', ARGUMENTS: '', RESULTS: 'protocol-results', MATRIX: 'null', GITHUB_JOB: 'job' }
   const env = { ...process.env, ...defaults, ...inputs, GITHUB_OUTPUT: output, RUNNER_TEMP: folder }
-  const { status, stderr } = spawnSync(process.execPath, [join(folder, 'clone/ci/action.mjs')], {
+  const { status, stderr } = spawnSync(process.execPath, [join(folder, 'clone/action/action.mjs')], {
     env,
     encoding: 'utf8',
   })
@@ -59,7 +92,7 @@ function planIn(folder: string, inputs: Record<string, string>) {
 test('the action passes its inputs as words, and names the jobs of a matrix apart', (context) => {
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
   context.after(() => rmSync(folder, { recursive: true }))
-  cpSync(join(root, 'ci'), join(folder, 'clone/ci'), { recursive: true })
+  cpSync(join(root, 'action'), join(folder, 'clone/action'), { recursive: true })
   const { outputs, args } = planIn(folder, {
     ARGUMENTS: `--grep "two phase" --traces='my traces' $(id);`,
     NOTEBOOKS: "a/**/{x,y}*.md\n  'b c'\nbob's.protocol.md\n",
