@@ -17,7 +17,7 @@ import { assertRightDesigns } from './rightDesigns.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 
-/** File with the expected results of a notebook. `accept.ts` writes it. */
+/** File with the expected results of a notebook. `test/update.ts` writes it. */
 export const expectedFile = (name: string): string => join(root, 'test/notebooks/gallery/results', `${name}.txt`)
 
 /** Nested data that takes several lines, or parts of it that are cut short. */

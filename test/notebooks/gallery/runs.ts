@@ -13,7 +13,7 @@ const isHere = (line: string) => hasPython || !line.includes(' in Python |')
 
 function assertResults(name: string, results: (name: string) => string): void {
   const file = expectedFile(name)
-  assert.ok(existsSync(file), `Run "node out/test/notebooks/gallery/accept.js ${name}", and read what it writes.`)
+  assert.ok(existsSync(file), `Run "npm run update -- results ${name}", and read what it writes.`)
   assert.deepEqual(results(name).split('\n'), readFileSync(file, 'utf8').split('\n').filter(isHere))
 }
 
@@ -24,7 +24,11 @@ export function testRun(name: string): void {
     await context.test('has its results', () => assertResults(name, results))
     await context.test('stays below the ceilings on its work', () => {
       const excess = excessOf(name, work)
-      assert.deepEqual(excess, [], `${excess.join('\n')}\nIf this work is worth its cost, run "npm run ceilings".`)
+      assert.deepEqual(
+        excess,
+        [],
+        `${excess.join('\n')}\nIf this work is worth its cost, run "npm run update -- ceilings".`,
+      )
     })
   })
 }

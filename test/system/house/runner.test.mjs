@@ -118,6 +118,6 @@ test('the long tests run each large notebook, and doubt each subject', () => {
   assert.deepEqual(
     wanted.filter((name) => !names.includes(name)),
     [],
-    'Pin their results with accept.js.',
+    'Pin them with "npm run update -- results NAME", or "npm run update -- doubts NAME".',
   )
 })

@@ -1,4 +1,4 @@
-/** Doubting the gallery and the library's parts finds exactly what `accepted/NAME.txt` lists. `accept.ts` writes it. */
+/** Doubting the gallery and the library's parts finds exactly what `accepted/NAME.txt` lists. `test/update.ts` writes it. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'

@@ -4,6 +4,6 @@ import { test } from 'node:test'
 import { readmeFile, readmeText } from './readme.js'
 
 test("the gallery's index is current", async () => {
-  const advice = 'Run `node out/test/notebooks/gallery/readme/accept.js`.'
+  const advice = 'Run `npm run update -- index`.'
   assert.equal(readFileSync(readmeFile, 'utf8'), await readmeText(), advice)
 })

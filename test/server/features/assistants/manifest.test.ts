@@ -5,7 +5,7 @@ import { english, manifest } from '../../../extension/localisation/manifest.js'
 import { languageModelTools } from './toolManifest.js'
 
 test('the manifest of the extension declares the tools as other clients get them', () => {
-  const advice = 'node out/test/server/features/assistants/accept.js writes them'
+  const advice = 'npm run update -- tools writes them'
   assert.deepEqual(manifest.contributes.languageModelTools, JSON.parse(JSON.stringify(languageModelTools)), advice)
   for (const [name, { title }] of Object.entries(tools)) assert.equal(english[`tool.${name}`], title)
 })

@@ -51,6 +51,7 @@ longTest('action/check.sh marks the transition that breaks a property, and keeps
 })
 
 test('ci/check.sh, which older pipelines name, forwards its arguments, its folder and the exit code', (context) => {
+  if (process.platform === 'win32') return context.skip('Windows has no sh')
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
   context.after(() => rmSync(folder, { recursive: true }))
   const clone = join(folder, 'a clone')
