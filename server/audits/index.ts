@@ -3,7 +3,7 @@
 import type { Protocol } from '../../protocols/model/index.js'
 import type { SearchingAudit } from '../engine/checker/attempts/attempt.js'
 import { livingKeys } from '../engine/checker/attempts/rules/livingKeys.js'
-import { featureAudits } from '../engine/checker/audit.js'
+import { hooks } from '../engine/code/hooks.js'
 import type { Advisor } from '../engine/search/index.js'
 import { advice } from './advice/advice.js'
 import type { SizeAdvisor } from './advice/sizeAdvisor.js'
@@ -21,7 +21,7 @@ import { untestedByCheck } from './vacuity/withUntested.js'
 export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] => [
   { read: readCoverage },
   assumptions,
-  ...featureAudits.flatMap((auditOf) => auditOf(protocol) ?? []),
+  ...[hooks.auditOf?.(protocol) ?? []].flat(),
   livingKeys(),
   { rule: seekTraps },
   new Vacuity(protocol),

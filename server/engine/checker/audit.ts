@@ -35,8 +35,11 @@ export interface SearchNotes {
   annotate?(report: CheckReport): CheckReport
 }
 
-/** A feature adds the function that makes its audit, for the protocols that use it. */
-export const featureAudits: ((protocol: Protocol) => Audit | undefined)[] = []
+declare module '../code/hooks.js' {
+  interface Hooks {
+    auditOf(protocol: Protocol): Audit | undefined
+  }
+}
 
 export function* examineWith(audits: readonly Audit[], search: Search, report: CheckReport): Generator<void, void> {
   for (const audit of audits) yield* audit.examine?.(search, report) ?? []

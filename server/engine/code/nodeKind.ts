@@ -2,6 +2,7 @@
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Untested } from '../../common/wire/untested.js'
+import { hooks } from './hooks.js'
 
 export interface NodeKind {
   /** The library has written its states and actions. They skip no effect, and give the user's code only copies. */
@@ -37,15 +38,12 @@ export interface NodeKind {
   isWrittenOnError?(protocol: Protocol, key: { readonly role: string; readonly path: readonly string[] }): boolean
 }
 
-/** A feature adds the function that recognises its machines. */
-export const nodeKinds: ((machine: AnyStateMachine) => NodeKind | undefined)[] = []
+declare module './hooks.js' {
+  interface Hooks {
+    kindOf(machine: AnyStateMachine): NodeKind | undefined
+  }
+}
 
 const plainMachine: NodeKind = {}
 
-export function kindOf(machine: AnyStateMachine): NodeKind {
-  for (const recognise of nodeKinds) {
-    const kind = recognise(machine)
-    if (kind) return kind
-  }
-  return plainMachine
-}
+export const kindOf = (machine: AnyStateMachine): NodeKind => hooks.kindOf?.(machine) ?? plainMachine

@@ -3,6 +3,7 @@ import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
+import { hooks } from '../code/hooks.js'
 
 export interface BaselineLimits {
   readonly states?: number
@@ -35,9 +36,14 @@ export interface Baseline {
   explain(property: object, state: object): string
 }
 
-/** A feature adds its own. */
-export const baselines: Baseline[] = []
+declare module '../code/hooks.js' {
+  interface Hooks {
+    baseline: Baseline
+  }
+}
 
 /** @param properties a list, or by their names */
-export const baselineOf = (properties: object): Baseline | undefined =>
-  baselines.find(({ isUsedBy }) => Object.values(properties).some(isUsedBy))
+export function baselineOf(properties: object): Baseline | undefined {
+  const { baseline } = hooks
+  return baseline && Object.values(properties).some(baseline.isUsedBy) ? baseline : undefined
+}

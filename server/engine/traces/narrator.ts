@@ -1,6 +1,7 @@
 /** How a trace shows local states and steps. A feature whose machines keep records of their own has another way. */
 import { nodeChanges } from '../../common/wire/trace/changes.js'
 import type { Change, NodeState, TraceAction, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import { hooks } from '../code/hooks.js'
 import { type LocalEvent, type Model, nodeStateOf, type Step } from '../semantics/index.js'
 
 export interface NarratedStep {
@@ -39,10 +40,13 @@ export interface Narrator {
   annotator?(model: Model): Annotator
 }
 
-/** A feature adds the function that recognises its models. */
-export const narrators: ((model: Model) => Narrator | undefined)[] = []
+declare module '../code/hooks.js' {
+  interface Hooks {
+    narratorOf(model: Model): Narrator | undefined
+  }
+}
 
 const state: Narrator['state'] = (model, local) => nodeStateOf(model.localStates.all[local])
 const plain: Narrator = { state, changes: (model, was, became) => nodeChanges(state(model, was), state(model, became)) }
 
-export const narratorOf = (model: Model): Narrator => narrators.flatMap((each) => each(model) ?? [])[0] ?? plain
+export const narratorOf = (model: Model): Narrator => hooks.narratorOf?.(model) ?? plain

@@ -5,11 +5,8 @@
 import './replay/runtime.js'
 import { type AsyncTraits, asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { getOrMake } from '../../common/wire/collections.js'
-import { featureAudits } from '../../engine/checker/audit.js'
-import { type NodeKind, nodeKinds } from '../../engine/code/nodeKind.js'
-import { baselines } from '../../engine/properties/baseline.js'
-import { narrators } from '../../engine/traces/narrator.js'
-import { runAudits } from '../../tools/simulator/campaign/runAudit.js'
+import { installHooks } from '../../engine/code/hooks.js'
+import type { NodeKind } from '../../engine/code/nodeKind.js'
 import { handlerAudit, simulatedHandlers, untestedByDeclaration } from './audit.js'
 import { writesIn } from './ran/writes.js'
 import { serialOrders } from './serial/report.js'
@@ -39,11 +36,13 @@ function describe(traits: AsyncTraits): NodeKind {
 
 const kinds = new WeakMap<AsyncTraits, NodeKind>()
 
-nodeKinds.push((machine) => {
-  const traits = asyncTraitsOf(machine)
-  return traits && getOrMake(kinds, traits, () => describe(traits))
+installHooks({
+  kindOf(machine) {
+    const traits = asyncTraitsOf(machine)
+    return traits && getOrMake(kinds, traits, () => describe(traits))
+  },
+  narratorOf: (model) => (model.nodes.some(({ kind }) => kind.isGenerated) ? narrator : undefined),
+  baseline: serialOrders,
+  auditOf: handlerAudit,
+  runAudit: simulatedHandlers,
 })
-narrators.push((model) => (model.nodes.some(({ kind }) => kind.isGenerated) ? narrator : undefined))
-baselines.push(serialOrders)
-featureAudits.push(handlerAudit)
-runAudits.push(simulatedHandlers)

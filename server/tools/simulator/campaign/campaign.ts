@@ -6,6 +6,7 @@
 import os from 'node:os'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/wire/simulation/simulation.js'
+import { hooks } from '../../../engine/code/hooks.js'
 import { now, pure } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import { stalledClients } from '../account.js'
@@ -70,8 +71,9 @@ export class Campaign {
 
   #audit(): void {
     const { notes, early, warnings } = this.#tally
-    for (const [audit, all] of notes)
-      for (const warning of audit.warningsOf(all, this.#work.setting.protocol, early === 0)) warnings.add(warning)
+    if (!notes) return
+    for (const warning of hooks.runAudit!.warningsOf(notes, this.#work.setting.protocol, early === 0))
+      warnings.add(warning)
   }
 
   /** Makes all runs, and the report. @param showsRun false if only the totals are of interest */

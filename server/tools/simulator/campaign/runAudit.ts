@@ -11,5 +11,8 @@ export interface RunAudit<Notes = unknown> {
   warningsOf(notes: Notes, protocol: Protocol, isComplete: boolean): string[]
 }
 
-/** A feature adds its own. */
-export const runAudits: RunAudit[] = []
+declare module '../../../engine/code/hooks.js' {
+  interface Hooks {
+    runAudit: RunAudit
+  }
+}

@@ -4,12 +4,12 @@ import type { Assumption } from '../../../common/wire/assumptions.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { formsOf, metricOf, nameOf, unitOfNumber } from '../../../common/wire/simulation/metrics.js'
 import type { Histogram, Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import { hooks } from '../../../engine/code/hooks.js'
 import { latenciesOf, withoutPartialCounts } from '../metrics/operations.js'
 import { Effects } from '../record/effects.js'
 import { Merged } from '../record/record.js'
 import { toMillis } from '../run/time.js'
 import type { Setting } from '../setting.js'
-import { type RunAudit, runAudits } from './runAudit.js'
 import type { Result, Shrinking } from './work.js'
 
 /** Maximum number of runs that are listed. */
@@ -55,7 +55,8 @@ export class Tally {
   readonly warnings = new Set<string>()
   /** By their JSON. */
   readonly standIns = new Map<string, Assumption>()
-  readonly notes = new Map<RunAudit, unknown>()
+  /** Those of the `RunAudit`, merged. */
+  notes: unknown
   /** The first violations of each property, in the order of the runs. */
   readonly violations: Shrinking[] = []
 
@@ -98,12 +99,9 @@ export class Tally {
     })
   }
 
-  add({ plan, summary, measured, histograms, warnings = [], standIns = [], notes = [], effects = [] }: Result): void {
+  add({ plan, summary, measured, histograms, warnings = [], standIns = [], notes, effects = [] }: Result): void {
     this.effects.addRun(effects)
-    for (const [at, audit] of runAudits.entries()) {
-      const earlier = this.notes.get(audit)
-      if (notes[at]) this.notes.set(audit, earlier ? audit.merge(earlier, notes[at]) : notes[at])
-    }
+    if (notes) this.notes = this.notes ? hooks.runAudit!.merge(this.notes, notes) : notes
     for (const each of standIns) this.standIns.set(JSON.stringify(each), each)
     for (const warning of warnings) this.warnings.add(warning)
     this.count++

@@ -4,6 +4,7 @@ import type { EventObject } from 'xstate'
 import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
 import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
 import type { RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import { hooks } from '../../../engine/code/hooks.js'
 import { substitutionsOf } from '../../../engine/confinement/index.js'
 import { MachineError, skippedWarnings } from '../../../engine/semantics/index.js'
 import { attachRun } from '../../../engine/traces/writer.js'
@@ -16,7 +17,6 @@ import { type Options, Setting } from '../setting.js'
 import { Effort } from '../shrinking/effort.js'
 import { type Recorded, type SmallTrace, shrunk } from '../shrinking/shrinking.js'
 import { type Fresh, RunCoverage } from './coverage.js'
-import { runAudits } from './runAudit.js'
 
 /** Plan of one run. */
 export interface Plan {
@@ -41,8 +41,8 @@ export interface Result {
   readonly warnings?: readonly string[]
   /** Likewise for what has stood in for the application around the machines. */
   readonly standIns?: readonly Assumption[]
-  /** Likewise for the notes of each of the `runAudits`. */
-  readonly notes?: readonly unknown[]
+  /** Likewise for the notes of the `RunAudit`. */
+  readonly notes?: unknown
 }
 
 /** A violation that is to be shrunk. */
@@ -192,7 +192,7 @@ export function resultOf(run: Run, plan: Plan, coverage: RunCoverage): Result {
     warnings: [...skippedWarnings(model.nodes), ...run.ledger.warnings],
     effects: [...run.effects.all],
     standIns: substitutionsOf(model).filter(isStandIn),
-    notes: runAudits.map((audit) => audit.notesOf(model)),
+    notes: hooks.runAudit?.notesOf(model),
     histograms: run.measured.meter?.histograms ?? [],
     fresh: coverage.taken(),
   }

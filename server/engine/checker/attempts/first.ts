@@ -1,0 +1,61 @@
+/** The search that the options ask for. `server/strategies/index.ts` says which others may follow. */
+import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { inTask } from '../../confinement/index.js'
+import { baselineOf } from '../../properties/index.js'
+import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../search/index.js'
+import { refuseUnknownOrder } from '../../semantics/index.js'
+import { type Attempt, only } from './attempt.js'
+import { noEvidence } from './evidence.js'
+import type { AttemptLoop } from './loop.js'
+import type { Thresholds } from './scheduler/thresholds.js'
+
+export function firstAttempt(given: Protocol, options: SearchOptions, thresholds: Thresholds): Attempt {
+  const { reductions, checkpoint, cluster } = options
+  const declared = baselineOf(given.properties)?.renewed(given) ?? given
+  // A hunt need not be finite.
+  const protocol = prepared(
+    only(declared, options.only),
+    declared,
+    options.order === 'hunt' ? ['manyIds', 'freshIds'] : [],
+  )
+  refuseUnknownOrder(protocol)
+  if (reductions === 'verify' && checkpoint !== undefined && !cluster)
+    throw new ProtocolError(
+      "`reductions: 'verify'` makes several searches, which cannot share a file. Remove `checkpoint`.",
+    )
+  return {
+    purpose: 'asked',
+    declared,
+    protocol,
+    options: {
+      ...options,
+      ...(options.everyFailure && { complete: true }),
+      ...(typeof reductions === 'object' && { askedFor: reductions }),
+    },
+    thresholds,
+    audits: [],
+    premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
+    evidence: noEvidence(protocol),
+  }
+}
+
+/** Runs the attempt after what it builds on: the baseline of its properties, and the steps of `from`. */
+export function runFirst(loop: AttemptLoop, asked: Attempt): Promise<CheckReport> {
+  const search = async (changes?: SearchOptions) => {
+    const first = { ...asked, options: { ...asked.options, ...changes } }
+    return loop.run(asked.options.from ? await withFrom(first) : first)
+  }
+  const baseline = baselineOf(asked.protocol.properties)
+  return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
+}
+
+/** Following `from` runs the machines, so it has to wait until their effects are watched. */
+async function withFrom(attempt: Attempt): Promise<Attempt> {
+  const { protocol, declared, options } = attempt
+  const { startingFrom } = await import('../../following/index.js')
+  return inTask(() => {
+    const prefixed = prepared(startingFrom(unprepared(protocol), options), declared, incidentsOf(protocol))
+    return { ...attempt, protocol: prefixed, evidence: noEvidence(prefixed) }
+  })
+}
