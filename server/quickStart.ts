@@ -49,7 +49,8 @@ export function quickStart(module: NodeJS.Module, v8Flags?: string): void {
   const cachedData = stored && unlessThrown(() => readCache(stored))
   // Node.js keeps a long Latin-1 text outside the heap, and need not decode it.
   const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), {
-    ...{ filename: scriptName, columnOffset: -head.length },
+    filename: scriptName,
+    columnOffset: -head.length,
     ...(cachedData && { cachedData }),
     importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
   })

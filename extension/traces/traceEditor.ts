@@ -174,7 +174,11 @@ export class TraceEditor implements Disposable {
     this.#drawn = key
     this.#panel.title = l10n.t('Trace: {0}', property)
     const value: TraceBeside = {
-      ...{ type: 'trace', version: 1, protocol, property, isRunning },
+      type: 'trace',
+      version: 1,
+      protocol,
+      property,
+      isRunning,
       ...(found && { found: { trace: found.trace, report: found.report } }),
     }
     const state: SavedState = { ...name, notebook: cell.notebook.uri.toString(), cell: Math.max(0, cell.index) }

@@ -28,7 +28,9 @@ export function WalkScreen({ walk, keys, reading }: Props) {
   const view = useMemo(() => viewOf(reading, { ...optionsFor(trace), scope: 'all' }), [reading])
   const canRedo = step < trace.steps.length
   const move = (key: string, icon: IconName, title: string, isPossible: boolean): Move => ({
-    ...{ icon, title, isPossible: idle && isPossible },
+    icon,
+    title,
+    isPossible: idle && isPossible,
     go: () => keys.act(key),
   })
   return (

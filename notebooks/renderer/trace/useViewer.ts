@@ -53,13 +53,28 @@ export function useViewer(
   return {
     ...selection,
     ...mark,
-    ...{ reading, schedule, player, clocks, keys, togglePin, toggleClocks, toggleKeys },
+    reading,
+    schedule,
+    player,
+    clocks,
+    keys,
+    togglePin,
+    toggleClocks,
+    toggleKeys,
     pickRow: (to, extended) => {
       if (extended && pinned === undefined) pin(step)
       byHand(selectRow)(to)
     },
     onKeyDown: keyed({
-      ...{ row, last, step, reading, player, togglePin, toggleCausalPast: togglePast, toggleClocks, toggleKeys },
+      row,
+      last,
+      step,
+      reading,
+      player,
+      togglePin,
+      toggleCausalPast: togglePast,
+      toggleClocks,
+      toggleKeys,
       select: byHand(select),
       selectRow: byHand(selectRow),
       toggleRow: () => toggleRow(row),

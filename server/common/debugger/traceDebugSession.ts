@@ -202,7 +202,11 @@ export class TraceDebugSession extends DebugSession {
     const { protocol } = debuggee.debugged
     const { title, trace, fork, property } = run
     const moved: DebugMoved = {
-      ...{ protocol, property, run: runNumber, step, drawn: this.#opened.drawn },
+      protocol,
+      property,
+      run: runNumber,
+      step,
+      drawn: this.#opened.drawn,
       ...(fork && { branch: { title, trace } }),
     }
     this.sendEvent(new Event(movedEvent, moved))

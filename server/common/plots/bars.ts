@@ -92,7 +92,12 @@ function measuredBars(
   const names = isByPoint ? points.map((point) => point.label) : all.map(({ name }) => name)
   const across = parameter ?? (isByPoint ? undefined : by)
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', source: sourceText(reports), bands: [], curves },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    source: sourceText(reports),
+    bands: [],
+    curves,
     title:
       title ??
       `${capital(violationsTitle(points, wanted) ?? (label || wanted.join(', ')))}${across ? ` by ${across}` : ''}`,
@@ -117,13 +122,21 @@ function ownBars(options: BarsOptions): CurvePlot {
   }
   const curves = groups.map(
     ([name, values]): Curve => ({
-      ...{ name, drawn: 'bars', x: names.map((_, place) => place) },
+      name,
+      drawn: 'bars',
+      x: names.map((_, place) => place),
       y: names.map((each) => values[each] ?? null),
     }),
   )
   const least = Math.min(0, ...curves.flatMap((curve) => curve.y.map((value) => value ?? 0)))
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', title, source: '', bands: [], curves },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    title,
+    source: '',
+    bands: [],
+    curves,
     x: namesAxis('', names, sideOf(x ?? '')),
     y: axis('', '', { ...(least === 0 && { from: 0 }), ...sideOf(y) }),
   }

@@ -53,7 +53,8 @@ export function sweepCurves(
             : report
       const intervals = points.map((point) => intervalOf(point, name, points))
       return {
-        ...{ name: of, drawn: across.scale === 'names' ? 'points' : 'line' },
+        name: of,
+        drawn: across.scale === 'names' ? 'points' : 'line',
         x: points.map((point, index) => placeOf(point, index, across)),
         ...drawnIntervals(intervals),
         ...labelsOfParts(intervals, points),
@@ -64,7 +65,12 @@ export function sweepCurves(
   const violations = violationsTitle(all, wanted)
   const named = wanted.length === 1 || label === 'value' ? wanted.join(', ') : label
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', source: sourceText(reports), curves, bands: [] },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    source: sourceText(reports),
+    curves,
+    bands: [],
     title: title ?? `${capital(violations ?? named)} by ${reports[0][1].parameter}`,
     x: across,
     y: axis(violations ? 'share of runs' : label, unit, {
@@ -105,7 +111,8 @@ export function scaling(
         : { mean: mean / first, low: low / first, high: high / first, count }
     })
     return {
-      ...{ name: name || 'measured', drawn: 'line' },
+      name: name || 'measured',
+      drawn: 'line',
       x: points.map(({ value }) => value as number),
       ...drawnIntervals(intervals),
     }
@@ -113,11 +120,18 @@ export function scaling(
   const places = curves.flatMap((curve) => curve.x)
   const ends = [Math.min(...places), Math.max(...places)]
   const ideal: Curve = {
-    ...{ name: 'ideal', drawn: 'line', reference: true, x: ends },
+    name: 'ideal',
+    drawn: 'line',
+    reference: true,
+    x: ends,
     y: ends.map((value) => value / ends[0]),
   }
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', source: sourceText(reports), bands: [] },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    source: sourceText(reports),
+    bands: [],
     curves: [ideal, ...curves],
     title: title ?? `Speed-up by ${reports[0][1].parameter}`,
     x: across,
@@ -146,14 +160,19 @@ export function scatter(
   const curves = byReport.map(([name, report, points]): Curve => {
     const [right, upward] = [along, up].map((metric) => points.map((point) => intervalOf(point, metric, points)))
     return {
-      ...{ name: name || (report.type === 'sweep' ? report.parameter : 'runs'), drawn: 'points' },
+      name: name || (report.type === 'sweep' ? report.parameter : 'runs'),
+      drawn: 'points',
       x: right.map((interval) => interval?.mean ?? Number.NaN),
       labels: points.map(({ label }) => label),
       ...drawnIntervals(upward),
     }
   })
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', source: sourceText(reports, reports[0][0] === ''), bands: [] },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    source: sourceText(reports, reports[0][0] === ''),
+    bands: [],
     curves: better ? [bestOf(curves, better), ...curves] : curves,
     title: title ?? `${capital(shownName(all, up))} against ${shownName(all, along)}`,
     x: axis(shownName(all, along), unitAt(all, along), x),
@@ -179,7 +198,9 @@ function bestOf(curves: readonly Curve[], better: NonNullable<TradeOff['better']
     )
     .sort(([a], [b]) => a - b)
   return {
-    ...{ name: 'best trade-offs', drawn: 'line', reference: true },
+    name: 'best trade-offs',
+    drawn: 'line',
+    reference: true,
     x: best.map(([x]) => x),
     y: best.map(([, y]) => y),
   }

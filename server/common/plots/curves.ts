@@ -29,7 +29,12 @@ export function curves(options: CurvesOptions): CurvePlot {
     )
   }
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', title, source: '', bands: [] },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    title,
+    source: '',
+    bands: [],
     x: axis('', '', sideOf(x)),
     y: axis('', '', sideOf(y)),
     curves: Object.entries(curves).map(([name, given]): Curve => {
@@ -38,7 +43,9 @@ export function curves(options: CurvesOptions): CurvePlot {
       if (wrong) throw new PlotError(`The curve '${name}' has a point that is not a pair of numbers: [${wrong}].`)
       const sorted = drawn === 'points' ? points : [...points].sort(([a], [b]) => a - b)
       return {
-        ...{ name, drawn, ...(reference && { reference }) },
+        name,
+        drawn,
+        ...(reference && { reference }),
         x: sorted.map(([along]) => along),
         y: sorted.map(([, up]) => up),
       }

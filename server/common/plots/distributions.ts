@@ -48,7 +48,10 @@ export function cdf(given: Measured, what: string | readonly string[] = latency,
   const { title, x, y } = options
   const { all, unit, label, source, scale } = distributionsOf('cdf', given, what)
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', source },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    source,
     title: title ?? `Distribution of ${label}`,
     x: axis(label, unit, x, scale),
     y: axis('share of values', '%', { from: 0, to: 100, ...y }),
@@ -79,7 +82,10 @@ export function percentiles(
   const { title, x, y } = options
   const { all, unit, label, source, scale } = distributionsOf('percentiles', given, what)
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves', source },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
+    source,
     title: title ?? `${capital(label)} at percentiles`,
     x: axis('percentile', '', { from: 0, to: Math.max(...all.map(({ count }) => lastShare(count))), ...x }, 'share'),
     y: axis(label, unit, scale === 'log' || all.some(({ min }) => min < 0) ? y : { from: 0, ...y }, scale),
@@ -151,7 +157,10 @@ function inSimulation(report: SimulationReport, name: string): Distribution {
     ])
   }
   return {
-    ...{ name, unit: unitOfNumber(name), count: values.length, min: values[0] },
+    name,
+    unit: unitOfNumber(name),
+    count: values.length,
+    min: values[0],
     upTo: values.map((value, index) => [value, (index + 1) / values.length]),
   }
 }
@@ -185,7 +194,12 @@ export function heat(given: SimulationReport, options: PlotOptions = {}): HeatPl
   if (!run.heat) throw new PlotError('There is no latency to plot: no message arrived, or nothing was measured.')
   const { name, unit, times, edges, cells } = run.heat
   return {
-    ...{ type: 'plot', version: 1, kind: 'heat', cells, xEdges: times, yEdges: edges },
+    type: 'plot',
+    version: 1,
+    kind: 'heat',
+    cells,
+    xEdges: times,
+    yEdges: edges,
     title: title ?? `${capital(name)} over time`,
     source: `${sourceText([['', report]])}${runs.length > 1 ? `, seed ${run.seed}` : ''}`,
     x: timeAxis([report], x),
@@ -209,7 +223,11 @@ export function traffic(given: SimulationReport, options: PlotOptions = {}): Hea
   if (!run.links) throw new PlotError('There are no messages to plot: nothing was measured.')
   const { names, sent } = run.links
   return {
-    ...{ type: 'plot', version: 1, kind: 'heat', unit: 'messages', bands: [] },
+    type: 'plot',
+    version: 1,
+    kind: 'heat',
+    unit: 'messages',
+    bands: [],
     title: title ?? 'Messages by sender and receiver',
     source: `${sourceText([['', report]])}${runs.length > 1 ? `, seed ${run.seed}` : ''}`,
     x: { ...axis('to', '', {}, 'names'), names },

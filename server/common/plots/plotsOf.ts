@@ -35,8 +35,11 @@ export function plotsOf(report: SimulationReport | SweepReport): readonly Plot[]
   // A deadline may be missed after the duration, where the plots end.
   const plotted = report.run.violations.filter(({ at }) => at <= report.duration)
   const marks = plotted.map(({ property, at }) => ({
-    ...{ fault: 'violation', text: `“${property}” is violated`, nodes: [] },
-    ...{ from: at, to: at },
+    fault: 'violation',
+    text: `“${property}” is violated`,
+    nodes: [],
+    from: at,
+    to: at,
   }))
   return ofSimulation(report).map((each) => (isOverTime(each) ? { ...each, bands: [...each.bands, ...marks] } : each))
 }

@@ -21,7 +21,10 @@ export function pointsOf(name: string, report: SimulationReport | SweepReport): 
   const violated = {}
   if (name) return [pointOf(name, report)]
   return report.runs.map((run) => ({
-    ...{ label: `seed ${run.seed}`, violated, runs: 1, histograms: [] },
+    label: `seed ${run.seed}`,
+    violated,
+    runs: 1,
+    histograms: [],
     metrics: Object.fromEntries(
       Object.keys(report.metrics).flatMap((metric) => {
         const mean = valueInRun(report, run, metric)
@@ -33,7 +36,10 @@ export function pointsOf(name: string, report: SimulationReport | SweepReport): 
 
 /** All runs of a simulation as one point. */
 export const pointOf = (label: string, { metrics, histograms, count }: SimulationReport): Point => ({
-  ...{ label, metrics, histograms, runs: count },
+  label,
+  metrics,
+  histograms,
+  runs: count,
   violated: {},
 })
 

@@ -44,7 +44,9 @@ export function series(
   const label = units.size === 1 ? names[0] : commonName(names)
   const [[, first]] = reports
   return {
-    ...{ type: 'plot', version: 1, kind: 'curves' },
+    type: 'plot',
+    version: 1,
+    kind: 'curves',
     title: title ?? capital(titleOf(label || wanted.join(', '))),
     source: `${sourceText(reports)}${first.runs.length > 1 ? `, seed ${first.run.seed}` : ''}`,
     x: timeAxis(
@@ -77,7 +79,9 @@ export function states(given: SimulationReport, of?: readonly string[], options:
     .filter((node) => !of || of.includes(node) || of.includes(node.replace(/\d+$/, '')))
   if (lanes.length === 0) throw missing('node', of?.join(', ') ?? '', all)
   return {
-    ...{ type: 'plot', version: 1, kind: 'lanes' },
+    type: 'plot',
+    version: 1,
+    kind: 'lanes',
     title: title ?? 'States of nodes',
     source: `${sourceText([['', report]])}${report.runs.length > 1 ? `, seed ${run.seed}` : ''}`,
     x: timeAxis([report], x),

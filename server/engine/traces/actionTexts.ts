@@ -36,8 +36,13 @@ interface BuiltIn {
 const unnamed = 'an action'
 /** For each action creator that takes a message, the index of the message among its arguments. */
 const messageAt: { readonly [creator: string]: number | undefined } = {
-  ...{ send: 1, sendTo: 1 },
-  ...{ reply: 0, broadcast: 0, sendParent: 0, raise: 0, emit: 0 },
+  send: 1,
+  sendTo: 1,
+  reply: 0,
+  broadcast: 0,
+  sendParent: 0,
+  raise: 0,
+  emit: 0,
 }
 /** Maximum depth of calls to follow, so that recursion terminates. */
 const maxCallDepth = 5

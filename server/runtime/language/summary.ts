@@ -84,7 +84,8 @@ export function summaryAt(index: MachineIndex, source: string, offset: number): 
   const [protocol, otherProtocol] = index.protocols.filter((each) => each.node === node)
   if (protocol && !otherProtocol && protocol.complete && protocol.allProperties) {
     const roles = protocol.roles.map(({ name, count, machine }) => ({
-      ...{ name: name.name, count },
+      name: name.name,
+      count,
       machine: machine && summaryOf(machine),
     }))
     const properties = protocol.properties.map(({ name }) => name.name)

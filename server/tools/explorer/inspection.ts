@@ -103,7 +103,11 @@ export class Inspection {
     const nodes = Object.fromEntries(roles.flatMap(([, all]) => all.map((node) => [node.id, node])))
     const own = id === undefined ? undefined : (nodes[id] as { readonly context?: unknown })
     return {
-      ...{ before, after, action, context: own?.context, event: action && eventOf(action) },
+      before,
+      after,
+      action,
+      context: own?.context,
+      event: action && eventOf(action),
       get messages() {
         return after.messages
       },

@@ -89,8 +89,11 @@ export class PacedRuns {
     const { runs = 1 } = this.options
     const [first] = run.violations
     return {
-      ...{ protocol: this.protocol.name, run: this.#tally.count + 1, runs },
-      ...{ time: toMillis(run.now), duration: toMillis(this.#setting.duration) },
+      protocol: this.protocol.name,
+      run: this.#tally.count + 1,
+      runs,
+      time: toMillis(run.now),
+      duration: toMillis(this.#setting.duration),
       eventsPerSecond: run.now > 0 ? Math.round((run.log.count / run.now) * 1e6) : 0,
       ...(first && { violated: { property: first.property, at: toMillis(first.at) } }),
       ...(run.film && { scene: run.film.cut('now', maxSceneEvents) }),

@@ -224,7 +224,11 @@ export function mergedOptions(protocol: Protocol, { scenario, ...options }: Opti
  * replaced whole, because half a workload or timeline makes no sense.
  */
 const levels: { readonly [K in keyof Options]: number } = {
-  ...{ delays: 1, deadlines: 1, liveness: 1, network: 1, places: 1 },
+  delays: 1,
+  deadlines: 1,
+  liveness: 1,
+  network: 1,
+  places: 1,
   nodes: 2,
 }
 

@@ -110,7 +110,10 @@ export async function sweep<R extends Machines, P extends string, const V>(
   }
   const judged = points.flatMap(({ expectations = {} }) => Object.values(expectations))
   return {
-    ...{ type: 'sweep', version: 1, protocol: nameOf(protocol.name, [...protocols]), parameter },
+    type: 'sweep',
+    version: 1,
+    protocol: nameOf(protocol.name, [...protocols]),
+    parameter,
     ...(title && { name: title }),
     ...(world && world.length > 0 && { world }),
     ...(judged.length > 0 && { asExpected: judged.every(({ asExpected }) => asExpected) }),

@@ -199,14 +199,16 @@ const probability = (share: number | undefined, what: string): string[] =>
   share ? [`${percent(share, 6)} of messages ${what}`] : []
 
 const chaosWords: Readonly<Record<string, string>> = {
-  ...{ crash: 'a crash', partition: 'a partition', oneWay: 'a one-way link', delay: 'slow links', slow: 'a slow node' },
-  ...{
-    clockJump: 'a clock jump',
-    lie: 'a lie',
-    loss: 'lost',
-    duplication: 'duplicated',
-    reordering: 'reordered',
-  },
+  crash: 'a crash',
+  partition: 'a partition',
+  oneWay: 'a one-way link',
+  delay: 'slow links',
+  slow: 'a slow node',
+  clockJump: 'a clock jump',
+  lie: 'a lie',
+  loss: 'lost',
+  duplication: 'duplicated',
+  reordering: 'reordered',
 }
 
 function workloadText(workload: Workload, { names }: Setting): string {

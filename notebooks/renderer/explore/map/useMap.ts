@@ -43,7 +43,11 @@ export function useMap({ exploration, map, alive, ask }: WalkInView): StateMapIn
   )
   const expandAll = () => setCollapsed(new Set())
   return {
-    ...{ depth, faults, grouping, collapsed, expandAll },
+    depth,
+    faults,
+    grouping,
+    collapsed,
+    expandAll,
     ...useMapLayout(graph),
     redraw: (to, withFaults) => {
       setDepth(to)

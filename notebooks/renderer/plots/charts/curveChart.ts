@@ -50,7 +50,10 @@ export function curveChart(
   )
   return {
     ...axes,
-    ...{ frame, places, bands: plot.bands, snaps: true },
+    frame,
+    places,
+    bands: plot.bands,
+    snaps: true,
     read: (place) =>
       plot.curves.flatMap((curve, index) => {
         if (hidden.has(curve.name)) return []

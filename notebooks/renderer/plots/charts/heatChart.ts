@@ -22,7 +22,10 @@ export function heatChart(plot: HeatPlot, size: Size, view: PlotView, measure: M
     yEdges ? placesText(yEdges[row], yEdges[row + 1], y) : `${y.label} ${y.names?.[row] ?? row}`
   return {
     ...axes,
-    ...{ frame, places, bands, snaps: true },
+    frame,
+    places,
+    bands,
+    snaps: true,
     read: (place) => {
       const column = columns[nearest(places, place)]
       return cells

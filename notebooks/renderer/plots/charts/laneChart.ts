@@ -24,7 +24,9 @@ export function laneChart(
   )
   return {
     ...axes,
-    ...{ frame, bands, snaps: false },
+    frame,
+    bands,
+    snaps: false,
     places: [...new Set(spans.map(({ from }) => from))].sort((a, b) => a - b),
     read: (place) =>
       lanes.flatMap((lane) => {

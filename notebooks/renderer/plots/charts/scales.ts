@@ -54,7 +54,10 @@ function linearScale(axis: Axis, { domain, range, ticks, nice, preferred, room }
   const wantedTicks = preferred?.map((value) => value / divisor).filter((value) => value >= low && value <= high)
   const chosen = wantedTicks && fits(wantedTicks.map(tick), room) ? wantedTicks : scale.ticks(ticks)
   return {
-    ...{ axis, unit, range, at },
+    axis,
+    unit,
+    range,
+    at,
     domain: [low * divisor, high * divisor],
     ticks: withoutOverlaps(chosen.map(tick), room),
     back: (place) => scale.invert(place) * divisor,
@@ -77,7 +80,9 @@ function logScale(axis: Axis, { domain, range, ticks, nice, preferred, room }: S
     .find((some) => some.length >= Math.min(4, ticks))
   const chosen = wantedTicks && fits(wantedTicks.map(tick), room) ? wantedTicks : (enough ?? all)
   return {
-    ...{ axis, unit, range },
+    axis,
+    unit,
+    range,
     domain: [low * divisor, high * divisor],
     at: (value) => scale(Math.max(value / divisor, low)),
     back: (place) => scale.invert(place) * divisor,
@@ -93,7 +98,10 @@ function shareScale(axis: Axis, { domain, range, room }: ScaleOptions): Scale {
   const inside = shares.filter((share) => share >= domain[0] && share <= domain[1])
   const ticks = inside.map((value) => ({ at: scale(bent(value)), text: percentileText(value) }))
   return {
-    ...{ axis, domain, range, unit: '' },
+    axis,
+    domain,
+    range,
+    unit: '',
     at: (value) => scale(bent(value)),
     back: (place) => 1 - 10 ** -scale.invert(place),
     ticks: withoutOverlaps(ticks, room),
@@ -108,7 +116,10 @@ function namesScale(axis: Axis, names: readonly string[], { range, room }: Scale
   const at = (value: number) => scale(value) ?? range[0]
   const step = scale.step() * Math.sign(range[1] - range[0] || 1)
   return {
-    ...{ axis, range, unit: '', at },
+    axis,
+    range,
+    unit: '',
+    at,
     domain: [0, names.length - 1],
     back: (place) => Math.max(0, Math.min(names.length - 1, Math.round((place - at(0)) / (step || 1)))),
     ticks: withoutOverlaps(

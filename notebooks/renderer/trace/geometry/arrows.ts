@@ -168,8 +168,15 @@ function withStubs(
     const from = exitOf(box, start, end)
     boxes.push(label)
     arrows.push({
-      ...{ x1: from.x, y1: from.y, x2: end.x, y2: end.y },
-      ...{ journey, kind: 'inFlight', ignored: false, from: journey.sent, to: journey.sent },
+      x1: from.x,
+      y1: from.y,
+      x2: end.x,
+      y2: end.y,
+      journey,
+      kind: 'inFlight',
+      ignored: false,
+      from: journey.sent,
+      to: journey.sent,
       stressed: isLate(journey, mishaps),
       receivers: [...new Set(copies.map(({ journey }) => journey.message.to))],
     })

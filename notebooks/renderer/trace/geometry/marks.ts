@@ -97,7 +97,12 @@ export function marksOf(
       const left = Math.max(gutter - 4, Math.min(plain.x, lanes.width - width - 1))
       return [
         {
-          ...{ step, node: id, lane, kind, x, y: 0 },
+          step,
+          node: id,
+          lane,
+          kind,
+          x,
+          y: 0,
           box: { ...plain, x: left },
           ...(state && { state }),
           isInCycle: inCycle.length > 0,

@@ -52,7 +52,12 @@ export function useSelection(protocol: string, reading: Reading, at: { readonly 
     host.stepSelected?.(momentOf(protocol, trace, to))
   }
   return {
-    ...{ options, setOptions, view, row, step, select },
+    options,
+    setOptions,
+    view,
+    row,
+    step,
+    select,
     last: slots.length - 1,
     back: trace.loop === undefined ? undefined : slotOf[trace.loop],
     selectRow: (to) => select(slots[to].last),

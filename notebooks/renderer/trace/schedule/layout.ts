@@ -90,14 +90,31 @@ export function scheduleLayout(
   const rows = [...counts.map((count) => count * linePx + 2 * rowPaddingPx), hasLoop ? 24 : 2].map(rowOf)
   const slotOf = slotOfSteps(slots)
   const lanes = columns.map(({ node, name }, at) => ({
-    ...{ id: node, role: '', name },
-    ...{ x: gutter + each * (at + 0.5), left: each, right: each, width: each },
+    id: node,
+    role: '',
+    name,
+    x: gutter + each * (at + 0.5),
+    left: each,
+    right: each,
+    width: each,
   }))
   const loop = loopOf(trace, bottom, width, measure)
   return {
-    ...{ width, height: bottom, lanes, slots, rows, slotOf, blocks, places, lefts, right },
+    width,
+    height: bottom,
+    lanes,
+    slots,
+    rows,
+    slotOf,
+    blocks,
+    places,
+    lefts,
+    right,
     yOf: (step) => rows[slotOf[step]]?.y ?? rows[slots.length].top,
-    ...{ stretches: [], partitions: [], marks: [], arrows: [] },
+    stretches: [],
+    partitions: [],
+    marks: [],
+    arrows: [],
     ...(loop && { loop }),
   }
 }

@@ -23,7 +23,9 @@ export function StepPanel({ viewer, protocol }: { viewer: Viewer; protocol: stri
   const { reading, row, last, step, pinned, player, select, pickRow, onKeyDown } = viewer
   const { trace, causality } = reading
   const move = (icon: 'previous' | 'next', title: string, to: number): Move => ({
-    ...{ icon, title, isPossible: to >= 0 && to <= last },
+    icon,
+    title,
+    isPossible: to >= 0 && to <= last,
     go: () => pickRow(to, false),
   })
   return (

@@ -107,7 +107,12 @@ export class Campaign {
         this.#reportProgress({ property, searched }),
       )
       return reportOf(setting, this.#tally, {
-        ...{ shown, causes, seconds, millisecondsOf, asked: this.#runs, threads: runners.length },
+        shown,
+        causes,
+        seconds,
+        millisecondsOf,
+        asked: this.#runs,
+        threads: runners.length,
         coverage: this.#coverage.report(),
       })
     } finally {
@@ -213,8 +218,11 @@ export class Campaign {
     const violated =
       first ?? (current?.violations[0] && { ...current.violations[0], at: toMillis(current.violations[0].at) })
     progress({
-      ...{ protocol: this.protocol.name, run: Math.min(runs, tally.count + 1), runs },
-      ...{ time: toMillis(current?.time ?? 0), duration: toMillis(this.#work.setting.duration) },
+      protocol: this.protocol.name,
+      run: Math.min(runs, tally.count + 1),
+      runs,
+      time: toMillis(current?.time ?? 0),
+      duration: toMillis(this.#work.setting.duration),
       eventsPerSecond: Math.max(0, Math.round(((events - this.#known) / elapsed) * 1000)),
       ...(violated && { violated: { property: violated.property, at: violated.at } }),
       ...(shrinking && { shrinking }),

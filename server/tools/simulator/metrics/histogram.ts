@@ -203,7 +203,10 @@ export class HdrHistogram {
   toJSON(): Histogram {
     const { name, unit, node, count, never } = this
     return {
-      ...{ name, unit, count, mean: this.mean },
+      name,
+      unit,
+      count,
+      mean: this.mean,
       ...(node !== undefined && { node }),
       ...(never > 0 && { never }),
       deviation: this.#deviation,
@@ -327,7 +330,8 @@ export class Heat {
       sums.set(key, (sums.get(key) ?? 0) + count)
     }
     return {
-      ...{ name: this.of.name, unit: this.of.unit },
+      name: this.of.name,
+      unit: this.of.unit,
       times: [0, ...times.filter((_, index) => (index + 1) % width === 0 || index === times.length - 1)],
       edges: Array.from({ length: highest - lowest + 2 }, (_, row) => rowEnd(lowest + row - 1)),
       cells: [...sums].map(([key, count]) => [key % columns, Math.floor(key / columns), count]),

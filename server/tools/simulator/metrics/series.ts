@@ -83,7 +83,8 @@ export class Track {
     const { rate, gauge } = formsOf(metric)
     return {
       name: nameOf(metric),
-      ...{ kind: this.#isRate ? 'rate' : 'gauge', unit: rate ?? gauge ?? '1' },
+      kind: this.#isRate ? 'rate' : 'gauge',
+      unit: rate ?? gauge ?? '1',
       ...(node !== undefined && { node }),
       values: this.values,
     }

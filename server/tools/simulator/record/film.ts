@@ -142,7 +142,9 @@ export class Film {
     )
     const all = [...messages.reverse(), ...still.slice(0, maxEvents)]
     return {
-      ...{ title, from, to },
+      title,
+      from,
+      to,
       states: [...meter!.stateNames],
       stateOrder: lanesOf(setting.protocol).stateOrder,
       // The table may know later types from an earlier run with this seed.

@@ -130,7 +130,9 @@ export class Links {
   poison(id: string, toxic: Toxic, links: readonly (readonly [number, number])[], now: number): void {
     const latency = toxic.type === 'latency' ? toxic : undefined
     const poison = {
-      ...{ id, toxic, since: now },
+      id,
+      toxic,
+      since: now,
       first: latency && samplerOf(latency.latency),
       second: latency?.jitter === undefined ? undefined : samplerOf(latency.jitter),
     }

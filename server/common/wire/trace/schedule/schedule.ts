@@ -104,7 +104,9 @@ class Scheduler {
 
   #ofStart(): Entry[] {
     return (this.trace.initial.awaits ?? []).filter(isPause).map((awaited) => ({
-      ...{ step: 0, column: this.#columnOf(awaited), awaited },
+      step: 0,
+      column: this.#columnOf(awaited),
+      awaited,
       paragraphs: [this.#pauseNote(awaited)],
     }))
   }
@@ -169,7 +171,10 @@ class Scheduler {
     const first = this.#firstStepOf(call)
     const parts = groupBy([...start.map((paragraph) => ({ step: first, paragraph })), ...later], ({ step }) => step)
     return [...parts].map(([step, part]) => ({
-      ...{ step, call, awaited, column: this.#columnOf(awaited) },
+      step,
+      call,
+      awaited,
+      column: this.#columnOf(awaited),
       paragraphs: [...(step === first ? [] : [say('resumed', text)]), ...part.map(({ paragraph }) => paragraph)],
     }))
   }

@@ -34,7 +34,11 @@ export function typeErrorsOf(program: NotebookProgram, cell = ''): TypeProblem[]
     errorsIn(program, path)
       .filter(({ category, code }) => category === ts.DiagnosticCategory.Error && !isImplicitAny(code))
       .map(({ start = 0, length = 0, code, messageText }) => ({
-        ...{ path, start, length, code, text },
+        path,
+        start,
+        length,
+        code,
+        text,
         message: ts.flattenDiagnosticMessageText(messageText, '\n'),
       })),
   )

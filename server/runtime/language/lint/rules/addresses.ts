@@ -203,7 +203,9 @@ export const nobodyToAnswer: Rule = {
           : isReply(effect)
       const replies = (effects: readonly Effect[], when: string) =>
         effects.filter(isOrNamesReply).map(({ source, start, end }) => ({
-          ...{ source, start, end },
+          source,
+          start,
+          end,
           message: `\`reply\` has nobody to answer when ${when}. Use \`send\`, and name the receiver.`,
         }))
       for (const state of machine.states) {

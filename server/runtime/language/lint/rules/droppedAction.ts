@@ -53,8 +53,16 @@ export const droppedAction: Rule = {
 
 /** For each action creator, how many of its leading arguments may be functions of `{ context, event }`. */
 const dynamic: { readonly [creator: string]: number | undefined } = {
-  ...{ assign: 1, raise: 1, emit: 1, sendParent: 1, forwardTo: 1, cancel: 1, stopChild: 1, reply: 1 },
-  ...{ sendTo: 2, send: 2 },
+  assign: 1,
+  raise: 1,
+  emit: 1,
+  sendParent: 1,
+  forwardTo: 1,
+  cancel: 1,
+  stopChild: 1,
+  reply: 1,
+  sendTo: 2,
+  send: 2,
 }
 
 /** Turns `({ event }) => assign({ n: event.n })` into `assign(({ event }) => ({ n: event.n }))`. */

@@ -85,8 +85,10 @@ function mistyped(
 
 /** How messages describe the types that can be compared without a type checker. */
 const kinds: { readonly [type: string]: string | undefined } = {
-  ...{ number: 'a number', boolean: 'a boolean' },
-  ...{ string: 'a string', NodeId: 'a string' },
+  number: 'a number',
+  boolean: 'a boolean',
+  string: 'a string',
+  NodeId: 'a string',
 }
 
 function kindOfLiteral(node: ts.Node): string | undefined {

@@ -75,8 +75,11 @@ export function misplacedAction({ types, node, lines, cause }: Found): Worded {
 }
 
 const implementations: { readonly [key: string]: string | undefined } = {
-  ...{ guard: 'guard', src: 'actor' },
-  ...{ actions: 'action', entry: 'action', exit: 'action' },
+  guard: 'guard',
+  src: 'actor',
+  actions: 'action',
+  entry: 'action',
+  exit: 'action',
 }
 
 export function unknownImplementation({ node, lines, cause }: Found): Worded {
