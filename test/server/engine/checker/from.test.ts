@@ -161,14 +161,16 @@ longTest('what holds of all runs is proved without `from`, if its own search can
     initial: 'on',
     states: { on: {} },
   })
+  // Without the timing, the search of links would end.
   const model = protocol({
     name: 'Beats',
-    nodes: { client: { machine: beating }, server: { machine: createMachine({ on: { ask: {} } }) } },
+    nodes: { client: { machine: beating, count: 3 }, server: { machine: createMachine({ on: { ask: {} } }) } },
     network: { order: 'fifo' },
+    timing: synchronous({ delta: 200 }),
     properties: ({ always }) => ({ up: always(({ server: [one] }) => one.status === 'active') }),
   })
-  const { up } = (await check(model, { from: [{ timer: '10', at: 'client1' }], states: 2000 })).properties
-  assert.deepEqual([up.verdict, up.without], ['holds', ['fifo', 'from']])
+  const { up } = (await check(model, { from: [{ tick: 10 }], states: 2000 })).properties
+  assert.deepEqual([up.verdict, up.without], ['holds', ['fifo', 'timing', 'from']])
 })
 
 const go = { input: 'go', at: 'n1' } as const
