@@ -169,7 +169,7 @@ longTest('what holds of all runs is proved without `from`, if its own search can
     timing: synchronous({ delta: 200 }),
     properties: ({ always }) => ({ up: always(({ server: [one] }) => one.status === 'active') }),
   })
-  const { up } = (await check(model, { from: [{ tick: 10 }], states: 2000 })).properties
+  const { up } = (await check(model, { from: [{ tick: true }], states: 2000 })).properties
   assert.deepEqual([up.verdict, up.without], ['holds', ['fifo', 'timing', 'from']])
 })
 
