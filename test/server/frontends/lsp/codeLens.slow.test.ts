@@ -44,16 +44,20 @@ test('the lens of a protocol runs its checks, or adds a check if there is none; 
   const notebook = await editor.open('lenses.protocol.md', [declaration])
   const beside = notebook.cell(0)
   const simulates = "import { simulate } from 'protocol-notebook'\nawait simulate(lights)"
-  const explore = [3, '$(type-hierarchy) Explore', { cell: beside, variable: 'lights', protocol: 'Lights' }]
+  const subject = { cell: beside, variable: 'lights', protocol: 'Lights' }
+  const views = [
+    [3, '$(play-circle) Play', subject],
+    [3, '$(type-hierarchy) Explore', subject],
+  ]
   assert.deepEqual(await lenses(notebook, 0), [
     [3, '$(play) Check', { cells: [], beside, add: { name: 'check', variable: 'lights' } }],
     [3, '$(pulse) Simulate', { cells: [], beside, add: { name: 'simulate', variable: 'lights' } }],
-    explore,
+    ...views,
   ])
   await notebook.insert(1, 'await check(lights)')
   await notebook.insert(2, simulates)
   const check = [3, '$(play) Check', { cells: [notebook.cell(1)], beside }]
-  const others = [[3, '$(pulse) Simulate', { cells: [notebook.cell(2)], beside }], explore]
+  const others = [[3, '$(pulse) Simulate', { cells: [notebook.cell(2)], beside }], ...views]
   assert.deepEqual(await lenses(notebook, 0), [check, ...others])
   await run(notebook, 1)
   assert.deepEqual(await lenses(notebook, 0), [
@@ -118,6 +122,7 @@ longTest('properties show the verdict of their protocol, and not that of its var
     [
       [0, '$(play) Check'],
       [0, '$(pulse) Simulate'],
+      [0, '$(play-circle) Play'],
       [0, '$(type-hierarchy) Explore'],
     ],
   )
