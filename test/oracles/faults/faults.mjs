@@ -14,6 +14,7 @@ import { directSteps } from './planted/directSteps.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
+import { liveRuns } from './planted/liveRuns.mjs'
 import { oracles } from './planted/oracles.mjs'
 import { ownedContexts } from './planted/ownedContexts.mjs'
 import { proofs } from './planted/proofs.mjs'
@@ -31,6 +32,7 @@ const areas = {
   forEach,
   handlers,
   liveness,
+  liveRuns,
   oracles,
   proofs,
   reductions,
