@@ -40,13 +40,14 @@ function positive(values, flag) {
 export function selectParts(parts, names) {
   if (names.length === 0) return parts
   const matches = (entry, name) => entry === name || [...'/:.'].some((mark) => entry.startsWith(name + mark))
+  const namesWhole = (part, name) => part.name === name || part.group === name
   const unknown = names.find(
-    (name) => !parts.some(({ entries, group }) => group === name || entries.some((entry) => matches(entry, name))),
+    (name) => !parts.some((part) => namesWhole(part, name) || part.entries.some((entry) => matches(entry, name))),
   )
   if (unknown !== undefined)
     refuse(`There is no part "${unknown}". The parts are: ${parts.map(({ name }) => name).join(', ')}.`)
   return parts.flatMap((part) => {
-    if (names.includes(part.group)) return [part]
+    if (names.some((name) => namesWhole(part, name))) return [part]
     const entries = part.entries.filter((entry) => names.some((name) => matches(entry, name)))
     return entries.length === 0 ? [] : [part.narrow?.(entries) ?? part]
   })

@@ -93,6 +93,11 @@ test('a long part depends on the product and on its own tests, and on prose only
   assert.equal(selectParts(parts, ['engines', 'gallery', 'release']).length, parts.length)
 })
 
+test('each part can be selected by the name that a run prints', () => {
+  const parts = suites.slow.parts()
+  for (const part of parts) assert.ok(selectParts(parts, [part.name]).includes(part), part.name)
+})
+
 test('each test file is in the suite that its name says', () => {
   // Windows runs only the portable files of the shorter suites.
   for (const suite of process.platform === 'win32' ? ['long'] : ['short', 'slow', 'long']) {
