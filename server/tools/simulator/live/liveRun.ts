@@ -60,7 +60,7 @@ export class LiveRun {
     interventions: all,
     fault,
   }: LiveRequests['intervene']['asked']): LiveRequests['intervene']['answer'] {
-    const before = { at, interventions: all.filter((each) => each.at <= at) }
+    const before = { at, interventions: all.filter((each) => toMicros(each.at) <= toMicros(at)) }
     return this.#guarded((frames) => {
       let run = this.#runAt(before)
       let time = toMicros(at)

@@ -15,7 +15,7 @@ export const liveRuns = {
   },
   futureSurvivesIntervention: {
     file,
-    replace: 'all.filter((each) => each.at <= at)',
+    replace: 'all.filter((each) => toMicros(each.at) <= toMicros(at))',
     by: 'all',
     trap,
     test: 'an intervention in the past',

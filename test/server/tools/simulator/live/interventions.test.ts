@@ -93,6 +93,13 @@ test('an intervention in the past drops the later ones, and one without an effec
   assert.equal(user.do(end.since, { fault: 'crash', node: 'echo1' }).frame.nodes[1].condition, 'down')
 })
 
+test('a click keeps the intervention that its frame shows, although the moment is a fraction of a microsecond earlier', () => {
+  const user = reader(pinging())
+  const moment = user.do(11, { fault: 'crash', node: 'echo1' }).at - 1e-9
+  assert.equal(user.at(moment).nodes[1].condition, 'down')
+  assert.equal(user.do(moment, { fault: 'crash', node: 'pinger1' }).interventions.length, 2)
+})
+
 test('a frame names what the model does not declare', () => {
   const crash = { max: 1, nodes: ['echo'] }
   const user = reader(pinging({ faults: { crash }, timing: synchronous({ delta: 10 }) }))
