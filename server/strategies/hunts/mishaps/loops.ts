@@ -74,8 +74,9 @@ export class Loops {
     return { configuration: state.configuration, network: state.network.map((each) => model.mailboxes.map(each, kept)) }
   }
 
+  /** A property may refuse to have its numbers shifted, as `causally` does. Then a loop has to repeat them exactly. */
   withoutNumbers(state: VectorPair): VectorPair {
-    return this.#parts.state(state, (number) => -number)
+    return unlessThrown(() => this.#parts.state(state, (number) => -number), ProtocolError) ?? state
   }
 
   /** Yields often. @returns `undefined` unless the steps are a counterexample */
@@ -191,7 +192,7 @@ export class Loops {
       this.withoutStranded(last[0]),
       this.withoutStranded(last.at(-1)!),
     )
-    if (!rise) return undefined
+    if (!rise || !unlessThrown(() => rise.after(1), ProtocolError)) return undefined
     this.#constants ??= constantsOf(this.#model)
     let farthest = 0
     for (const ahead of new Set([...rounds.ahead, ...rise.roundsToMeet(this.#constants)])) {
