@@ -218,7 +218,7 @@ export class EntryPaths {
   }
 
   #fits(entry: RunStep, action: CodedAction, was: number | undefined): boolean {
-    return fitsAction(entry, actionOf(this.model, action, was), this.ignoresCopies)
+    return fitsAction(entry, actionOf(this.model, action, was), this.model, this.ignoresCopies)
   }
 
   /**

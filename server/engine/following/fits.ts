@@ -30,16 +30,19 @@ export const messageOf = (step: RunStep): EventPattern | undefined =>
  * Is an action the one that a step describes?
  * @param ignoresCopies if true, a delivery also fits a duplicate, and the other way round
  */
-export function fitsAction(step: RunStep, action: Action, ignoresCopies: boolean): boolean {
+export function fitsAction(step: RunStep, action: Action, model: Model, ignoresCopies = false): boolean {
   // A `seen` step describes a state, so no action fits it.
   if ('seen' in step) return false
   const kind = kindOf(step)
   if ('node' in action && nodeOf(step) !== action.node) return false
   switch (action.type) {
     case 'deliver':
-    case 'duplicate':
-      if (kind !== undefined && kind !== action.type && (!ignoresCopies || kind === 'lose')) return false
+    case 'duplicate': {
+      // A network that is a set keeps a copy at every delivery, which traces therefore call `duplicate`.
+      const areAlike = ignoresCopies || model.mailboxes.discipline === 'set'
+      if (kind !== undefined && kind !== action.type && (!areAlike || kind === 'lose')) return false
       return fitsMessage(step, action.from, action.message)
+    }
     case 'lose':
       return 'lose' in step && step.to === action.to && fitsMessage(step, action.from, action.message)
     case 'timer':

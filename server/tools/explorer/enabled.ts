@@ -62,7 +62,7 @@ export function isStuck(states: StateSpace, state: number): boolean {
 /** Does a written step describe this action? */
 export function describes(step: RunStep, enabled: Enabled, model: Model): boolean {
   const { action, actor, after } = enabled
-  if (!fitsAction(step, action, false) || !fitsChoices(step, enabled.step)) return false
+  if (!fitsAction(step, action, model) || !fitsChoices(step, enabled.step)) return false
   const id = nodeOf(step)
   const node = id === undefined ? actor : model.nodes.findIndex((each) => each.id === id)
   const local = after.locals[node]

@@ -74,9 +74,7 @@ export async function replay<R extends Machines, P extends string>(
 ): Promise<CheckReport> {
   validateOptions('replay', { steps }, { steps: { needed: listOf(runStep) } })
   validateOptions<ReplayOptions>('replay', options as ReplayOptions, { expect, regression: text, tick: whole(1) })
-  // An unordered network with unbounded duplication keeps a copy at every delivery, which traces call `duplicate`.
-  const ignoresCopies = protocol.network.order !== 'fifo' && protocol.network.duplication === 'unbounded'
-  const how = { hidden: [], ignoresCopies, states: defaultStates, reorders: false }
+  const how = { hidden: [], ignoresCopies: false, states: defaultStates, reorders: false }
   const given = withNumbersOf(withTick(protocol as unknown as Protocol, options.tick), steps)
   const task = { protocol: given, how, expect: options.expect ?? {} }
   const run: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }

@@ -35,13 +35,15 @@ export async function outcomeOf(trial: () => Promise<string | undefined>): Promi
   return (await trial()) || (refusals > before ? 'refused' : 'skipped')
 }
 
+/** An engine lacks an `inTask`, or does not recognise steps that we have written. */
+const ownFaults = /cannot take a step in|^Step \d+ of `from` cannot happen:/
+
 /** @returns `undefined` if the protocol or an option is refused */
 export const unlessRefused = <T>(work: () => Promise<T>): Promise<T | undefined> =>
   Promise.resolve()
     .then(work)
     .catch((error) => {
-      // The second is our own fault: an engine lacks an `inTask`.
-      if (!(error instanceof ProtocolError) || error.message.includes('cannot take a step in')) throw error
+      if (!(error instanceof ProtocolError) || ownFaults.test(error.message)) throw error
       refusals++
       return undefined
     })

@@ -11,6 +11,8 @@ import {
   simulate,
   synchronous,
 } from '../../../../server/api.js'
+import { inTask } from '../../../../server/engine/confinement/index.js'
+import { Walk } from '../../../../server/tools/explorer/walk.js'
 import { longTest, test } from '../../../effort.js'
 
 const tank = setup({ types: { context: {} as { level: number } } }).createMachine({
@@ -50,6 +52,25 @@ test('a check judges the states from the end of a trace on, with the budgets tha
     const { steps, given, shortest } = report.properties['not three'].trace!
     assert.deepEqual([steps.length, given, shortest], [3, 2, false])
   }
+})
+
+test('in a network that keeps every message, a delivery may be written as the duplicate that traces show', async () => {
+  const pump = createMachine({ entry: send('tank1', { type: 'fill' }) })
+  const pumped = protocol({
+    name: 'Pump',
+    nodes: { pump: { machine: pump }, tank: { machine: tank } },
+    network: { duplication: 'unbounded' },
+    properties: ({ always }) => ({ low: always(({ tank: [one] }) => one.context.level < 2) }),
+  })
+  const duplicate = { duplicate: 'fill', to: 'tank1' } as const
+  for (const step of [duplicate, { deliver: 'fill', to: 'tank1' } as const]) {
+    const { steps, given } = (await check(pumped, { from: [step] })).properties.low.trace!
+    assert.deepEqual([steps.map(({ action }) => action.type), given], [['duplicate', 'duplicate'], 1])
+  }
+  const walk = await inTask(() => new Walk(pumped as never))
+  await inTask(() => walk.takeAll([duplicate]))
+  await inTask(() => walk.take(duplicate, 'Step 2'))
+  assert.equal(walk.trace().steps.length, 2)
 })
 
 longTest('written steps stand for every run that they fit', async () => {
