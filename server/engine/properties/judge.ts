@@ -5,19 +5,15 @@
 
 import type { Action, ProtocolError } from '../../../protocols/model/index.js'
 import { propertyError } from '../../../protocols/model/refusal.js'
-import { truthOf } from '../../../protocols/model/results.js'
-import { evaluate } from '../confinement/index.js'
 import { grown, mixPair } from '../interning/index.js'
 import {
   ActionKind,
   type CodedAction,
-  continuesStep,
   indexIn,
   isAboutMessage,
   type Model,
   outcomeIn,
   prefixOf,
-  StateFunction,
   type StateVectors,
   type VectorPair,
   Views,
@@ -26,14 +22,14 @@ import { baselineOf } from './baseline.js'
 import { awaitedNames } from './implied.js'
 import { propertiesOf } from './known.js'
 import { hasWrongValues } from './livingKeys.js'
-import { Known, StatePredicate, StateValue } from './predicates.js'
+import { Known, StatePredicate, StateValue, StepPredicate, type StepRule } from './predicates.js'
 import { RefinementJudge } from './refinements.js'
 
 /** Properties, by what decides them. */
 interface Properties {
   /** Properties that one state can decide: by falsifying an invariant, or by satisfying a `reachable` goal. */
   readonly ofStates: { name: string; predicate: StatePredicate; decisive: boolean }[]
-  readonly steps: { name: string; predicate: StateFunction<boolean> }[]
+  readonly steps: StepPredicate[]
   /** Properties about stuck states. `allowed` is `undefined` if no state may be stuck. */
   readonly stuck: { name: string; allowed: StatePredicate | undefined }[]
   readonly refinements: RefinementJudge[]
@@ -77,7 +73,7 @@ export class Judge {
           ofStates.push({ name, predicate: this.predicate(name, property.predicate), decisive: property.decisive })
           break
         case 'step':
-          if (property.judges) steps.push({ name, predicate: new StateFunction(views, property.predicate, truthOf) })
+          if (property.judges) steps.push(new StepPredicate(name, views, property.predicate))
           else refinements.push(new RefinementJudge(name, property, model, this.#views))
           break
         case 'deadlock':
@@ -231,19 +227,8 @@ export class Judge {
    */
   step(before: StateVectors, after: StateVectors, action: number, described: Action): readonly string[] {
     this.#views.forget()
-    const found = this.#open.refinements
-      .filter((refinement) => !refinement.allows(before, after))
-      .map(({ name }) => name)
-    if (this.#open.steps.length && !continuesStep(described)) {
-      const states = [
-        [before.locals, before.network],
-        [after.locals, after.network],
-      ] as const
-      for (const { name, predicate } of this.#open.steps) {
-        if (!evaluate(name, () => predicate.over(states, described))) found.push(name)
-      }
-    }
-    if (found.length) return this.decide(found)
+    const found = this.stepBy((rule) => rule.allows(before, after, described))
+    if (found.length) return found
     if (!this.#views.networkRead && action < 2 ** 31 - 1) {
       if (++this.#cachedSteps === stepCacheEntries.first) this.#memory = new Int32Array(2 * stepCacheEntries.max)
       const place = placeOf(this.#memory, before.configuration, action)
@@ -251,6 +236,14 @@ export class Judge {
       this.#memory[place + 1] = action + 1
     }
     return none
+  }
+
+  /** Like {@link step}, for a caller that evaluates the properties. */
+  stepBy(isAllowed: (rule: StepRule) => boolean): readonly string[] {
+    let found: string[] | undefined
+    for (const rule of this.#open.refinements) if (!isAllowed(rule)) (found ??= []).push(rule.name)
+    for (const rule of this.#open.steps) if (!isAllowed(rule)) (found ??= []).push(rule.name)
+    return found ? this.decide(found) : none
   }
 
   /** Wraps an auxiliary predicate of a property, such as a condition of `leadsTo`, for the caller to evaluate. */

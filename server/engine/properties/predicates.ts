@@ -1,9 +1,10 @@
 /** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
+import type { Action } from '../../../protocols/model/index.js'
 import { finished, truthOf } from '../../../protocols/model/results.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import { evaluate, NotPlainError } from '../confinement/index.js'
 import { grown } from '../interning/index.js'
-import { StateFunction, type Views } from '../semantics/index.js'
+import { continuesStep, StateFunction, type StateVectors, type Views } from '../semantics/index.js'
 
 /** Known value of a predicate in a configuration. */
 export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as const
@@ -62,6 +63,41 @@ export class StatePredicate {
   /** Value in a given view, without the safeguards of {@link StateFunction}. */
   computedIn(view: object): boolean {
     return evaluate(this.name, () => truthOf(this.predicate(view as never)))
+  }
+}
+
+/** A property that judges each step. */
+export interface StepRule {
+  readonly name: string
+  allows(before: StateVectors, after: StateVectors, action: Action): boolean
+  /** The same for given views, without the safeguards of {@link StateFunction}. */
+  allowsIn(before: object, after: object, action: Action): boolean
+}
+
+/** A `step` property. */
+export class StepPredicate implements StepRule {
+  readonly #function: StateFunction<boolean>
+
+  constructor(
+    readonly name: string,
+    views: Views,
+    readonly predicate: (...args: never[]) => unknown,
+  ) {
+    this.#function = new StateFunction(views, predicate, truthOf)
+  }
+
+  allows(before: StateVectors, after: StateVectors, action: Action): boolean {
+    if (continuesStep(action)) return true
+    const states = [
+      [before.locals, before.network],
+      [after.locals, after.network],
+    ] as const
+    return evaluate(this.name, () => this.#function.over(states, action))
+  }
+
+  allowsIn(before: object, after: object, action: Action): boolean {
+    const args = [before, after, action] as never[]
+    return continuesStep(action) || evaluate(this.name, () => truthOf(this.predicate(...args)))
   }
 }
 
@@ -131,17 +167,22 @@ export class StateValue {
   }
 }
 
+/** Stands for a configuration that has no id. Nothing is cached for it. */
+export const noConfiguration = -1
+
 /** Caches a non-negative integer for each configuration. Results that depend on the network must not be stored. */
 export class ConfigurationCache {
   /** Each value plus 1; 0 if it is unknown. */
   #values = new Int32Array(1024)
 
   get(configuration: number): number | undefined {
-    const stored = configuration < this.#values.length ? this.#values[configuration] : 0
+    const stored =
+      configuration !== noConfiguration && configuration < this.#values.length ? this.#values[configuration] : 0
     return stored > 0 ? stored - 1 : undefined
   }
 
   set(configuration: number, value: number): void {
+    if (configuration === noConfiguration) return
     if (configuration >= this.#values.length) this.#values = grown(this.#values, configuration)
     this.#values[configuration] = value + 1
   }

@@ -5,7 +5,7 @@ import { finished } from '../../../protocols/model/results.js'
 import { eventText, stateText, valueText } from '../../common/wire/text/values.js'
 import { evaluate } from '../confinement/index.js'
 import { type Model, Refinement, StateFunction, type StateVectors, type Views } from '../semantics/index.js'
-import { ConfigurationCache } from './predicates.js'
+import { ConfigurationCache, type StepRule } from './predicates.js'
 
 type RefinesProperty = Extract<Property<never>, { kind: 'refines' }>
 
@@ -15,7 +15,7 @@ type Mapped = AbstractState<StateValue, object>
 const maxListed = 5
 
 /** Judge of one `refines` property. It remembers the abstract state of each configuration. */
-export class RefinementJudge {
+export class RefinementJudge implements StepRule {
   readonly #refinement: Refinement
   readonly #map: StateFunction<Mapped>
   /** Abstract states by configuration. */
@@ -40,8 +40,21 @@ export class RefinementJudge {
 
   /** Is the step between two states a step of the abstract machine, or does it leave the abstract state unchanged? */
   allows(before: StateVectors, after: StateVectors): boolean {
-    const from = this.#mapped(before)
-    const to = this.#refinement.unordered(this.#mapped(after))
+    return this.#leads(this.#mapped(before), this.#mapped(after))
+  }
+
+  allowsIn(before: object, after: object): boolean {
+    const mapped = (view: object) => {
+      const result = evaluate(this.name, () => finished(this.property.map(view as never) as Mapped), this.#map.isSame)
+      const state = this.#refinement.place(result)
+      this.#refinement.reached(state)
+      return state
+    }
+    return this.views.model.values.unnoted(() => this.#leads(mapped(before), mapped(after)))
+  }
+
+  #leads(from: number, next: number): boolean {
+    const to = this.#refinement.unordered(next)
     return this.#refinement.unordered(from) === to || this.#refinement.steps(from).has(to)
   }
 

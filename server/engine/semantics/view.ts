@@ -154,6 +154,12 @@ export class Views {
     )
   }
 
+  /** The messages of {@link of}, without the views of the nodes. */
+  messagesAt(configuration: Int32Array, network: Int32Array): EnvelopeView[] {
+    const sending = this.#sendingIn(configuration)
+    return sending ? this.messagesWithHeld(network, sending) : this.messages(network)
+  }
+
   /** Local states of the nodes that are in the middle of a step; `undefined` if there are none. */
   #sendingIn(configuration: Int32Array): readonly number[] | undefined {
     if (!this.#mayHold) return undefined

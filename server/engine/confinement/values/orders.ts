@@ -21,6 +21,7 @@ import { addPatches, arePatchesKept, isPatched, type Method, withPatches, wrappi
 import { Restart, restartFor } from '../restart.js'
 import { asUserCode } from '../timeouts.js'
 import type { ForgottenOrders } from './forgottenOrders.js'
+import { areObjectsWatched } from './journal/watched.js'
 import { arranged, Choices } from './reruns/choices.js'
 import { ordered, type Use, useOfIterator, useOfResult } from './reruns/uses.js'
 import { during, running } from './running.js'
@@ -320,7 +321,7 @@ export function watchCollections(): void {
 
 /** May the running code hold values that are proxies, which V8 cannot clone? */
 const meetsProxies = (): boolean =>
-  running.isInAnyOrder || running.hasProxies || (areTrapsUsed() && clockOfNode in globalThis)
+  running.isInAnyOrder || running.hasProxies || ((areTrapsUsed() || areObjectsWatched()) && clockOfNode in globalThis)
 
 /** Wraps `structuredClone`. In a protocol its second argument, `transfer`, is ignored, because nothing is transferred. */
 export const cloning =

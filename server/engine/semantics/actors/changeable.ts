@@ -7,7 +7,7 @@ import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import { Likenesses } from '../../confinement/values/inPlace/likenesses.js'
 import type { Pending, Timer } from '../timers/timers.js'
 import { isOutcomeEvent, isRelay } from './relays.js'
-import { type ActorState, isStoredRef, treeOf } from './tree.js'
+import { type ActorState, actorsOf, isStoredRef, treeOf } from './tree.js'
 
 /** `undefined` if the node has no aliases, or does not record them. */
 export const aliasingIn = (snapshot: AnyMachineSnapshot | undefined): Aliasing | undefined =>
@@ -68,6 +68,25 @@ export function withCopies(inPlace: InPlace, { snapshot, event, timers }: StepIn
   }
 }
 
+export type OwnData = Omit<StepInput, 'event'>
+
+/** The values from which all that a step may change can be reached. */
+export function rootsOf({ snapshot, timers }: OwnData): unknown[] {
+  const ofChildren = actorsOf(snapshot).flatMap((actor) => Object.values(dataOfChild(actor) ?? {}))
+  return [snapshot.context, ...ofChildren, ...sharingTimers(timers).map(({ event }) => event)]
+}
+
+/** A snapshot with another value for each of its {@link rootsOf roots}. */
+export function withRoots(snapshot: AnyMachineSnapshot, otherFor: <T>(root: T) => T): AnyMachineSnapshot {
+  const tree = treeOf(snapshot)
+  const actors = tree?.actors.map((actor) => {
+    const roots = Object.entries(dataOfChild(actor) ?? {}).filter(([, root]) => root !== undefined)
+    const others = Object.fromEntries(roots.map(([key, root]) => [key, otherFor(root)]))
+    return roots.length > 0 ? { ...actor, snapshot: { ...actor.snapshot, ...others } } : actor
+  })
+  return { ...snapshot, context: otherFor(snapshot.context), ...(tree && { tree: { ...tree, actors } }) } as never
+}
+
 /** Equal parts of an actor's outcome become separate copies, although the real actor may give one object twice. */
 export function noteSeparateOutcome(event: EventObject, substitutions: Substitutions): void {
   if (!isRelay(event) || !isOutcomeEvent(event.event)) return
@@ -77,7 +96,7 @@ export function noteSeparateOutcome(event: EventObject, substitutions: Substitut
 }
 
 /** The snapshot after a step that has run on copies, with the record of its aliases. */
-export function withAliasing(inPlace: InPlace, { snapshot, timers }: Omit<StepInput, 'event'>): AnyMachineSnapshot {
+export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): AnyMachineSnapshot {
   const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharingTimers(timers)), (object, top) => {
     if (isStoredRef(object)) return 'separate'
     if (object === snapshot.context || !inPlace.isConstant(object)) return undefined

@@ -6,6 +6,7 @@ import { isPlainObject, isReadOnly } from '../../code/objects.js'
 import { changeableWith, hasItems, partsOf, withParts } from '../../confinement/values/identity/parts.js'
 import { changeable, fieldsOf } from '../../confinement/values/instances/classes.js'
 import { isActor } from '../../confinement/values/instances/opaque.js'
+import { holdsNoActor } from '../../confinement/values/journal/watched.js'
 import { isStoredRef } from './tree.js'
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
@@ -26,7 +27,7 @@ export function walk(value: unknown, visit: (part: unknown) => boolean, seen = n
 }
 
 /**
- * Copies a value, replacing some of the objects in it. Unaffected parts are shared with the original.
+ * Copies a value, replacing some of the actors or refs in it. Unaffected parts are shared with the original.
  *
  * @param otherFor returns `undefined` for an object that stays
  * @param done results so far. Calls that share it preserve the aliases between their values.
@@ -37,7 +38,7 @@ export function exchanged<T>(
   done = new Map<object, unknown>(),
 ): T {
   const exchange = (part: unknown): unknown => {
-    if (!isObject(part)) return part
+    if (!isObject(part) || holdsNoActor(part)) return part
     if (done.has(part)) return done.get(part)
     const other = otherFor(part)
     done.set(part, other ?? part)

@@ -3,6 +3,7 @@ import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { rulesOf } from '../../confinement/effects/effectRules.js'
 import type { Items } from '../../confinement/effects/storedItems.js'
 import { isObject } from '../../confinement/values/identity/parts.js'
+import { holdsNoActor } from '../../confinement/values/journal/watched.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import type { SavePoint } from '../environment/storage.js'
 import { chartText } from '../machine/snapshotKey.js'
@@ -122,7 +123,7 @@ function reachable(children: Children, own: AnyMachineSnapshot, timers: readonly
     const visit = (part: unknown): boolean => {
       const child = isObject(part) ? childOf(children, part) : undefined
       keep(child)
-      return child !== undefined || part === children.host.self
+      return child !== undefined || part === children.host.self || holdsNoActor(part)
     }
     walk(value, visit, seen)
   }

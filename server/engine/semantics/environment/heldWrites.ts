@@ -10,40 +10,42 @@ import { partsOf } from '../../confinement/values/identity/parts.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { canonicalSurvivor } from './durableAliases.js'
-import { inOrder, type SavePoint, type Storage } from './storage.js'
-
-type Survivors = readonly Canonical[]
+import { inOrder, type SavePoint, type Storage, type Survivor } from './storage.js'
 
 /** A save that has to complete in the middle of a step. */
-export interface HeldWrite extends Pick<SavePoint, 'sent' | 'observed'> {
+export interface HeldWrite<S extends Survivor = Survivor> extends Pick<SavePoint, 'sent' | 'observed'> {
   /** What a crash may leave afterwards; `undefined` for the durable keys of the context. */
-  readonly survivors: Survivors | undefined
+  readonly survivors: readonly S[] | undefined
 }
 
 /** What a crash may leave at the beginning of a step, and the saves that narrow it down. */
-export interface Writes {
-  readonly survivors: Survivors | undefined
-  readonly held: readonly HeldWrite[]
+export interface Writes<S extends Survivor = Canonical> {
+  readonly survivors: readonly S[] | undefined
+  readonly held: readonly HeldWrite<S>[]
 }
+
+export const noWrites: Writes<never> = { survivors: undefined, held: [] }
 
 /** May a crash take back an automatic save of this step? Not if it is the only one, and comes before all messages. */
 export const mayTakeBack = ({ savePoints }: LocalStep): boolean =>
   savePoints?.some(({ sent }, index) => index > 0 || sent > 0) ?? false
 
 /**
- * @param storage of a node whose storage is automatic, too: then each macrostep ends as if with a `sync()`
+ * @param isAutomatic if true, each macrostep ends as if with a `sync()`
  * @param before the context before the step, and what a crash would have left then
- * @param whole what a crash may leave after the whole step; `undefined` if the storage is automatic
+ * @param end the context after the step
  */
-export function writesOf(
-  storage: Storage,
-  before: { readonly context: object; readonly survivors: Survivors | undefined },
-  { savePoints = [], snapshot }: LocalStep,
-  whole: Survivors | undefined,
-): Writes {
-  const isAutomatic = whole === undefined
+export function writesOf<S extends Survivor>(
+  storage: Storage<S>,
+  isAutomatic: boolean,
+  before: { readonly context: object; readonly survivors: readonly S[] | undefined },
+  { savePoints, synced }: Pick<LocalStep, 'savePoints' | 'synced'>,
+  end: object,
+): Writes<S> {
   const old = before.survivors ?? [storage.of(before.context)]
-  const saves: (SavePoint & { readonly during: Survivors })[] = []
+  const whole = isAutomatic ? undefined : storage.after(old, before.context, synced, end)
+  if (!savePoints) return { survivors: whole, held: noWrites.held }
+  const saves: (SavePoint & { readonly during: readonly S[] })[] = []
   let { context } = before
   let possible = old
   for (const point of savePoints) {
@@ -56,9 +58,9 @@ export function writesOf(
     context = point.context
   }
 
-  const last = whole ? united(whole, possible) : [storage.of(snapshot.context)]
-  const stored = (survivors: Survivors) => (isAutomatic && survivors === last ? undefined : survivors)
-  const held: HeldWrite[] = []
+  const last = whole ? united(whole, possible) : [storage.of(end)]
+  const stored = (survivors: readonly S[]) => (isAutomatic && survivors === last ? undefined : survivors)
+  const held: HeldWrite<S>[] = []
   // A later write may reach the disk before an earlier message has left its buffer, so the versions only get fewer.
   let after = last
   for (const { sent, observed, during } of saves.toReversed()) {
@@ -70,7 +72,8 @@ export function writesOf(
   return { survivors: stored(after), held }
 }
 
-const united = (some: Survivors, others: Survivors): Survivors => inOrder([...new Set([...some, ...others])])
+const united = <S extends Survivor>(some: readonly S[], others: readonly S[]): readonly S[] =>
+  inOrder([...new Set([...some, ...others])])
 
 /** The event of the timer that holds back a write. Its versions are a Set, because a renaming may reorder them. */
 export interface WriteEvent extends EventObject {
@@ -79,11 +82,14 @@ export interface WriteEvent extends EventObject {
   readonly observed: readonly EventObject[]
 }
 
-export const writeEventOf = ({ survivors }: HeldWrite, observed: readonly EventObject[]): WriteEvent => ({
+export const writeEventOf = (
+  { survivors }: Pick<HeldWrite, 'survivors'>,
+  observed: readonly EventObject[],
+): WriteEvent => ({
   type: '$write',
   survivors: survivors && new Set(survivors.map(({ value }) => value)),
   observed,
 })
 
-export const survivorsIn = ({ survivors }: WriteEvent, values: CanonicalValues): Survivors | undefined =>
+export const survivorsIn = ({ survivors }: WriteEvent, values: CanonicalValues): readonly Canonical[] | undefined =>
   survivors && inOrder(partsOf(survivors).map((value) => canonicalSurvivor(value as object, values)))

@@ -193,6 +193,12 @@ export class LocalStateTable {
     return id
   }
 
+  /** Lets a live local state that its node has just left show the data that it had. */
+  showPast(local: number, snapshot: AnyMachineSnapshot): void {
+    const { node, shape, timerList } = this.all[local]
+    this.all[local] = new LocalState(node, { ...shape, snapshot }, snapshot.context, timerList, undefined, true)
+  }
+
   #chartShape(node: number, snapshot: AnyMachineSnapshot, input: number): LocalShape {
     const ofRole = (getOrMake(this.#charts, this.nodes[node].role, () => [])[input] ??= new Map())
     const key = Object.keys(snapshot.historyValue).length > 0 ? chartText(snapshot) : ordersOf(snapshot)

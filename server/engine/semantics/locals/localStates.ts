@@ -409,8 +409,8 @@ export class LocalStates {
   }
 
   /** Gives a node its own copy of a local state. */
-  own(local: number): OwnedNode {
-    return new OwnedNode(this.#maker, local)
+  own(local: number, isTracked: boolean): OwnedNode {
+    return new OwnedNode(this.#maker, local, isTracked)
   }
 
   /** Lets a node of another table of the same protocol use this one. */

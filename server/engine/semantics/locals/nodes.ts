@@ -23,7 +23,7 @@ import { Logics } from '../actors/logics.js'
 import type { Coverage } from '../coverage.js'
 import { connectedPeers } from '../environment/connections.js'
 import { midStepOf } from '../environment/midStep.js'
-import { Storage } from '../environment/storage.js'
+import { internedStorage, type Storage } from '../environment/storage.js'
 import { mayHit } from '../environment/topology.js'
 import { callCarriersOf, idModeOf } from '../ids/modes.js'
 import { idsKey } from '../ids/nodeIds.js'
@@ -77,7 +77,7 @@ export const movedTo = (values: CanonicalValues, nodes: readonly Node[]): Node[]
   // steps down.
   nodes.map((node) =>
     node.storage
-      ? { ...node, storage: new Storage(values, node.durable, node.storage.torn, node.stepper.inPlace) }
+      ? { ...node, storage: internedStorage(values, node.durable, node.storage.torn, node.stepper.inPlace) }
       : node,
   )
 
@@ -149,7 +149,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, listed) : own),
       durable,
-      storage: isSynced ? new Storage(values, durable, storage.torn ?? false, inPlace[role]) : undefined,
+      storage: isSynced ? internedStorage(values, durable, storage.torn ?? false, inPlace[role]) : undefined,
       byzantine: mayHit(byzantine?.nodes ?? [], node),
       breaksOff: mayHit(midStep.nodes, node),
       sendsInAnyOrder: midStep.inAnyOrder === true,

@@ -1,76 +1,101 @@
 /**
  * A simulated node that owns its data: its context, its children and the events of its timers. A simulation never goes
  * back, so each step runs once, in place, and costs the same however large the data is. Only messages and observations
- * are copied. A step cannot be undone, so whoever wants to try one has to {@link OwnedNode.intern} the node first.
+ * are copied. A step can be undone only if the node is tracked (see trackedData.ts). Otherwise whoever wants to try one
+ * has to {@link OwnedNode.intern} the node first.
  */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { plainCopyOf } from '../../confinement/values/inPlace/copies.js'
-import { withAliasing, withCopies } from '../actors/changeable.js'
+import { type OwnData, withAliasing, withCopies } from '../actors/changeable.js'
 import { unlessChoosing } from '../choices/outcomes.js'
+import type { WriteEvent } from '../environment/heldWrites.js'
+import { heldBack, isHeldWrite, nextHeld } from '../environment/midStep.js'
 import { ignores } from '../machine/descriptors.js'
 import { asMachineError } from '../machine/doubleRuns.js'
-import type { LocalStep } from '../machine/localStep.js'
+import type { LocalStep, Owner } from '../machine/localStep.js'
 import { OwnedTimers } from '../timers/ownedTimers.js'
 import type { TimerList } from '../timers/timerLists.js'
 import { afterFiring, type NamedTimer, noChange, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import { isFlat, occasionOf, type Source } from './identityChecks.js'
 import type { Node } from './nodes.js'
 import type { StepMaker } from './stepMaker.js'
-import { failureOf, nothingElse, Step } from './steps.js'
+import { type Effects, failureOf, nothingElse, Step } from './steps.js'
+import { TrackedData } from './trackedData.js'
 
-/** Steps that write to storage, or that a crash may interrupt, have to keep earlier versions of the context. */
-export const mayOwnData = ({ stepper, storage, breaksOff, byzantine }: Node): boolean =>
-  stepper.inPlace!.recordsAliases && !storage && !breaksOff && !byzantine && stepper.generatedIds?.mode === 'fresh'
+/** Which writes a step holds back depends on the exact versions that tearing leaves, and a journal does not know them. */
+export const mayOwnData = ({ stepper, byzantine, storage, breaksOff }: Node): boolean =>
+  stepper.inPlace!.recordsAliases &&
+  !byzantine &&
+  !(storage?.torn && breaksOff) &&
+  stepper.generatedIds?.mode === 'fresh'
 
 export class OwnedNode {
   /** False once it has been interned. Its data is then no longer in use. */
   isOwner = true
-  /**
-   * If set, each step also interns a copy of its result. That costs as much as reading the context, but earlier local
-   * states stay valid, and a step that changes nothing is known to be `silent`.
-   */
-  isMirrored = false
   readonly #node: number
   readonly #input: number
   readonly #order: OwnedTimers
+  readonly #tracked: TrackedData | undefined
   #snapshot: AnyMachineSnapshot
   #pending: readonly Pending[] = []
   #timers: TimerList
 
-  /** @param local an interned local state with an active machine, whose data is copied */
+  /** @param local an interned local state with an active machine that has finished its step. Its data is copied. */
   constructor(
     public maker: StepMaker,
     local: number,
+    readonly isTracked: boolean,
   ) {
-    const { node, snapshot, timers, timerList, shape } = maker.all[local]
+    const { node, snapshot, timers, timerList, shape, survivors } = maker.all[local]
     const { inPlace, machine } = maker.nodes[node].stepper
     const copies = withCopies(inPlace!, { snapshot: snapshot!, event: { type: '' }, timers: pendingBefore(timers) })
     this.#node = node
     this.#input = shape.input
     this.#order = new OwnedTimers(machine)
-    this.#snapshot = Object.assign({ ...copies.snapshot }, { aliasing: undefined })
+    this.#tracked = isTracked ? new TrackedData(maker.nodes[node], maker.values.trapsWrites) : undefined
+    const own = this.#tracked?.first(copies, survivors) ?? copies
+    this.#snapshot = Object.assign({ ...own.snapshot }, { aliasing: undefined })
     this.#timers = timerList
-    maker.values.unnoted(() => this.#keepTimers(copies.timers, timerList))
+    maker.values.unnoted(() => this.#keepTimers(own.timers, timerList))
+  }
+
+  /** Has it come to hold an object whose writes cannot be tracked? Then it must take no further step. */
+  get hasLostTrack(): boolean {
+    return this.#tracked?.isComplete === false
   }
 
   /** A local state that shows the node as it is now. @param before the one that has shown it so far */
   shown(before: number): number {
-    const { table, values } = this.maker
-    if (!this.isMirrored) return table.live(this.#node, this.#snapshot, this.#timers, this.#input, before)
-    return values.unnoted(() => this.#interned(this.#snapshot))
+    return this.maker.table.live(this.#node, this.#snapshot, this.#timers, this.#input, before)
   }
 
   /** Ends the ownership. @returns the local state that the same steps on copies would have led to */
   intern(): number {
-    const { nodes, values } = this.maker
+    const { nodes, values, table } = this.maker
     this.isOwner = false
-    const data = { snapshot: this.#snapshot, timers: this.#pending }
-    return values.unnoted(() => this.#interned(withAliasing(nodes[this.#node].stepper.inPlace!, data)))
+    return values.unnoted(() => {
+      const disk = this.#tracked?.disk?.interned(values)
+      const timers = this.#pending.map(({ timer, from }) => ({
+        timer: isHeldWrite(timer) ? { ...timer, event: disk!.write(timer.event as WriteEvent) } : timer,
+        from,
+      }))
+      const data = { snapshot: this.#snapshot, timers }
+      const { list } = this.maker.arranged(this.#node, timers, this.#timers)
+      return table.up(
+        this.#node,
+        withAliasing(nodes[this.#node].stepper.inPlace!, data),
+        list,
+        disk?.survivors,
+        this.#input,
+      )
+    })
   }
 
-  /** Has it neither children nor an eventless transition that an event could set off? */
-  get onlyHandlesEvents(): boolean {
+  /** Does an input that has no effect leave the node as it is, even if its step is taken? */
+  get mayTakeAnyInput(): boolean {
     const { stepper } = this.maker.nodes[this.#node]
+    if (this.isTracked) return true
+    // A step that handles no event and has no eventless transition to try changes nothing.
     return (
       !stepper.logics!.areUsed &&
       !stepper.inPlace!.hasWritingGuards &&
@@ -78,31 +103,53 @@ export class OwnedNode {
     )
   }
 
-  /** Would an input have an effect? `undefined` if only a step can tell. @param before see {@link shown} */
+  /** Would an input have an effect? `undefined` if only an interned step can tell. @param before see {@link shown} */
   takes(before: number, event: EventObject): boolean | undefined {
     if (ignores(this.#snapshot, event)) return false
     const { stepper } = this.maker.nodes[this.#node]
     this.maker.setClock(this.#node, this.#timers)
-    return unlessChoosing((_, given: EventObject) => stepper.can(this.#snapshot, given), this, before, event)
+    const answer = unlessChoosing((_, given: EventObject) => stepper.can(this.#snapshot, given), this, before, event)
+    if (answer !== undefined || !this.isTracked) return answer
+    const step = unlessChoosing(
+      (_, given: EventObject) => this.react(before, given, 'input', true),
+      this,
+      before,
+      event,
+    )
+    return !step || step.handled || !step.silent
   }
 
-  /** Takes the step on a message or an input. */
-  react(before: number, event: EventObject, source: Source): Step {
+  /**
+   * Takes the step on a message or an input.
+   *
+   * @param isTrial if true, the step is undone, and tells only whether it is `handled` and `silent`
+   */
+  react(before: number, event: EventObject, source: Source, isTrial = false): Step {
     if (ignores(this.#snapshot, event)) return new Step(before, ignoring)
-    return this.#take(before, this.#copyOf(event), source, this.#pending)
+    return this.#take(before, this.#copyOf(event), source, this.#pending, isTrial)
   }
 
   /** Takes the step of a timer. @param place its index */
   fire(before: number, place: number): Step {
-    const { event, to, outcome } = this.#timers.timers[place]
+    const timer = this.#timers.timers[place]
+    const { event, to, outcome } = timer
     const timers = afterFiring(this.#timers.timers, place)
-    if (to !== undefined) {
-      const effects = { sent: [{ to, event }], observed: [], timersSet: [], transitions: [], handled: true }
-      const step = { ...effects, snapshot: this.#snapshot, timers, synced: undefined, turned: 0 }
-      return this.maker.values.unnoted(() => this.#record(before, step))
+    if (to !== undefined) return this.#release(before, timers, { sent: [{ to, event }], observed: [] })
+    if (isHeldWrite(timer)) {
+      this.#tracked!.disk!.complete(event as WriteEvent)
+      return this.#release(before, timers, { sent: [], observed: [...(event as WriteEvent).observed] })
     }
     const isOwn = !outcome && !this.maker.nodes[this.#node].stepper.inPlace!.isShared(event)
-    return this.#take(before, isOwn ? event : this.#copyOf(event), place, timers)
+    return this.#take(before, isOwn ? event : this.#copyOf(event), place, timers, false)
+  }
+
+  /** The step of a timer that the machine does not get. */
+  #release(before: number, pending: readonly Pending[], outputs: Pick<LocalStep, 'sent' | 'observed'>): Step {
+    return this.maker.values.unnoted(() => {
+      const { sent, observed, observations } = this.maker.outputs(this.#node, outputs)
+      const timers = this.#keepTimers(pending, this.#timers)
+      return new Step(this.shown(before), { ...nothingElse, sent, observed, observations, timers })
+    })
   }
 
   #copyOf(event: EventObject): EventObject {
@@ -111,34 +158,65 @@ export class OwnedNode {
     return copy ?? this.maker.nodes[this.#node].stepper.inPlace!.copyOfEvent(event)
   }
 
-  #take(before: number, event: EventObject, source: Source, timers: readonly Pending[]): Step {
+  #take(before: number, event: EventObject, source: Source, timers: readonly Pending[], isTrial: boolean): Step {
     const { maker } = this
     const { stepper } = maker.nodes[this.#node]
     maker.setClock(this.#node, this.#timers)
     maker.runs.counts()
+    this.#tracked?.begin()
     try {
-      const step = stepper.stepInPlace({ snapshot: this.#snapshot, event, timers })
-      return maker.values.unnoted(() => this.#record(before, step))
+      const step = stepper.stepInPlace({ snapshot: this.#snapshot, event, timers }, this.#tracked ?? untracked)
+      return maker.values.unnoted(() => this.#record(before, step, isTrial))
     } catch (error) {
+      // A choice interrupts a trial.
+      if (isTrial) this.#tracked!.rewind()
       throw asMachineError(error, () => maker.where(this.#node, before, occasionOf(maker.all[before], event, source)))
     }
   }
 
-  #record(before: number, step: LocalStep): Step {
+  #record(before: number, whole: LocalStep, isTrial: boolean): Step {
     const { maker } = this
-    const { snapshot, transitions, handled } = step
-    const outputs = maker.outputs(this.#node, step)
-    const timers = this.#keepTimers(step.timers, maker.turned(this.#timers, step.turned))
-    const failure = snapshot.status === 'error' ? failureOf(step, maker.all[before]) : undefined
-    this.#snapshot = snapshot
+    const { breaksOff, sendsInAnyOrder } = maker.nodes[this.#node]
+    const writes = this.#tracked?.disk?.writesOf(whole)
+    const step = breaksOff ? heldBack(this.#withCopiedMessages(whole), writes?.held ?? [], sendsInAnyOrder) : whole
+    const { sent, observed, observations } = maker.outputs(this.#node, step)
+    const { handled } = step
+    const transitions = maker.effects.sharedList(step.transitions)
     maker.coverage.took(transitions)
-    const next = snapshot.status === 'active' ? this.shown(before) : this.intern()
-    const mayHaveChanged = this.isMirrored ? next !== before : handled || timers !== noChange || transitions.some(acts)
-    const hasEffects = step.sent.length + step.observed.length + step.timersSet.length > 0 || step.dropsAnswer
-    const silent = !mayHaveChanged && !hasEffects
-    const { sent, observed, observations } = outputs
-    const shared = maker.effects.sharedList(transitions)
-    return new Step(next, { sent, observed, observations, transitions: shared, timers, handled, silent, failure })
+    const silent = !writes?.hasEffect && this.#isSilent(step)
+    if (this.#tracked && (silent || isTrial)) {
+      this.#tracked.rewind()
+      return new Step(before, { ...nothingElse, transitions, handled, silent })
+    }
+    writes?.commit()
+    const failure = step.snapshot.status === 'error' ? failureOf(step, maker.all[before]) : undefined
+    const timers = this.#keep(before, step)
+    const next = step.snapshot.status === 'active' ? this.shown(before) : this.intern()
+    return new Step(next, { sent, observed, observations, transitions, timers, handled, silent, failure })
+  }
+
+  /** Properties see a message that is held back. */
+  #withCopiedMessages(step: LocalStep): LocalStep {
+    const copyOf = (event: EventObject) => this.maker.values.of(event, `timer "${event.type}"`).value as EventObject
+    return { ...step, sent: step.sent.map(({ to, event }) => ({ to, event: copyOf(event) })) }
+  }
+
+  /** Unless the node is tracked, any action counts as a change. */
+  #isSilent(step: LocalStep): boolean {
+    const { sent, observed, timers, dropsAnswer, turned, handled, transitions } = step
+    if (sent.length + observed.length > 0 || dropsAnswer || turned !== 0) return false
+    const isKept = ({ timer, from }: Pending) => from >= 0 && timer.forgotten === this.#pending[from].timer.forgotten
+    if (timers.length !== this.#pending.length || !timers.every(isKept)) return false
+    if (!this.#tracked) return !handled && !transitions.some(acts)
+    return this.#tracked.isUnchanged({ snapshot: this.#snapshot, timers: this.#pending }, step)
+  }
+
+  #keep(before: number, step: LocalStep): Effects['timers'] {
+    const { maker } = this
+    const { snapshot, timers }: OwnData = this.#tracked?.settled(step) ?? step
+    if (this.#tracked) maker.table.showPast(before, this.#tracked.past(this.#snapshot))
+    this.#snapshot = snapshot
+    return this.#keepTimers(timers, maker.turned(this.#timers, step.turned))
   }
 
   #keepTimers(pending: readonly Pending[], { clock, turned }: Pick<TimerList, 'clock' | 'turned'>): Step['timers'] {
@@ -150,15 +228,12 @@ export class OwnedNode {
     const change = timerChange(this.#pending.length, inOrder)
     const timers = inOrder.map(({ timer }) => timer as NamedTimer)
     this.#pending = change === noChange ? inOrder : pendingBefore(timers)
-    this.#timers = { number: -1, clock, turned, timers, nextHeld: -1 }
+    this.#timers = { number: -1, clock, turned, timers, nextHeld: nextHeld(timers) }
     return change
   }
-
-  #interned(snapshot: AnyMachineSnapshot): number {
-    const { list } = this.maker.arranged(this.#node, this.#pending, this.#timers)
-    return this.maker.table.up(this.#node, snapshot, list, undefined, this.#input)
-  }
 }
+
+const untracked: Owner = { lasting: (context) => context, mark() {} }
 
 const ignoring = { ...nothingElse, handled: false, silent: true }
 

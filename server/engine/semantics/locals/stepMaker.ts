@@ -21,10 +21,17 @@ import { firstOutcome } from '../choices/everyOutcome.js'
 import { beginRun, forgetRuns, isOnTape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { aliasedContext, savedWithAliases } from '../environment/durableAliases.js'
-import { mayTakeBack, survivorsIn, type WriteEvent, type Writes, writesOf } from '../environment/heldWrites.js'
+import {
+  mayTakeBack,
+  noWrites,
+  survivorsIn,
+  type WriteEvent,
+  type Writes,
+  writesOf,
+} from '../environment/heldWrites.js'
 import { heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
-import { Storage } from '../environment/storage.js'
+import { internedStorage } from '../environment/storage.js'
 import type { CodePath, End } from '../machine/codePaths/codePath.js'
 import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import { ignores } from '../machine/descriptors.js'
@@ -53,8 +60,6 @@ interface Start {
 
 /** Placeholder `Start` for the steps of a node that is already up. */
 const unchanged: Start = { input: 0, clock: noTimers, durable: undefined }
-
-const noWrites: Writes = { survivors: undefined, held: [] }
 
 export class StepMaker {
   /** For each local state, the no-op step shared by all events that it ignores. */
@@ -435,10 +440,8 @@ export class StepMaker {
             survivors: this.all[before].survivors,
           }
     this.#checkDurable(node, context, step.snapshot)
-    const whole = storage?.after(survivors ?? [storage.of(context)], context, step.synced, step.snapshot.context)
-    if (!step.savePoints) return { survivors: whole, held: none }
-    const disk = storage ?? new Storage(this.values, this.nodes[node].durable, false, stepper.inPlace)
-    return writesOf(disk, { context, survivors }, step, whole)
+    const disk = storage ?? internedStorage(this.values, this.nodes[node].durable, false, stepper.inPlace)
+    return writesOf(disk, !storage, { context, survivors }, step, step.snapshot.context)
   }
 
   #step(next: number, effects: Effects): Step {

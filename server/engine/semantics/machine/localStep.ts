@@ -85,6 +85,14 @@ export interface LocalStep extends Effects {
 /** Parts of a step that depend on the user's functions. Its code path determines the other parts. */
 export type Retraced = Pick<LocalStep, 'sent' | 'observed' | 'timersSet' | 'timers'> & { readonly context: object }
 
+/** Whoever lets a step change its data in place. */
+export interface Owner {
+  /** An object that stands for a context as it is now, although the step may go on to change it. */
+  lasting(context: object): object
+  /** Is called before the data is searched for actors. */
+  mark(): void
+}
+
 /** The node as its own machine sees it. */
 interface Self {
   readonly id: NodeId
@@ -122,7 +130,7 @@ export class LocalStepper {
   #mailbox: EventObject[] = []
   /** True while only children are running. The machine then processes an event immediately. */
   #isIdle = false
-  #isOwned = false
+  #owner: Owner | undefined
   #synced: object | undefined
   #savePoints: SavePoint[] | undefined
   /** Has any step synced explicit storage more than once? */
@@ -289,12 +297,12 @@ export class LocalStepper {
   }
 
   /** Like {@link step}, on data that the node owns. Nothing is copied, so the step may change all that it is given. */
-  stepInPlace(given: StepInput): LocalStep {
-    this.#isOwned = true
+  stepInPlace(given: StepInput, owner: Owner): LocalStep {
+    this.#owner = owner
     try {
       return this.#heedingStep(given, undefined)
     } finally {
-      this.#isOwned = false
+      this.#owner = undefined
     }
   }
 
@@ -485,11 +493,12 @@ export class LocalStepper {
   }
 
   #lasting(context: object): object {
+    if (this.#owner) return this.#owner.lasting(context)
     return this.#isOnCopies ? faithfulCopyOf(context, (part) => this.inPlace!.isConstant(part)) : context
   }
 
   get #isOnCopies(): boolean {
-    return this.inPlace?.isOn === true && !this.#isOwned
+    return this.inPlace?.isOn === true && !this.#owner
   }
 
   #sync(context: object): void {
@@ -565,6 +574,7 @@ export class LocalStepper {
     }
     if (!logics.areUsed) return step
     const { dropsAnswer } = children
+    this.#owner?.mark()
     return {
       ...step,
       ...stored(children, step, hadTree, this.#sources?.items),

@@ -31,13 +31,14 @@ export class OwnedTimers {
   }
 
   #owned(timer: Timer): OwnedTimer {
-    const { id, event, delay, to, forgotten, owner, outcome, name = this.#nameOf(timer) } = timer
+    const { id, event, delay, to, forgotten, held, owner, outcome, name = this.#nameOf(timer) } = timer
     return {
       id,
       event,
       delay,
       to,
       forgotten,
+      held,
       owner,
       outcome,
       name,

@@ -1,5 +1,6 @@
 /** Judges a run: each state and step as in the checker, and the conditions of the options. */
 
+import type { Action } from '../../../../protocols/model/index.js'
 import { truthOf } from '../../../../protocols/model/results.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import type { Span } from '../../../common/wire/simulation/spans.js'
@@ -11,13 +12,20 @@ import {
   propertyOf,
   type StatePredicate,
 } from '../../../engine/properties/index.js'
-import { ActionKind, actionOf, type Failure, isAboutMessage, kindsWith } from '../../../engine/semantics/index.js'
+import {
+  ActionKind,
+  actionOf,
+  type CodedAction,
+  type Failure,
+  isAboutMessage,
+  kindsWith,
+} from '../../../engine/semantics/index.js'
 import { failureIn } from '../../../engine/traces/writer.js'
 import type { Happening } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
 import type { World } from '../run/world.js'
 import type { Setting } from '../setting.js'
-import { LiveState, type Trust } from './liveState.js'
+import { LiveState, stateBefore, type Trust } from './liveState.js'
 
 /** Sentinel network vector that means "the messages currently in flight"; see `RunViews`. */
 const currentMessages = new Int32Array(0)
@@ -58,14 +66,14 @@ export class Judging {
   #newConfigurations = 0
   readonly #judges: boolean
   readonly #hasConditions: boolean
-  readonly #previous: Int32Array
+  /** See `Left`. Only if steps are judged. */
+  readonly #left = new Map<number, number>()
   readonly #triggers: ((condition: number, holds: boolean) => void)[] = []
   #configuration = -1
   #unavailableSince: number | undefined
 
   constructor(readonly run: JudgedWorld) {
-    const { memory, state } = run
-    this.#previous = new Int32Array(state.length)
+    const { memory } = run
     this.#judges = Object.keys(memory.protocol.properties).length > 0
     this.#hasConditions = memory.conditions.length > 0
   }
@@ -89,6 +97,7 @@ export class Judging {
   moved(node: number, before: number): void {
     this.#hasMoved = true
     this.#live?.moved(node, before)
+    if (this.run.memory.judge.judgesSteps && !this.#left.has(node)) this.#left.set(node, before)
   }
 
   stabilised(): void {
@@ -120,7 +129,7 @@ export class Judging {
   /** Judges the initial state. @param isAfterPrefix then the abstract machine of a refinement may be in any state */
   begin(isAfterPrefix = false): void {
     const { state, memory } = this.run
-    this.#previous.set(state)
+    this.#left.clear()
     this.#judgeImplied()
     if (!this.#judges) return
     this.#configuration = memory.configurations.intern(state)
@@ -144,14 +153,11 @@ export class Judging {
       const { judge, views } = memory
       const live = this.#liveState
       const before = this.#configuration
-      const hasNewConfiguration = this.#hasMoved && (!live || judge.judgesSteps)
-      if (hasNewConfiguration) this.#configuration = this.#internState()
+      if (this.#hasMoved && !live) this.#configuration = this.#internState()
       if (judge.judgesSteps && isJudgedStep(kind) && this.#judgesStates) {
-        // Distinct actions have distinct codes; the operands stay far below 2^40.
-        const action = (isAboutMessage(kind) ? a : b * memory.model.nodes.length + a) * 32 + kind
-        // A step with choices must not be cached, so add 2^32: `Judge` does not cache codes that large.
-        const code = chooses ? action + 2 ** 32 : action
-        if (!judge.knowsStep(before, code)) this.#step(before, code, { kind, a, b })
+        const coded = { kind, a, b }
+        const decided = live ? this.#liveStep(live, coded) : this.#cachedStep(before, coded, chooses)
+        for (const name of decided) this.#decided(name)
       }
       views.taken = none
       views.put = none
@@ -161,7 +167,7 @@ export class Judging {
           : judge.state(this.#configuration, state, currentMessages)
         for (const name of decided) this.#decided(name)
       }
-      if (hasNewConfiguration) this.#previous.set(state)
+      if (this.#left.size > 0) this.#left.clear()
     }
     this.#judgeImplied()
     this.judgeConditions()
@@ -236,22 +242,37 @@ export class Judging {
   renew(): void {
     const { memory, state, violations } = this.run
     memory.judge.decide([...this.reached.keys(), ...violations.map(({ property }) => property)])
-    this.#previous.set(state)
+    this.#left.clear()
     this.#declared.clear()
     this.#live &&= new LiveState(this.run, this.#trust)
     if (this.#judges) this.#configuration = memory.configurations.intern(state)
   }
 
-  #step(before: number, code: number, coded: { kind: number; a: number; b: number }): void {
+  #liveStep(live: LiveState, coded: CodedAction): readonly string[] {
+    const action = this.#actionOf(coded)
+    return this.run.memory.judge.stepBy((rule) => live.allows(rule, this.#left, action))
+  }
+
+  /** @param before id of the configuration before the step */
+  #cachedStep(before: number, coded: CodedAction, chooses: boolean): readonly string[] {
     const { memory, state } = this.run
-    const was = { configuration: before, locals: this.#previous, network: memory.views.before }
+    const { kind, a, b } = coded
+    // Distinct actions have distinct codes; the operands stay far below 2^40.
+    const action = (isAboutMessage(kind) ? a : b * memory.model.nodes.length + a) * 32 + kind
+    // A step with choices must not be cached, so add 2^32: `Judge` does not cache codes that large.
+    const code = chooses ? action + 2 ** 32 : action
+    if (memory.judge.knowsStep(before, code)) return []
+    const was = { configuration: before, locals: stateBefore(state, this.#left), network: memory.views.before }
     const is = { configuration: this.#configuration, locals: state, network: currentMessages }
-    const action =
-      coded.kind === ActionKind.input
-        ? ({ type: 'input', node: memory.model.nodes[coded.a].id, event: memory.inputs[coded.b] } as const)
-        : actionOf(memory.model, coded, this.#previous[coded.a])
-    const shown = 'message' in action ? { ...action, message: memory.views.shown(action.message) } : action
-    for (const name of memory.judge.step(was, is, code, shown)) this.#decided(name)
+    return memory.judge.step(was, is, code, this.#actionOf(coded))
+  }
+
+  #actionOf(coded: CodedAction): Action {
+    const { memory, state } = this.run
+    const { kind, a, b } = coded
+    if (kind === ActionKind.input) return { type: 'input', node: memory.model.nodes[a].id, event: memory.inputs[b] }
+    const action = actionOf(memory.model, coded, this.#left.get(a) ?? state[a])
+    return 'message' in action ? { ...action, message: memory.views.shown(action.message) } : action
   }
 
   /** Judges the implicit property "no unhandled error", if a step has failed. */

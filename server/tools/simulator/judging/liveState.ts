@@ -5,9 +5,15 @@
  * This view shows contexts as the nodes have them. In a check they are read-only, and equal values are one object. So
  * a function also runs on interned values now and then, and always if that has ever made a difference.
  */
+import type { Action } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { now } from '../../../engine/confinement/index.js'
-import type { StatePredicate, StateValue } from '../../../engine/properties/index.js'
+import {
+  noConfiguration,
+  type StatePredicate,
+  type StateValue,
+  type StepRule,
+} from '../../../engine/properties/index.js'
 import { type InnerNodeView, Views } from '../../../engine/semantics/index.js'
 import type { World } from '../run/world.js'
 
@@ -36,13 +42,27 @@ interface Reader {
 
 const currentMessages = new Int32Array(0)
 
+/** The local states that nodes have left since the latest judgement, by node. */
+export type Left = ReadonlyMap<number, number>
+
+/** The local states of the latest judgement. */
+export function stateBefore(state: Int32Array, left: Left): Int32Array {
+  const before = state.slice()
+  for (const [node, local] of left) before[node] = local
+  return before
+}
+
 export class LiveState {
   readonly #view: object
+  /** The state before the step that is being judged. */
+  readonly #viewBefore: object
+  #left: Left = new Map()
   readonly #nodes: readonly LiveNode[]
   readonly #readers = new Map<Judged, Reader>()
   readonly #reading: Reading
   /** A function may sort these lists, so each call gets its own. */
-  readonly #roles = new Map<string, LiveNode[]>()
+  readonly #roles = new Map<string, object[]>()
+  readonly #rolesBefore = new Map<string, object[]>()
 
   constructor(
     readonly run: World,
@@ -55,21 +75,38 @@ export class LiveState {
     const byRole = new Map<string, LiveNode[]>()
     for (const [node, { role }] of model.nodes.entries()) getOrMake(byRole, role, () => []).push(this.#nodes[node])
     const mayHold = model.nodes.some(({ breaksOff }) => breaksOff)
-    this.#view = {
-      get stabilised() {
-        return run.state[model.nodes.length] === 1
-      },
-      get messages() {
-        noteVolatile(reading)
-        return mayHold ? Reflect.get(views.of(run.state, currentMessages), 'messages') : views.messages(currentMessages)
-      },
+    const viewOf = (locals: () => Int32Array, network: Int32Array, nodesOf: (role: string) => object[]) => {
+      const view = {
+        get stabilised() {
+          return run.state[model.nodes.length] === 1
+        },
+        get messages() {
+          noteVolatile(reading)
+          return mayHold ? views.messagesAt(locals(), network) : views.messages(network)
+        },
+      }
+      // As in a check, the only lists among the values of a state are its roles.
+      Object.defineProperty(view, 'messages', { enumerable: false })
+      for (const role of byRole.keys())
+        Object.defineProperty(view, role, { get: () => nodesOf(role), enumerable: true })
+      return view
     }
-    // As in a check, the only lists among the values of a state are its roles.
-    Object.defineProperty(this.#view, 'messages', { enumerable: false })
-    for (const [role, nodes] of byRole) {
-      const get = () => getOrMake(this.#roles, role, () => nodes.slice())
-      Object.defineProperty(this.#view, role, { get, enumerable: true })
+    const listBefore = (role: string) => {
+      const list: object[] = byRole.get(role)!.slice()
+      for (const [node, local] of this.#left)
+        if (model.nodes[node].role === role) list[list.indexOf(this.#nodes[node])] = reading.views.node(local)
+      return list
     }
+    this.#view = viewOf(
+      () => run.state,
+      currentMessages,
+      (role) => getOrMake(this.#roles, role, () => byRole.get(role)!.slice()),
+    )
+    this.#viewBefore = viewOf(
+      () => stateBefore(run.state, this.#left),
+      views.before,
+      (role) => getOrMake(this.#rolesBefore, role, () => listBefore(role)),
+    )
   }
 
   /** For one call of a function. */
@@ -93,41 +130,67 @@ export class LiveState {
 
   valueOf(judged: Judged): Outcome {
     let reader = this.#readers.get(judged)
-    if (!reader) {
-      const trust = getOrMake(this.trust, judged.name, () => ({
-        runs: 0,
-        changes: 0,
-        nextComparison: 1,
-        needsInterning: false,
-      }))
-      this.#readers.set(judged, (reader = { trust, value: undefined, isStale: true }))
-    }
+    if (!reader) this.#readers.set(judged, (reader = { trust: this.#trustIn(judged), value: undefined, isStale: true }))
     if (reader.isStale) {
-      const { millisecondsOf } = this.run.memory
-      const start = (reader.trust.runs + 1) % timedEvery === 0 ? now() : undefined
+      const start = this.#startOfRun(reader.trust)
       reader.value = this.#evaluate(judged, reader)
-      if (start !== undefined)
-        millisecondsOf.set(judged.name, (millisecondsOf.get(judged.name) ?? 0) + timedEvery * (now() - start))
+      this.#addTime(judged, start)
     }
     return reader.value!
   }
 
+  /** Judges the step that has just been taken. A violation always gets its comparison. */
+  allows(rule: StepRule, left: Left, action: Action): boolean {
+    const { state, memory } = this.run
+    const trust = this.#trustIn(rule)
+    const start = this.#startOfRun(trust)
+    this.#left = left
+    this.#rolesBefore.clear()
+    const isAllowed = trust.needsInterning ? undefined : rule.allowsIn(this.#viewBefore, this.view, action)
+    let exact = isAllowed
+    if (isComparisonDue(trust) || !exact) {
+      const before = { configuration: noConfiguration, locals: stateBefore(state, left), network: memory.views.before }
+      exact = rule.allows(before, { configuration: noConfiguration, locals: state, network: currentMessages }, action)
+      trust.needsInterning ||= exact !== isAllowed
+    }
+    this.#addTime(rule, start)
+    return exact
+  }
+
+  #trustIn({ name }: Judged | StepRule): Trust {
+    return getOrMake(this.trust, name, () => ({ runs: 0, changes: 0, nextComparison: 1, needsInterning: false }))
+  }
+
+  /** Counts a run. @returns the time, if this run is among those that are timed */
+  #startOfRun(trust: Trust): number | undefined {
+    return ++trust.runs % timedEvery === 0 ? now() : undefined
+  }
+
+  #addTime({ name }: Judged | StepRule, start: number | undefined): void {
+    const { millisecondsOf } = this.run.memory
+    if (start !== undefined) millisecondsOf.set(name, (millisecondsOf.get(name) ?? 0) + timedEvery * (now() - start))
+  }
+
   #evaluate(judged: Judged, reader: Reader): Outcome {
     const { trust } = reader
-    trust.runs++
     if (trust.needsInterning) return judged.computedAt(this.run.state, currentMessages)
     reader.isStale = false
     this.#reading.reader = reader
     const value = judged.computedIn(this.view)
     this.#reading.reader = undefined
     const isEarlyChange = reader.value !== undefined && value !== reader.value && trust.changes++ < comparisons.changes
-    const isDue = trust.runs === trust.nextComparison && trust.runs < comparisons.last
-    if (isDue) trust.nextComparison *= comparisons.factor
+    const isDue = isComparisonDue(trust)
     if (!isDue && !isEarlyChange) return value
     const exact = judged.computedAt(this.run.state, currentMessages)
     if (exact !== value) reader.isStale = trust.needsInterning = true
     return exact
   }
+}
+
+function isComparisonDue(trust: Trust): boolean {
+  const isDue = trust.runs === trust.nextComparison && trust.runs < comparisons.last
+  if (isDue) trust.nextComparison *= comparisons.factor
+  return isDue
 }
 
 interface Reading {

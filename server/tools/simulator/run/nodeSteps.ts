@@ -4,7 +4,16 @@
  */
 import type { EventObject } from 'xstate'
 import { clockReads } from '../../../engine/confinement/index.js'
-import { mayOwnData, type OwnedNode, outcomeOf, pickerOf, picksOf, type Step } from '../../../engine/semantics/index.js'
+import {
+  keepsVersions,
+  mayMindProxies,
+  mayOwnData,
+  type OwnedNode,
+  outcomeOf,
+  pickerOf,
+  picksOf,
+  type Step,
+} from '../../../engine/semantics/index.js'
 import type { Choices } from '../chance/choices.js'
 import type { StepCache } from './memory.js'
 import type { World } from './world.js'
@@ -30,6 +39,8 @@ interface Tally {
   internings: number
   nextSafeguard: number
   isWorthOwning: boolean
+  /** False once the node has held an object whose writes cannot be tracked. */
+  mayTrack: boolean
   owned: OwnedNode | undefined
 }
 
@@ -57,6 +68,7 @@ export class NodeSteps {
         internings: 0,
         nextSafeguard: safeguards.factor * window,
         isWorthOwning: false,
+        mayTrack: true,
         owned: undefined,
       }
     })
@@ -71,6 +83,7 @@ export class NodeSteps {
   /** The local state of a node, from which steps can be tried without taking them. */
   interned(node: number): number {
     const tally = this.#tallies[node]
+    tally.mayTrack &&= !tally.owned?.hasLostTrack
     if (tally.owned?.isOwner) {
       this.run.state[node] = tally.owned.intern()
       tally.internings++
@@ -79,16 +92,32 @@ export class NodeSteps {
     return this.run.state[node]
   }
 
-  /** The caller must apply this step, and those of the next two methods, unless it is `silent`. */
+  /** The caller must apply this step, and those of `onTimer` and `onInput`, unless it is `silent`. */
   onMessage(node: number, envelope: number): Step {
-    const { localStates, envelopes, coverage, nodes } = this.run.memory.model
-    const { event, order, isNotice } = envelopes.all[envelope]
     const owned = this.#begin(node)
-    const tried = (local: number) => localStates.onMessage(local, envelope)
-    if (!owned || order || isNotice) return this.#cached(node, tried)
-    const step = this.#inPlace(node, (before) => owned.react(before, event, 'message'))
+    if (owned && this.#isForMachine(envelope)) return this.#received(node, owned, envelope, false)
+    return this.#cached(node, (local) => this.run.memory.model.localStates.onMessage(local, envelope))
+  }
+
+  /** Like {@link onMessage}, but it tells only whether the step is `silent`, and leaves the node as it is. */
+  tryMessage(node: number, envelope: number): Step {
+    const { choices, memory } = this.run
+    const owned = this.#owner(node)
+    if (owned?.isTracked && this.#isForMachine(envelope)) return this.#received(node, owned, envelope, true)
+    return choices.drawn(node, memory.model.localStates.onMessage(this.interned(node), envelope))
+  }
+
+  #isForMachine(envelope: number): boolean {
+    const { order, isNotice } = this.run.memory.model.envelopes.all[envelope]
+    return !order && !isNotice
+  }
+
+  #received(node: number, owned: OwnedNode, envelope: number, isTrial: boolean): Step {
+    const { localStates, envelopes, coverage, nodes } = this.run.memory.model
+    const { event } = envelopes.all[envelope]
+    const step = this.#inPlace(node, (before) => owned.react(before, event, 'message', isTrial))
     coverage.delivered(event.type, nodes[node].role, !step.isIgnored)
-    return this.#withOtherChoices(node, step, tried)
+    return this.#withOtherChoices(node, step, (local) => localStates.onMessage(local, envelope))
   }
 
   /** @param place index among the timers of the node */
@@ -103,8 +132,7 @@ export class NodeSteps {
     const { memory } = this.run
     const event = memory.inputs[input]
     const owned = this.#begin(node)
-    // A step that handles no event and has no eventless transition to try changes nothing, so it needs no undoing.
-    const takes = owned && (owned.onlyHandlesEvents || this.#asked(node, owned, event))
+    const takes = owned && (owned.mayTakeAnyInput || this.#asked(node, owned, event))
     const tried = (local: number) => memory.onInput(local, input)
     if (takes === undefined) return this.#cached(node, tried)
     const step = takes ? this.#inPlace(node, (before) => owned!.react(before, event, 'input')) : undefined
@@ -114,8 +142,8 @@ export class NodeSteps {
   /** Would an input have an effect? */
   takes(node: number, input: number): boolean {
     const { memory } = this.run
-    const { owned } = this.#tallies[node]
-    const takes = owned?.isOwner ? this.#asked(node, owned, memory.inputs[input]) : undefined
+    const owned = this.#owner(node)
+    const takes = owned && this.#asked(node, owned, memory.inputs[input])
     if (takes !== undefined) return takes
     const step = memory.onInput(this.interned(node), input)
     return step !== undefined && Boolean(step.outcomes || !step.silent || step.handled)
@@ -135,7 +163,7 @@ export class NodeSteps {
   #begin(node: number): OwnedNode | undefined {
     const tally = this.#tallies[node]
     if (!tally.mayOwn) return undefined
-    const { memory, state, isInPrefix } = this.run
+    const { memory, isInPrefix } = this.run
     const { localStates } = memory.model
     const { window } = tally
     if (++tally.steps % window === 0) {
@@ -148,14 +176,36 @@ export class NodeSteps {
       localStates.runs.twice = Math.max(localStates.runs.twice, localStates.computed + 1)
       return undefined
     }
-    const isNew = !tally.owned?.isOwner
-    if (isNew && localStates.all[state[node]].chart?.status !== 'active') return undefined
-    const owned = isNew ? (tally.owned = localStates.own(state[node])) : tally.owned!
+    return this.#owning(node)
+  }
+
+  /** `undefined` unless the node owns its data, and may go on with it. */
+  #owner(node: number): OwnedNode | undefined {
+    const { owned } = this.#tallies[node]
+    return owned?.isOwner && !owned.hasLostTrack ? owned : undefined
+  }
+
+  /** Lets a node own its data, if it can. */
+  #owning(node: number): OwnedNode | undefined {
+    const tally = this.#tallies[node]
+    const { memory, state } = this.run
+    const { localStates, nodes, protocol } = memory.model
+    if (tally.owned?.hasLostTrack) this.interned(node)
+    const owner = this.#owner(node)
     // A `step` property reads the state before the step, and a kept message is one that has changed nothing.
-    owned.isMirrored = this.#keeps || memory.judge.judgesSteps
-    this.hasLiveStates ||= !owned.isMirrored
-    if (isNew) state[node] = owned.shown(state[node])
-    return owned
+    const needsPast = this.#keeps || memory.judge.judgesSteps || keepsVersions(nodes[node])
+    // Without a journal, each step of a node with children searches all its data for them.
+    const isTracked = (needsPast || nodes[node].stepper.logics!.areUsed) && tally.mayTrack && !mayMindProxies(protocol)
+    if (needsPast && !isTracked) return undefined
+    if (owner?.isTracked === isTracked) return owner
+    const { chart, isSending } = localStates.all[this.interned(node)]
+    if (chart?.status !== 'active' || isSending) return undefined
+    const owned = localStates.own(state[node], isTracked)
+    tally.mayTrack &&= !owned.hasLostTrack
+    if (owned.hasLostTrack) return undefined
+    this.hasLiveStates = true
+    state[node] = owned.shown(state[node])
+    return (tally.owned = owned)
   }
 
   #cached<T extends Step | undefined>(node: number, stepFrom: (local: number) => T): T {

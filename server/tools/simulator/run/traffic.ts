@@ -459,9 +459,7 @@ export class Traffic {
     const to = flights.to[slot]
     const reads = clockReads()
     const envelope = flights.envelope[slot]
-    const step = isTrial
-      ? run.choices.drawn(to, run.memory.model.localStates.onMessage(run.steps.interned(to), envelope))
-      : run.steps.onMessage(to, envelope)
+    const step = isTrial ? run.steps.tryMessage(to, envelope) : run.steps.onMessage(to, envelope)
     if (this.#keeps && step.silent && clockReads() !== reads && !this.#retrying.has(to)) {
       this.#retrying.add(to)
       run.later(run.nextReading(to), () => {

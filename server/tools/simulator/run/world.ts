@@ -18,6 +18,7 @@ interface Steps {
   readonly hasLiveStates: boolean
   interned(node: number): number
   onMessage(node: number, envelope: number): Step
+  tryMessage(node: number, envelope: number): Step
 }
 
 export interface World {

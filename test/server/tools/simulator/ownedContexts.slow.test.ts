@@ -6,7 +6,6 @@ import {
   choose,
   exponential,
   type Protocol,
-  ProtocolError,
   protocol,
   reply,
   type SimulationOptions,
@@ -26,25 +25,7 @@ import { declaredWorld, forSimulation } from '../../../oracles/laws/runsAreRuns.
 import { owning } from '../../../oracles/laws/simulations/owning.js'
 import { seedOr } from '../../../seeded.js'
 import { withHeartbeat } from './heartbeat.js'
-
-async function outcomeOf(model: Protocol, options: SimulationOptions) {
-  const before = workDone.xstateRuns
-  try {
-    const { statistics: _, ...report } = await simulate(model, { threads: 1, shrink: 0, shortest: 0, ...options })
-    return { report, xstateRuns: workDone.xstateRuns - before }
-  } catch (error) {
-    if (!(error instanceof ProtocolError)) throw error
-    return { refusal: error.message, xstateRuns: 0 }
-  }
-}
-
-/** Asserts that both ways agree. An interned step also runs twice, so the counts of runs tell whether a node was owned. */
-async function compared(model: Protocol, options: SimulationOptions) {
-  const interned = await owning('never', () => outcomeOf(model, options))
-  const owned = await owning('soon', () => outcomeOf(model, options))
-  assert.deepEqual([owned.report, owned.refusal], [interned.report, interned.refusal])
-  return { ...owned, wasOwned: owned.xstateRuns !== interned.xstateRuns }
-}
+import { compared, outcomeOf } from './ownedOrNot.js'
 
 scaledTest('owning its context changes no run of a random protocol', async () => {
   const count = effort(24, 400)

@@ -138,10 +138,15 @@ export class InPlace {
     return isReadOnly(object) || this.#existing.has(object)
   }
 
+  /** Like {@link isConstant}, but it draws no conclusion from being asked in two runs. */
+  isKnownConstant(object: object): boolean {
+    return this.#runs.get(object) === lasting || this.isShared(object)
+  }
+
   /** May something outside the node hold this object, which the current run has returned? */
   isConstant(object: object): boolean {
+    if (this.isKnownConstant(object)) return true
     const run = this.#runs.get(object)
-    if (run === lasting || this.isShared(object)) return true
     const isNew = run === undefined || run === running.run
     this.#runs.set(object, isNew ? running.run : lasting)
     if (!isNew) this.#discoveries++
