@@ -145,3 +145,98 @@ test('the reference lets a random delay end anywhere in its range', async () => 
     choice: 694431,
   } as never)
 })
+
+test('the reference tells Sets apart when it judges if values converge', async () => {
+  await laws.goodWeather.law.verify({
+    spec: {
+      data: { holds: 'term' },
+      fuel: 2,
+      hasLists: true,
+      failing: 'read',
+      orders: false,
+      symmetric: true,
+      network: { order: 'unordered', unhandled: 'consume' },
+      timing: { kind: 'asynchronous' },
+      faults: {},
+      inputs: [{ role: 1, type: 'i', max: 'unbounded', names: 'first' }],
+      fairness: {},
+      growing: { keys: ['data'], apart: 2 },
+      properties: [
+        {
+          kind: 'converges',
+          claim: { not: true, of: 'one', first: 2, is: 'fired ut', asksIfFrozen: false },
+          other: { not: true, of: 'some', is: 'voted' },
+        },
+      ],
+      roles: [
+        {
+          machine: {
+            entry: [
+              { do: 'cancel', type: 'u', delay: 20 },
+              { do: 'reply', type: 'b', to: 2 },
+            ],
+            rules: [
+              { in: 's0', target: 's0', on: 'after', actions: [{ do: 'restart', type: 't', delay: 20 }] },
+              {
+                on: 't',
+                actions: [
+                  { do: 'restart', type: 't', delay: 20 },
+                  { do: 'broadcast', type: 'a', to: 2 },
+                ],
+              },
+              { on: 'j', target: 's2', actions: [{ do: 'send', type: 'b', to: 0 }] },
+              {
+                in: 's2',
+                on: 'after',
+                guard: { if: 'data', test: 2 },
+                actions: [
+                  { do: 'vote', variant: 1 },
+                  { do: 'sync', variant: 0 },
+                  { do: 'advance', variant: 1 },
+                ],
+              },
+              { on: 'a', target: 's2', actions: [{ do: 'cancel', type: 'u', delay: 'backoff' }] },
+              {
+                in: 's0',
+                on: 'a',
+                actions: [
+                  { do: 'restart', type: 'u', delay: 20 },
+                  { do: 'advance', variant: 0 },
+                  { do: 'gamble', variant: 0 },
+                ],
+              },
+              { in: 's0', target: 's0', on: 'after', actions: [] },
+            ],
+            after: 30,
+          },
+          durable: ['data'],
+          count: 1,
+        },
+        {
+          machine: {
+            entry: [],
+            rules: [
+              {
+                in: 's1',
+                on: 't',
+                target: 's1',
+                actions: [
+                  { do: 'broadcast', type: 'b', to: 0 },
+                  { do: 'vote', variant: 1 },
+                  { do: 'send', type: 'b', to: 1 },
+                ],
+              },
+              { on: 'after', actions: [] },
+              { on: 'i', target: 's1', actions: [] },
+              { in: 's0', target: 's0', on: 'after', actions: [{ do: 'broadcast', type: 'a', to: 0 }] },
+            ],
+            after: 20,
+          },
+          durable: ['fuel', 'data'],
+          count: 1,
+        },
+      ],
+    },
+    choice: 547869,
+  } as never)
+})

@@ -10,6 +10,7 @@
 import type { Fairness, FairnessLevel, Property, Protocol } from '../../../../protocols/model/index.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
+import { keyOf } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
 import { mayRecur, owedBy, settledBy } from './fairness.js'
 import { fairnessFor } from './fairPaths.js'
@@ -85,7 +86,7 @@ export function violatedOnPaths(
         return forEver(moves, new Set(all), not(property.predicate)).size > 0
       case 'settles': {
         const values = states.map((state) => property.value(viewOf(protocol, state)))
-        const texts = values.map((value) => JSON.stringify(value))
+        const texts = values.map(keyOf)
         const none = all.filter((number) => [undefined, null, false].includes(values[number] as null))
         return (
           forEver(moves, new Set(all), none).size > 0 ||

@@ -8,7 +8,7 @@ import { successors } from '../actions.js'
 import { withoutDeadLetters } from '../deadLetters.js'
 import { type GlobalState, isInitial, keyOfState } from '../globalState.js'
 import type { Successor } from '../successor.js'
-import { areAlike } from '../values.js'
+import { areAlike, keyOf } from '../values.js'
 import { type AnyView, viewOf } from '../view.js'
 import { setsDespiteLuck } from './chance.js'
 import { type Assumed, mayRecur, owedBy, settledBy } from './fairness.js'
@@ -155,7 +155,7 @@ function forbiddenBy(
     case 'stabilizes':
       return { among: () => true, visiting: (state) => !property.predicate(views[state]!) }
     case 'converges': {
-      const texts = views.map((view) => new Set(property.values(view).map((value) => JSON.stringify(value))))
+      const texts = views.map((view) => new Set(property.values(view).map(keyOf)))
       return { among: () => true, visiting: (state) => texts[state]!.size > 1 }
     }
     case 'settles': {
@@ -163,7 +163,7 @@ function forbiddenBy(
       return {
         among: () => true,
         visiting: (state) => [undefined, null, false].includes(values[state] as null),
-        value: (state) => JSON.stringify(values[state]) ?? '',
+        value: (state) => keyOf(values[state]),
       }
     }
     case 'monitor':
