@@ -95,7 +95,7 @@ function verifyScopes(model: Model, counts: Counts): void {
   }
 }
 
-scaledTest('every run that a scope includes has been searched', () => {
+scaledTest('every run that a scope includes has been searched', async () => {
   const counts = new Counts({
     'mishaps with a horizon': effort(12, 400),
     'mishaps without a horizon': effort(4, 100),
@@ -103,6 +103,6 @@ scaledTest('every run that a scope includes has been searched', () => {
   })
   for (const seed of counts.seeds(1)) {
     const drawn = drawProtocol(new Random(seed))
-    inTask(() => pure(() => verifyScopes(new Model(drawn), counts)))
+    await inTask(() => pure(() => verifyScopes(new Model(drawn), counts)))
   }
 })

@@ -32,7 +32,8 @@ export const weather = {
     file: `${folder}/ladder.ts`,
     replace: 'this.#level = new Set()',
     by: 'this.#level = new Set(); this.#reach = Infinity',
-    ...scopeLaw,
+    trap: 'test/server/strategies/mishaps/horizons.slow.test.ts',
+    test: 'a scope keeps the horizon of good weather',
   },
   calmIgnoresTimers: {
     file: `${folder}/stretch.ts`,

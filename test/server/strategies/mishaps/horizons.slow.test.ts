@@ -84,6 +84,14 @@ test('a scope of faults outlasts the slow timer, too', async () => {
   assert.ok(established!.horizons!.faults!.milliseconds >= 2000)
 })
 
+test('a scope keeps the horizon of good weather, although every run ends after a crash', async () => {
+  const nodes = { a: doneAfter(1000), b: beating(100) }
+  const model = { nodes, faults: { crash: { max: 1, nodes: ['b'], restart: false } } }
+  const { established } = await searched(model, ({ always }) => always(() => true))
+  assert.ok(established!.faults! >= 1)
+  assert.ok(established!.horizons?.faults)
+})
+
 test('a recovery of five minutes beside a poll is not suspected, and leaves a scope', async () => {
   const { suspicions, established } = await searched(
     { nodes: { a: doneAfter(300_000), b: beating(1000) } },
