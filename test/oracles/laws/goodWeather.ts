@@ -24,6 +24,8 @@ import { aimedAt, loopFinders, watched } from './support/probes.js'
 
 /** The members of a hunt take turns of 10,000. */
 const work = { mishaps: 4000, storms: 14_000 }
+/** While terms rise, every step is new and costs more. With less work, no search gets to a loop. */
+const workForRisingTerms = 40_000
 const maxSearches = 3
 
 /** What a trial has compared, the rarest first. */
@@ -118,14 +120,15 @@ export const goodWeather: Law = {
     const plain = await checked(protocol, { reductions: 'none', only: names, from, states: 250 })
     if (!plain) return undefined
     const search = choice % 2 ? 'mishaps' : 'storms'
+    const allowed = spec.isElection && spec.data.holds === 'term' ? workForRisingTerms : work[search]
     const traces: Trace[] = []
     // A search ends at its first violation. Then the next one looks for the other properties.
     for (let count = 0; count < maxSearches && names.length > 0; count++) {
       const open = only(protocol, names)
       const started = from ? await unlessRefused(() => inTask(() => startingFrom(open, { from }))) : open
       if (!started) return undefined
-      const report = await searchAlone(started, { ...searchesForBugs[search], seed: choice }, work[search]).catch(
-        (error) => assertModelIsAtFault(error, open, plain),
+      const report = await searchAlone(started, { ...searchesForBugs[search], seed: choice }, allowed).catch((error) =>
+        assertModelIsAtFault(error, open, plain),
       )
       if (!report) return undefined
       assertNothingHidden(report, plain, `in the plain search, unlike with ${search}`)
