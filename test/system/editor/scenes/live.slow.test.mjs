@@ -1,6 +1,6 @@
 /** Breaks a live cluster with the pointer and the keyboard, and keeps the run. */
 import assert from 'node:assert/strict'
-import { frameWith, until } from '../../../support/host/looking.mjs'
+import { frameWith, scrollTo, until } from '../../../support/host/looking.mjs'
 import { openLiveRaft } from './liveRaft.mjs'
 import { scene } from './scene.mjs'
 
@@ -29,8 +29,11 @@ scene("crashing Raft's leader", async (code, page) => {
   const hash = await cluster.getAttribute('data-hash')
   assert.equal(await until('the new cell has a report', () => code.evaluate(hashOfSecondCell)), hash)
 
+  // While the new cell is selected, each drawing of its output may scroll back to it.
+  await code.command('notebook.focusTop')
   await code.command('protocolNotebook.restartKernel')
   await code.reveal(0)
+  await scrollTo(page, cluster)
   await button('Next event').click()
   await button('Run again with the same interventions').click()
   await frameWith(page, `.pn-cluster[data-state=live][data-hash="${hash}"]`)
