@@ -134,6 +134,10 @@ scaledTest('a journal changes no run of random writes, with any features', async
   }
 })
 
+test('versions on a disk that differ only in their aliases stay apart when the node begins to own them', async () => {
+  assert.ok((await compared(...randomCase(40))).wasOwned)
+})
+
 interface Log {
   log: { id: number; acks: number; at?: Date }[]
 }

@@ -21,7 +21,7 @@ export const wasEqual = (old: unknown, moment: number, value: unknown): boolean 
 /** Like {@link wasEqual} for each pair of values, which must also have the same aliases. */
 export function wasSame(olds: readonly unknown[], moment: number, values: readonly unknown[]): boolean {
   const comparison = new Comparison(moment)
-  if (!comparison.isEqual(olds, values)) return false
+  if (!hasSameSlots(olds, values, comparison.isEqual)) return false
   return !comparison.hasReplacedAlias || haveSameAliases(olds.map(new Past(moment).of), values)
 }
 
@@ -38,7 +38,7 @@ class Comparison {
     if (faceOf(old) === faceOf(value)) {
       const answer = hasChanged ? this.#byChanges(watched) : true
       if (answer !== undefined) return answer
-    } else this.hasReplacedAlias ||= Boolean(watched?.mayBeAlias || watchedOf(value)?.mayBeAlias)
+    } else this.hasReplacedAlias ||= mayBeAlias(old) || mayBeAlias(value)
     if (Object.getPrototypeOf(old) !== Object.getPrototypeOf(value)) return false
     const contents = hasChanged ? contentsAt(watched, this.moment) : old
     return sizeOf(contents) === sizeOf(value) && hasSameSlots(contents, value, this.isEqual)
@@ -66,6 +66,9 @@ class Comparison {
     return keys.size === 0 ? false : undefined
   }
 }
+
+/** The journal knows nothing about other objects, such as the versions that a disk had before it began. */
+const mayBeAlias = (object: object): boolean => watchedOf(object)?.mayBeAlias ?? true
 
 const sizeOf = (object: object): number | undefined =>
   Array.isArray(object) ? object.length : isKeyed(object) ? object.size : undefined
