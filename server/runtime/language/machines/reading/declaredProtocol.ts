@@ -17,6 +17,8 @@ export interface DeclaredProtocol extends Code {
   readonly properties: readonly DeclaredProperty[]
   /** False if `properties` may be incomplete. */
   readonly allProperties: boolean
+  /** `other` in `properties: () => other.properties`. */
+  readonly lender?: DeclaredProtocol
   /** Values of the settings, such as `network`, `timing` and `within`. */
   readonly settings: ReadonlyMap<string, Code>
   /** The code at a path such as `['network', 'loss']`; `undefined` if there is none, or it cannot be followed. */
@@ -75,6 +77,6 @@ export interface DeclaredProperty {
   readonly parts: readonly Code[]
 }
 
-/** True if a variant has this property from its base. */
-export const inherits = ({ base }: DeclaredProtocol, { name }: DeclaredProperty): boolean =>
-  base?.properties.some((each) => isAt(each.name, name)) === true
+/** True if a protocol has this property from another one. */
+export const inherits = ({ base, lender }: DeclaredProtocol, { name }: DeclaredProperty): boolean =>
+  (lender ?? base)?.properties.some((each) => isAt(each.name, name)) === true

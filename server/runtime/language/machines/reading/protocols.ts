@@ -64,7 +64,7 @@ export function readProtocol(declared: Declared, at: Value): DeclaredProtocol | 
     ...readFaults(reader, members?.get('faults'), base),
     // `.with(...)` replaces `properties` as a whole, because it is a function.
     ...(properties
-      ? readProperties(reader, properties)
+      ? readProperties(declared, properties)
       : { properties: base?.properties ?? [], allProperties: base?.allProperties ?? true }),
     settings,
     definitionOf: (path) => readPath(reader, argumentOf(at, 0), path, base),
@@ -150,17 +150,26 @@ function readInput(reader: Reader, { name, value }: Member): DeclaredInput {
   }
 }
 
-type Properties = Pick<DeclaredProtocol, 'properties' | 'allProperties'>
+type Properties = Pick<DeclaredProtocol, 'properties' | 'allProperties' | 'lender'>
 
-function readProperties(reader: Reader, value: Value): Properties {
+function readProperties(declared: Declared, value: Value): Properties {
+  const { reader } = declared
   const at = reader.follower.follow(value)
   const objects = ts.isFunctionLike(at.node) ? reader.follower.results(at) : [at]
+  const lender = objects.length === 1 ? lenderOf(declared, objects[0]) : undefined
+  if (lender) return { lender, properties: lender.properties, allProperties: lender.allProperties }
   const read = objects.map((object) => reader.members(object, 'properties'))
   const allProperties = read.length > 0 && read.every((members) => members?.complete)
   return {
     allProperties,
     properties: read.flatMap((each) => each?.members ?? []).map((one) => propertyOf(reader, one)),
   }
+}
+
+function lenderOf(declared: Declared, value: Value): DeclaredProtocol | undefined {
+  const { node, frame } = declared.reader.follower.follow(value)
+  const isLoan = ts.isPropertyAccessExpression(node) && node.name.text === 'properties'
+  return isLoan ? declared.protocol({ node: node.expression, frame }) : undefined
 }
 
 function propertyOf(reader: Reader, member: Member): DeclaredProperty {

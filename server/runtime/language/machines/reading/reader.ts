@@ -1,6 +1,6 @@
 /** Reads values that are written as objects, lists and names, and records those that cannot be read. */
 import ts from 'typescript'
-import { calledName, isWrapper, valueNode } from '../../syntax.js'
+import { calledName, isWrapper, nodesIn, valueNode } from '../../syntax.js'
 import { Follower, type Value } from './follow.js'
 import { type Code, isAt, type Name, type Place, type Unfollowed } from './place.js'
 import type { Sources } from './sources.js'
@@ -47,11 +47,23 @@ export class Reader {
 
   /**
    * All code that cannot be followed. Code that depends on a parameter is left out if a call of its function was
-   * followed, because the call shows the value of the parameter.
+   * followed, because the call shows the value of the parameter, or if nothing uses the function.
    */
   get allUnfollowed(): Unfollowed[] {
-    const { called } = this.follower
-    return this.unfollowed.filter((each) => !called.has(this.#waiting.get(each) as ts.Node))
+    return this.unfollowed.filter((each) => {
+      const owner = this.#waiting.get(each)
+      return !owner || !(this.follower.called.has(owner) || this.#isUnused(owner))
+    })
+  }
+
+  /** Is it a function whose name occurs nowhere else? */
+  #isUnused(owner: ts.Node): boolean {
+    const name = ts.isFunctionDeclaration(owner)
+      ? owner.name
+      : ts.isVariableDeclaration(owner.parent) && owner.parent.name
+    if (!name || !ts.isIdentifier(name)) return false
+    const mentions = (node: ts.Node) => node !== name && ts.isIdentifier(node) && node.text === name.text
+    return !this.sources.files.some((file) => nodesIn(file).some(mentions))
   }
 
   /** Records that code cannot be followed. */

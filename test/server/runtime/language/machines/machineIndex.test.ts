@@ -9,6 +9,7 @@ import {
   sendingsOf,
   usesOf,
 } from '../../../../../server/runtime/language/machines/messages.js'
+import { inherits } from '../../../../../server/runtime/language/machines/reading/declaredProtocol.js'
 import type { Place } from '../../../../../server/runtime/language/machines/reading/place.js'
 import { codeOf } from '../../../../../server/runtime/language/notebookFile.js'
 import { longTest, test } from '../../../../effort.js'
@@ -127,6 +128,26 @@ test('the machines of the library are read like those of the author', () => {
     lease: ['', 'starting', 'free', 'lent'],
     node: ['', 'following', 'leading', 'content', 'renewing'],
   })
+})
+
+test('a protocol has the properties that it takes from another one', () => {
+  const { protocols, unfollowed } = index(
+    'const first = protocol({ nodes: {}, properties: ({ always }) => ({ safe: always(() => true) }) })',
+    'const second = protocol({ nodes: {}, properties: () => first.properties })',
+  )
+  const owned = protocols.map((each) => each.properties.map((one) => [one.name.name, inherits(each, one)]))
+  assert.deepEqual([owned, unfollowed], [[[['safe', false]], [['safe', true]]], []])
+})
+
+test('a protocol that takes its own properties is not understood', () => {
+  const { unfollowed } = index('const own = protocol({ nodes: {}, properties: () => own.properties })')
+  assert.equal(unfollowed.length, 1)
+})
+
+test('a parameter is reported as unknown only if something uses its function', () => {
+  const maker = 'const make = (durable) => protocol({ nodes: { a: { durable } } })'
+  assert.deepEqual(index(maker).unfollowed, [])
+  assert.equal(index(maker, 'lists.map(make)').unfollowed.length, 1)
 })
 
 longTest('the text at a name is the name', () => {
