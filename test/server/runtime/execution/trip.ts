@@ -43,8 +43,9 @@ type Slip = readonly [right: string | RegExp, wrong: string, message: RegExp]
 
 export const slips: readonly Slip[] = [
   [
-    /assign\(\{ rooms: \(.*?\] \}\)/,
-    '({ context, event }) => { context.rooms.push(event.from) }',
+    // Without the guard, a reservation may come after `release` has assigned its constant.
+    /guard: .*?assign\(\{ rooms: \(.*?\] \}\)/,
+    "actions: [({ context }) => context.rooms.push('')",
     /`context.rooms` is changed in place here, and is a shared constant in `assign/,
   ],
   ["send('hotel1', { type: 'release'", "sendTo('hotel1', { type: 'release'", /write send\('hotel1'/],
