@@ -74,7 +74,7 @@ describe('running cells', () => {
     await workspace.applyEdit(edit)
     const mended = await runCell(document, 2)
     assert.equal(mended.executionSummary?.success, false)
-    assert.match(shownText(mended), /Step 1 of the run names the input "pull", which/)
+    assert.match(shownText(mended), /Step 1 of the run names the input \\"pull\\", which/)
   })
 
   it('fails a cell whose check is not as expected @long', async () => {
