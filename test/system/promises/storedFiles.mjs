@@ -71,7 +71,11 @@ for (const version of releases) {
   async function assertResumes(protocol, searchFile, resultFile) {
     const checkpoint = file(`${searchFile}.checkpoint`)
     fs.writeFileSync(checkpoint, gunzipSync(Buffer.from(fs.readFileSync(file(searchFile), 'utf8'), 'base64')))
-    assert.deepEqual(resultOf(await kit.check(protocol, { checkpoint })), read(resultFile))
+    const expected = read(resultFile)
+    // A later release may decide an `unknown`.
+    for (const [name, verdict] of Object.entries(expected.verdicts))
+      if (verdict === 'unknown') expected.verdicts[name] = recordedJson(releases.at(-1), resultFile).verdicts[name]
+    assert.deepEqual(resultOf(await kit.check(protocol, { checkpoint })), expected)
   }
 
   longTest(of('a search goes on from its file'), () => assertResumes(courier(kit, xstate), 'search.gz', 'check.json'))
