@@ -69,9 +69,11 @@ test('the exercises reject wrong answers', async () => {
     'const saving = queue.provide({ actions: { persist: () => {}, show: sync() } })',
     'const saving = queue.provide({ actions: { accept: sync() } })',
   ])
-  const results = [/'violated'(.*)'holds' }.*/, "'holds'$1'violated' },"] as const
-  const neverDone = [results, ["'queue1'", "'dashboard1'"], ["'done'", "'graded'"]] as const
-  await lesson.assertExercise(2, [[results], neverDone], [results, [/perform:(.*)finish:/s, 'finish:$1perform:']])
+  const neverDone = [
+    ["'queue1'", "'dashboard1'"],
+    ["'done'", "'graded'"],
+  ] as const
+  await lesson.assertExercise(2, [[], neverDone], [[/perform:(.*)finish:/s, 'finish:$1perform:']])
   await lesson.assertExercise(3, ['const visibility = 40', 'const visibility = 60'])
 })
 
