@@ -111,6 +111,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
     ['timely', 'timely.with({ timing: kit.synchronous({ delta: 0 }) })', 5000],
   ],
   // A later `handOut` makes up for a missing one. Mutants that repeat work reach the limit on states.
+  // If both workers of the shuffle crash, the job cannot end.
   'map-reduce-advanced': [
     ['resumed', 'resumed', 6000],
     [
