@@ -147,7 +147,8 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   ],
   // With one backup, the primary need not count or match answers. Retries go to the backup, so the primary never sees a
   // write twice. Some branches serve only the wrong variants. The next request overwrites what `forgetNext` clears.
-  // There are no heartbeats and no duplicates here. In `lastSeat`, no property asks that the loser is told.
+  // There are no heartbeats and no duplicates here, and a mutant that sends them does no harm. In `lastSeat`, no
+  // property asks that the loser is told.
   'primary-backup': [
     ['lastSeat', 'lastSeat'],
     ['failover', 'failover'],
