@@ -185,8 +185,8 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // A client that retries forever needs neither its count of tries nor the answer to its first call.
   'remote-calls': [['durable', 'durable']],
   // Users who never retry recover, too. With the budget, recovery needs no limit on attempts or on the queue. No
-  // property notices a late answer that counts as served. The database is never pinged. The three mutants that disable
-  // the budget exceed the limit on states; the notebook's first check shows their storm.
+  // property notices a late answer that counts as served. The database is never pinged. Of the three mutants that
+  // disable the budget, one exceeds the limit on states; the notebook's first check shows its storm.
   'retry-storm': [['withBudget', 'withBudget(4)', 8000]],
   // Survivors: `isOwn` comes first, so `isStronger` never sees an equal number. A bully learns of its leader both from
   // the announcement and from the answer to a challenge. No follower is challenged, and `beginsAgain` is always true.
