@@ -12,7 +12,9 @@ const needNativeCode = {
   'test/notebooks/renderer/bundle.test.ts': [
     'the bundle is small, complete in itself, and evaluates no text as code',
     'so is what draws values and further reports',
+    'so is what draws the explorer',
     'so is what draws schedules',
+    'so is what draws statecharts',
     'so is what draws maps',
     'so is what draws plots',
   ],
