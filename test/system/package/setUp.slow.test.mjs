@@ -37,7 +37,7 @@ test('the set-up names all that the user has to install before it installs anyth
   const options = { cwd: repository, env: { PATH: '' }, encoding: 'utf8' }
   const { status, stdout, stderr } = spawnSync(process.execPath, args, options)
   assert.deepEqual([status, stdout], [1, ''])
-  assert.match(stderr, /Install wine.*Install ld.*Install openssl/s)
+  assert.match(stderr, process.platform === 'win32' ? /Install openssl/ : /Install wine.*Install ld.*Install openssl/s)
 })
 
 test('a file has the needs of what it imports, except for types', () => {

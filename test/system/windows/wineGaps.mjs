@@ -37,6 +37,13 @@ const needGit = {
   ],
 }
 
+/** Windows comes with tar and curl. */
+const needTar = {
+  'test/system/package/setUp.slow.test.mjs': [
+    'an archive is unpacked only if it has the pinned or the published checksum',
+  ],
+}
+
 const needLinks = {
   'test/server/frontends/terminal/arguments/notebookPaths.test.ts': [
     'links are followed, and cycles give each notebook once',
@@ -54,4 +61,4 @@ const needCmd = {
 }
 
 /** @type {Record<string, string[]>} */
-export const failingUnderWine = { ...needNativeCode, ...needGit, ...needLinks, ...needCmd }
+export const failingUnderWine = { ...needNativeCode, ...needGit, ...needTar, ...needLinks, ...needCmd }
