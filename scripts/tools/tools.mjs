@@ -3,7 +3,7 @@ import path from 'node:path'
 import { installed, modules } from '../install.mjs'
 
 export const tools = {
-  development: modules(path.join(import.meta.dirname, 'development'), 'the development tools', 280),
+  development: modules(path.join(import.meta.dirname, 'development'), 'the development tools', 150),
   packaging: modules(path.join(import.meta.dirname, 'packaging'), 'the packaging tools', 125),
 }
 

@@ -1,8 +1,9 @@
 /** Headless Chromium for the windows of the browser VS Code. It sends nothing to other machines. */
 import path from 'node:path'
+import { chromium } from 'playwright-core'
 import { isLong } from '../../../out/test/effort.js'
 import { repository } from '../../../scripts/locations.mjs'
-import { installBrowser } from './install.mjs'
+import { installBrowser } from './chromium.mjs'
 
 const quiet = [
   '--disable-background-networking',
@@ -17,12 +18,7 @@ const quiet = [
 ]
 
 /** @returns {Promise<import('playwright-core').Browser>} */
-export async function launchBrowser() {
-  const executablePath = installBrowser()
-  // imported here, because this file is loaded before the packages of test/support/host are installed
-  const { chromium } = await import('playwright-core')
-  return chromium.launch({ executablePath, headless: true, args: quiet })
-}
+export const launchBrowser = () => chromium.launch({ executablePath: installBrowser(), headless: true, args: quiet })
 
 /** Only ends a wait that hangs: a loaded machine may be very slow. */
 export const timeoutMs = Number(process.env.PROTOCOL_NOTEBOOK_TIMEOUT_MS ?? 300_000)

@@ -3,11 +3,9 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { globSync } from 'glob'
 import { unpackDebianPackages } from '../../../scripts/debianPackages.mjs'
-import { installed, modules, run } from '../../../scripts/install.mjs'
+import { installed, run } from '../../../scripts/install.mjs'
 import { findOnPath, repository } from '../../../scripts/locations.mjs'
 import { inPrograms } from '../../../scripts/programs.mjs'
-
-export const playwright = modules(import.meta.dirname, 'Playwright', 15)
 
 /** The headless shell comes first, because it needs the least CPU time. */
 const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
@@ -27,7 +25,7 @@ const shellIn = (cwd) =>
 
 function download(folder) {
   if (isDebian) return unpackDebianPackages(['chromium-headless-shell', 'chromium-common', 'fonts-dejavu-core'], folder)
-  const cli = path.join(installed(playwright), 'playwright-core/cli.js')
+  const cli = path.join(repository, 'node_modules/playwright-core/cli.js')
   run(process.execPath, [cli, 'install', 'chromium-headless-shell'], repository, { PLAYWRIGHT_BROWSERS_PATH: folder })
 }
 
@@ -46,4 +44,5 @@ const own = inPrograms('chromium', {
 
 export const chromium = { ...own, isInstalled: () => Boolean(ofSystem()) || own.isInstalled() }
 
-export const chromiumFile = () => ofSystem() ?? shellIn(installed(own))
+/** @returns the browser's file */
+export const installBrowser = () => ofSystem() ?? shellIn(installed(own))

@@ -5,15 +5,8 @@ import path from 'node:path'
 import { installed, modules } from '../../../scripts/install.mjs'
 import { repository } from '../../../scripts/locations.mjs'
 import { nodeProgram, program } from '../../../scripts/programs.mjs'
-import { chromiumFile, playwright } from './chromium.mjs'
 
 const binOf = (installation) => path.join(installed(installation), 'bin')
-
-/** Installs Playwright and Chromium. @returns the browser's file */
-export function installBrowser() {
-  installed(playwright)
-  return chromiumFile()
-}
 
 export const mermaidFolder = path.join(repository, 'test/support/mermaid')
 /** It reads the exported diagrams. */

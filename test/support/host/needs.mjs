@@ -7,7 +7,7 @@ import { nodeProgram } from '../../../scripts/programs.mjs'
 import { tools } from '../../../scripts/tools/tools.mjs'
 import { codeServer } from '../../../scripts/vscode/install.mjs'
 import { newestServer, nodeOfNewestServer } from '../../../scripts/vscode/newest.mjs'
-import { chromium, playwright } from './chromium.mjs'
+import { chromium } from './chromium.mjs'
 import { actionlint, cadical, clients, laterNodeVersions, mermaid, postgres, redis, toolchains } from './install.mjs'
 import { wineInstallations } from './wine.mjs'
 
@@ -21,14 +21,14 @@ const openssl = { isInstalled: () => Boolean(findOnPath('openssl')), obstacles: 
  * @type {Record<string, { installs: import('../../../scripts/install.mjs').Installation[], call?: RegExp, onlyLong?: true }>}
  */
 export const needs = {
-  linters: { installs: [tools.development], call: /toolFile\('development'/ },
+  development: { installs: [tools.development], call: /toolFile\('development'/ },
   packaging: { installs: [tools.packaging], call: /toolFile\('packaging'/ },
   vscode: {
     installs: process.env.PROTOCOL_NOTEBOOK_NEWEST_VSCODE ? newest : [codeServer],
     call: /vscode\/server\.mjs'/,
   },
   newest: { installs: newest },
-  browser: { installs: [playwright, chromium], call: /installBrowser\(/ },
+  browser: { installs: [chromium], call: /installBrowser\(/ },
   redis: { installs: process.platform === 'win32' ? [] : [redis], call: /installRedis\(/ },
   postgres: { installs: [postgres], call: /installPostgres\(/ },
   clients: { installs: [clients], call: /(installClients|clientsFolder)\(/ },

@@ -5,7 +5,7 @@
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import Mocha from 'mocha'
-import { installBrowser } from '../host/install.mjs'
+import { installBrowser } from '../host/chromium.mjs'
 import { tell, tellFailure } from './command.mjs'
 
 installBrowser()

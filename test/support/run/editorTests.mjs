@@ -9,7 +9,7 @@ import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTest
 import spawn from 'cross-spawn'
 import { isLong } from '../../../out/test/effort.js'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
-import { installBrowser } from '../host/install.mjs'
+import { installBrowser } from '../host/chromium.mjs'
 import { tell } from './command.mjs'
 
 const [name, vsix, pattern = ''] = process.argv.slice(2)

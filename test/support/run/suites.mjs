@@ -1,5 +1,7 @@
 /** What each suite builds and runs. */
 import { randomInt } from 'node:crypto'
+import path from 'node:path'
+import { repository } from '../../../scripts/locations.mjs'
 import { tsc } from '../../../scripts/nativeCompiler.mjs'
 import { faults } from '../../oracles/faults/faults.mjs'
 import { files, folderOf, hasWindow, isShared, nameOf, suiteOf } from './files.mjs'
@@ -13,7 +15,7 @@ const build = { ...step('build', 'node', 'test/support/host/build.mjs'), needs: 
 /** Also compresses the VSIX, and searches it for secrets. */
 const release = { ...build, command: [...build.command, '--release'] }
 
-const linter = (name, ...args) => ({ ...step(name, 'node', 'scripts/tools/run.mjs', ...args), needs: ['linters'] })
+const linter = (name, tool, ...args) => step(name, path.join(repository, 'node_modules/.bin', tool), ...args)
 const style = linter('lint:style', 'biome', 'ci', '--error-on-warnings', '--colors=off')
 const imports = linter('lint:imports', 'depcruise', 'extension', 'server', 'protocols', 'notebooks', 'test')
 const unused = linter('lint:unused', 'knip')

@@ -1,7 +1,8 @@
 /** Records the README's animation. It moves the slider for each picture, so a slow machine records the same film. */
 import fs from 'node:fs'
-import { createRequire } from 'node:module'
 import path from 'node:path'
+import gifenc from 'gifenc'
+import { PNG } from 'pngjs'
 import { repository } from '../../../../scripts/locations.mjs'
 import { openLiveRaft } from './liveRaft.mjs'
 
@@ -59,8 +60,7 @@ export async function recordAnimation(code) {
 
 /** Each picture has only the pixels that differ from the one before. */
 function gifOf(pictures) {
-  const require = createRequire(path.join(repository, 'test', 'support', 'host', 'package.json'))
-  const [{ GIFEncoder, quantize, applyPalette }, { PNG }] = [require('gifenc'), require('pngjs')]
+  const { GIFEncoder, quantize, applyPalette } = gifenc
   const images = pictures.map(({ png }) => PNG.sync.read(png))
   const samples = images.filter((_, index) => index % 12 === 0 || pictures[index].delay > pictureMs)
   const palette = quantize(new Uint8Array(Buffer.concat(samples.map(({ data }) => data))), transparentIndex)
