@@ -6,10 +6,10 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { run } from 'node:test'
-import { transformSync } from 'esbuild'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
 import { compiledFile } from '../../support/run/batches.mjs'
 import { faults } from './faults.mjs'
+import { faultyCode } from './faultyCode.mjs'
 
 const timeoutMs = 10 * 60_000
 
@@ -56,12 +56,9 @@ function linkOrCopy(source, target) {
 }
 
 function plant() {
-  const pieces = fs.readFileSync(path.join(repository, fault.file), 'utf8').split(fault.replace)
-  assert.equal(pieces.length, 2, `The text to replace has to occur once in ${fault.file}.`)
-  const { code } = transformSync(pieces.join(fault.by), { loader: 'ts', target: 'es2022' })
   // Writing through the link would change the real build.
   fs.rmSync(inCopy(fault.file))
-  fs.writeFileSync(inCopy(fault.file), code)
+  fs.writeFileSync(inCopy(fault.file), faultyCode(fault))
   process.env.PROTOCOL_NOTEBOOK_PLANTED = name
 }
 

@@ -9,6 +9,7 @@ const needNativeCode = {
   'test/system/house/ownFolder.test.mjs': [
     "npm start copies Raft with what it imports, and never overwrites the user's edits",
   ],
+  'test/oracles/faults/faults.test.mjs': ['each planted fault has one place in its source, which still parses with it'],
   'test/notebooks/renderer/bundle.test.ts': [
     'the bundle is small, complete in itself, and evaluates no text as code',
     'so is what draws values and further reports',

@@ -77,7 +77,7 @@ export const simulations = {
   percentilesAreAveraged: {
     file: 'server/tools/simulator/campaign/tally.ts',
     replace: 'latency && latenciesOf(latency).all',
-    by: '',
+    by: 'undefined',
     trap,
     test: 'one window',
   },
