@@ -29,13 +29,16 @@ interface Props<Value> {
   readonly reserve?: (width: number) => number
 }
 
-export function Lazy<Value>({ load, value, reserve, ...attributes }: Props<Value>) {
+/** VS Code takes the padding from an output that is lower than this, and does not give it back when the output grows. */
+const minHeightPx = 3
+
+export function Lazy<Value>({ load, value, reserve = () => minHeightPx, ...attributes }: Props<Value>) {
   const place = useRef<HTMLDivElement>(null)
   const host = useHost()
   const { drawing, fault } = useLoaded(load)
   useLayoutEffect(() => {
     const element = place.current!
-    element.style.minHeight = reserve && !drawing ? `${reserve(element.clientWidth)}px` : ''
+    element.style.minHeight = drawing ? '' : `${reserve(element.clientWidth)}px`
     drawing?.draw(element, host, value)
   }, [drawing, value])
   useLayoutEffect(() => () => drawing?.remove(place.current!), [drawing])

@@ -43,8 +43,8 @@ export function NodeShape({ cast, node, place, layout, time, colour, isCut, isCh
       <g aria-label={`${name} ${state}`.trim()} {...handle}>
         <circle r={radius + gapPx - 2} class={`pn-target${isChosen ? ' pn-ischosen' : ''}`} />
         {isCut && <circle r={radius + gapPx - 2} class="pn-cutoff" />}
-        {cast.count && <circle r={radius} cx={4} cy={-4} class="pn-body" />}
-        <circle r={radius} class="pn-body" stroke-dasharray={markOf(colour ?? 0).dash || undefined} />
+        {cast.count && <circle r={radius} cx={4} cy={-4} class="pn-disc" />}
+        <circle r={radius} class="pn-disc" stroke-dasharray={markOf(colour ?? 0).dash || undefined} />
         {spans.slice(0, maxArcs).map(([set, due], ring) => (
           <circle
             class="pn-arc"

@@ -12,14 +12,14 @@ export const stageStyle = `
 .pn-target.pn-ischosen, .pn-stage [role=button]:focus-visible > .pn-target { stroke: var(--pn-focus); stroke-width: 2; }
 .pn-way { stroke: var(--pn-muted); stroke-opacity: .35; stroke-dasharray: 2 3; fill: none; }
 .pn-cutlink { stroke: var(--pn-purple); stroke-width: 1.5; opacity: .7; fill: none; }
-.pn-body { stroke: var(--pn-c); fill: color-mix(in srgb, var(--pn-c) 22%, var(--pn-bg)); stroke-width: 2; }
+.pn-disc { stroke: var(--pn-c); fill: color-mix(in srgb, var(--pn-c) 22%, var(--pn-bg)); stroke-width: 2; }
 .pn-arc { stroke: var(--pn-fg); stroke-width: 2.5; opacity: .7; fill: none; } .pn-arc + .pn-arc { stroke-width: 1.5; }
 .pn-offer { fill: var(--pn-green); stroke: var(--pn-bg); stroke-width: 3; paint-order: stroke; }
 .pn-stage .pn-actorname { font-weight: 600; font-size: 12px; }
 .pn-actorlabel, .pn-flightname { paint-order: stroke; stroke: var(--pn-bg); stroke-width: 3px; stroke-linejoin: round; }
 .pn-actorstate { font-weight: 700; } .pn-actorkey { fill: var(--pn-muted); }
-:is(.pn-actor-down, .pn-actor-absent) .pn-body { stroke: var(--pn-muted); fill: none; stroke-dasharray: 3 3; }
-.pn-actor-absent .pn-body { stroke-dasharray: 1 4; }
+:is(.pn-actor-down, .pn-actor-absent) .pn-disc { stroke: var(--pn-muted); fill: none; stroke-dasharray: 3 3; }
+.pn-actor-absent .pn-disc { stroke-dasharray: 1 4; }
 :is(.pn-actor-down, .pn-actor-absent) .pn-actorname { opacity: .3; }
 .pn-crossed, .pn-lostmark { stroke: var(--pn-red); stroke-width: 2; fill: none; }
 .pn-cutoff { stroke: var(--pn-purple); stroke-dasharray: 1 5; stroke-linecap: round; fill: none; stroke-width: 3; }

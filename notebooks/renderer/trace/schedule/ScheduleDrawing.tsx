@@ -38,7 +38,7 @@ export function ScheduleDrawing({ trace, schedule, layout, extent, ...highlights
         return (
           <g class={isDimmed ? 'pn-aside' : ''}>
             {row === 0 && <rect class="pn-start" x={gutter} y={top} width={width - gutter} height={height} />}
-            <path class="pn-rule" d={`M${gutter} ${top + 0.5}H${width}${borders.join('')}`} />
+            <path class="pn-rowrule" d={`M${gutter} ${top + 0.5}H${width}${borders.join('')}`} />
             {blocks[row].map(({ x, offset, lines }) => (
               <Lines lines={lines} x={x} top={top + rowPaddingPx + offset * linePx} />
             ))}
@@ -81,7 +81,7 @@ function Text({ piece: { look, text, width }, x, top }: { piece: Piece; x: numbe
   return (
     <>
       {width !== undefined && (
-        <rect class={`pn-box pn-is${look}`} x={x - cellPaddingPx} y={top + 0.5} width={width} height={linePx} />
+        <rect class={`pn-cellbox pn-is${look}`} x={x - cellPaddingPx} y={top + 0.5} width={width} height={linePx} />
       )}
       <text class={`pn-as-${look}`} x={x} y={top + 13}>
         {text}

@@ -11,9 +11,9 @@ export const scheduleStyle = `
 .pn-drawing .pn-as-fault { fill: var(--pn-bad); }
 .pn-as-end, .pn-as-title { font-weight: 600; }
 .pn-start { fill: var(--pn-muted); fill-opacity: .07; }
-.pn-rule { fill: none; stroke: var(--pn-muted); stroke-opacity: .2; }
-.pn-box { fill: none; stroke: var(--pn-muted); stroke-opacity: .4; }
-.pn-box.pn-ishead { fill: var(--pn-muted); fill-opacity: .1; }
+.pn-rowrule { fill: none; stroke: var(--pn-muted); stroke-opacity: .2; }
+.pn-cellbox { fill: none; stroke: var(--pn-muted); stroke-opacity: .4; }
+.pn-cellbox.pn-ishead { fill: var(--pn-muted); fill-opacity: .1; }
 .pn-transaction { stroke: var(--pn-muted); stroke-width: 3; stroke-linecap: round; opacity: .55; }
 .pn-underway { stroke: var(--pn-muted); stroke-opacity: .7; }
 .pn-blocked { stroke: var(--pn-open); stroke-width: 2; stroke-dasharray: .1 5; stroke-linecap: round; }

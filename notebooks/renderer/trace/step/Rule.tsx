@@ -14,7 +14,7 @@ export function Rule({ viewer: { reading, step }, protocol }: { viewer: Viewer; 
   const role = nodes.find((node) => node.id === actsOn(action))?.role
   const place = l10n.t('Refused')
   return (
-    <p class="pn-rule">
+    <p class="pn-steprule">
       {refusal ? (
         <Code text={`${place}: ${refusal.text}`} link={refusal.at && { place, at: refusal.at }} />
       ) : (

@@ -40,6 +40,20 @@ it('plots and playback respond to the pointer and the keyboard', async () => {
   }
 })
 
+it('an output has content before its bundle has arrived, and grid lines afterwards', async () => {
+  const report = await simulate(retry, { duration: seconds(1), sample: 50, runs: 2, shortest: 0 })
+  const page = await pageWith('light', 1280)
+  const height = await page.evaluate((value) => {
+    globalThis.show(value)
+    return document.getElementById('output').offsetHeight
+  }, report)
+  // VS Code takes a lower output for an empty one.
+  assert.ok(height > 2.1, `${height} px`)
+  await show(page, report, group(plot.series(report, 'messages sent')))
+  const line = page.locator('#output-1 .pn-rule').first()
+  assert.notEqual(await line.evaluate((element) => getComputedStyle(element).display), 'none')
+})
+
 const group = (...plots) => ({ type: 'plots', version: 1, plots })
 
 /** Shows each value as an output of its own, as in a notebook, so that the page has several trees. */
