@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { createMachine } from 'xstate'
 import { oneOf, type Protocol, protocol } from '../../../protocols/model/index.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
 import { maxStarts } from '../../../server/engine/semantics/choices/everyOutcome.js'
 import { assertReplays } from './counterexamples.js'
 import { protocolSpec } from './random/drawProtocols.js'
@@ -19,6 +20,15 @@ function withBystanders(spec: ProtocolSpec, seats: number): Protocol {
   return protocol({ ...definition, nodes: { ...definition.nodes, watcher } } as never)
 }
 
+/** The only denial that needs no search: a state to which no transition leads. The listed starts must confirm it. */
+function assertFromStructure(name: string, { kind, text, exceptions = [] }: PropertyReport, listed: CheckReport): void {
+  const message = `"${name}": ${text}`
+  assert.equal(kind, 'noUnreachableState', message)
+  assert.match(text, /^(\S+ never enters (?:(?!\. ).)+\. No transition leads there\. ?)+$/, message)
+  if (!listed.statistics.complete) return
+  for (const state of exceptions) assert.ok(listed.properties[name]!.exceptions?.includes(state), message)
+}
+
 export const drawnStarts: Law = {
   protocols: protocolSpec,
   async verify({ spec }) {
@@ -29,7 +39,7 @@ export const drawnStarts: Law = {
     assert.equal(drawn.established?.mishaps, undefined, 'a sample of the starts has no exact scope')
     assertNothingHidden(drawn, listed, 'when all starts are listed')
     const properties = Object.entries(drawn.properties)
-    for (const [name, property] of properties) assert.ok(!deniesRun(property), `"${name}": ${property.text}`)
+    for (const [name, property] of properties) if (deniesRun(property)) assertFromStructure(name, property, listed)
     const traces = properties.flatMap(([, { trace }]) => trace ?? [])
     for (const trace of traces) await assertReplays(trace, crowded)
     return traces.length > 0 ? 'a run' : 'no proof'

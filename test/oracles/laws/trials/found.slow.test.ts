@@ -1,4 +1,5 @@
 /** Cases on which the fuzzer has failed. */
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { laws } from '../laws.js'
 
@@ -239,4 +240,28 @@ test('the reference tells Sets apart when it judges if values converge', async (
     },
     choice: 547869,
   } as never)
+})
+
+test('drawn starts may deny a state to which no transition leads', async () => {
+  const claim = { not: false, of: 'all', is: 's0' }
+  const outcome = await laws.drawnStarts.law.verify({
+    spec: {
+      data: { holds: 'ids', kept: 'whole' },
+      fuel: 1,
+      hasLists: false,
+      orders: false,
+      symmetric: false,
+      network: { order: 'fifo', unhandled: 'consume' },
+      timing: { kind: 'asynchronous' },
+      faults: {},
+      inputs: [],
+      fairness: {},
+      properties: [{ kind: 'noUnreachableState', claim, other: claim, isForEach: false }],
+      roles: [
+        { durable: [], count: 1, machine: { entry: [], rules: [{ on: 'a', target: 's0', actions: [] }], after: 10 } },
+      ],
+    },
+    choice: 158421,
+  } as never)
+  assert.equal(outcome, 'no proof')
 })
