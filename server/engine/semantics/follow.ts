@@ -2,7 +2,7 @@
 
 import { areEqual } from '../interning/hash.js'
 import { ActionKind, actorOf, type CodedAction, isAboutMessage, isAboutNode } from './actions.js'
-import { outcomeIn } from './choices/operands.js'
+import { indexIn, outcomeIn } from './choices/operands.js'
 import type { VectorPair } from './displacement/movedParts.js'
 import type { Step } from './locals/steps.js'
 import type { SuccessorSink } from './nodeActions.js'
@@ -60,10 +60,15 @@ export const anyStep = (successors: Successors, state: VectorPair, isWanted: Ste
   stepsFrom(successors, state, isWanted, 1)[0]
 
 /** Expands a part of the loaded state's actions that includes the given one. With many nodes this is much faster. */
-function expandAround(successors: Successors, { kind, a }: CodedAction, successor: SuccessorSink['successor']): void {
+function expandAround(
+  successors: Successors,
+  { kind, a, b }: CodedAction,
+  successor: SuccessorSink['successor'],
+): void {
   const actor = kind === ActionKind.byzantine ? -1 : actorOf(successors.model, kind, a)
   if (actor < 0) successors.expand({ successor, takesAnyTick: true })
   else if (isAboutNode(kind)) successors.expandPresence(actor, { successor })
+  else if (kind === ActionKind.input) successors.expandOneInput(actor, indexIn(b), { successor })
   else successors.expandNode(actor, { successor })
 }
 

@@ -115,6 +115,15 @@ export class NodeActions extends LoadedState {
     return enabled.every((each) => each.input !== input || this.#input(this.releasing(sink), node, input, each.step))
   }
 
+  /** Like `Successors.expand`, but only one input of a node. Its machine does not run for the others. */
+  expandOneInput(node: number, input: number, sink: SuccessorSink): boolean {
+    this.save()
+    const { localStates, inputs, nodes } = this.model
+    const isPossible = inputs[input]?.role === nodes[node].role && this.#hasLeft(inputs[input].budget)
+    const step = isPossible && localStates.onInput(this.configuration[node], input)
+    return !step || !this.isInputAllowed(input) || this.#input(this.releasing(sink), node, input, step)
+  }
+
   /** Like `Successors.expand`, but only the rejection of one of the messages that are {@link rejectable}. */
   expandRejection(node: number, position: number, sink: SuccessorSink): boolean {
     this.save()

@@ -377,15 +377,23 @@ export class LocalStates {
     const steps: { input: number; step: Step }[] = []
     for (const [input, { event, role: receiver }] of this.inputs.entries()) {
       if (receiver !== role || !this.accepts(local, event) || !isWanted(input)) continue
-      const ofLocal = (this.#onInput[local] ??= [])
-      if (!(input in ofLocal)) {
-        ofLocal[input] = this.onEvent(local, event)
-        this.#listed++
-      }
-      const step = ofLocal[input]
+      const step = this.onInput(local, input)
       if (step) steps.push({ input, step })
     }
     return steps
+  }
+
+  /** Step on one input of the node's role; `undefined` if it has no effect. */
+  onInput(local: number, input: number): Step | undefined {
+    const known = this.#onInputs[local]
+    if (known) return known.find((each) => each.input === input)?.step
+    const ofLocal = (this.#onInput[local] ??= [])
+    if (input in ofLocal) return ofLocal[input]
+    const reads = clockReads()
+    const step = this.onEvent(local, this.inputs[input].event)
+    if (this.dependsOnClock(reads)) return step
+    this.#listed++
+    return (ofLocal[input] = step)
   }
 
   /**

@@ -5,6 +5,7 @@
 
 import type { EventObject } from 'xstate'
 import { asynchronous, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { appendTo } from '../../../common/wire/collections.js'
 import { asSimulated } from '../../../engine/confinement/index.js'
 import { TupleTree } from '../../../engine/interning/index.js'
 import { codeOf, Judge } from '../../../engine/properties/index.js'
@@ -28,7 +29,7 @@ import {
 import { countSpent, type Happening } from '../record/eventLog.js'
 import { type Start, startingWith } from '../run/start.js'
 import type { Setting } from '../setting.js'
-import { same } from './same.js'
+import { ByEvent, same } from './same.js'
 
 /** The actions that could be taken, both as recorded and in the checker's encoding. */
 export interface Taken {
@@ -70,15 +71,23 @@ export function limitsOfRun(
 ): Partial<Protocol> & Pick<Protocol, 'network'> {
   const count = (type: Happening['type']) => countSpent(actions, type)
   const nodes = nodesOf(protocol)
-  const inputs: Record<string, { event: EventObject; max: number | 'unbounded' }[]> = {}
+  type Input = { event: EventObject; max: number | 'unbounded' }
+  const inputs = new Map<string, Input[]>()
+  const seen = new ByEvent<Input>()
   for (const action of actions) {
     if (action.type !== 'input') continue
     const { role } = nodes[action.node]
-    const ofRole = (inputs[role] ??= [])
-    const known = ofRole.find(({ event }) => same(event, action.event))
-    if (!known && inputLimits === 'relaxed') ofRole.push({ event: action.event, max: 'unbounded' })
-    else if (!known) ofRole.push({ event: action.event, max: 1, ...conditionOf(protocol, role, action.event) })
-    else if (known.max !== 'unbounded') known.max++
+    const { event } = action
+    let input = seen.get(role, event)
+    if (!input) {
+      input =
+        inputLimits === 'relaxed'
+          ? { event, max: 'unbounded' }
+          : { event, max: 0, ...conditionOf(protocol, role, event) }
+      seen.add(role, event, input)
+      appendTo(inputs, role, input)
+    }
+    if (input.max !== 'unbounded') input.max++
   }
   const { loss: _, duplication, connections, ...network } = protocol.network
   return {
@@ -86,7 +95,7 @@ export function limitsOfRun(
     timers: undefined,
     // A rejected message counts as lost, and the event that notified the machine counts as an input.
     capacity: undefined,
-    inputs,
+    inputs: Object.fromEntries(inputs),
     network: {
       ...network,
       connections: connections && { ...connections, breaks: { max: count('disconnect') } },
@@ -124,6 +133,8 @@ export class Schedule {
   readonly #judge: Judge
   readonly configurations: TupleTree
   readonly successors: Successors
+  /** Indices in `Model.inputs`. */
+  readonly #inputs = new ByEvent<number>()
 
   /**
    * @param protocol result of {@link relaxed}
@@ -141,6 +152,7 @@ export class Schedule {
     this.#judge = new Judge(this.model)
     this.configurations = new TupleTree(this.model.width)
     this.successors = new Successors(this.model)
+    for (const [index, { role, event }] of this.model.inputs.entries()) this.#inputs.add(role, event, index)
   }
 
   /** Takes the actions that can be taken, up to the violation. @returns `undefined` if there is no violation */
@@ -213,10 +225,10 @@ export class Schedule {
       }
       case 'input': {
         const { node } = action
-        const found = localStates
-          .onInputs(configuration[node])
-          .find(({ input }) => same(this.model.inputs[input].event, action.event))
-        return found && this.#own(ActionKind.input, action, found.input, found.step)
+        const input = this.#inputs.get(this.model.nodes[node].role, action.event)
+        if (input === undefined) return undefined
+        const step = localStates.onInput(configuration[node], input)
+        return step && this.#own(ActionKind.input, action, input, step)
       }
       case 'crash': {
         const { node } = action
