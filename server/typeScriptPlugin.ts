@@ -1,9 +1,12 @@
 /**
  * A plugin for the editor's own TypeScript. In the files near a notebook, `xstate` and `protocol-notebook` have the
- * types that come with the extension, unless the project has installed them. Nothing is written to the user's folder.
+ * types that come with the extension, unless the project has installed them. A file that imports the library also gets
+ * our XState in place of an unsupported one, as it does in a kernel. Nothing is written to the user's folder.
  */
 import { posix } from 'node:path'
 import type TypeScript from 'typescript'
+import { isSupported } from '../protocols/model/validation/xstateVersions.js'
+import { isInGalleryFolder } from './common/wire/galleryFolder.js'
 import { isOwnModule } from './common/wire/ownModules.js'
 
 /** How many levels of a project's folders are searched for a notebook. */
@@ -19,6 +22,7 @@ export function plugin({ typescript }: { typescript: typeof TypeScript }): TypeS
   }
 }
 
+type Resolved = TypeScript.ResolvedModuleFull
 type Project = TypeScript.server.Project & TypeScript.LanguageServiceHost
 
 function supplyTypes(ts: typeof TypeScript, project: Project): void {
@@ -54,10 +58,18 @@ function supplyTypes(ts: typeof TypeScript, project: Project): void {
       if (!isOwnModule(specifier) && !/^xstate(\/|$)/.test(specifier)) return own
       const mode = ts.getModeForUsageLocation(file, literals[index], settings)
       if (libraryUser && from.startsWith(`${extension}/dist/`))
-        return { resolvedModule: find(specifier, libraryUser, mode) ?? bundled(specifier, mode) }
-      if (own.resolvedModule || !isNearNotebook(ts, from, project.getCurrentDirectory())) return own
+        return { resolvedModule: usable(find(specifier, libraryUser, mode), libraryUser) ?? bundled(specifier, mode) }
+      const isModel = ts.preProcessFile(file.text).importedFiles.some(({ fileName }) => isOwnModule(fileName))
+      const installed = isModel ? usable(own.resolvedModule, from) : own.resolvedModule
+      if (installed || !isNearNotebook(ts, from, project.getCurrentDirectory())) return own
       return { resolvedModule: supplied(specifier, from, mode) }
     })
+}
+
+/** `undefined` for an XState that a kernel would not give to a model in `file`. */
+function usable(found: Resolved | undefined, file: string): Resolved | undefined {
+  if (found?.packageId?.name !== 'xstate') return found
+  return isSupported(found.packageId.version) && !isInGalleryFolder(file) ? found : undefined
 }
 
 /**

@@ -1,12 +1,11 @@
 /** The learner's copies of the gallery's notebooks. Each is created once and reopened afterwards. */
 import { Disposable, type ExtensionContext, type NotebookDocument, Uri, workspace } from 'vscode'
 import { encodeText } from '../../notebooks/format/index.js'
+import { galleryFolder } from '../../server/common/wire/galleryFolder.js'
 import { suffix } from '../examples/fileNames.js'
 import { defaultFolder, exists, onDisk, read, showNotebook, unusedIn } from '../examples/files.js'
 import type { Example, InstalledGallery } from './installed.js'
 
-/** Folder of the copies, inside the workspace. */
-const folderName = 'protocol-gallery'
 /** Storage key for the map from the id of each example to the URI of its copy. */
 const key = 'gallery.copies'
 type Places = { readonly [id: string]: string }
@@ -73,7 +72,7 @@ export class Copies implements Disposable {
 
   #inUsualPlace(example: Example): Promise<Uri> {
     const storage = this.context.globalStorageUri
-    const writeIn = (parent: Uri) => write(example, Uri.joinPath(parent, folderName, ...example.place))
+    const writeIn = (parent: Uri) => write(example, Uri.joinPath(parent, galleryFolder, ...example.place))
     // Fall back to the extension's storage, because the workspace may be read-only.
     return writeIn(defaultFolder(storage)).catch(() => writeIn(onDisk(storage)))
   }

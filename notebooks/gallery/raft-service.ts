@@ -14,7 +14,7 @@ import {
   type SequentialSpec,
   send,
 } from 'protocol-notebook'
-import { and, assign, setup } from 'xstate'
+import { and, assign, enqueueActions, setup } from 'xstate'
 
 // THE SERVICE. Both operations return the count, `add` after raising it.
 
@@ -126,6 +126,10 @@ const service = setup({
     noteLeader: () => {},
   },
 })
+
+// An older XState lacks these helpers, which only add types.
+service.enqueueActions ??= enqueueActions
+service.createStateConfig ??= (config) => config
 
 /** Applies the next committed entry. The leader that has appended it answers the client. */
 const applyNext = (isLeader: boolean) =>

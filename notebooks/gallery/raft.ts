@@ -153,6 +153,12 @@ export const raftServer = setup({
   },
 })
 
+// An older XState lacks these helpers, which only add types.
+raftServer.assign ??= assign
+raftServer.enqueueActions ??= enqueueActions
+raftServer.createAction ??= (action) => action
+raftServer.createStateConfig ??= (config) => config
+
 const consider = raftServer.enqueueActions(({ context, event, enqueue, check }) => {
   if (event.type !== 'requestVote' || !isFreeFor(context, event) || !check('isUpToDate')) return
   enqueue.assign({ votedFor: event.from })

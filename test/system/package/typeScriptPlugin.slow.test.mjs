@@ -80,6 +80,17 @@ test("the project's own package wins, also in the library's declarations", async
   )
 })
 
+test('a file that imports the library has our XState in place of an unsupported one', async () => {
+  const file = await open('older', {
+    'a.protocol.md': '',
+    'node_modules/xstate/package.json': '{ "name": "xstate", "version": "4.38.3" }',
+    'node_modules/xstate/index.d.ts': 'export declare const interpret: string',
+    'app.ts': "import { interpret } from 'xstate'\nexport const id: number = interpret",
+    'model.ts': machine,
+  })
+  for (const each of [file, file.replace('model.ts', 'app.ts')]) assert.deepEqual(await errorsIn(each), [mistake])
+})
+
 test('an automatic import names the package, and no path into the extension', async () => {
   const file = await open('imports', { 'a.protocol.md': '', 'a.ts': machine, 'b.ts': 'reply\nassign\nexport {}' })
   const fixAt = async (line) => {

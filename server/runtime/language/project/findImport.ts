@@ -9,6 +9,7 @@ import { basename, dirname, isAbsolute, join, parse, resolve } from 'node:path'
 import ts from 'typescript'
 import { isSupported, unsupported } from '../../../../protocols/model/validation/xstateVersions.js'
 import { filePath } from '../../../common/wire/editor/fileAddress.js'
+import { isOwnModule } from '../../../common/wire/ownModules.js'
 import { isNotebook, partOfNotebook } from '../notebookFile.js'
 import { assetKindOf, withoutQuery } from './assets.js'
 import { addCommand, foldersFrom } from './packageManager.js'
@@ -53,9 +54,9 @@ export function findImport(
   if (isXState(specifier)) {
     const copy = xstateAt(dirname(importer), consulted)
     if (!copy || isSupported(copy.version)) return { kind: 'xstate', copy }
-    // Only the machines in the project's files must behave as they do there. Cells can use our XState.
-    if (isOfCells(importer)) return { kind: 'xstate', copy: undefined }
-    return { kind: 'refused', message: unsupported(dirname(importer), copy.version) }
+    // Only the application's machines must behave as they do there. Cells and models can use our XState.
+    if (isOfCells(importer) || isModel(importer, consulted)) return { kind: 'xstate', copy: undefined }
+    return { kind: 'refused', message: `${unsupported(dirname(importer), copy.version)} ${xstateRemedy(importer)}` }
   }
   const { file, query } = withoutQuery(specifier)
   const { notebook, part } = partOfNotebook(file) ?? { notebook: file, part: '' }
@@ -85,6 +86,16 @@ export function findImport(
 
 /** A kernel knows only its notebook's folder, so its cells import from a file there that it calls `notebook`. */
 const isOfCells = (importer: string): boolean => isNotebook(importer) || basename(importer) === 'notebook'
+
+/** The library does not load beside an unsupported XState, so a file that imports it is no part of the application. */
+function isModel(importer: string, consulted: Set<string>): boolean {
+  consulted.add(importer)
+  const { importedFiles } = ts.preProcessFile(ts.sys.readFile(importer) ?? '', true, true)
+  return importedFiles.some(({ fileName }) => isOwnModule(fileName))
+}
+
+const xstateRemedy = (importer: string): string =>
+  `Install that (${addCommand(dirname(importer))} xstate@5). Or, if ${basename(importer)} is written for XState 5 and only notebooks use it, add \`import 'protocol-notebook'\` to it: it then gets the bundled XState.`
 
 const isPath = (specifier: string): boolean => /^\.{1,2}(?:[\\/]|$)/.test(specifier) || isAbsolute(specifier)
 

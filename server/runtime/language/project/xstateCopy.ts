@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { unlessThrown } from '../../../common/wire/errors.js'
+import { isInGalleryFolder } from '../../../common/wire/galleryFolder.js'
 import { foldersFrom } from './packageManager.js'
 import { packageLocator } from './plugAndPlay.js'
 
@@ -18,6 +19,7 @@ export const isXState = (specifier: string): boolean => specifier === 'xstate' |
  * @param consulted receives the paths at which a copy was looked for
  */
 export function xstateAt(folder: string, consulted?: Set<string>): XStateCopy | undefined {
+  if (isInGalleryFolder(folder)) return undefined
   const manifestIn = (each: string) => join(each, 'node_modules/xstate/package.json')
   // Under Plug'n'Play, a package does not inherit the dependencies of the folders above it.
   const locate = packageLocator(folder)

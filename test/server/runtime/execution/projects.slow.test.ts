@@ -212,6 +212,10 @@ test('each file has the XState of its own package, and another version is refuse
     ),
     versions.slice(1),
   )
+  assert.match(
+    errors[0].message,
+    /Install that \(npm install xstate@5\)\. Or, if door\.ts .* `import 'protocol-notebook'`/,
+  )
 })
 
 test('a machine need not be exported, and a file does not run it', async (context) => {
