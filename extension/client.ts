@@ -33,7 +33,7 @@ import { PromptLenses } from './promptLenses.js'
 import { upToDate } from './staleEdits.js'
 
 /** The language server, as the other parts of the extension use it. */
-export interface Server extends Disposable {
+export interface Server {
   /** Resolves when the server runs, and also if it does not start. In that case the user has seen an error message. */
   start(): Promise<void>
   /**
@@ -50,7 +50,12 @@ export interface Server extends Disposable {
   onEnd(listener: () => void): Disposable
   /** URI by which the server knows a document. */
   uriOf(uri: Uri): string
+  /** Resolves when the server and its kernels have ended, or when VS Code is about to stop waiting for them. */
+  stop(): Promise<void>
 }
+
+/** VS Code waits 5 s for an extension's deactivation. Running checks need the time to save their checkpoints. */
+const stopTimeoutMs = 4500
 
 export function startServer(context: ExtensionContext): Server {
   const file = (name: string) => context.asAbsolutePath(`dist/${name}`)
@@ -104,7 +109,11 @@ export function startServer(context: ExtensionContext): Server {
         if (newState === State.Stopped) listener()
       }),
     uriOf,
-    dispose: () => void client.dispose(),
+    async stop() {
+      // The client refuses to stop while it starts, and logs its own failures.
+      await started
+      await client.dispose(stopTimeoutMs).catch(() => {})
+    },
   }
 }
 

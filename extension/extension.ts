@@ -5,7 +5,7 @@ import { l10n as words } from '../server/common/wire/text/l10n.js'
 import { registerAssistantTools } from './assistants/tools.js'
 import { registerCharts } from './charts/answers.js'
 import { registerStatechart } from './charts/statechart.js'
-import { startServer } from './client.js'
+import { type Server, startServer } from './client.js'
 import { registerDebugging } from './debug/register.js'
 import { registerLiveRuns } from './explore/liveRuns.js'
 import { registerExplore, registerWalks } from './explore/walks.js'
@@ -37,6 +37,11 @@ import { TraceEditor } from './traces/traceEditor.js'
 import { registerOpenSource } from './viewers/columns.js'
 import { Viewers } from './viewers/viewers.js'
 
+let running: Server | undefined
+
+/** VS Code awaits this promise, but not the disposal of subscriptions. */
+export const deactivate = (): Promise<void> | undefined => running?.stop()
+
 export function activate(context: ExtensionContext): void {
   words.use(l10n.bundle)
   // The serializer comes first, because an editor may already wait for it.
@@ -45,6 +50,7 @@ export function activate(context: ExtensionContext): void {
   )
   const states = new CellStates()
   const server = startServer(context)
+  running = server
   const viewers = new Viewers(context.extensionUri)
   const selected = new SelectedTrace(viewers)
   const traceEditor = new TraceEditor(viewers, selected)
@@ -91,6 +97,5 @@ export function activate(context: ExtensionContext): void {
       void server.start()
       return Disposable.from(registerTesting(server, controller), registerAssistantTools(context, server))
     }),
-    server,
   )
 }

@@ -150,10 +150,8 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   const [folder] = (workspaceFolders ?? []).flatMap(({ uri }) => filePath(uri) ?? [])
   notebooks.listen(connection, folder)
   connection.onShutdown(async () => {
-    endSessions()
-    endLookingAhead()
     chartThread.dispose()
-    await types.dispose()
+    await Promise.all([endSessions(), endLookingAhead(), types.dispose()])
   })
 }
 

@@ -22,8 +22,8 @@ const defaultBudgetMs = 300
 /** Memory limit of a background kernel, in bytes. */
 const maxMemoryBytes = 512 * 2 ** 20
 
-/** @returns a function that stops all background checks */
-export function register(server: Server): () => void {
+/** @returns a function that stops all background checks, and resolves when their kernels have ended */
+export function register(server: Server): () => Promise<unknown> {
   const { notebooks, texts, unsaved } = server
   const watches = new Map<string, Watch>()
   notebooks.onChange((notebook) => {
@@ -32,8 +32,9 @@ export function register(server: Server): () => void {
     else watches.set(notebook, new Watch(server, notebook))
   })
   const end = (notebook: string) => {
-    watches.get(notebook)?.end()
+    const watch = watches.get(notebook)
     watches.delete(notebook)
+    return watch?.end()
   }
   notebooks.onClose(end)
   unsaved.onChange((notebook) => watches.get(notebook)?.restart())
@@ -44,9 +45,7 @@ export function register(server: Server): () => void {
     if (where === 'editor') return
     for (const watch of watches.values()) watch.filesChanged()
   })
-  return () => {
-    for (const notebook of [...watches.keys()]) end(notebook)
-  }
+  return () => Promise.all([...watches.keys()].map(end))
 }
 
 class Watch {
@@ -83,10 +82,11 @@ class Watch {
     if (this.#lookAhead.forgetIfOutdated()) this.restart()
   }
 
-  end(): void {
+  async end(): Promise<void> {
     this.#running?.abort()
-    this.#lookAhead.rest()
+    const ended = this.#lookAhead.rest()
     this.#show([])
+    await ended
   }
 
   async #check(signal: AbortSignal): Promise<void> {

@@ -28,9 +28,9 @@ const firstOutputMs = 10_000
 
 /**
  * @param ran called after each run
- * @returns a function that ends all sessions, to be called when the server ends
+ * @returns a function that ends all sessions, and resolves when their kernels have ended
  */
-export function register(server: Server, ran: () => void): () => void {
+export function register(server: Server, ran: () => void): () => Promise<void> {
   const { connection, notebooks, texts, unsaved, reports, kernel, types, machines } = server
   const sessions = new Map<string, NotebookSession>()
   const listeners = new WeakMap<NotebookSession, { passed(): Promise<void> }>()
@@ -85,14 +85,17 @@ export function register(server: Server, ran: () => void): () => void {
   texts.onChange((where) => {
     if (where === 'disk') for (const notebook of sessions.keys()) update(notebook)
   })
-  notebooks.onClose((notebook) => {
-    sessions.get(notebook)?.dispose()
+  // The kernel of a closed notebook may still be writing a checkpoint when the server is shut down.
+  let ending: Promise<unknown> | undefined
+  const end = (notebook: string) => {
+    ending = Promise.all([ending, sessions.get(notebook)?.dispose()])
     sessions.delete(notebook)
     reports.forget(notebook)
-  })
-  return () => {
-    for (const session of sessions.values()) session.dispose()
-    sessions.clear()
+  }
+  notebooks.onClose(end)
+  return async () => {
+    for (const notebook of [...sessions.keys()]) end(notebook)
+    await ending
   }
 }
 

@@ -149,10 +149,11 @@ export class LookAhead {
   }
 
   /** Ends the kernel. The next check starts another one. The known reports stay. */
-  rest(): void {
-    this.#session?.dispose()
+  async rest(): Promise<void> {
+    const session = this.#session
     this.#session = undefined
     clearTimeout(this.#clock)
+    await session?.dispose()
   }
 
   /**

@@ -6,6 +6,7 @@ import { rm } from 'node:fs/promises'
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { editorFlag, runFlag } from '../../../common/threads/editorFlag.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import { bytes } from '../../../common/wire/text/amounts.js'
 import { plugAndPlayOptions } from '../../language/project/plugAndPlay.js'
 import type { EndCause, FromKernel, KernelStart, ToKernel } from './kernelMessages.js'
@@ -81,9 +82,7 @@ export class KernelProcess {
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     })
     // The priority is set before the process has threads, because new threads inherit it.
-    if (background && this.#process.pid !== undefined) {
-      os.setPriority(this.#process.pid, os.constants.priority.PRIORITY_BELOW_NORMAL)
-    }
+    if (background && this.#process.pid !== undefined) lowerPriority(this.#process.pid)
     this.#process.stdout?.resume()
     this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
       this.#stderrTail = (this.#stderrTail + text).slice(-stderrTailLength)
@@ -181,6 +180,11 @@ export class KernelProcess {
       })
     })
   }
+}
+
+/** Never raises it, which an ordinary user may not do. A kernel runs with any priority, so failures are ignored. */
+function lowerPriority(pid: number): void {
+  unlessThrown(() => os.setPriority(pid, Math.max(os.getPriority(), os.constants.priority.PRIORITY_BELOW_NORMAL)))
 }
 
 /**
