@@ -51,4 +51,8 @@ jobs:
       - run: npm ci
       - run: npm test -- --suite portable
       - run: npm run package
+      # Downloads the stable VS Code, installs the package, and lets it run Raft.
+      - run: node test/support/run/editorTests.mjs trusted "the first minute"
+        env:
+          PROTOCOL_NOTEBOOK_VSCODE: download
       - run: node dist/cli.js run --types fail notebooks/gallery/two-generals.protocol.md

@@ -1,6 +1,7 @@
 /**
- * `node editorTests.mjs trusted|restricted VSIX [PATTERN]` runs the mocha tests of that folder of test/system/editor in a real
- * VS Code with the extension installed from its package. With `restricted`, the workspace is not trusted.
+ * `node editorTests.mjs trusted|restricted [PATTERN]` runs the mocha tests of that folder of test/system/editor in a real
+ * VS Code, with the extension installed from what `npm run package` has made. With `restricted`, the workspace is not
+ * trusted. PROTOCOL_NOTEBOOK_VSCODE names the program of a desktop VS Code, or is `download` for the stable one.
  * With PROTOCOL_NOTEBOOK_LONG it runs the tests whose titles end in @long, and otherwise the others.
  */
 import fs from 'node:fs'
@@ -9,10 +10,11 @@ import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTest
 import spawn from 'cross-spawn'
 import { isLong } from '../../../out/test/effort.js'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
+import { vsixFile } from '../../../scripts/vsix.mjs'
 import { installBrowser } from '../host/chromium.mjs'
 import { tell } from './command.mjs'
 
-const [name, vsix, pattern = ''] = process.argv.slice(2)
+const [name, pattern = ''] = process.argv.slice(2)
 const browserVSCode = path.join(repository, 'test', 'support', 'host', 'code.mjs')
 const retried = []
 let counts = await editorTests()
@@ -27,14 +29,15 @@ tell({ passed: 0, failed: 1, ...counts, retried })
 /** @returns the numbers of passed and failed tests; `undefined` if the tests did not begin */
 async function editorTests() {
   const executable = await findExecutable()
-  const scratch = scratchFolder('protocol-notebook-test')
+  // VS Code puts a socket into the user's folder, and macOS allows its path only 103 characters.
+  const scratch = scratchFolder('pn-test')
   const workspace = path.join(scratch, 'workspace')
   const userDataDir = path.join(scratch, 'user')
   const result = path.join(scratch, 'result.json')
   const args = [workspace, `--user-data-dir=${userDataDir}`, `--extensions-dir=${path.join(scratch, 'extensions')}`]
   fillWorkspace(workspace)
   writeSettings(userDataDir)
-  install(executable, vsix, args)
+  install(executable, vsixFile(), args)
   const tests = {
     extensionDevelopmentPath: path.join(repository, 'scripts', 'vscode', 'opener'), // VS Code needs one; the tested one is installed
     extensionTestsPath: path.join(repository, 'out', 'test', 'system', 'editor', 'suite.js'),

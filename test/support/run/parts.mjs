@@ -13,7 +13,6 @@
  * @property {(entries: string[]) => Part} [narrow] the same part with fewer files, if they can run without the others
  */
 import path from 'node:path'
-import { vsixFile } from '../../../scripts/vsix.mjs'
 import { optimisingLater } from './command.mjs'
 import { folderOf, hasWindow, isInBrowser, isInEditor, nameOf } from './files.mjs'
 
@@ -21,8 +20,7 @@ import { folderOf, hasWindow, isInBrowser, isInEditor, nameOf } from './files.mj
 export const step = (name, ...command) => ({ name, entries: [name], command, files: [], env: optimisingLater })
 
 function commandFor(files) {
-  if (isInEditor(files[0]))
-    return ['node', 'test/support/run/editorTests.mjs', path.basename(folderOf(files[0])), vsixFile()]
+  if (isInEditor(files[0])) return ['node', 'test/support/run/editorTests.mjs', path.basename(folderOf(files[0]))]
   return ['node', `test/support/run/${isInBrowser(files[0]) ? 'browserTests' : 'nodeTests'}.mjs`, ...files]
 }
 

@@ -14,7 +14,16 @@ import {
 } from 'vscode'
 import { hasExerciseMark, parseNotebook } from '../../../../notebooks/format/index.js'
 import { languageId } from '../../../../server/common/wire/editor/messages.js'
-import { eventually, folder, openNotebook, replaceCells, shownText, writeNotebook } from '../notebook.js'
+import {
+  eventually,
+  folder,
+  hasEnded,
+  openNotebook,
+  replaceCells,
+  runCell,
+  shownText,
+  writeNotebook,
+} from '../notebook.js'
 
 describe('opening a notebook', () => {
   it('has the cells of the Raft notebook as the file has them', async () => {
@@ -32,6 +41,18 @@ describe('opening a notebook', () => {
     }))
     assert.ok(expected.some(({ kind }) => kind === 'code'))
     assert.deepEqual(shown, expected)
+  })
+
+  // The workflow runs this one in desktop VS Code, so it presses no keys.
+  it("shows the first minute: Raft's counterexample, and then its fix", async () => {
+    const copy = join(folder(), 'first-minute')
+    for (const file of ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts'])
+      cpSync(join(folder(), file), join(copy, file))
+    const document = await openNotebook(join(copy, 'raft.protocol.md'))
+    await eventually('the first cell runs by itself', () => hasEnded(document.cellAt(1)) || undefined)
+    assert.match(shownText(document.cellAt(1)), /violated +election safety/)
+    const fix = document.getCells().findIndex((cell) => cell.document.getText().includes('const election = '))
+    assert.match(shownText(await runCell(document, fix)), /holds +election safety/)
   })
 
   it('runs Raft as far as its first counterexample, but not if a file that it imports has changed @long', async () => {
