@@ -13,6 +13,9 @@ import type { Host } from './host.js'
 type PostMessage = (message: ViewerMessage) => void
 type Listener = (command: ViewerCommand) => void
 
+/** Nothing tells a view that its request was lost, as when the extension host restarts. */
+const liveTimeoutMs = 30_000
+
 export class ExtensionHost {
   readonly #listeners = new Set<Listener>()
   readonly #charts = new OpenRequests<Chart | undefined>()
@@ -56,7 +59,8 @@ export class ExtensionHost {
       exploreFrom: (protocol, trace, steps) => postMessage({ type: 'exploreFrom', protocol, trace, steps, origin }),
       followAdvice: ({ protocol, statistics: { seconds } }, code) =>
         postMessage({ type: 'followAdvice', code, protocol, seconds, origin }),
-      steer: (asked) => this.#liveRuns.ask((id) => postMessage({ type: 'steerAsked', id, asked })),
+      steer: (asked) =>
+        this.#liveRuns.askWithin(liveTimeoutMs, { gone: true }, (id) => postMessage({ type: 'steerAsked', id, asked })),
       keepRun: (session, { options }) => postMessage({ type: 'keepRun', session, options, origin }),
       runAgain: () => postMessage({ type: 'runAgain', origin }),
       keepWalk: (exploration, how) => postMessage({ type: 'keepWalk', exploration, how }),

@@ -22,8 +22,8 @@ export interface Renderer {
   disposeOutputItem(id?: string): void
 }
 /**
- * The parts of VS Code's renderer context that this renderer uses. The message functions exist
- * only if an extension listens.
+ * The parts of VS Code's renderer context that this renderer uses. VS Code provides the message functions whenever
+ * the editor has messaging, even if no extension listens yet. An exported page has none.
  */
 export interface RendererContext {
   postMessage?(message: ViewerMessage): void

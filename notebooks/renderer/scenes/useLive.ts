@@ -43,8 +43,9 @@ export function useLive(
   const [isBusy, setBusy] = useState(false)
   // Requests read this when they are made, which may be before the next drawing.
   const run = useMemo(() => ({ interventions: known?.interventions ?? [], isOpen: false }), [])
+  const view = useMemo(() => Math.random().toString(36), [])
   const ask: Ask = async (what, asked) => {
-    const answer = await steer!({ do: what, session, ...asked } as LiveRequest)
+    const answer = await steer!({ do: what, session, view, ...asked } as LiveRequest)
     if ('gone' in answer) setState('gone')
     else if ('fault' in answer) say(answer.fault)
     else return answer as never

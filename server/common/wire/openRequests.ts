@@ -27,6 +27,16 @@ export class OpenRequests<Answer> {
     })
   }
 
+  /** As {@link ask}, for a request that may get lost. @param otherwise the answer after the timeout */
+  askWithin(timeoutMs: number, otherwise: Answer, send: (request: number) => void): Promise<Answer> {
+    let timer: ReturnType<typeof setTimeout>
+    const answer = this.ask((request) => {
+      timer = setTimeout(() => this.answer(request, otherwise), timeoutMs)
+      send(request)
+    })
+    return answer.finally(() => clearTimeout(timer))
+  }
+
   /** Resolves a pending request. Does nothing if it is already settled. */
   answer(request: number, answer: Answer): void {
     this.#take(request)?.resolve(answer)

@@ -47,8 +47,14 @@ export interface LiveRequests {
   explain: { asked: LiveMoment & { readonly property: string }; answer: { readonly trace?: Trace | undefined } }
 }
 
+interface Asker {
+  readonly session: string
+  /** Each view of one output has its own moment, so it gets its own run. */
+  readonly view?: string
+}
+
 export type LiveRequest = {
-  [Do in keyof LiveRequests]: { readonly do: Do; readonly session: string } & LiveRequests[Do]['asked']
+  [Do in keyof LiveRequests]: { readonly do: Do } & Asker & LiveRequests[Do]['asked']
 }[keyof LiveRequests]
 
 /** `fault`: a machine or a property has failed. `gone`: the kernel does not have the run. */

@@ -25,9 +25,11 @@ export class LiveRuns {
   }
 
   async answer(request: LiveRequest): Promise<LiveAnswer> {
-    const live = this.#all.get(request.session)
+    const { session, view } = request
+    const key = view === undefined ? session : `${session} ${view}`
+    const live = this.#all.get(key) ?? this.#all.get(session)?.copy()
     if (!live) return { gone: true }
-    this.add(live, request.session)
+    this.add(live, key)
     try {
       return await inTask(() => perform(live, request))
     } catch (error) {

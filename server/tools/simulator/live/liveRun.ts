@@ -111,6 +111,11 @@ export class LiveRun {
     return properties[property]?.causes[0]?.trace
   }
 
+  /** The same run with a cache of its own. */
+  copy(): LiveRun {
+    return new LiveRun(this.protocol, this.options, this.added)
+  }
+
   /** Frees the memory of the run. The next request begins it again. */
   rest(): void {
     this.#run = this.#setting = undefined

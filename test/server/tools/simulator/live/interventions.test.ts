@@ -14,6 +14,7 @@ import { register } from '../../../../../server/api.js'
 import type { Frame } from '../../../../../server/common/wire/simulation/frame.js'
 import { unpacked } from '../../../../../server/common/wire/simulation/parts.js'
 import type { Intervention } from '../../../../../server/common/wire/simulation/playback.js'
+import { LiveRuns } from '../../../../../server/runtime/execution/kernel/liveRuns.js'
 import { liveRunOf, play, shownRunOf, simulate } from '../../../../../server/tools/simulator/index.js'
 import { test } from '../../../../effort.js'
 
@@ -174,4 +175,27 @@ test('many nodes are a group, and the equal timers of a role do not run in step'
 test('play refuses the options of many runs, and simulate an intervention at an unknown node', async () => {
   await assert.rejects(play(pinging(), { runs: 2 } as never), /runs/)
   await assert.rejects(simulate(pinging(), { interventions: [{ at: 1, fault: 'fire', node: 'x', timer: 't' }] }), /"x"/)
+})
+
+test('a view that lags behind another one of the same output does not make that one begin again', async () => {
+  let served = 0
+  const counting = createMachine({
+    context: { n: 0 },
+    initial: 'on',
+    states: {
+      on: {
+        entry: enqueueActions(({ context, enqueue }) => enqueue(send('echo1', { type: 'ping', n: context.n++ }))),
+        after: { 10: { target: 'on', reenter: true } },
+      },
+    },
+  })
+  const model = pinging({ nodes: { pinger: { machine: counting }, echo: { machine: echo } }, inputs: {} })
+  const runs = new LiveRuns()
+  const session = runs.add(liveRunOf(model, { nodes: { echo: { service: () => Math.sign(++served) } } }))
+  const show = (view: string, at: number) => runs.answer({ do: 'show', session, view, at, interventions: [] })
+  await show('ahead', 300)
+  await show('behind', 5)
+  served = 0
+  assert.ok('frame' in (await show('ahead', 320)))
+  assert.ok(served > 0 && served < 4, `${served} messages were served`)
 })
