@@ -171,7 +171,7 @@ function textOf(setting: Setting, { count, unjudged }: Tally, name: string, kind
   if (traitsOf(kind).demand === 'possible')
     return 'Not judged: a run does not show what else was possible. Use `check`.'
   const comesAbout = traitsOf(kind).demand === 'once'
-  const { whole = 0, early: short = 0 } = unjudged.get(name) ?? {}
+  const { whole = 0, early: short = 0, earliest = 0, latest = 0 } = unjudged.get(name) ?? {}
   if (judgement === 'not violated') {
     const judged =
       count === 1 ? 'this run' : short > 0 ? plural(count - short - whole, 'whole run') : plural(count - whole, 'run')
@@ -181,7 +181,7 @@ function textOf(setting: Setting, { count, unjudged }: Tally, name: string, kind
   if (whole === 0) {
     return `Not judged: ${count === 1 ? 'the run' : 'all runs'} ended early, and had no violation until then.`
   }
-  const duration = timeSpan(setting.duration / 1000)
+  const duration = earliest < latest ? `${timeSpan(earliest)} to ${timeSpan(latest)}` : timeSpan(latest)
   const came = comesAbout && count > whole + short ? ` It became true in ${count - whole - short} of ${runs}.` : ''
   const ends = count === 1 ? `this run ends after ${duration}` : `runs end after ${duration}`
   const deadline = deadlineOf(setting, name)

@@ -1,5 +1,6 @@
 /** Data that all runs of a simulation share: the protocol, the prepared options, and the step cache. */
 
+import type { EventObject } from 'xstate'
 import { instancesOf } from '../../../protocols/model/forEach.js'
 import {
   type Distribution,
@@ -145,7 +146,7 @@ export class Setting {
       new StepCache(
         withCodeOf(simulated(this.protocol, delays as Protocol['delays']), code),
         conditions,
-        options.network?.bytes,
+        options.network?.bytes && withValidSizes(options.network.bytes),
       )
     this.#tables = earlier ? earlier.#tables : { memory: made() }
   }
@@ -259,3 +260,12 @@ function merged(below: unknown, above: unknown, depth: number): unknown {
  * An invalid simulation option that is only detected during a run. The stack trace points to the call of `simulate`.
  */
 export class OptionError extends ProtocolError {}
+
+const withValidSizes =
+  (sizeOf: (message: EventObject) => number) =>
+  (message: EventObject): number => {
+    const bytes = sizeOf(message)
+    if (Number.isFinite(bytes) && bytes >= 0) return bytes
+    const found = typeof bytes === 'number' || bytes === undefined ? bytes : `of type ${typeof bytes}`
+    throw new OptionError(`The result of \`bytes\` for "${message.type}" must be a number, 0 or more, but is ${found}.`)
+  }

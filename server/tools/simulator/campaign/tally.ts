@@ -32,6 +32,9 @@ export interface Hits {
 export interface Unjudged {
   early: number
   whole: number
+  /** The times at which the first and the last of the complete runs ended, which a goal may bring forward. */
+  earliest: number
+  latest: number
 }
 
 /** Did a run end before its duration was up? @param duration in milliseconds */
@@ -116,8 +119,13 @@ export class Tally {
     this.merged.addRun(summary)
     const isEarly = endedEarly(summary, toMillis(this.setting.duration))
     if (isEarly) this.early++
-    for (const property of summary.open ?? [])
-      getOrMake(this.unjudged, property, () => ({ early: 0, whole: 0 }))[isEarly ? 'early' : 'whole']++
+    for (const property of summary.open ?? []) {
+      const unjudged = getOrMake(this.unjudged, property, () => ({ early: 0, whole: 0, earliest: Infinity, latest: 0 }))
+      unjudged[isEarly ? 'early' : 'whole']++
+      if (isEarly) continue
+      unjudged.earliest = Math.min(unjudged.earliest, summary.time)
+      unjudged.latest = Math.max(unjudged.latest, summary.time)
+    }
     for (const property of Object.keys(summary.reached)) hit(this.reached, property, summary)
     for (const { property } of summary.violations) {
       const { count } = hit(this.violated, property, summary)

@@ -3,7 +3,13 @@ import type { Keys } from '../../../../protocols/model/index.js'
 import { exp, ln, type Sampler } from '../../../../protocols/model/simulation/sampling.js'
 import { bisect } from '../../../common/wire/collections.js'
 
-export { type Sampler, type Span, samplerOf, spanOf } from '../../../../protocols/model/simulation/sampling.js'
+export {
+  type Sampler,
+  type Span,
+  samplerOf,
+  spanOf,
+  supportOf,
+} from '../../../../protocols/model/simulation/sampling.js'
 
 /** Sampler of a workload's keys, with a uniform or Zipf distribution. */
 export function keySamplerOf(keys: Keys | undefined): Sampler {

@@ -76,7 +76,7 @@ export class Operations {
     const end = outcome === 'abandoned' ? givenUpAt! : this.clock.now
     if (outcome === 'answered') this.outages.succeeded(toMillis(arrival), toMillis(end))
     else if (outcome !== 'pending') this.outages.waitedInVain(operation, toMillis(end))
-    if (outcome !== 'answered') this.outages.unserved(toMillis(arrival))
+    if (outcome !== 'answered') this.outages.unserved(toMillis(arrival), outcome === 'pending')
     this.#hasTimelyAnswer ||= outcome === 'answered' && givenUpAt === undefined
     if (outcome === 'abandoned') this.mayHaveAbandoned = true
     if (end < this.warmUp) return

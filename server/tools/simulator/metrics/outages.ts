@@ -29,6 +29,14 @@ export interface Downtime {
   readonly total: number
 }
 
+interface RunEnd {
+  readonly hasLostMessages: boolean
+  /** True if a goal, a violation or an interruption has ended the run. */
+  readonly isCutShort: boolean
+  /** The longest delay among the messages that are in flight or at a node; 0 if there are none. */
+  readonly longestFlight: number
+}
+
 export const lengthOf = ({ from, to }: Span): number => to - from
 
 /** The parts of periods that lie after the warm-up. */
@@ -61,6 +69,8 @@ export class Outages {
   #seen = 0
   /** Arrival of the first request that has not succeeded. */
   #firstUnserved = Number.POSITIVE_INFINITY
+  /** Has a request ended without success? */
+  #hasFailure = false
 
   constructor(
     readonly warmUp: number,
@@ -77,7 +87,8 @@ export class Outages {
   }
 
   /** Notes a request that was not taken, or an operation that has no success. */
-  unserved(arrival: number): void {
+  unserved(arrival: number, isPending = false): void {
+    this.#hasFailure ||= !isPending
     this.#firstUnserved = Math.min(this.#firstUnserved, arrival)
   }
 
@@ -99,11 +110,17 @@ export class Outages {
   }
 
   /** Only the whole run tells what is usual, so outages are found at its end. */
-  end(now: number, bands: readonly FaultBand[], hasLostMessages: boolean): Downtime {
-    if (this.#lastSuccess === undefined) return downtimeOf([{ from: this.#firstArrival, to: now }], this.warmUp)
+  end(now: number, bands: readonly FaultBand[], { hasLostMessages, isCutShort, longestFlight }: RunEnd): Downtime {
+    const isFaultFree = bands.length === 0 && !hasLostMessages
+    const waited = now - this.#firstUnserved
+    if (this.#lastSuccess === undefined) {
+      // No latency is known, so only the messages in flight or an early end show that the first requests need more time.
+      const isUnderWay = waited <= Math.max(longLatencies * longestFlight, isCutShort ? longMs : 0)
+      const isHealthy = isFaultFree && !this.#hasFailure && isUnderWay
+      return downtimeOf(isHealthy ? [] : [{ from: this.#firstArrival, to: now }], this.warmUp)
+    }
     // Slow answers alone are no outage, and the latest requests may still get theirs.
-    const isHealthy = bands.length === 0 && !hasLostMessages && now - this.#firstUnserved <= this.latencyAt(1)
-    if (isHealthy) return { spans: [], total: 0 }
+    if (isFaultFree && waited <= this.latencyAt(1)) return { spans: [], total: 0 }
     if (this.#awaited) this.waitedInVain(this.#awaited, now)
     this.#endSilence(now, now)
     const faults = bands.filter(({ fault }) => fault !== 'slow' && fault !== 'lie')

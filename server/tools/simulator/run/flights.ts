@@ -36,6 +36,11 @@ export class Flights {
     return all
   }
 
+  /** The longest time that one of the present messages takes to its receiver, in microseconds. */
+  get longestDelay(): number {
+    return [...this.slots()].reduce((longest, slot) => Math.max(longest, this.due[slot] - this.since[slot]), 0)
+  }
+
   /** Total age of all messages currently in flight, in microseconds. */
   messageTime(now: number): number {
     return this.#count * now - this.#sentAt

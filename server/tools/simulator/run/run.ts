@@ -484,11 +484,11 @@ export class Run {
     this.faults.end()
     this.downtime =
       setting.available === undefined
-        ? this.meter?.operations?.outages.end(
-            toMillis(this.now),
-            this.faults.bands,
-            this.effects.of('fault loss').hits > 0,
-          )
+        ? this.meter?.operations?.outages.end(toMillis(this.now), this.faults.bands, {
+            hasLostMessages: this.effects.of('fault loss').hits > 0,
+            isCutShort: this.now < setting.duration && how !== 'nothing left',
+            longestFlight: toMillis(this.traffic.flights.longestDelay),
+          })
         : downtimeOf(judging.gaps, toMillis(setting.warmUp))
   }
 

@@ -5,7 +5,7 @@ import type { EventObject } from 'xstate'
 import type { Distribution, NodeOptions } from '../../../../protocols/model/index.js'
 import { distribution } from '../../../../protocols/model/simulation/validation.js'
 import type { Random } from '../../../engine/search/index.js'
-import { type Sampler, samplerOf } from '../chance/sampling.js'
+import { type Sampler, samplerOf, spanOf, supportOf } from '../chance/sampling.js'
 import { OptionError } from '../setting.js'
 import { cardOf, type NetworkCard } from './lines.js'
 import { toMicros } from './time.js'
@@ -28,7 +28,9 @@ export class Station {
   /** `undefined` if the node's bandwidth is unlimited. */
   readonly card: NetworkCard | undefined
   readonly #beside: readonly string[]
-  readonly #samplerFor: SamplerFor | undefined
+  readonly #serviceFor: ServiceFor | undefined
+  /** What rounding has left of brief service times, in microseconds. The next one makes up for it. */
+  #remainder = 0
 
   /** @param hasInputsBeside whether inputs bypass the queue, and are handled in parallel with messages */
   constructor(
@@ -42,12 +44,12 @@ export class Station {
     this.refuse = refuse
     this.#beside = beside
     this.card = cardOf(options)
-    this.#samplerFor = service === undefined ? undefined : samplersOf(service)
+    this.#serviceFor = service === undefined ? undefined : servicesOf(service)
   }
 
   /** True if handling a message or an input takes time. */
   get takesTime(): boolean {
-    return this.#samplerFor !== undefined
+    return this.#serviceFor !== undefined
   }
 
   /** Is an event of this type handled in parallel, outside the queue? */
@@ -57,21 +59,41 @@ export class Station {
 
   /** Draws the time that handling an event takes, in microseconds. */
   serviceTime(event: EventObject, random: Random): number {
-    const sampler = this.#samplerFor?.(event)
-    return sampler ? toMicros(sampler(random) * this.slowness) : 0
+    const service = this.#serviceFor?.(event)
+    if (!service) return 0
+    const time = service.draw(random) * this.slowness
+    if (!service.isBrief) return toMicros(time)
+    const exact = time * 1000 + this.#remainder
+    const rounded = Math.max(0, Math.round(exact))
+    this.#remainder = exact - rounded
+    return rounded
   }
 }
 
-/** Finds the service time of an event; `undefined` if it takes none. */
-type SamplerFor = (event: EventObject) => Sampler | undefined
+/** Rounding changes a longer time by at most half a percent. */
+const briefMs = 0.1
 
-function samplersOf(service: NonNullable<NodeOptions['service']>): SamplerFor {
-  if (typeof service === 'function') return (event) => samplerOf(validated(service(event), event))
+interface Service {
+  readonly draw: Sampler
+  /** True if the times are so short that rounding each to microseconds would distort their sum. */
+  readonly isBrief: boolean
+}
+
+const serviceOf = (time: Distribution): Service => ({
+  draw: samplerOf(time),
+  isBrief: (spanOf(time)?.most ?? supportOf(time).max) < briefMs,
+})
+
+/** Finds the service time of an event; `undefined` if it takes none. */
+type ServiceFor = (event: EventObject) => Service | undefined
+
+function servicesOf(service: NonNullable<NodeOptions['service']>): ServiceFor {
+  if (typeof service === 'function') return (event) => serviceOf(validated(service(event), event))
   if (typeof service === 'number' || 'kind' in service) {
-    const sampler = samplerOf(service as Distribution)
-    return () => sampler
+    const forAll = serviceOf(service as Distribution)
+    return () => forAll
   }
-  const byType = new Map(Object.entries(service).map(([type, time]) => [type, samplerOf(time)]))
+  const byType = new Map(Object.entries(service).map(([type, time]) => [type, serviceOf(time)]))
   return ({ type }) => byType.get(type) ?? byType.get('*')
 }
 

@@ -188,3 +188,65 @@ test('a stopped sweep has the figures so far, and says how far it came', async (
     /stopped at duration 1000000000, after .* of its first run\. Not simulated: 700\./,
   )
 })
+
+const asker = createMachine({
+  initial: 'idle',
+  states: {
+    idle: { on: { ask: { target: 'waiting', actions: [invoke('get'), send('server1', { type: 'get' })] } } },
+    waiting: { on: { done: { target: 'idle', actions: respond() } } },
+  },
+})
+const answer = { actions: reply({ type: 'done' }) }
+
+/** A closed workload, whose first request comes after 10 ms. The server is `warm` once it has got one. */
+function asking(onGet: object, options: Options): ReturnType<typeof simulate> {
+  const server = createMachine({
+    initial: 'cold',
+    states: { cold: {}, warm: {} },
+    on: { get: { target: '.warm', ...onGet } },
+  })
+  const model = protocol({
+    name: 'Asking',
+    nodes: { client: { machine: asker }, server: { machine: server } },
+    properties: ({ leadsTo, reachable }) => ({
+      warm: reachable(({ server }) => server[0].matches('warm')),
+      answered: leadsTo(
+        ({ client }) => client[0].matches('waiting'),
+        ({ client }) => client[0].matches('idle'),
+      ),
+    }),
+  })
+  const load = workload.closed({ to: 'client', think: 10, event: { type: 'ask' } })
+  return simulate(model as unknown as Protocol, { duration: 1000, network: { latency: 5 }, workload: load, ...options })
+}
+
+test('a first request that is under way at the end is no outage, but one that nobody answers is', async () => {
+  const atGoal = await asking(answer, { goal: 'warm' })
+  assert.equal(atGoal.run.metrics.availability, 1)
+  assert.match(atGoal.properties.answered.text, /this run ends after 0\.015 s/)
+  assert.equal((await asking(answer, { duration: 17 })).run.metrics.availability, 1)
+  assert.equal((await asking(answer, { duration: 3000, network: { latency: 2000 } })).run.metrics.availability, 1)
+  assert.deepEqual((await asking({}, { duration: 500 })).run.unavailable, [{ from: 10, to: 500 }])
+})
+
+test('the size of a message must be a number', async () => {
+  for (const size of [Number.NaN, undefined, -1, Number.POSITIVE_INFINITY, '40']) {
+    const bytes = ({ type }: AnyEventObject) => (type === 'done' ? size : 40) as number
+    await assert.rejects(asking(answer, { network: { bytes } }), /The result of `bytes` for "done" must be a number/)
+  }
+})
+
+test('service times of about a microsecond add up to the true utilisation', async () => {
+  const port = createMachine({ on: { packet: { actions: () => {} } } })
+  const forwarding = protocol({ name: 'A switch', nodes: { port: { machine: port } } }) as unknown as Protocol
+  const packets = workload.open({ to: 'port', arrivals: steady(100_000), event: { type: 'packet' } })
+  for (const [service, expected] of [
+    [0.0015, 0.15],
+    [0.0004, 0.04],
+    [() => 0.0004, 0.04],
+    [exponential(0.0003), 0.03],
+  ] as const) {
+    const { run } = await simulate(forwarding, { duration: 50, nodes: { port: { service } }, workload: packets })
+    near(run.metrics['utilisation of port1'], expected, 0.001)
+  }
+})
