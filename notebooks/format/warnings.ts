@@ -58,8 +58,8 @@ function swallowedCell({ type, map, markup, content }: Token): Warning[] {
 
 type Token = ReturnType<typeof parseBlocks>['tokens'][number]
 
-/** Language names that users give to the code of cells. */
-const isCode = /^\s*([cm]?[jt]sx?|typescript|javascript|protocol)\b/i
+/** Language names that users give to the code of cells, also in the braces and attributes of Quarto, MyST and Pandoc. */
+const isCode = /^\W*(code[\w-]*\W+|lang\w*\W+)?([cm]?[jt]sx?|typescript|javascript|protocol)(\b|_|protocol)/i
 
 /** Does a code block look like a cell? It then imports the library, or calls a function such as `check`. */
 const usesNotebook = (code: string): boolean =>

@@ -167,6 +167,15 @@ test('code that wants to run and is no cell is warned of, with its line', () => 
   assert.deepEqual(lines(`- a list\n\n  \`\`\`ts protocol\n  ${asks.replace('\n', '\n  ')}`), [2])
   assert.deepEqual(lines(`<summary>More</summary>\n\`\`\`ts protocol\n${asks}`), [1])
   assert.deepEqual(lines(`\`\`\`text\nopen\n\n\`\`\`ts protocol\n${asks}`), [3])
+  const otherDialects = [
+    '{ts protocol}',
+    '{ts}',
+    '{.ts .protocol}',
+    '{code-cell} typescript',
+    'language-ts',
+    'ts_protocol',
+  ]
+  for (const info of otherDialects) assert.deepEqual(lines(`\`\`\`${info}\n${asks}`), [0], info)
   for (const indent of ['\t', '    ']) {
     const cell = `\`\`\`ts protocol\n${asks}`.replace(/^(?=.)/gm, indent)
     for (const above of ['Text\n\n', 'Two\nlines\n', '    other code\n\n', '<div>\n<p>\n']) {
