@@ -71,12 +71,15 @@ function lasting(story: Story, predicate: Predicate, at: number, loop: number): 
   return { text, facts, state: at, since: isEarlier ? held : since }
 }
 
+const noValue = ' (`undefined`, `null` and `false` count as no value)'
+
 function unsettled(story: Story, value: (state: never) => unknown, loop: number): Told | undefined {
   const values = story.states.map((state, index) => (index < loop ? undefined : value(state as never)))
   const first = values.findIndex(hasValue)
   if (first < 0) {
     const none = lasting(story, (state: never) => hasValue(value(state)), story.last, loop)
-    return none && withStart(none)
+    if (!none) return { text: `the property has no value${noValue}`, facts: [], state: story.last }
+    return withStart({ ...none, text: `${none.text}${noValue}` })
   }
   const differs = (other: unknown, index: number) => index >= loop && keyOf(other) !== keyOf(values[first])
   const another = values.findIndex((other, index) => differs(other, index) && hasValue(other))
@@ -84,7 +87,8 @@ function unsettled(story: Story, value: (state: never) => unknown, loop: number)
     at < 0 ? undefined : story.why((state: never) => keyOf(unlessThrown(() => value(state))) === keyOf(values[at]), at),
   )
   if (!one || !other) return undefined
-  return { ...one, text: `again and again, ${one.text}, and then ${other.text}`, facts: [...one.facts, ...other.facts] }
+  const text = `again and again, ${one.text}, and then ${other.text}${another < 0 ? noValue : ''}`
+  return { ...one, text, facts: [...one.facts, ...other.facts] }
 }
 
 const maxStepChars = 90

@@ -165,6 +165,8 @@ test('a lasso says what never comes true, and what repeats', async () => {
           ({ lamp: [lamp] }) => lamp!.matches('broken'),
         ),
         settles: settles(({ lamp: [lamp] }) => lamp!.value),
+        staysFalse: settles(({ lamp: [lamp] }) => lamp!.matches('broken')),
+        staysNull: settles(() => null),
       }),
     }),
   )
@@ -176,6 +178,8 @@ test('a lasso says what never comes true, and what repeats', async () => {
     `lamp1 is \`on\` after step 1, but from then on lamp1 is never \`broken\`.${loop}`,
   )
   assert.match(properties.settles.trace!.reason!, /^Again and again, lamp1 is `o\w+`, and then lamp1 is `o\w+`\./)
+  for (const { trace } of [properties.staysFalse, properties.staysNull])
+    assert.match(trace!.reason!, /`undefined`, `null` and `false` count as no value/)
 })
 
 test('a monitor says which observations took it to its violation', async () => {
