@@ -186,6 +186,12 @@ async function writeEntries(folder, hasLibrary) {
   }
 }
 
+/** Of the bundles for a browser, npm's package needs only the one that exported pages contain. */
+function writeNpmIgnore() {
+  const unused = bundles.filter(({ file, options }) => options === browser && file !== 'whole-renderer.js')
+  writeFileSync(join(dist, '.npmignore'), unused.map(({ file }) => `/${file}\n`).join(''))
+}
+
 /** For *Insert Snippet*. Without a prefix they stay out of the completion list, where the language server offers them. */
 async function writeSnippets() {
   const { snippets } = await importSource('server/runtime/language/snippets.ts')
@@ -226,6 +232,7 @@ try {
   if (editor && library) cpSync(dist, join(editor, 'dist'), { recursive: true, filter: isForEditor })
   if (editor) await writeEntries(join(editor, 'dist'), false)
   if (library) await writeEntries(dist, true)
+  if (library) writeNpmIgnore()
 } catch (error) {
   faults.push(error.message)
 }

@@ -23,6 +23,11 @@ test('the package has no files that only the extension or a debugger needs', () 
     files.filter((each) => needless.test(each.path)),
     [],
   )
+  const scripts = files.map((each) => each.path).filter((each) => /^dist\/[^/]+\.js$/.test(each))
+  assert.deepEqual(
+    scripts.sort(),
+    ['api', 'cli', 'drivers', 'mcp', 'svg', 'whole-renderer'].map((name) => `dist/${name}.js`),
+  )
 })
 
 scaledTest('npx runs the first notebook of the README', () => {
