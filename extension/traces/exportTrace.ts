@@ -10,13 +10,17 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { exportTrace, regressionCell } from '../../server/common/wire/editor/messages.js'
+import { type CallInCell, exportTrace, regressionCell } from '../../server/common/wire/editor/messages.js'
 import type { RasterAnswer } from '../../server/common/wire/editor/viewer.js'
+import { outputKinds } from '../../server/common/wire/output.js'
+import { tracesOfReport } from '../../server/common/wire/outputTraces.js'
+import type { SimulationReport } from '../../server/common/wire/simulation/simulation.js'
 import { plural } from '../../server/common/wire/text/amounts.js'
 import type { PaletteName } from '../../server/common/wire/text/palettes.js'
 import type { Trace } from '../../server/common/wire/trace/trace.js'
 import { type TraceFormat, traceFormats } from '../../server/common/wire/trace/traceFormats.js'
 import type { Server } from '../client.js'
+import { valuesIn } from '../notebook/outputs.js'
 import { chooseProtocolOf } from '../notebook/protocols/protocolCall.js'
 import { isImportedAt } from '../notebook/readCells.js'
 import { addCell, revealCell } from '../viewers/results.js'
@@ -140,11 +144,20 @@ export function registerRegressionCell(server: Server, editor: TraceEditor): Dis
       const name = context?.name ?? (await askName(found.trace))
       if (!name?.trim()) return
       const imports = !(await isImportedAt(server, found.cell, 'replay'))
-      const text = await server.request(regressionCell, { trace: found.trace, name, protocol, imports })
+      const choice = { trace: found.trace, name, protocol, imports, call: simulationOf(found) }
+      const text = await server.request(regressionCell, choice)
       const cell = await addCell(notebook, found.cell.index + 1, text)
       if (cell) await revealCell(cell)
     },
   )
+}
+
+/** The call of `simulate` that has made a trace; `undefined` for other traces. */
+function simulationOf({ cell, trace }: ShownTrace): CallInCell | undefined {
+  const reports = valuesIn<SimulationReport>(cell.outputs, outputKinds.simulation.mime)
+  const json = JSON.stringify(trace)
+  const report = reports.findIndex((each) => tracesOfReport(each).some((own) => JSON.stringify(own.trace) === json))
+  return report < 0 ? undefined : { text: cell.document.getText(), report, reports: reports.length }
 }
 
 async function askName({ property, steps, purpose }: Trace): Promise<string | undefined> {

@@ -1,7 +1,9 @@
 /** A trace as a cell that replays it, so that a counterexample becomes a test. */
 
+import { literal } from '../wire/text/expressions.js'
+import { l10n } from '../wire/text/l10n.js'
 import { messagesOf, writtenStep } from '../wire/trace/actions.js'
-import type { JsonValue, Trace, TraceStep } from '../wire/trace/trace.js'
+import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import { type Recorded, recordedStart } from './recorded.js'
 
 /**
@@ -9,17 +11,24 @@ import { type Recorded, recordedStart } from './recorded.js'
  * @param name of the test, which stands in the first line; line breaks become spaces
  * @param protocol name of the protocol in the notebook, or an expression for it
  * @param imports whether the cell has to import `replay`
+ * @throws Error if the steps of the trace do not repeat its run
  */
 export function regressionCell(trace: Trace, name: string, protocol: string, imports: boolean): string {
+  const simulated = replayabilityIn(trace)
+  if (simulated === 'unreplayable' || trace.part?.before)
+    throw new Error(
+      l10n.t('The steps of this trace alone do not repeat its run. Keep the cell that made it as the test.'),
+    )
   // A test that leaves its start open judges all of them.
-  const starts = trace.initial.isOneOfTooMany ? startSources(trace) : []
-  const steps = stepTexts(trace)
+  const starts = trace.initial.isOneOfTooMany ? startSources(trace) : choicesAtStart(trace)
+  const steps = trace.steps.filter((step) => !changesWorld(step)).map((step) => stepSource(trace, step))
   const options = [
     ...tickOf(trace),
     ...(trace.purpose === 'violation' ? [`regression: ${literal(trace.property)}`] : []),
+    ...(simulated ? ['simulated: true'] : []),
   ]
   const lines = [
-    `// ${name.replace(/\s+/g, ' ').trim()}`,
+    titleOf(name),
     ...(imports ? ["import { replay } from 'protocol-notebook'", ''] : []),
     ...(trace.loop === undefined
       ? []
@@ -27,8 +36,7 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
     'await replay(',
     `  ${protocol},`,
     '  [',
-    ...starts.map((text) => `    ${text},`),
-    ...steps,
+    ...[...starts, ...steps].map((text) => `    ${text},`),
     '  ],',
     ...(options.length > 0 ? [`  { ${options.join(', ')} },`] : []),
     ')',
@@ -36,15 +44,29 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
   return lines.join('\n')
 }
 
+/** The first line of a cell, which names it as a test. */
+export const titleOf = (name: string): string => `// ${name.replace(/\s+/g, ' ').trim()}`
+
+/** The field `simulated` of a trace. In reports up to release 0.7.0, only its times and its stall tell. */
+export const replayabilityIn = ({ simulated, steps, stall }: Trace): Trace['simulated'] =>
+  simulated ?? (steps.every(({ time }) => time === undefined) ? undefined : stall ? 'unreplayable' : 'approximate')
+
 /** The option that gives the steps of a trace their own length of a tick, if they need it. */
 const tickOf = ({ tick }: Trace): string[] => (tick ? [`tick: ${tick}`] : [])
 
 /** Source text of the steps that name a trace's initial state. */
-const startSources = ({ initial: { nodes } }: Trace): string[] =>
-  Object.entries(nodes).flatMap(([id, state]) => (state.up ? literal(recordedStart(id, state)) : []))
+const startSources = ({ simulated, initial: { nodes, chosen } }: Trace): string[] =>
+  Object.entries(nodes).flatMap(([id, state]) =>
+    state.up ? literal({ ...recordedStart(id, state), ...(simulated && chosen?.[id] && { chosen: chosen[id] }) }) : [],
+  )
 
-/** Source text of a trace's steps for `replay`, one per line. */
-const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${stepSource(trace, step)},`)
+/** What the nodes of a simulation have drawn at their start, because a replay cannot try every random number. */
+const choicesAtStart = ({ simulated, initial: { chosen = {} } }: Trace): string[] =>
+  simulated ? Object.entries(chosen).map(([seen, own]) => literal({ seen, chosen: own })) : []
+
+/** Without time, any message may be late, so a simulated run needs neither its cut links nor its slow nodes. */
+const changesWorld = ({ time, action }: TraceStep): boolean =>
+  time !== undefined && ['partition', 'heal', 'event'].includes(action.type)
 
 /**
  * Text of a cell in which a reader explores the protocol from a step of the trace on.
@@ -54,7 +76,7 @@ const stepTexts = (trace: Trace): string[] => trace.steps.map((step) => `    ${s
 export function exploringCell(trace: Trace, steps: number, protocol: string): string {
   const taken = [
     ...(trace.initial.isOneOfSeveral ? startSources(trace) : []),
-    ...trace.steps.slice(0, steps).map((step) => literal({ ...written(trace, step), ...survivedIn(step) })),
+    ...trace.steps.slice(0, steps).map((step) => stepSource(trace, step, survivedIn(step))),
   ].map((text) => `    ${text},`)
   if (taken.length === 0) return `await explore(${protocol})`
   const tick = tickOf(trace).map((option) => `  ${option},`)
@@ -62,31 +84,12 @@ export function exploringCell(trace: Trace, steps: number, protocol: string): st
 }
 
 /** Source text of one step for `replay`. @param step step of the trace, or one that may follow it */
-export const stepSource = (trace: Trace, step: TraceStep): string => literal(written(trace, step))
-
-const written = (trace: Trace, step: TraceStep): Recorded => ({
-  ...writtenStep(step, messagesOf(trace)),
-  ...(step.chosen && { chosen: step.chosen }),
-})
+export function stepSource(trace: Trace, step: TraceStep, more: Recorded = {}): string {
+  const { action, chosen, eventSource } = step
+  const fields = Object.entries({ ...writtenStep(step, messagesOf(trace)), ...(chosen && { chosen }), ...more })
+  return `{ ${fields.map(([key, value]) => `${key}: ${(key === action.type && eventSource) || literal(value)}`).join(', ')} }`
+}
 
 /** What a crash has left, because unsynced storage may leave several things. */
 const survivedIn = ({ action, nodes }: TraceStep): Recorded =>
   action.type === 'crash' && nodes[action.node] ? { context: nodes[action.node].context } : {}
-
-/** A plain value as an expression. */
-export function literal(value: JsonValue): string {
-  if (typeof value === 'string')
-    return `'${value.replace(/[\\']/g, '\\$&').replace(/\n/g, '\\n').replace(/\r/g, '\\r')}'`
-  if (typeof value !== 'object' || value === null) return String(value)
-  if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`
-  const { $undefined, $bigint, $map, $set } = value as { readonly [key: string]: JsonValue }
-  if ($undefined === true) return 'undefined'
-  if (typeof $bigint === 'string') return `${$bigint}n`
-  if (Array.isArray($set)) return `new Set(${literal($set)})`
-  if (Array.isArray($map)) return `new Map(${literal($map)})`
-  const fields = Object.entries(value).map(([key, inner]) => {
-    const name = /^[A-Za-z_$][\w$]*$/.test(key) ? key : literal(key)
-    return `${name}: ${literal(inner)}`
-  })
-  return fields.length > 0 ? `{ ${fields.join(', ')} }` : '{}'
-}

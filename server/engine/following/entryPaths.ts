@@ -1,7 +1,8 @@
 /**
  * Finds the sequences of steps that match a log entry in a given state, and the hidden (unlogged) steps enabled there.
  */
-import type { RunStep } from '../../../protocols/model/index.js'
+import type { EventObject } from 'xstate'
+import type { Input, RunStep } from '../../../protocols/model/index.js'
 import { groupBy } from '../../common/wire/collections.js'
 import { nodeOf } from '../../common/wire/text/steps.js'
 import type { StateSpace } from '../properties/index.js'
@@ -14,9 +15,15 @@ import {
   isHeldWrite,
   type Model,
   type Step,
+  type SuccessorSink,
 } from '../semantics/index.js'
 import { fitsAction, fitsChoices, fitsMessage, fitsState, kindOf } from './fits.js'
 import type { HiddenSteps } from './hiddenSteps.js'
+
+/** An input that was added for some entries. No other input fits them. */
+export interface WrittenInput extends Input<EventObject> {
+  readonly steps?: readonly RunStep[]
+}
 
 /** One step of a path. `end` is the id of the resulting state. */
 export interface PathStep {
@@ -135,12 +142,13 @@ export class EntryPaths {
   }
 
   /** @param node expand only this node's actions and the losses from its mailbox; `undefined` for all actions */
-  expand(state: number, node: number | undefined, receive: Receive): void {
+  expand(state: number, node: number | undefined, receive: Receive, wants?: SuccessorSink['wants']): void {
     const { states, model } = this
     states.load(state)
     const before = states.successors.configuration.slice(0, model.nodes.length)
     const sink = {
       takesAnyTick: true,
+      wants,
       successor: (kind: number, a: number, b: number, step: Step | undefined) => {
         const acting = actorOf(model, kind, a)
         receive({ kind, a, b }, acting < 0 ? undefined : before[acting], acting, step)
@@ -175,12 +183,19 @@ export class EntryPaths {
     const node = this.#nodeWith(entry)
     const arrives = 'deliver' in entry || 'duplicate' in entry
     const expand = (receive: Receive) =>
-      arrives && node !== undefined ? this.#deliver(state, entry, node, receive) : this.expand(state, node, receive)
+      arrives && node !== undefined
+        ? this.#deliver(state, entry, node, receive)
+        : this.expand(state, node, receive, this.#onlyOwnInput(entry))
     expand((action, was, acting, step) => {
       if (sender !== undefined && !this.#isDeliveryFrom(sender, action)) return
       if (!this.#fits(entry, action, was) || !fitsChoices(entry, step) || !this.#fitsNode(entry, acting)) return
       found.push([...before, { action, end: this.states.add(state), isEntry: true }])
     })
+  }
+
+  #onlyOwnInput(entry: RunStep): SuccessorSink['wants'] {
+    const own = this.model.inputs.findIndex(({ declared }) => (declared as WrittenInput).steps?.includes(entry))
+    return own < 0 ? undefined : (kind, _, input) => kind === ActionKind.input && input === own
   }
 
   /**

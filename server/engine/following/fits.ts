@@ -86,16 +86,16 @@ export function fitsState({ state: asked, context: keys }: SeenAfterwards, model
   return shown !== undefined && fitsValue(keys, { ...context, ...shown })
 }
 
-const fitsEvent = (pattern: EventPattern, event: { readonly type: string }): boolean =>
+export const fitsEvent = (pattern: EventPattern, event: { readonly type: string }): boolean =>
   typeof pattern === 'string' ? pattern === event.type : fitsValue(pattern, event)
 
 /** Matches a value against a pattern. Plain objects in the pattern may omit keys; all other values must be equal. */
 function fitsValue(pattern: unknown, value: unknown): boolean {
   if (Object.is(pattern, value)) return true
-  // Traces store `NaN` and the infinities as strings.
-  if (typeof value === 'number') return !Number.isFinite(value) && pattern === String(value)
+  // JSON has `NaN` and the infinities as strings, and `-0` as 0.
+  if (typeof value === 'number') return pattern === (Number.isFinite(value) ? value : String(value))
   if (opaqueName(value) !== undefined || (isRecord(value) && instanceOf(value))) return fitsSpecial(pattern, value)
-  if (!isRecord(pattern)) return same(pattern, value)
+  if (!isRecord(pattern)) return same(pattern, isRecord(value) ? lookAlikeOf(value) : value)
   if (!isRecord(value)) return false
   return Object.entries(pattern).every(([key, inner]) => fitsValue(inner, value[key]))
 }
@@ -115,15 +115,21 @@ function fitsSpecial(pattern: unknown, value: unknown): boolean {
   )
 }
 
+/** What an object such as `{ $set: [1] }` is taken for when its JSON is read. */
+const lookAlikeOf = (record: object): unknown =>
+  Object.keys(record).some((key) => key.startsWith('$')) ? fromJson(toJson(record)) : record
+
 function same(a: unknown, b: unknown): boolean {
   if (Array.isArray(a)) {
     return Array.isArray(b) && a.length === b.length && [...a].every((inner, index) => fitsValue(inner, b[index]))
   }
   if (a instanceof Set || a instanceof Map) {
-    if (a.constructor !== b?.constructor || a.size !== (b as Set<unknown>).size) return false
+    if (a.constructor !== b?.constructor) return false
     // Compare Sets and Maps regardless of insertion order, which authors do not record.
     const texts = (all: Iterable<unknown>) => [...all].map(valueText).sort().join('\n')
-    return texts(a) === texts(b as Set<unknown>)
+    const all = b as Set<unknown>
+    // Two items may have the same JSON, as `NaN` and `'NaN'` do.
+    return texts(a) === texts(a.size === all.size ? all : (fromJson(toJson(all)) as Set<unknown>))
   }
   return Object.is(a, b)
 }

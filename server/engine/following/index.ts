@@ -1,8 +1,8 @@
 /** Follows given steps through a model: those that an author has written, those of a log, and those of a trace. */
 
 export { EntriesAbout } from './entriesAbout.js'
-export { EntryPaths, type PathStep } from './entryPaths.js'
-export { fitsAction, fitsChoices, fitsState, messageOf, nodeKeys } from './fits.js'
+export { EntryPaths, type PathStep, type WrittenInput } from './entryPaths.js'
+export { fitsAction, fitsChoices, fitsEvent, fitsState, messageOf, nodeKeys } from './fits.js'
 export { Followed, type FollowedRun, type Following, type Middle, type TakenStep } from './followed.js'
 export { type FirstSteps, firstStepsOf, startingFrom } from './from.js'
 export { type HiddenSteps, hiddenStepsOf, unnoticed } from './hiddenSteps.js'

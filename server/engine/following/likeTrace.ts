@@ -9,7 +9,7 @@ import type { StateSpace } from '../properties/index.js'
 import { chosenIn, type Model } from '../semantics/index.js'
 import { narratorOf } from '../traces/index.js'
 import { Replay } from '../traces/writer.js'
-import { fitsState } from './fits.js'
+import { fitsChoices, fitsState } from './fits.js'
 
 /** Ignores the order of Sets, Maps and keys, because the search that made a trace may have ignored it too. */
 export const keyOf = (...parts: unknown[]): string =>
@@ -53,8 +53,8 @@ export function narrowStartsToTraces(model: Model, traces: readonly Pick<Trace, 
 export function narrowStartsToSteps(model: Model, steps: readonly RunStep[]): void {
   const firstAction = steps.findIndex((step) => !('seen' in step))
   const leading = firstAction < 0 ? steps : steps.slice(0, firstAction)
-  model.starts.fits = (node, { next }) =>
+  model.starts.fits = (node, first) =>
     leading
       .filter((step) => 'seen' in step && step.seen === model.nodes[node].id)
-      .every((step) => fitsState(step, model, next))
+      .every((step) => fitsState(step, model, first.next) && fitsChoices(step, first))
 }

@@ -88,7 +88,7 @@ export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidSte
 export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'
 export { TooManyStarts } from './environment/starts.js'
 export { faultBudgets, inputsOf, slot } from './environment/surroundings.js'
-export { mayHit, Topology } from './environment/topology.js'
+export { mayHit, Topology, withGivenPartitions } from './environment/topology.js'
 export {
   anyStep,
   copyInto,

@@ -5,6 +5,7 @@
  */
 
 import { type Action, ProtocolError } from '../../../protocols/model/index.js'
+import { sourceUnlessJson } from '../../common/wire/text/expressions.js'
 import { toJson } from '../../common/wire/text/json.js'
 import { chosenText, copyStays, stepText } from '../../common/wire/text/steps.js'
 import { eventText, valueText } from '../../common/wire/text/values.js'
@@ -423,6 +424,8 @@ export class Replay implements Replayed {
     const annotations = this.#annotator?.step({ action, given, step, was, became, changed, sent, lost })
     const { sent: linked, sessions, ...calls }: Annotations = annotations ?? { sent }
     const chosen = step?.choices && chosenIn(step)
+    const done = this.actions.at(-1)!
+    const eventSource = sourceUnlessJson('message' in done ? done.message : 'event' in done && done.event)
     const byId = <T>(of: (node: number) => T) =>
       Object.fromEntries(changed.map((node) => [model.nodes[node].id, of(node)]))
     const changesOf = (node: number) => [
@@ -433,6 +436,7 @@ export class Replay implements Replayed {
       action,
       text: `${text}${chosenText(shownChoices(chosen, calls))}${lostText(lost)}${awaitsText(calls)}`,
       ...calls,
+      ...(eventSource && { eventSource }),
       ...(chosen && { chosen }),
       nodes: byId((node) => this.#narrator.state(model, became[node])),
       changes: byId(changesOf),

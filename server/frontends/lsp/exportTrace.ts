@@ -3,9 +3,10 @@
  */
 import type { Connection } from 'vscode-languageserver/node'
 import { fileNameOf } from '../../common/exchange/formats.js'
-import { exploringCell as exploringText, regressionCell as textOf } from '../../common/exchange/regression.js'
+import { exploringCell as exploringText } from '../../common/exchange/regression.js'
 import { exploringCell, exportTrace, regressionCell } from '../../common/wire/editor/messages.js'
 import { type Drawing, traceFile } from '../../runtime/execution/traceFiles.js'
+import { regressionText } from '../../runtime/language/keptRun.js'
 import { answer } from './requests.js'
 
 export function register(connection: Connection, drawing: Drawing): void {
@@ -16,5 +17,5 @@ export function register(connection: Connection, drawing: Drawing): void {
     return { name: fileNameOf(found, format), text: await traceFile(found, format, drawing, theme) }
   })
   answer(connection, exploringCell, ({ trace, steps, protocol }) => exploringText(trace, steps, protocol))
-  answer(connection, regressionCell, ({ trace, name, protocol, imports }) => textOf(trace, name, protocol, imports))
+  answer(connection, regressionCell, regressionText)
 }

@@ -47,7 +47,8 @@ function missingIn(step: RunStep, model: Model): string | undefined {
   if ('timer' in step) return hasTimer(model, step.at, step.timer) ? undefined : `timer "${step.timer}" of ${step.at}`
   if ('input' in step) {
     const type = typeOf(step.input)
-    return model.inputs.some(({ event }) => event.type === type) ? undefined : `input "${type}"`
+    const isDeclared = model.inputs.some(({ event, declared }) => event.type === type && !('steps' in declared))
+    return isDeclared || handles(model, step.at, type) ? undefined : `input "${type}"`
   }
   const message = 'byzantine' in step ? step.byzantine : messageOf(step)
   if (message === undefined || !('to' in step)) return undefined
@@ -67,7 +68,8 @@ function hasTimer(model: Model, node: string, timer: string): boolean {
   )
 }
 
-function hasMessage(model: Model, receiver: string, type: string): boolean {
-  const isHandled = withDescendants(machineOf(model, receiver)).some((each) => eventsOf(each)?.includes(type) ?? true)
-  return isHandled || model.envelopes.all.some(({ event }) => event.type === type)
-}
+const handles = (model: Model, node: string, type: string): boolean =>
+  withDescendants(machineOf(model, node)).some((each) => eventsOf(each)?.includes(type) ?? true)
+
+const hasMessage = (model: Model, receiver: string, type: string): boolean =>
+  handles(model, receiver, type) || model.envelopes.all.some(({ event }) => event.type === type)

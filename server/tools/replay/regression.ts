@@ -12,15 +12,16 @@ import { isGone, taken } from './claims.js'
 /** Limit on the states of the search that judges a liveness property after the steps. */
 const maxStatesAfterSteps = 200_000
 
-export interface Regression {
+interface Regression {
   readonly protocol: Protocol
   readonly property: string
   readonly steps: readonly RunStep[]
   readonly tick: number | undefined
+  readonly simulated: boolean
 }
 
 /** @throws ProtocolError unless the protocol has the property, and a run can violate it */
-export function refuseWrongProperty({ protocol, property }: Regression): void {
+export function refuseWrongProperty(protocol: Protocol, property: string): void {
   const { properties } = withImpliedProperty(protocol)
   if (!Object.hasOwn(properties, property))
     throw new ProtocolError(`regression names the property "${property}", which "${protocol.name}" does not have.`)
@@ -71,8 +72,10 @@ export async function asRegression(report: CheckReport, regression: Regression):
  * check goes on from their end. @returns `undefined` if the steps decide the test
  */
 async function afterSteps(run: PropertyReport, regression: Regression): Promise<PropertyReport | undefined> {
-  const { protocol, property, steps, tick } = regression
-  const mayBeLiveness = traitsOf(protocol.properties[property]?.kind).demand !== undefined
+  const { protocol, property, steps, tick, simulated } = regression
+  const kind = protocol.properties[property]?.kind
+  // A simulated run in which a monitor waits too long is kept as a simulation, so these steps have made it fail.
+  const mayBeLiveness = traitsOf(kind).demand !== undefined && !(simulated && kind === 'monitor')
   if (run.verdict !== 'holds' || !mayBeLiveness || !isOfPathsIn(new Model(protocol), property)) return undefined
   const options = { from: steps, only: [property], states: maxStatesAfterSteps, ...(tick && { tick }) }
   return (await check(protocol, options)).properties[property]

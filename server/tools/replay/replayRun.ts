@@ -7,7 +7,7 @@ import {
   type RunStep,
   type RunStepKind,
 } from '../../../protocols/model/index.js'
-import { byName, listOf, type Names, type Shape, text, whole } from '../../../protocols/model/validation/shape.js'
+import { byName, flag, listOf, type Names, type Shape, text, whole } from '../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { printable } from '../../common/text/index.js'
 import type { SystemLog } from '../../common/wire/log.js'
@@ -58,6 +58,7 @@ import { otherViolationsOf, reportOf, violationsOf } from './report.js'
 import { furthestOf, verdictOf } from './runVerdict.js'
 import { inSlices } from './slices.js'
 import { SomeOrder } from './someOrder.js'
+import { widened } from './widened.js'
 
 /**
  * Takes the steps of a run, one after the other. Use it to show a scenario or, with the option `regression`, to test
@@ -73,21 +74,35 @@ export async function replay<R extends Machines, P extends string>(
   options: ReplayOptions<NoInfer<P>> = {},
 ): Promise<CheckReport> {
   validateOptions('replay', { steps }, { steps: { needed: listOf(runStep) } })
-  validateOptions<ReplayOptions>('replay', options as ReplayOptions, { expect, regression: text, tick: whole(1) })
-  const how = { hidden: [], ignoresCopies: false, states: defaultStates, reorders: false }
-  const given = withNumbersOf(withTick(protocol as unknown as Protocol, options.tick), steps)
-  const task = { protocol: given, how, expect: options.expect ?? {} }
-  const run: Task = { ...task, contentOf: () => contentOfList(steps), written: steps.length, name: taken }
+  const fields = { expect, regression: text, simulated: flag, tick: whole(1) }
+  validateOptions<ReplayOptions>('replay', options as ReplayOptions, fields)
+  const { regression: property, simulated = false, tick, expect: expected = {} } = options
+  const declared = protocol as unknown as Protocol
   const callers = new Error().stack ?? ''
-  const { regression: property, tick } = options
-  if (property === undefined) return placing(given, callers, () => judged(run)).then(printable)
-  const regression = { protocol: protocol as unknown as Protocol, property, steps, tick }
-  const report = await placing(given, callers, () => {
-    refuseWrongProperty(regression)
-    const tested = withTestedProperties(given, [property, ...Object.keys(task.expect)])
-    return judged({ ...run, protocol: tested, refusesMissingNames: true })
-  })
-  return printable(await asRegression(report, regression))
+  const replayedIn = (model: Protocol, hidden: readonly RunStepKind[] = []) =>
+    placing(model, callers, () => {
+      const given = withNumbersOf(withTick(model, tick), steps)
+      const how = { hidden, ignoresCopies: false, states: defaultStates, reorders: false }
+      const run = { how, expect: expected, contentOf: () => contentOfList(steps), written: steps.length }
+      if (property === undefined) return judged({ ...run, name: taken, protocol: given })
+      refuseWrongProperty(declared, property)
+      const tested = withTestedProperties(given, [property, ...Object.keys(expected)])
+      return judged({ ...run, name: taken, protocol: tested, refusesMissingNames: true })
+    })
+  let model = simulated ? widened(declared, steps, true) : declared
+  let report = await replayedIn(model)
+  if (property === undefined) return printable(report)
+  if (
+    !simulated &&
+    report.properties[taken].verdict === 'violated' &&
+    report.properties[property]?.verdict !== 'violated'
+  ) {
+    model = widened(declared, steps, false)
+    // A simulation may go from one partition to the next without a heal.
+    const cuts = steps.filter((step) => 'partition' in step || 'heal' in step).map((step) => 'partition' in step)
+    report = await replayedIn(model, cuts.some((isCut, index) => isCut && cuts[index + 1]) ? ['heal'] : [])
+  }
+  return printable(await asRegression(report, { protocol: model, property, steps, tick, simulated }))
 }
 
 export const defaultStates = 200_000
@@ -271,9 +286,15 @@ export interface ReplayOptions<P extends string = string> {
   readonly expect?: { readonly [K in P | typeof taken | 'no unhandled error']?: Verdict }
   /**
    * The property of which the steps were a counterexample. The replay then fails as long as they lead to its violation,
-   * and passes once they do not, or cannot be taken. It throws if they name something that the protocol does not have.
+   * and passes once they do not, or cannot be taken. Budgets are raised to what the steps need. It throws if they name
+   * something that the protocol does not have.
    */
   readonly regression?: P | 'no unhandled error'
+  /**
+   * Whether the steps are from a simulation. They then bring their own faults and inputs, with whole payloads, and ignore
+   * the protocol's timing and each `when`. Default: false.
+   */
+  readonly simulated?: boolean
   /** Length of a tick in milliseconds, if the steps are those of a trace with a finer one than the protocol's. */
   readonly tick?: number
 }

@@ -10,6 +10,7 @@ const shown = [
   'extension',
   'notebooks/renderer',
   'server/common/debugger',
+  'server/common/exchange',
   'server/frontends/lsp',
   'server/common/plots',
   'server/common/wire',

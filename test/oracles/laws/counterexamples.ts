@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { Protocol, RunStep } from '../../../protocols/model/index.js'
 import { jsonlOf, recordedStart, recordedSteps } from '../../../server/common/exchange/recorded.js'
-import { regressionCell } from '../../../server/common/exchange/regression.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 import { messagesOf } from '../../../server/common/wire/trace/actions.js'
 import { nodesAfter } from '../../../server/common/wire/trace/presentState.js'
@@ -17,6 +16,7 @@ import { fromJson } from '../reference/replay.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { assertBlame } from './support/blame.js'
+import { runRegressionCell } from './support/cells.js'
 import { assertFair } from './support/fairLoops.js'
 import { checked, isShownByRun, type Law } from './support/law.js'
 import { loopFinders } from './support/probes.js'
@@ -37,12 +37,6 @@ export function stepsOf(trace: Trace): RunStep[] {
 /** The protocol with the tick of a trace, which may be finer than the protocol's. */
 export const withTickOf = ({ tick }: Trace, spec: ProtocolSpec): ProtocolSpec =>
   tick && spec.timing.kind !== 'asynchronous' ? { ...spec, timing: { ...spec.timing, tick } } : spec
-
-/** Runs the regression cell of a trace, as a notebook would. */
-function runRegressionCell(trace: Trace, protocol: Protocol): Promise<CheckReport> {
-  const cell = regressionCell(trace, 'a counterexample', 'protocol', false).replace('await replay', 'return replay')
-  return new Function('replay', 'protocol', cell)(replay, protocol)
-}
 
 /** Asserts that the steps can be taken, and that they violate the property if a finite run can. */
 function assertShown({ properties }: CheckReport, trace: Trace, how: string): void {

@@ -85,13 +85,17 @@ export const steer: RequestOf<{ notebook: string; asked: LiveRequest }, LiveAnsw
   method: 'protocolNotebook/steer',
 }
 
-export interface KeptRun {
+/** The call that has made a run. */
+export interface CallInCell {
   /** Text of the cell that shows the run. */
   readonly text: string
-  readonly tool: 'play' | 'simulate'
   /** Index of the run's output among the cell's outputs of this tool, and their number. */
   readonly report: number
   readonly reports: number
+}
+
+export interface KeptRun extends CallInCell {
+  readonly tool: 'play' | 'simulate'
   /** They replace or extend those of the call. */
   readonly options: { readonly [name: string]: JsonValue }
 }
@@ -186,9 +190,11 @@ export interface RegressionChoice {
   readonly protocol: string
   /** True if the cell must import `replay`. */
   readonly imports: boolean
+  /** `undefined` unless the trace is from a simulation. */
+  readonly call?: CallInCell
 }
 
-/** Returns the text of a cell that replays a trace. */
+/** Returns the text of a cell that replays a trace, or repeats its simulation. */
 export const regressionCell: RequestOf<RegressionChoice, string> = { method: 'protocolNotebook/regressionCell' }
 
 /** Returns the current source locations of a trace's steps; `null` if the notebook does not declare the protocol. */

@@ -35,6 +35,7 @@ export function fromJson(value: JsonValue): unknown {
   if ($undefined === true) return undefined
   if (typeof $bigint === 'string' && /^-?\d+$/.test($bigint)) return BigInt($bigint)
   if (Array.isArray($set)) return new Set($set.map(fromJson))
-  if (Array.isArray($map)) return new Map($map.map((entry) => fromJson(entry) as [unknown, unknown]))
+  if (Array.isArray($map) && $map.every(Array.isArray))
+    return new Map($map.map((entry) => fromJson(entry) as [unknown, unknown]))
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, fromJson(item)]))
 }

@@ -41,8 +41,8 @@ export function partsOf(value: JsonValue | undefined): Parts | undefined {
   }
   const { $set, $map } = value as { readonly [key: string]: JsonValue }
   if (Array.isArray($set)) return { kind: 'set', items: $set, byPlace: nothing }
-  if (Array.isArray($map)) {
-    const entries = ($map as readonly (readonly [JsonValue, JsonValue])[]).map(
+  if (Array.isArray($map) && $map.every(Array.isArray)) {
+    const entries = ($map as readonly JsonValue[][]).map(
       ([key, inner]) => [`[${typeof key === 'object' ? JSON.stringify(key) : key}]`, inner] as const,
     )
     const byPlace = new Map(entries)

@@ -252,6 +252,8 @@ export interface TraceStep {
   readonly action: TraceAction
   /** The step in one line: "server2 receives requestVote(term 1) from server1". */
   readonly text: string
+  /** The step's message or input as a JavaScript expression, if its JSON stands for another value, as that of `-0` does. */
+  readonly eventSource?: string
   /** Results of the calls of `choose()` and `toss()` in this step, in order. `undefined` if there were none. */
   readonly chosen?: readonly JsonValue[]
   /** The calls and sleeps that handlers begin. */
@@ -408,6 +410,12 @@ export interface Trace {
   readonly given?: number
   /** Tick of the run in milliseconds, if the check has found it with a finer tick than that of the protocol. */
   readonly tick?: number
+  /**
+   * Set if the run is from a simulation, and so may go beyond the declared model. Says how well its steps repeat it.
+   * `approximate`: they ignore the protocol's timing, or an input's `when`. `unreplayable`: the violation needs more than
+   * the steps, as a missed deadline does.
+   */
+  readonly simulated?: 'replayable' | 'approximate' | 'unreplayable'
   /** Nodes in the order of their declaration. Each is a lane of the diagram. */
   readonly nodes: readonly { readonly id: NodeId; readonly role: string }[]
   /** The nodes that are services. Only set if all others are handlers: the diagram then has a column for each run. */

@@ -56,11 +56,23 @@ export class Partition {
   }
 }
 
+type Links = readonly (readonly [from: string, to: string])[]
+
+type Cutting = Protocol & { readonly givenPartitions?: readonly Links[] }
+
+/** The protocol with the partitions of a written run, whatever their shapes. */
+export function withGivenPartitions(protocol: Protocol, givenPartitions: readonly Links[]): Cutting {
+  if (givenPartitions.length === 0) return protocol
+  const { partition = { max: 0, shape: [] } } = protocol.faults
+  const max = Math.max(partition.max, givenPartitions.length)
+  return { ...protocol, faults: { ...protocol.faults, partition: { ...partition, max } }, givenPartitions }
+}
+
 /**
  * All partitions of a protocol, without duplicates. They cut only links that exist. The surroundings number partitions
  * from 1, so partition k is element k - 1.
  */
-export function partitionsOf(protocol: Protocol, topology = new Topology(protocol)): Partition[] {
+export function partitionsOf(protocol: Cutting, topology = new Topology(protocol)): Partition[] {
   const declared = protocol.faults.partition
   if (!declared || declared.max === 0) return []
   const all = nodesOf(protocol)
@@ -94,5 +106,7 @@ export function partitionsOf(protocol: Protocol, topology = new Topology(protoco
     if (shape === 'halves') halve(targets)
     if (shape === 'bridge') for (const bridge of targets) halve(targets.filter((node) => node !== bridge))
   }
+  const indexOf = (node: string) => all.findIndex(({ id }) => id === node)
+  for (const links of protocol.givenPartitions ?? []) add(links.map(([from, to]) => [indexOf(from), indexOf(to)]))
   return [...found.values()]
 }

@@ -11,6 +11,7 @@ import { ImpureError } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import { hasTooManyOutcomes } from '../../../engine/semantics/index.js'
 import { countSpent, type Happening } from '../record/eventLog.js'
+import { replayabilityOf } from '../shrinking/replayability.js'
 import { limitsOfRun } from '../shrinking/schedule.js'
 import type { SmallTrace } from '../shrinking/shrinking.js'
 
@@ -60,7 +61,11 @@ export async function shorterRun(
   }
   const { trace: found } = report.properties[property]
   const distinct = report.statistics.distinct
-  if (found && lengthOf(found) < known.length) return { answer: enough(found, isTimed), states: distinct }
+  if (found && lengthOf(found) < known.length)
+    return {
+      answer: enough({ ...found, simulated: replayabilityOf(protocol, found, known) }, isTimed),
+      states: distinct,
+    }
   return { answer: answerOr(withoutShorter(report, found, isTimed)), states: distinct }
 }
 

@@ -9,12 +9,11 @@ import { instanceOf, isOpaque } from '../../../common/wire/text/instances.js'
 export function same(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
-  if (isOpaque(a) || isOpaque(b)) return false
+  if (isOpaque(a) || isOpaque(b) || Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false
+  if (Array.isArray(a) && a.length !== (b as unknown[]).length) return false
   const instance = instanceOf(a)
-  if (instance) return a.constructor === b.constructor && same(instance.fields, instanceOf(b)?.fields)
-  if (a instanceof Map || a instanceof Set) {
-    return a.constructor === b.constructor && same([...a], [...(b as Iterable<unknown>)])
-  }
+  if (instance) return same(instance.fields, instanceOf(b)?.fields)
+  if (a instanceof Map || a instanceof Set) return same([...a], [...(b as Iterable<unknown>)])
   const [left, right] = [a as Record<string, unknown>, b as Record<string, unknown>]
   const keys = Object.keys(left)
   return keys.length === Object.keys(right).length && keys.every((key) => key in right && same(left[key], right[key]))

@@ -125,7 +125,7 @@ export function scheduleOf(
   const { protocol, memory } = setting
   // Use the simulation's delays, so that named delays are encoded by the same numbers.
   const simulated = { ...startingWith(protocol, start.inputs), delays: memory.protocol.delays }
-  return new Schedule(relaxed(simulated, property, actions), property, start.steps.map(picksOf))
+  return new Schedule(relaxed(simulated, property, actions), property, setting, start.steps.map(picksOf))
 }
 
 export class Schedule {
@@ -143,6 +143,7 @@ export class Schedule {
   constructor(
     readonly protocol: Protocol,
     readonly property: string,
+    readonly setting: Setting,
     picksAtStart: readonly (readonly number[])[] = [],
   ) {
     this.model = new Model(protocol)

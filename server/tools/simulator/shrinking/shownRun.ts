@@ -12,6 +12,7 @@ import { shownPartition, withDeadlineReason, withTimedStall } from '../../../eng
 import { partOf, traceSteps } from '../../replay/index.js'
 import type { Happening } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
+import { replayabilityOf } from './replayability.js'
 import type { Schedule, Taken } from './schedule.js'
 
 /** A goal that a run has not reached in time. */
@@ -37,7 +38,7 @@ export function* shownRun(
   text: string,
   missed?: Missed,
 ): Generator<undefined, Trace | undefined> {
-  const { model, property } = schedule
+  const { model, property, setting } = schedule
   const states = new StateSpace(model)
   const taken: TakenStep[] = []
   let from = 0
@@ -56,7 +57,10 @@ export function* shownRun(
   }
   const first = trace.part?.before ?? 0
   const timed = trace.steps.map((step, index) => ({ ...step, time: toMillis(steps[first + index].at) }))
-  const shown = withWorld({ ...trace, steps: timed }, actions, steps.slice(first), model)
+  const simulated = missed ? 'unreplayable' : replayabilityOf(setting.protocol, trace, steps)
+  // The schedule has only the start that the run has drawn.
+  const initial = { ...trace.initial, ...(setting.memory.model.starts.areTooMany && { isOneOfTooMany: true as const }) }
+  const shown = withWorld({ ...trace, simulated, initial, steps: timed }, actions, steps.slice(first), model)
   return missed ? partOf(withTimedStall(shown, toMillis(missed.at))) : shown
 }
 

@@ -111,7 +111,8 @@ function* smallTrace(
   }
   const trace = yield* shownRun(schedule, small.actions, taken, text, missed)
   if (!trace) return undefined
-  const shown = { trace, actions: taken.actions, said: taken.said, steps }
+  const marked: Trace = isSafety && !violating ? { ...trace, simulated: 'unreplayable' } : trace
+  const shown = { trace: marked, actions: taken.actions, said: taken.said, steps }
   if (!untimed || 2 * untimed.actions.length > taken.actions.length) return shown
   const timeless = yield* timelessRun(first, untimed, property)
   return timeless ? { ...shown, timeless } : shown

@@ -1,4 +1,4 @@
-/** Faults that make a trace hide its causes. */
+/** Faults that make a trace hide its causes, or its regression cell pass. */
 const trap = 'test/server/engine/traces/needless.test.ts'
 const test = 'on random protocols, a check folds only what the run can do without'
 const diagramTest =
@@ -6,6 +6,27 @@ const diagramTest =
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const traces = {
+  spentBudgetIsFix: {
+    file: 'server/tools/replay/replayRun.ts',
+    replace: 'model = widened(declared, steps, false)',
+    by: 'model = declared',
+    trap: 'test/server/tools/replay/widened.test.ts',
+    test: 'a crash or a partition that the protocol does not declare is no fix, but still no step of a scenario',
+  },
+  payloadIsTakenForDeclared: {
+    file: 'server/tools/replay/widened.ts',
+    replace: 'const undeclared = new Set(given)',
+    by: 'const undeclared = new Set(given.slice(1))',
+    trap: 'test/server/tools/replay/widened.test.ts',
+    test: 'a simulated payload is not taken for a declared one of which it is a part',
+  },
+  minusZeroIsFix: {
+    file: 'server/engine/following/fits.ts',
+    replace: '(Number.isFinite(value) ? value : String(value))',
+    by: '(Number.isFinite(value) ? Number.NaN : String(value))',
+    trap: 'test/server/tools/replay/widened.test.ts',
+    test: 'a value that was written as its JSON reads is no fix',
+  },
   foldsWithoutReplay: {
     file: 'server/engine/traces/explain/ownRun.ts',
     replace: 'if (run.shows(rest)) needed = rest',

@@ -38,6 +38,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   mishapScope: [seedOfSyncs, 3],
   macroSteps: [seedOfHandlers, 3],
   retries: [0, 2],
+  regressionCells: [0, 4],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -61,6 +62,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   mishapScope: ['searches', { 0: 6, [seedOfConnections]: 3, [seedOfHandlers]: 2 }],
   macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3 }],
   retries: ['runs', { 0: 12, [seedOfConnections]: 4, [seedOfHandlers]: 3 }],
+  regressionCells: ['runs', { 0: 20, [seedOfConnections]: 6, [seedOfHandlers]: 4 }],
 }
 
 export function testSamples(): void {

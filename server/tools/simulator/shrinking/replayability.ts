@@ -1,0 +1,22 @@
+/** Decides whether the steps of a simulated run are enough for its regression cell. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { isPlain } from '../../../common/wire/text/expressions.js'
+import { nodesAfter } from '../../../common/wire/trace/presentState.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
+import { propertyOf } from '../../../engine/properties/index.js'
+import { inputsOf } from '../../../engine/semantics/index.js'
+import type { Happening } from '../record/eventLog.js'
+
+/** The field `simulated` of a trace whose last step shows its violation. @param declared the simulated protocol */
+export function replayabilityOf(declared: Protocol, trace: Trace, actions: readonly Happening[]): Trace['simulated'] {
+  const events = actions.flatMap((action) => (action.type === 'input' ? [action.event] : []))
+  // A replay that allows one restart allows all, and a node that may restart is no deadlock.
+  const endsWithRestartLeft =
+    propertyOf(declared, trace.property)?.decidedBy === 'deadlock' &&
+    actions.some(({ type }) => type === 'restart') &&
+    Object.values(nodesAfter(trace, trace.steps.length)).some(({ up, absent }) => !up && !absent)
+  if (trace.part || endsWithRestartLeft || !events.every(isPlain)) return 'unreplayable'
+  const guarded = inputsOf(declared).flatMap(({ when, event }) => (when ? event.type : []))
+  const isExact = declared.timing.kind === 'asynchronous' && !events.some(({ type }) => guarded.includes(type))
+  return isExact ? 'replayable' : 'approximate'
+}
