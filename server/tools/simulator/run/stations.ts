@@ -70,8 +70,8 @@ export class Station {
   }
 }
 
-/** Rounding changes a longer time by at most half a percent. */
-const briefMs = 0.1
+/** Rounding changes a longer time by at most 2.5%, and carrying its remainder would change the runs of pinned seeds. */
+const briefMs = 0.02
 
 interface Service {
   readonly draw: Sampler
