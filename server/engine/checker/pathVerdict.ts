@@ -6,6 +6,7 @@ import type { PathDemand } from '../../common/wire/propertyKinds.js'
 import type { PropertyReport } from '../../common/wire/report.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { distanceText } from '../../common/wire/trace/reason.js'
+import type { Hurriable } from '../confinement/index.js'
 import { fairnessFor, isAlmostSure, propertyOf } from '../properties/index.js'
 import type { FairViolation, Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
@@ -15,12 +16,12 @@ import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedTe
 
 /**
  * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
-export function pathVerdict(
+export function* pathVerdict(
   { search, violations, traps, timelocked, drawnInTicks, debts }: Liveness,
   name: string,
   demand: PathDemand,
   unknown: string | undefined,
-): Pick<PropertyReport, 'verdict' | 'text' | 'trace' | 'hints'> {
+): Hurriable<Pick<PropertyReport, 'verdict' | 'text' | 'trace' | 'hints'>> {
   const { protocol } = search.model
   const property = propertyOf(protocol, name)!
   const fairness = fairnessFor(protocol, property)
@@ -36,7 +37,7 @@ export function pathVerdict(
   const trap = traps.get(name)
   if (trap) {
     const text = `${trappedText(search, trap, isUncut())}, ${consequences[demand](name)}.`
-    const trace = traceWriter().trapTraceOf(search, name, trap, text, search.shortest && isUncut())
+    const trace = yield* traceWriter().trapTraceOf(search, name, trap, text, search.shortest && isUncut())
     const length = trace.steps.length > 0 ? distanceText(trace) : ''
     const note = ' A way that needs a fault does not count.'
     return { verdict: 'violated', text: `${text}${length}${note}${roundingText(search)}${inTicks}`, trace }
@@ -55,7 +56,7 @@ export function pathVerdict(
       : ''
     const luck = luckText(search, fairness, violation, isUncut())
     const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
-    const trace = traceWriter().lassoTraceOf(search, violation, text, isShortest)
+    const trace = yield* traceWriter().lassoTraceOf(search, violation, text, isShortest)
     const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',

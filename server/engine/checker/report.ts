@@ -1,6 +1,7 @@
 /** Writes the verdicts of one search. */
 import { assuming } from '../../common/wire/assumptions.js'
 import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/wire/report.js'
+import type { Hurriable } from '../confinement/index.js'
 import { awaitedNames, isAlmostSure, isImplied, propertiesOf, propertyOf } from '../properties/index.js'
 import { type Liveness, mayPend, type Search, type ShownRun } from '../search/index.js'
 import { machinesOf } from '../traces/index.js'
@@ -11,12 +12,12 @@ import { boundsOf, searchedSteps } from './sentences.js'
 import { deadEndVerdict, findingVerdict, unreachableVerdict } from './stateVerdicts.js'
 
 /** @param runs runs by property, shown in place of the runs that the search found */
-export function reportOf(
+export function* reportOf(
   finished: Omit<FinishedSearch, 'isComplete'>,
   liveness: Liveness,
   runs: ReadonlyMap<string, ShownRun>,
   audits: readonly Audit[],
-): CheckReport {
+): Hurriable<CheckReport> {
   const { search, options, ended, seconds } = finished
   const { model } = search
   const { protocol } = model
@@ -41,12 +42,12 @@ export function reportOf(
     const isOfPaths = decidedBy === 'path' || (finding === undefined && mayPend(model, name))
     const judged =
       property.kind === 'noDeadEnd'
-        ? deadEndVerdict(liveness, name, property.states, unknown)
+        ? yield* deadEndVerdict(liveness, name, property.states, unknown)
         : property.kind === 'noUnreachableState'
           ? unreachableVerdict(search, property.states, unknown)
           : demand && isOfPaths
-            ? pathVerdict(liveness, name, demand, unknown)
-            : findingVerdict(search, property, finding, unknown, runs.get(name), proof?.facts)
+            ? yield* pathVerdict(liveness, name, demand, unknown)
+            : yield* findingVerdict(search, property, finding, unknown, runs.get(name), proof?.facts)
     if (isImplied(property) && isFoundByChance(search, name, judged.trace)) {
       properties[name] = { kind, verdict: 'unknown', text: '', asExpected: false }
       continue
@@ -98,17 +99,17 @@ export function reportOf(
 }
 
 /** The verdicts on the properties that are violated in a part of the states. */
-export function violationsIn(liveness: Liveness): Record<string, Omit<PropertyReport, 'asExpected'>> {
-  const verdicts = liveness.undecided.map((name) => {
+export function* violationsIn(liveness: Liveness): Hurriable<Record<string, Omit<PropertyReport, 'asExpected'>>> {
+  const verdicts: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
+  for (const name of liveness.undecided) {
     const property = propertyOf(liveness.search.model.protocol, name)!
     const unknown = 'The search goes on.'
-    const judged =
-      property.kind === 'noDeadEnd'
-        ? deadEndVerdict(liveness, name, property.states, unknown)
-        : pathVerdict(liveness, name, property.demand!, unknown)
-    return [name, { kind: property.kind, ...judged }] as const
-  })
-  return Object.fromEntries(verdicts.filter(([, { trace }]) => trace))
+    const judged = yield* property.kind === 'noDeadEnd'
+      ? deadEndVerdict(liveness, name, property.states, unknown)
+      : pathVerdict(liveness, name, property.demand!, unknown)
+    if (judged.trace) verdicts[name] = { kind: property.kind, ...judged }
+  }
+  return verdicts
 }
 
 /**

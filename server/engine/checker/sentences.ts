@@ -84,7 +84,7 @@ function visitedBy(search: Search, s: '' | 's'): string {
 export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
 
 /** Number of steps of a trace that a search has found. */
-export const searchedSteps = ({ steps, given = 0 }: Trace): number => steps.length - given
+export const searchedSteps = ({ steps, part, given = 0 }: Trace): number => (part?.of ?? steps.length) - given
 
 /** Says when a run reaches the first state from which there is no way back. */
 export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isExact = true): string {

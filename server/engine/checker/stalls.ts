@@ -6,12 +6,13 @@ import type { CheckReport } from '../../common/wire/report.js'
 import { plural, timeSpan } from '../../common/wire/text/amounts.js'
 import { establishedAbout } from '../../common/wire/text/established.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Hurriable } from '../confinement/index.js'
 import { awaitedNames, propertyOf } from '../properties/index.js'
 import { establishedByDraws, type Search } from '../search/index.js'
 import { traceWriter } from '../traces/index.js'
 import { withWarnings } from './report.js'
 
-export function withStalls(report: CheckReport, search: Search): CheckReport {
+export function* withStalls(report: CheckReport, search: Search): Hurriable<CheckReport> {
   const { stuck, work } = search.schedule
   const established = search.sampled && work !== undefined ? establishedBy(search) : establishedByDraws(search)
   const told = established ? { ...report, established } : report
@@ -19,14 +20,16 @@ export function withStalls(report: CheckReport, search: Search): CheckReport {
   const assumed = [...stuck.violations.values()].flatMap(({ recurrence: { rising } }): Assumption[] =>
     rising ? [rising.keys.length > 0 ? { kind: 'probedGrowth', keys: rising.keys } : { kind: 'probedDate' }] : [],
   )
-  const suspicions = [...stuck.suspicions].map(([name, { stem, milliseconds }]) => {
+  const suspicions: (Trace & { readonly warning: string })[] = []
+  for (const [name, { stem, milliseconds }] of stuck.suspicions) {
     const time = milliseconds > 0 ? timeSpan(milliseconds) : 'thousands of steps'
     const stall = `“${name}” stays unmet for ${time}, although nothing else goes wrong`
-    const trace = traceWriter().plainTraceOf(search, name, stem, `From here on, ${stall}.`)
-    const since = trace.steps.length > 0 ? `after ${plural(trace.steps.length, 'step')}` : 'from the start'
+    const trace = yield* traceWriter().plainTraceOf(search, name, stem, `From here on, ${stall}.`)
+    const length = trace.part?.of ?? trace.steps.length
+    const since = length > 0 ? `after ${plural(length, 'step')}` : 'from the start'
     const warning = `The system may be stuck: ${since}, ${stall}. No loop was proved, so it may only be slow.`
-    return { ...trace, warning }
-  })
+    suspicions.push({ ...trace, warning })
+  }
   return withSuspicions(withAssumptions(told, assumed), suspicions)
 }
 

@@ -7,8 +7,15 @@ import { invariant } from '../../common/wire/invariant.js'
 import type { PropertyReport } from '../../common/wire/report.js'
 import { listed, number, plural } from '../../common/wire/text/amounts.js'
 import { distanceText } from '../../common/wire/trace/reason.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { type AnyStateNode, type AnyTransition, pure, stateNodes, transitionsOf } from '../confinement/index.js'
+import {
+  type AnyStateNode,
+  type AnyTransition,
+  type Hurriable,
+  stateNodes,
+  transitionsOf,
+} from '../confinement/index.js'
 import type { KnownProperty } from '../properties/index.js'
 import type { DeadEnd, Finding, Liveness, Search, ShownRun, StateOfNode } from '../search/index.js'
 import { actorsOf, exitsOf, isWithin, type Model, statesPassed, transitionText } from '../semantics/index.js'
@@ -48,19 +55,20 @@ function holds({ localStates }: Model, text: string, own: readonly Untested[] = 
 }
 
 /** @param unknown why nothing is known if no violation was found; `undefined` if all states were explored */
-export function deadEndVerdict(
+export function* deadEndVerdict(
   { search, deadEnds }: Liveness,
   name: string,
   { finishes }: DeadEndOptions,
   unknown: string | undefined,
-): Judged {
+): Hurriable<Judged> {
   const ends = deadEnds.get(name)
   if (ends?.found.length) {
     const shown = ends.found.toSorted((a, b) => a.run.stem.length - b.run.stem.length).slice(0, maxRuns)
     const isShortest = search.shortest && unknown === undefined && !isCut(search)
-    const [trace, ...otherTraces] = shown.map((end) =>
-      traceWriter().trapTraceOf(search, name, end.run, deadEndText(search, end), isShortest),
-    )
+    const traces: Trace[] = []
+    for (const end of shown)
+      traces.push(yield* traceWriter().trapTraceOf(search, name, end.run, deadEndText(search, end), isShortest))
+    const [trace, ...otherTraces] = traces
     const exceptions = entriesOf(search.model, shown)
     return { verdict: 'violated', text: trace.text, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }
   }
@@ -193,18 +201,18 @@ const mayEnter = ({ target = [] }: AnyTransition): AnyStateNode[] =>
  * @param unknown reason why nothing is known if there is no finding; `undefined` if all states are covered
  * @param facts number of facts in the proof, if one covers them
  */
-export function findingVerdict(
+export function* findingVerdict(
   search: Search,
   { isGoal }: KnownProperty,
   finding: Finding | undefined,
   unknown: string | undefined,
   chosen: ShownRun | undefined,
   facts: number | undefined,
-): Pick<PropertyReport, 'verdict' | 'text' | 'trace'> {
+): Hurriable<Pick<PropertyReport, 'verdict' | 'text' | 'trace'>> {
   if (finding) {
-    const shown = chosen ?? pure(() => search.runTo(finding))
+    const shown = chosen ?? search.runTo(finding)
     const text = sentenceOf(shown.run, shown.finding, isMinimal(shown) ? shown : undefined)
-    const trace = traceWriter().traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
+    const trace = yield* traceWriter().traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
     const steps = `${plural(searchedSteps(trace), 'step')}${trace.given ? ` after the ${number(trace.given)} of \`from\`` : ''}`
     const shortest = trace.shortest ? ' There is no shorter way to get there.' : ''
     const length = trace.steps.length > 0 ? distanceText(trace) : ''

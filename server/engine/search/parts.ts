@@ -228,8 +228,10 @@ export interface Schedule {
   readonly unspent?: ReadonlySet<number>
   /** The text of a property without a finding, if it can say more than that of random walks. */
   unknownText?(isGoal: boolean): string
-  /** Does a few milliseconds of work. */
-  advance(): void
+  /** Has the clock broken off its work? Then the search neither pauses nor ends, so that no result depends on the clock. */
+  readonly isMidway?: boolean
+  /** Does a few milliseconds of work, if steps are as fast as usual. @param isDue is the time of the slice used up? */
+  advance(isDue: () => boolean): void
 }
 
 export interface Counts {

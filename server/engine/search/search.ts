@@ -173,7 +173,8 @@ export class Search<
   }
 
   get isPaused(): boolean {
-    return (this.schedule.work ?? this.levelEnds.at(-1) ?? 0) > this.pauseAbove && this.isConsistent
+    const { work = this.levelEnds.at(-1) ?? 0, isMidway } = this.schedule
+    return work > this.pauseAbove && this.isConsistent && !isMidway
   }
 
   /** Are all states expanded? */
@@ -221,15 +222,16 @@ export class Search<
   run(now: () => number, until: number, untilConsistent = false): boolean {
     const { generated } = this
     const { runs } = this.model.localStates
+    const isDue = () => now() >= until
     try {
-      while (!this.stopped && !this.done && !this.isPaused) {
+      while (this.schedule.isMidway || !(this.stopped || this.done || this.isPaused)) {
         // A search for bugs leaves this to the search beside it, and to the replay of its counterexample.
         if (this.sampled && this.schedule.work !== undefined) runs.checksIdentities = false
-        this.schedule.advance()
-        if (now() >= until || (untilConsistent && this.isConsistent)) break
+        this.schedule.advance(isDue)
+        if (isDue() || (untilConsistent && this.isConsistent)) break
       }
       if (this.schedule.deferredError && (this.done || this.cutByStates)) throw this.schedule.deferredError
-      return this.stopped || this.done
+      return (this.stopped || this.done) && !this.schedule.isMidway
     } finally {
       runs.checksIdentities = true
       workDone.successors += this.generated - generated

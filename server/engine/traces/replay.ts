@@ -1,10 +1,12 @@
 /**
  * Replays a counterexample: follows the chain of predecessors and takes each step again, forward, in the
  * machines. Each step must arrive at the state that the search found. If it does not, a machine depends on more
- * than its state and the event.
+ * than its state and the event. The functions here need `pure`, and yield often.
  */
 
+import { omit } from 'es-toolkit'
 import { type Action, ProtocolError } from '../../../protocols/model/index.js'
+import { number, plural } from '../../common/wire/text/amounts.js'
 import { sourceUnlessJson } from '../../common/wire/text/expressions.js'
 import { toJson } from '../../common/wire/text/json.js'
 import { chosenText, copyStays, stepText } from '../../common/wire/text/steps.js'
@@ -13,7 +15,7 @@ import { nodeAction } from '../../common/wire/trace/actions.js'
 import { awaitsText, shownChoices } from '../../common/wire/trace/awaits.js'
 import { changesBetween } from '../../common/wire/trace/changes.js'
 import type { Trace, TraceStep, WatcherState } from '../../common/wire/trace/trace.js'
-import { pure } from '../confinement/index.js'
+import { type Hurriable, pure, unlessLate } from '../confinement/index.js'
 import { areEqual } from '../interning/index.js'
 import { prefixRunsByEnd, propertyOf, type ReplayableStates } from '../properties/index.js'
 import { ContentOrder, type FairViolation, type Finding, pathTo, type Search, type ShownRun } from '../search/index.js'
@@ -64,6 +66,21 @@ import { withLassoStall } from './stall/stall.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
 import { withStuckMessages } from './stuckMessages.js'
 
+/** A trace that is late shows only so many of its last steps. */
+const stepsWhenLate = 50
+/** The machines repeat so many steps at each end of a run. Between them they repeat one in 16, as in a large search. */
+const repeatedAtEnds = 1000
+
+/** A step from a stored state. It needs an action, or the state to which it leads, or both. */
+interface Move {
+  readonly from: number
+  readonly action?: CodedAction
+  readonly to?: number
+}
+
+const movesAlong = (path: readonly number[]): Move[] => path.slice(1).map((to, index) => ({ from: path[index], to }))
+const withoutTargets = (steps: readonly Move[]): Move[] => steps.map(({ from, action }) => ({ from, action }))
+
 /**
  * Trace of a finding.
  *
@@ -76,41 +93,46 @@ export function traceOf(
   purpose: Trace['purpose'],
   text: string,
   shown: ShownRun | undefined,
-): Trace {
+): Hurriable<Trace> {
   // If the limit on messages in flight cut off some runs, one of them may be shorter than this trace.
   const mayBeShortest = searched.result.counts.cutByInFlight === 0
   return traceOfRun(shown ?? pure(() => searched.runTo(found)), purpose, text, mayBeShortest)
 }
 
-export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: string, mayBeShortest = true): Trace {
+export function* traceOfRun(
+  shown: ShownRun,
+  purpose: Trace['purpose'],
+  text: string,
+  mayBeShortest = true,
+): Hurriable<Trace> {
   const { run: search, finding } = shown
   const minimal = isMinimal(shown) ? shown : undefined
   const replay = new Replay(search, finding.property)
-  return pure(() => {
-    const path = minimal?.steps.map(({ from }) => from) ?? pathTo(search.states, finding.state)
-    const initial = replay.initial(path[0])
-    const take = (by: Replay) => minimal?.steps.map(({ from, action }) => by.step(from, action)) ?? by.upTo(finding)
-    const found = purpose === 'violation' ? replay.inNaturalOrder(take, path.length - 1) : take(replay)
-    const steps = [...replay.given, ...found]
-    const plain = withHistory(replay, {
-      purpose,
-      property: finding.property,
-      text,
-      shortest: search.shortest && mayBeShortest,
-      ...(minimal && { least: { faults: minimal.faults, nodes: minimal.nodes } }),
-      ...lanesOf(search.model.protocol),
-      initial,
-      steps,
-    })
-    const trace = explained(replay, { ...plain, text: plain.text + clocksText(search.model, replay.states) })
-    const { explanation } = trace
-    const { decidedBy, judges } = propertyOf(search.model.protocol, finding.property)!
-    // Find the part of the text that merely says whether the property is true: all of it for a state or step, the last
-    // clause for a deadlock.
-    const clause = decidedBy === 'deadlock' && judges && `“${finding.property}” is false.`
-    const details = decidedBy === 'state' || decidedBy === 'step' ? text : clause
-    return explanation && details ? { ...trace, explanation: { ...explanation, details } } : trace
-  })
+  const path = minimal?.steps.map(({ from }) => from) ?? pathTo(search.states, finding.state)
+  const initial = replay.initial(path[0])
+  const last = finding.last ? [{ from: finding.state, action: finding.last }] : []
+  const moves = minimal ? withoutTargets(minimal.steps) : [...movesAlong(path), ...last]
+  const found = yield* purpose === 'violation' ? replay.inNaturalOrder(moves, path.length - 1) : replay.follow(moves)
+  const replayed: Trace = {
+    purpose,
+    property: finding.property,
+    text,
+    shortest: search.shortest && mayBeShortest,
+    ...(minimal && { least: { faults: minimal.faults, nodes: minimal.nodes } }),
+    ...lanesOf(search.model.protocol),
+    initial,
+    steps: [...replay.given, ...found],
+  }
+  if (found.length < moves.length) return yield* endOf(replay, replayed, moves.slice(found.length))
+  const plain = withHistory(replay, replayed)
+  const trace = yield* explained(replay, { ...plain, text: plain.text + clocksText(search.model, replay.states) })
+  const { explanation } = trace
+  const { decidedBy, judges } = propertyOf(search.model.protocol, finding.property)!
+  // Find the part of the text that merely says whether the property is true: all of it for a state or step, the last
+  // clause for a deadlock.
+  const clause = decidedBy === 'deadlock' && judges && `“${finding.property}” is false.`
+  const details = decidedBy === 'state' || decidedBy === 'step' ? text : clause
+  return explanation && details ? { ...trace, explanation: { ...explanation, details } } : trace
 }
 
 /**
@@ -120,75 +142,113 @@ export function traceOfRun(shown: ShownRun, purpose: Trace['purpose'], text: str
  * @param shortest whether no other path has fewer steps before its loop
  * @throws ProtocolError if the loop does not return to its first state
  */
-export function lassoTraceOf(
+export function* lassoTraceOf(
   search: Search,
   { property, instance, stem, loop, least, run, recurrence }: FairViolation,
   text: string,
   shortest: boolean,
-): Trace {
+): Hurriable<Trace> {
   const replay = new Replay(run ?? search, property)
   replay.instance = instance
-  return pure(() => {
-    const trace = replayStem(replay, { stem, least }, text, shortest, true)
-    const { steps } = trace
-    const start = replay.messages.now()
-    for (const { from, action, to } of loop) steps.push(replay.step(from, action, to))
-    const states = replay.states.slice(-loop.length - 1)
-    const staysDown = (node: number) => states.every(({ locals }) => isDownForGood(search.model, locals[node]))
-    const mayPileUp = (node: number) => recurrence?.piles.includes(node) ?? staysDown(node)
-    const rising = recurrence?.rising
-    const renewed = replay.messages.renewed(start, mayPileUp, rising?.numbers)
-    // With dead letters, the loop ends in another state, whose messages have just been compared.
-    const returns = loop.at(-1)?.to === stem.at(-1) || areEqual(states[0].locals, states[loop.length].locals)
-    if (!renewed || !(returns || rising)) {
-      throw new ProtocolError(`"${search.model.protocol.name}": the loop of the counterexample does not close.`)
-    }
-    const changes = steps.slice(steps.length - loop.length).flatMap((step) => Object.values(step.changes).flat())
-    const isRaised = (key: string) => changes.some(({ path }) => path.split(/\W/).includes(key))
-    const raised = rising?.keys ?? search.model.protocol.growing?.keys.filter(isRaised) ?? []
-    const repeated = {
-      ...(raised.length > 0 && { raised }),
-      ...(replay.messages.now().flat().length > start.flat().length && { deadLetters: true as const }),
-      loop: replay.given.length + stem.length - 1,
-      ...(Object.keys(renewed).length > 0 && { renewed }),
-    }
-    return withLassoStall(explained(replay, withHistory(replay, { ...trace, ...repeated })), repeated.loop)
-  })
+  const { trace: before, left } = yield* replayStem(replay, { stem, least }, text, shortest, true)
+  const start = replay.messages.now()
+  const round = left.length > 0 ? [] : yield* replay.follow(loop)
+  const trace = { ...before, steps: [...before.steps, ...round] }
+  const rising = recurrence?.rising
+  const rest = [...left, ...loop.slice(round.length)]
+  const changes = round.flatMap((step) => Object.values(step.changes).flat())
+  const isRaised = (key: string) => rest.length > 0 || changes.some(({ path }) => path.split(/\W/).includes(key))
+  const keys = rising?.keys ?? search.model.protocol.growing?.keys.filter(isRaised) ?? []
+  const raised = keys.length > 0 && { raised: keys }
+  if (rest.length > 0) return { ...(yield* endOf(replay, trace, rest)), ...raised }
+  const states = replay.states.slice(-loop.length - 1)
+  const staysDown = (node: number) => states.every(({ locals }) => isDownForGood(search.model, locals[node]))
+  const mayPileUp = (node: number) => recurrence?.piles.includes(node) ?? staysDown(node)
+  const renewed = replay.messages.renewed(start, mayPileUp, rising?.numbers)
+  // With dead letters, the loop ends in another state, whose messages have just been compared.
+  const returns = loop.at(-1)?.to === stem.at(-1) || areEqual(states[0].locals, states[loop.length].locals)
+  if (!renewed || !(returns || rising)) {
+    throw new ProtocolError(`"${search.model.protocol.name}": the loop of the counterexample does not close.`)
+  }
+  const repeated = {
+    ...raised,
+    ...(replay.messages.now().flat().length > start.flat().length && { deadLetters: true as const }),
+    loop: replay.given.length + stem.length - 1,
+    ...(Object.keys(renewed).length > 0 && { renewed }),
+  }
+  return withLassoStall(yield* explained(replay, withHistory(replay, { ...trace, ...repeated })), repeated.loop)
 }
 
 /** Trace of a run that violates `alwaysPossible`. For the parameters, see {@link lassoTraceOf}. */
-export function trapTraceOf(search: Search, property: string, run: Stem, text: string, shortest: boolean): Trace {
+export function* trapTraceOf(
+  search: Search,
+  property: string,
+  run: Stem,
+  text: string,
+  shortest: boolean,
+): Hurriable<Trace> {
   const replay = new Replay(run.run ?? search, property)
   replay.instance = run.instance
-  return pure(() => explained(replay, { ...replayStem(replay, run, text, shortest), trap: true }))
+  const { trace, left } = yield* replayStem(replay, run, text, shortest)
+  const trapped: Trace = { ...trace, trap: true }
+  return yield* left.length > 0 ? endOf(replay, trapped, left) : explained(replay, trapped)
 }
 
 /** Trace of a run that decides nothing, so that there is nothing to explain. */
-export function plainTraceOf(search: ReplayableStates, property: string, stem: readonly number[], text: string): Trace {
+export function* plainTraceOf(
+  search: ReplayableStates,
+  property: string,
+  stem: readonly number[],
+  text: string,
+): Hurriable<Trace> {
   const replay = new Replay(search, property)
-  return pure(() => withGivenSteps(replay, replayStem(replay, { stem }, text, false)))
+  const { trace, left } = yield* replayStem(replay, { stem }, text, false)
+  return left.length > 0 ? yield* endOf(replay, trace, left) : withGivenSteps(replay, trace)
 }
 
 type Stem = Pick<FairViolation, 'stem' | 'least' | 'run'> & Pick<Replayed, 'instance'>
 
-function replayStem(replay: Replay, { stem, least }: Stem, text: string, shortest: boolean, isOfLasso = false) {
+/** @returns `left`: the moves that it was too late for */
+function* replayStem(
+  replay: Replay,
+  { stem, least }: Stem,
+  text: string,
+  shortest: boolean,
+  isOfLasso = false,
+): Hurriable<{ readonly trace: Trace; readonly left: readonly Move[] }> {
   const initial = replay.initial(least?.states[0] ?? stem[0])
-  const take = (by: Replay) => least?.steps.map(({ from, action }) => by.step(from, action)) ?? by.along(stem)
-  const steps = [
-    ...replay.given,
-    ...(isOfLasso ? replay.inNaturalOrder(take, (least?.states ?? stem).length - 1) : take(replay)),
-  ]
+  const moves = least ? withoutTargets(least.steps) : movesAlong(stem)
+  const steps = yield* isOfLasso
+    ? replay.inNaturalOrder(moves, (least?.states ?? stem).length - 1)
+    : replay.follow(moves)
   const known = shortest && least && { least: { faults: least.faults, nodes: least.nodes } }
-  return {
-    purpose: 'violation' as const,
+  const trace: Trace = {
+    purpose: 'violation',
     property: replay.property,
     text,
     shortest,
     ...known,
     ...lanesOf(replay.model.protocol),
     initial,
-    steps,
+    steps: [...replay.given, ...steps],
   }
+  return { trace, left: moves.slice(steps.length) }
+}
+
+/**
+ * Only the end of a trace that is late. All its moves are still taken, since only that shows that the run is real.
+ *
+ * @param begun has the steps before the moves
+ */
+function* endOf(replay: Replay, begun: Trace, moves: readonly Move[]): Hurriable<Trace> {
+  for (const move of moves.slice(0, -stepsWhenLate)) yield replay.pass(move)
+  const end = new Replay(replay.search, replay.property)
+  end.instance = replay.instance
+  const initial = end.resume(replay.states.at(-1)!)
+  const steps = moves.slice(-stepsWhenLate).map((move) => end.move(move, false))
+  const of = begun.steps.length + moves.length
+  const text = `${begun.text} Of ${plural(of, 'step')} the last ${number(steps.length)} are shown.`
+  return { ...omit(begun, ['least']), text, shortest: false, initial, steps, part: { before: of - steps.length, of } }
 }
 
 /** The trace with its operations and their verdict, if its property is a consistency model. */
@@ -197,15 +257,24 @@ export function withHistory({ model, property, observed }: Replay, trace: Trace)
   return { ...trace, text, ...(operations && { operations }), ...(cycle && { cycle }) }
 }
 
-/** The trace, with its causal cone, its explanation, its reason, and the mishaps and data that decide it. */
-export function explained(replay: Replay, trace: Trace): Trace {
-  const { inside, ...cone } = coneOf(trace, replay)
-  const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
-  const explanation = explanationOf(trace, replay)
-  const sliced = { ...trace, steps, cone, ...(explanation && { explanation }) }
-  const told = withDecidingData(replay.told(withBlame(sliced, replay)), replay)
+/** The trace, with its causal cone, its explanation, its reason, and the mishaps and data that decide it, unless it is late. */
+export function* explained(replay: Replay, trace: Trace): Hurriable<Trace> {
+  const told = (yield* unlessLate(withExplanations(replay, trace))) ?? trace
   const start = replay.startText(relatedChoices(told))
   return withGivenSteps(replay, start ? { ...told, text: `${told.text} ${start}` } : told)
+}
+
+function* withExplanations(replay: Replay, trace: Trace): Generator<undefined, Trace> {
+  const { inside, ...cone } = yield* coneOf(trace, replay)
+  const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
+  yield
+  const explanation = explanationOf(trace, replay)
+  yield
+  const blamed = yield* withBlame({ ...trace, steps, cone, ...(explanation && { explanation }) }, replay)
+  yield
+  const told = yield* replay.told(blamed)
+  yield
+  return withDecidingData(told, replay)
 }
 
 /** A search has only chosen the steps after the prefix, so a run without the prefix may be smaller. */
@@ -261,7 +330,7 @@ export class Replay implements Replayed {
    * Adds the reason to a trace. If a node has failed in the last state, adds its error too, because an error often
    * explains the violation of other properties.
    */
-  told(replayed: Trace): Trace {
+  *told(replayed: Trace): Generator<undefined, Trace> {
     const steps = replayed.steps.map((step) => this.#annotator?.updated(step) ?? step)
     const trace = withStuckMessages({ ...replayed, steps }, this)
     const { locals, network } = this.states[this.states.length - 1]
@@ -269,10 +338,10 @@ export class Replay implements Replayed {
     const failure =
       mayHaveFailed &&
       failureIn(this.model, this.property, this.views.of(locals, network), (node) => this.#failures[node]?.())
-    if (!failure) return withReason(trace, this, undefined)
+    if (!failure) return yield* withReason(trace, this, undefined)
     const isAboutErrors = propertyOf(this.model.protocol, this.property)?.kind === 'noUnhandledError'
     const text = isAboutErrors ? failure.text : `${trace.text} ${failure.text}`
-    return withReason({ ...trace, ...failure, text }, this, failure.text)
+    return yield* withReason({ ...trace, ...failure, text }, this, failure.text)
   }
 
   /** Sentence about the initial state; empty if the protocol has only one. */
@@ -306,8 +375,7 @@ export class Replay implements Replayed {
   }
 
   /** As {@link initial}, for a trace that begins in the middle of a run, with messages in flight. */
-  resume(state: number): Trace['initial'] {
-    const first = vectorsOf(this.search, state)
+  resume(first: StateVectors): Trace['initial'] {
     return this.#begin(first, { sent: this.messages.resume(first.network) })
   }
 
@@ -327,33 +395,50 @@ export class Replay implements Replayed {
     }
   }
 
-  /** Takes the steps that `take` would take, in their {@link naturalOrder}. @param atLeast their least number */
-  inNaturalOrder(take: (replay: Replay) => TraceStep[], atLeast: number): TraceStep[] {
-    if (atLeast > maxReorderedSteps) return take(this)
+  /** Like {@link follow}, but in the {@link naturalOrder} of the steps. @param atLeast their least number */
+  *inNaturalOrder(moves: readonly Move[], atLeast: number): Hurriable<TraceStep[]> {
+    if (atLeast > maxReorderedSteps || (yield)) return yield* this.follow(moves)
     const draft = new Replay(this.search, this.property, this)
     draft.instance = this.instance
-    const steps = take(draft)
+    const steps = moves.map((move) => draft.move(move))
     const actions = tryOrders(draft, this.coded.length, draft.coded.length, (trials) => naturalOrder(trials, steps))
     const next = (action: CodedAction) => {
       const { locals, network } = this.states.at(-1)!
       return this.#take(() => copyInto(this.search.successors, { configuration: locals, network }), action)
     }
-    return actions?.map(next) ?? take(this)
+    return actions?.map(next) ?? (yield* this.follow(moves))
   }
 
-  /** The steps by which the search reached a finding. */
-  upTo({ state, last }: Finding): TraceStep[] {
-    const steps = this.along(pathTo(this.search.states, state))
-    return last ? [...steps, this.step(state, last)] : steps
+  /** @returns fewer steps than moves if it is late, and many are left */
+  *follow(moves: readonly Move[]): Hurriable<TraceStep[]> {
+    const steps: TraceStep[] = []
+    for (const [index, move] of moves.entries()) {
+      const left = moves.length - index
+      if ((yield) && left > stepsWhenLate) break
+      steps.push(this.move(move, Math.min(index, left) <= repeatedAtEnds || index % 16 === 0))
+    }
+    return steps
   }
 
-  /** The steps along a path from an initial state. */
-  along(path: readonly number[]): TraceStep[] {
-    return path.slice(1).map((state, index) => this.stepTo(path[index], state))
+  /** @param to number of the state that the action must lead to; `undefined` if the state is not stored */
+  step(from: number, action: CodedAction, to?: number): TraceStep {
+    return this.move({ from, action, to })
   }
 
-  /** The step between two stored states, by the first action in {@link ContentOrder} that leads from one to the other. */
-  stepTo(before: number, after: number): TraceStep {
+  /** @param isRepeated does the machine take the step again? */
+  move({ from, to, action }: Move, isRepeated = true): TraceStep {
+    const load = () => this.search.load(from)
+    return this.#take(load, action ?? this.#actionBetween(from, to!), action && to, isRepeated)
+  }
+
+  /** Takes a step without describing it. After that, only {@link states} is of use. */
+  pass({ from, to, action }: Move): undefined {
+    const load = () => this.search.load(from)
+    this.states.push(this.#apply(load, action ?? this.#actionBetween(from, to!), action && to).vectorsAfter)
+  }
+
+  /** The first action in {@link ContentOrder} that leads from one stored state to another. */
+  #actionBetween(before: number, after: number): CodedAction {
     const { search, model } = this
     const { successors } = search
     const found: { action: CodedAction }[] = []
@@ -384,27 +469,31 @@ export class Replay implements Replayed {
         if (model.mailboxes.losable(mailbox, position)) successors.expandMessage(node, position, { successor })
       }
     }
-    return this.step(before, new ContentOrder(model).sorted(found)[0].action)
+    return new ContentOrder(model).sorted(found)[0].action
   }
 
-  /** @param after number of the state that the action must lead to; `undefined` if the state is not stored */
-  step(before: number, stored: CodedAction, after?: number): TraceStep {
-    return this.#take(() => this.search.load(before), stored, after)
-  }
-
-  /** @param loadBefore loads the state before the step */
-  #take(loadBefore: () => void, stored: CodedAction, after?: number): TraceStep {
-    const { search, model } = this
+  /**
+   * @param loadBefore loads the state before the step
+   * @param after number of the state that the action must lead to
+   */
+  #apply(loadBefore: () => void, stored: CodedAction, after: number | undefined) {
+    const { search } = this
     loadBefore()
     const coded = datedStep(search, this.states[this.states.length - 1], stored)
     const vectorsBefore = loadedVectors(search)
     const taken = findStep(search.successors, coded, (step) => ({ step, vectorsAfter: loadedVectors(search) }))
     const { step, vectorsAfter = vectorsBefore } = taken ?? {}
+    const { locals: configuration, network } = vectorsAfter
+    if (after !== undefined && search.numberOf({ configuration, network }) !== after) throw this.#repeatError()
+    return { coded, step, vectorsBefore, vectorsAfter }
+  }
+
+  #take(loadBefore: () => void, stored: CodedAction, after?: number, isRepeated = true): TraceStep {
+    const { search, model } = this
+    const { coded, step, vectorsBefore, vectorsAfter } = this.#apply(loadBefore, stored, after)
     const was = vectorsBefore.locals
     const became = vectorsAfter.locals
-    if (after !== undefined && search.numberOf({ configuration: became, network: vectorsAfter.network }) !== after)
-      throw this.#repeatError()
-    if (step) repeat(model, was, coded, step)
+    if (step && isRepeated) repeat(model, was, coded, step)
     if (coded.kind === ActionKind.tick) {
       loadBefore()
       this.messages.tick(coded.a, (envelope) => search.successors.standsStill(envelope))

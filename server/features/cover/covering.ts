@@ -5,7 +5,7 @@ import { SizeAdvisor } from '../../audits/advice/sizeAdvisor.js'
 import type { Assumption } from '../../common/wire/assumptions.js'
 import type { CheckProgress } from '../../common/wire/report.js'
 import type { Trace, TransitionId } from '../../common/wire/trace/trace.js'
-import { inTask, now, pause, pure, Slices, slice, substitutionsOf } from '../../engine/confinement/index.js'
+import { atOnce, inTask, now, pause, pure, Slices, slice, substitutionsOf } from '../../engine/confinement/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../../engine/properties/index.js'
 import { type CodedStep, Progress, pairOf, pathTo } from '../../engine/search/index.js'
 import {
@@ -98,7 +98,7 @@ export class Covering {
       await inTask(() => reports.report(search))
     }
     const errors = await inTask(() =>
-      search.findings.map((finding) => traceOfFinding(search, finding, 'violation', '', undefined)),
+      search.findings.map((finding) => atOnce(traceOfFinding(search, finding, 'violation', '', undefined))),
     )
     if (errors.length > 0) return { traces: [], neverTaken: [], errors, search }
     const between = () => {

@@ -98,7 +98,7 @@ export abstract class Round implements Reduction {
   advance(): boolean {
     const scout = this.#scout
     if (!scout) return false
-    scout.walk()
+    if (!scout.advance()) return true
     this.throwRefusal()
     this.task.work = this.#workBefore + scout.work
     if (!scout.isDone) return true

@@ -31,6 +31,8 @@ export class Scout {
   readonly #unexplored: { readonly state: VectorPair; readonly step: SmallStep }[] = []
   #walks = 0
   #idleWalks = 0
+  /** The walk that is under way, and the size of the graph before it. */
+  #current: { readonly steps: Iterator<void>; readonly size: number } | undefined
 
   constructor(readonly knowledge: Knowledge) {
     const { model } = knowledge
@@ -49,12 +51,16 @@ export class Scout {
     return this.#idleWalks >= scouting.patience || this.work > scouting.maxWork
   }
 
-  walk(): void {
+  /** Takes one step of a walk. @returns whether that walk has ended */
+  advance(): boolean {
     const { graph } = this.knowledge
-    const { size } = graph
+    this.#current ??= { steps: this.#walk(hastes[this.#walks++ % hastes.length]), size: graph.size }
+    const { steps, size } = this.#current
     // The search reports an error, if it gets there.
-    unlessThrown(() => this.#walk(hastes[this.#walks++ % hastes.length]), ProtocolError)
+    if (unlessThrown(() => steps.next().done, ProtocolError) === false) return false
     this.#idleWalks = graph.size > size ? 0 : this.#idleWalks + 1
+    this.#current = undefined
+    return true
   }
 
   /** A state with an unexpanded local configuration, or else one in which a walk has learnt something, or an initial one. */
@@ -71,11 +77,11 @@ export class Scout {
     })
   }
 
-  #walk(haste: number): void {
+  *#walk(haste: number): Generator<void, void> {
     const { moves } = this.knowledge
     let state = this.#nextStart()
     if (!this.#admits(state)) return
-    for (let count = 0; count < maxSteps; count++) {
+    for (let count = 0; count < maxSteps; count++, yield) {
       const { size } = moves
       const steps = this.#stepsIn(state)
       if (moves.size > size) {

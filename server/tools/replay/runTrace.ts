@@ -6,6 +6,7 @@ import { removedBy } from '../../common/wire/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
 import type { TakenStep } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
+import { vectorsOf } from '../../engine/semantics/index.js'
 import { lanesOf } from '../../engine/traces/index.js'
 import { explained, Replay, withHistory } from '../../engine/traces/writer.js'
 import type { LoggedStep } from './logSteps.js'
@@ -42,7 +43,7 @@ export function* traceSteps(
   const replay = new Replay(states, caption.property)
   const start = steps[0]?.from ?? states.start
   const first = caption.purpose === 'violation' ? Math.max(0, steps.length - maxSteps) : 0
-  const part = new Part(earlier > 0 ? replay.resume(start) : replay.initial(start))
+  const part = new Part(earlier > 0 ? replay.resume(vectorsOf(states, start)) : replay.initial(start))
   const initial = part.initial()
   const passed: TraceStep[] = []
   const shown: TraceStep[] = []
@@ -61,9 +62,9 @@ export function* traceSteps(
   // Only properties of the protocol have a causal cone. For other verdicts, such as that the run can
   // be taken, every step matters.
   if (shown.length === steps.length && earlier === 0)
-    return caption.property in protocol.properties ? explained(replay, withHistory(replay, trace)) : trace
+    return caption.property in protocol.properties ? yield* explained(replay, withHistory(replay, trace)) : trace
   const [before, of] = [earlier + first, earlier + steps.length]
-  const told = replay.told(trace)
+  const told = yield* replay.told(trace)
   if (isUncut) return { ...told, initial, steps: [...passed, ...told.steps] }
   const text = `${told.text} Of ${plural(of, 'step')} the ${before > 0 ? 'last' : 'first'} ${number(shown.length)} are shown.`
   return { ...told, text, part: { before, of } }

@@ -8,6 +8,7 @@ import { shownValue, stateText, valueText } from '../../common/wire/text/values.
 import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
 import { inTask, pure } from '../../engine/confinement/index.js'
 import { Followed, type FollowedRun, type Middle, writtenStepText } from '../../engine/following/index.js'
+import { vectorsOf } from '../../engine/semantics/index.js'
 import { Replay } from '../../engine/traces/writer.js'
 import type { Written } from './claims.js'
 import type { LoggedStep } from './logSteps.js'
@@ -124,7 +125,9 @@ async function replayTo(runs: Followed, at: number, signal: AbortSignal | undefi
   const replay = new Replay(runs.states, '')
   // Replay the earlier steps first, because message ids depend on them.
   const { steps, start } = runs.run(at)
-  await inTask(() => pure(() => (runs.states.isInitial(start) ? replay.initial(start) : replay.resume(start))))
+  await inTask(() =>
+    pure(() => (runs.states.isInitial(start) ? replay.initial(start) : replay.resume(vectorsOf(runs.states, start)))),
+  )
   const replayed = function* () {
     for (const { from, action } of steps) yield replay.step(from, action)
   }

@@ -88,7 +88,7 @@ function verifyScopes(model: Model, counts: Counts): void {
   }
 
   while (!search.stopped && schedule.work! < limits.work) {
-    schedule.advance()
+    schedule.advance(() => false)
     const scope = schedule.scope!
     for (const counted of mishapCounts)
       if (scope[counted] !== undefined) verify(counted, scope[counted], scope.horizons?.[counted]?.milliseconds)

@@ -37,7 +37,9 @@ export function verdictText({ text, trace }: { readonly text: string; readonly t
 }
 
 /** The sentences of a verdict that say how many steps lead to the violation, or to its loop. Each follows a space. */
-export function distanceText({ steps, loop, shortest, given }: Trace): string {
+export function distanceText({ steps, loop, shortest, given, part }: Trace): string {
+  // The text of a part has the length of the whole run.
+  if (part) return ''
   if (given)
     return ` It takes ${plural((loop ?? steps.length) - given, 'step')} after the ${number(given)} of \`from\`.`
   return loop === undefined

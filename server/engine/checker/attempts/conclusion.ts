@@ -2,7 +2,7 @@
 
 import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport } from '../../../common/wire/report.js'
-import { inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
+import { hurriedBy, inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
 import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
 import { clockOf, isLoosened } from '../../semantics/index.js'
 import { loadTraceWriter, placeOf } from '../../traces/index.js'
@@ -48,13 +48,15 @@ export async function concludeSearch(
   }
   if (search.findings.length > 0 || search.schedule.stuck) await loadTraceWriter()
   const finished = { search, options, ended: early, seconds }
-  const found = paths.addEarlyVerdicts(await inTask(() => reportOf(finished, liveness, runs, attempt.audits)))
+  const found = paths.addEarlyVerdicts(
+    await hurriedBy(options.signal, reportOf(finished, liveness, runs, attempt.audits)),
+  )
   await gatherEvidence(attempt.evidence, runner, found, speculate)
   if (!isUnseen && !options.task?.overapproximates && !isLoosened(attempt.protocol))
     await new Slices().run(examineWith(attempt.audits, search, found))
   const bounded = hasMetAllBounds(search)
     ? await surveyed(found, runner)
-    : await inTask(() => withStalls(found, search))
+    : await hurriedBy(options.signal, withStalls(found, search))
   const report = isUnseen ? bounded : noteUntested(bounded, await new Slices().run(blindSpotsOf(search, found)))
   return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
 }

@@ -2,6 +2,7 @@
  * The final verdicts of a check that is still running, for its progress reports. Writing a trace computes steps, which
  * would change the numbers and the work of the search. So a second search finds the counterexample again.
  */
+import { mapValues, omit } from 'es-toolkit'
 import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import type { CheckProgress, CheckReport, PropertyReport } from '../../../common/wire/report.js'
 import { now } from '../../confinement/index.js'
@@ -19,6 +20,8 @@ import type { Scheduler } from './scheduler/scheduler.js'
 const repeatFactor = 3
 /** A check with less work than this many portions is only slow because the computer is busy. */
 const minPortions = 5
+/** A longer trace waits for the report: writing it twice, and sending it with all progress, would cost seconds. */
+const maxEarlySteps = 2000
 
 /** The search that the check was asked for, or one with which it has begun again. */
 export interface MainSearch {
@@ -50,7 +53,9 @@ export class EarlyVerdicts {
 
   /** Empty while the check is short: its report will come soon enough. */
   get progress(): Pick<CheckProgress, 'verdicts'> {
-    return this.#isLong && Object.keys(this.#verdicts).length > 0 ? { verdicts: { ...this.#verdicts } } : {}
+    if (!this.#isLong || Object.keys(this.#verdicts).length === 0) return {}
+    const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlySteps
+    return { verdicts: mapValues(this.#verdicts, (found) => (isShort(found) ? found : omit(found, ['trace']))) }
   }
 
   get #isLong(): boolean {
@@ -109,7 +114,7 @@ export class EarlyVerdicts {
     // Only a replay shows that a run through merged states is real.
     const isReal = !search.reductions && !search.isRelative
     const isDue = !sighting.isRepeated && work >= repeatFactor * sighting.work && !search.sampled
-    if (isDue && !(isGoal && isReal)) {
+    if (isDue && !(isReal && (isGoal || sighting.levels > maxEarlySteps))) {
       sighting.isRepeated = true
       this.#add(await this.#findAgain(attempt, search, name))
     }

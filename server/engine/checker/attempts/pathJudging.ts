@@ -6,7 +6,7 @@
 import { guaranteesOf } from '../../../common/wire/guarantees.js'
 import { invariant } from '../../../common/wire/invariant.js'
 import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
-import { inTask } from '../../confinement/index.js'
+import { hurriedBy } from '../../confinement/index.js'
 import {
   defaultMemory,
   type Ended,
@@ -77,7 +77,7 @@ export class PathJudging {
     if (cut) return cut
     this.judgedStates = size
     this.#spentStates += size
-    const found = await inTask(() => violationsIn(liveness))
+    const found = await hurriedBy(this.runner.options.signal, violationsIn(liveness))
     Object.assign(this.violations, found)
     for (const name of Object.keys(found)) search.decideOnPaths(name)
     return undefined

@@ -92,6 +92,8 @@ export class CanonicalValues {
   /** Latest long arrays. */
   readonly #recent: Canonical[] = []
   #turn = 0
+  /** Number of values and parts that it has looked at, known or not. */
+  visits = 0
   /** Path to the current part: the enclosing values, outermost first, and the key within each. */
   readonly #above: object[] = []
   readonly #places: (string | number | Canonical)[] = []
@@ -160,6 +162,7 @@ export class CanonicalValues {
   }
 
   #visit(value: unknown): Canonical {
+    this.visits++
     switch (typeof value) {
       case 'string':
         return this.#strings.get(value) ?? this.#primitive(this.#strings, value)

@@ -155,13 +155,18 @@ export class CoreExpander implements Expander {
     return this.memory.core.mayBeginGrouping() !== 0
   }
 
-  /** Expands the postponed states, until all are expanded, the search stops, or keys have to be repacked first. */
+  /** Expands the postponed states, for a {@link slice} at most, or until the search stops or keys have to be repacked. */
   #expandPostponed(): void {
     const states = this.#postponed
+    const until = now() + slice
     this.#postponed = []
     try {
       for (const [at, state] of states.entries()) {
         if (this.search.stopped) return
+        if (at > 0 && now() >= until) {
+          this.#postponed = states.slice(at)
+          return
+        }
         this.cursor = state
         this.#advanceAlone(state + 1)
         if (this.#repacking) {

@@ -21,7 +21,7 @@ export class DepthFirst implements Schedule {
     return this.#stack.length / 2
   }
 
-  advance(): void {
+  advance(isDue: () => boolean): void {
     const { search } = this
     const stack = this.#stack
     for (
@@ -38,6 +38,7 @@ export class DepthFirst implements Schedule {
       if (search.stopped) stack.push(state, depth)
       for (let found = known; found < search.states.size; found++) stack.push(found, depth + 1)
       if (search.states.size > known) this.depth = Math.max(this.depth, depth + 1)
+      if (isDue()) return
     }
   }
 }

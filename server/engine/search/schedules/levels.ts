@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { TimedOut } from '../../confinement/index.js'
+import { now, TimedOut } from '../../confinement/index.js'
 import type { Counts, Schedule } from '../parts.js'
 import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
@@ -8,6 +8,8 @@ import { workPerSlice } from './slices.js'
 const usualStride = 256
 /** With more renamings than this, the stride is shorter: a state may need an evaluation of a predicate for each. */
 const fewRenamings = 120
+/** If a stride takes longer, in milliseconds, the steps are slow. The next stride is then shorter. */
+const maxStrideMs = 250
 
 /** Breadth-first order: level by level, so that counterexamples are the shortest. */
 export class Levels implements Schedule {
@@ -17,11 +19,18 @@ export class Levels implements Schedule {
   levelEnds: number[] = []
   levelCounts: Counts | undefined
   deferredError: ProtocolError | undefined
-  readonly #stride: number
+  readonly #maxStride: number
+  #stride: number
 
   constructor(readonly search: Search) {
     const renamings = Math.max(fewRenamings, search.reductions?.symmetry?.renamings ?? 0)
-    this.#stride = workPerSlice(search, Math.ceil((usualStride * fewRenamings) / renamings))
+    this.#maxStride = workPerSlice(search, Math.ceil((usualStride * fewRenamings) / renamings))
+    this.#stride = this.#maxStride
+  }
+
+  #adaptStride(states: number, milliseconds: number): void {
+    if (milliseconds > maxStrideMs) this.#stride = Math.ceil((states * maxStrideMs) / milliseconds / 2) || 1
+    else if (milliseconds < maxStrideMs / 2) this.#stride = Math.min(this.#maxStride, 2 * this.#stride)
   }
 
   get depth(): number {
@@ -54,13 +63,15 @@ export class Levels implements Schedule {
       this.levelCounts = search.countsNow()
       if (search.isPaused) return
     }
-    const to = Math.min(expander.cursor + (deferredError ? 1 : this.#stride), this.#end)
+    const [from, started] = [expander.cursor, now()]
+    const to = Math.min(from + (deferredError ? 1 : this.#stride), this.#end)
     try {
       if (this.isAtDepthLimit) this.#probe(to)
       else if (!reducers.some((each) => each.advance?.(to))) expander.advance(to, deferredError ? to : this.#end)
     } catch (error) {
       this.#defer(error)
     }
+    this.#adaptStride(to - from, now() - started)
     if (expander.cursor !== this.#end || search.stopped) return
     search.stopIfDecided()
     for (const each of reducers) each.afterLevel?.()

@@ -16,3 +16,9 @@ export const newStepWork = 60
  * counterexample are taken again before it is shown.
  */
 export const doubleRunSteps = 300
+
+/**
+ * A hunt leaves a run once one step has had to look at more values. A queue that keeps growing would otherwise make a
+ * single step take seconds, and nothing can interrupt a step.
+ */
+export const maxValuesPerStep = 200_000

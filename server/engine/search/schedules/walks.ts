@@ -32,10 +32,12 @@ export class Walks implements Schedule {
     this.#initialStates = search.states.size
   }
 
-  advance(): void {
+  advance(isDue: () => boolean): void {
     const { search } = this
-    for (let end = search.generated + workPerSlice(search); search.generated < end && !search.stopped; end--)
+    for (let end = search.generated + workPerSlice(search); search.generated < end && !search.stopped; end--) {
       this.#step()
+      if (isDue()) return
+    }
   }
 
   #step(): void {

@@ -5,7 +5,7 @@ import { mapMessages } from '../../../common/wire/trace/actions.js'
 import type { Trace, TraceBlame, TraceMessage } from '../../../common/wire/trace/trace.js'
 import { ActionKind, actionOf } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
-import { apart } from '../reason/deciding.js'
+import { apartInPieces } from '../reason/deciding.js'
 import { Experiments } from './experiments.js'
 import { type Suspect, suspectsOf } from './suspects.js'
 
@@ -16,17 +16,18 @@ const isRepetition = (one: TraceMessage, other: TraceMessage): boolean =>
   one.from === other.from && one.to === other.to && isDeepStrictEqual(one.event, other.event)
 
 /** If the experiments fail, as the user's code may in a state that no search has reached, nothing is blamed. */
-export function withBlame(trace: Trace, replayed: Replayed): Trace {
+export function* withBlame(trace: Trace, replayed: Replayed): Generator<undefined, Trace> {
   const { model } = replayed
   // A schedule's reason has its faults, and a simulated world may not allow what good weather does.
   if (trace.purpose !== 'violation' || trace.services || model.localStates.isSampled) return trace
   const blamed: Suspect[] = []
-  const inputs = apart(() => {
+  function* experiment() {
     const experiments = new Experiments(replayed)
     const plain = model.nodes.length > 1 ? inputsOfGoodRun(experiments) : undefined
-    if (!plain) findCulprits(trace, experiments, blamed)
+    if (!plain) yield* findCulprits(trace, experiments, blamed)
     return plain
-  })
+  }
+  const inputs = yield* apartInPieces(experiment())
   const blame: TraceBlame = {
     steps: [...new Set(blamed.map(({ step }) => step + 1))].reverse(),
     ...(inputs && { inputs }),
@@ -52,7 +53,7 @@ function inputsOfGoodRun(experiments: Experiments): string[] | undefined {
  * A mishap matters if the violation is gone once it goes well, both in good weather and with the run's later steps. If
  * either of two mishaps is enough, none passes the second test. Then the last one that passes the first is blamed.
  */
-function findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[]): void {
+function* findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[]): Generator<undefined, void> {
   const { coded } = experiments.replayed
   const excused: Suspect[] = []
   const tried: TraceMessage[] = []
@@ -67,6 +68,7 @@ function findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[])
     const kept = coded.filter((_, index) => index >= at && !dropped.includes(index))
     if (kept.length > 0 && experiments.run(at, instead, kept).isViolated) excused.push(suspect)
     else if (isGoneInGoodWeather(suspect)) blamed.push(suspect)
+    yield
   }
   const last = blamed.length === 0 ? excused.find((each) => !each.late && isGoneInGoodWeather(each)) : undefined
   if (last) blamed.push(last)

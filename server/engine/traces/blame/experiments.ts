@@ -39,6 +39,7 @@ export class Experiments {
   #steps = 0
 
   constructor(readonly replayed: Replayed) {
+    if (replayed.coded.length > maxSteps.ofAll) throw new RangeError('The run is too long.')
     const variants = new Variants(replayed)
     this.#variants = variants
     this.weather = new Weather(variants.successors, (state) => variants.isInside(state))

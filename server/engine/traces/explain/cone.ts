@@ -27,7 +27,7 @@ export interface Cone extends TraceCone {
   readonly inside: ReadonlySet<number>
 }
 
-export function coneOf(trace: Trace, replayed: Replayed): Cone {
+export function* coneOf(trace: Trace, replayed: Replayed): Generator<undefined, Cone> {
   const { steps, loop = steps.length - 1 } = trace
   const property = decidedIn(replayed)!
   // Such a verdict depends on everything that nodes can and cannot do.
@@ -40,7 +40,7 @@ export function coneOf(trace: Trace, replayed: Replayed): Cone {
     step >= loop ||
     (isOfAllNodes && steps[step].sent.some(({ id }) => !arrived.has(id)))
   const kept = [...steps.keys()].filter((step) => isAlwaysShown(steps[step]) || isNamed(step))
-  const inside = neededSteps(trace, kept, replayed)
+  const inside = yield* neededSteps(trace, kept, replayed)
   const delivered = steps.flatMap(({ action }, step) => (inside.has(step) && 'handled' in action ? action.message : []))
   const nodes = trace.nodes.flatMap(({ id }) => (isOfAllNodes || !judged || judged.nodes.includes(id) ? id : []))
   return { inside, nodes, messages: [...new Set(delivered)] }

@@ -17,7 +17,11 @@ import { type Variant, Variants } from './variants.js'
  * @param kept indices of the steps that stay in any case
  * @returns indices of steps that are a run with the same verdict: all, or those that a replay has confirmed
  */
-export function neededSteps(trace: Trace, kept: readonly number[], replayed: Replayed): ReadonlySet<number> {
+export function* neededSteps(
+  trace: Trace,
+  kept: readonly number[],
+  replayed: Replayed,
+): Generator<undefined, ReadonlySet<number>> {
   const before = directlyBefore(trace, replayed.model.mailboxes.discipline === 'fifo')
   const past = new Set(kept)
   for (const step of past) for (const earlier of before[step]) past.add(earlier)
@@ -29,12 +33,11 @@ export function neededSteps(trace: Trace, kept: readonly number[], replayed: Rep
     for (const later of needed) if (before[later].some((earlier) => removed.has(earlier))) removed.add(later)
     const rest = needed.filter((other) => !removed.has(other))
     if (run.shows(rest)) needed = rest
+    return true
   }
-  unlessThrown(() => {
-    if (!run.canJudge) return
-    tryWithout(new Set(candidates))
-    for (const step of candidates) if (needed.includes(step)) tryWithout(new Set([step]))
-  })
+  let goesOn = unlessThrown(() => run.canJudge && tryWithout(new Set(candidates)))
+  for (let at = 0; goesOn && at < candidates.length; at++, yield)
+    goesOn = !needed.includes(candidates[at]) || unlessThrown(() => tryWithout(new Set([candidates[at]])))
   return new Set(needed)
 }
 

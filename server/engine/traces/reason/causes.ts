@@ -15,7 +15,7 @@ import type { Change, NodeState, Trace, TraceMessage, TraceStep } from '../../..
 import { kindOf } from '../../code/nodeKind.js'
 import { tryBriefly } from '../../confinement/index.js'
 import { localEventOf } from '../../semantics/index.js'
-import { apart } from './deciding.js'
+import { apartInPieces } from './deciding.js'
 import { type Fact, keyOf, messagesIn, messageText } from './facts.js'
 import { OtherValues, variantsOf } from './otherValues.js'
 import { StepTrials } from './stepTrials.js'
@@ -29,9 +29,9 @@ const maxTrials = 1500
  * The trace with `matters` and `judged`, and with its deciding changes and fields marked.
  * @param facts facts that decide the property
  */
-export function withCauses(trace: Trace, story: Story, facts: readonly Fact[]): Trace {
+export function* withCauses(trace: Trace, story: Story, facts: readonly Fact[]): Generator<undefined, Trace> {
   const slice = new Slice(story, facts)
-  apart(() => slice.walk())
+  yield* apartInPieces(slice.walk())
   const marked = (sent: TraceMessage): TraceMessage => {
     const message: TraceMessage = isJudged(sent, story, facts) ? { ...sent, judged: true } : sent
     // The label of a call has all its arguments.
@@ -110,13 +110,15 @@ class Slice {
     for (const message of messagesOf(trace).values()) if (types.includes(message.type)) this.#addAllFields(message)
   }
 
-  walk(): void {
+  *walk(): Generator<undefined, void> {
     const cone = [...this.story.trace.steps.entries()].filter(([, { inCone }]) => inCone !== false)
     for (const [age, [index, step]] of cone.reverse().entries()) {
       for (const [id, changes] of Object.entries(step.changes))
         for (const change of changes) if (this.#live.get(id)!.has(keyOfChange(change)!)) this.#lasting.add(change)
       // Without trials, the keys that decide after a step also do before it.
-      if (age < maxSteps && this.#trials < maxTrials) this.#examine(index, step)
+      if (age >= maxSteps || this.#trials >= maxTrials) continue
+      this.#examine(index, step)
+      yield
     }
   }
 

@@ -220,3 +220,12 @@ export function apart<T>(work: () => T): T | undefined {
     Object.assign(console, Object.fromEntries(loud))
   }
 }
+
+/** Does each piece of the work {@link apart}. @returns `undefined` if one throws */
+export function* apartInPieces<T>(work: Iterator<unknown, T>): Generator<undefined, T | undefined> {
+  for (; ; yield) {
+    const piece = apart(() => work.next())
+    if (!piece) return undefined
+    if (piece.done) return piece.value
+  }
+}

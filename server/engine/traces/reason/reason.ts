@@ -27,7 +27,11 @@ import { code, differingIn, few, groupsOf, keyWithValue, placeKey, placeText } f
  * @param replayed the run, of which the trace may show only the end
  * @param failure sentences about a node that has stopped with an error; `undefined` if none has
  */
-export function withReason(trace: Trace, replayed: Story['replayed'], failure: string | undefined): Trace {
+export function* withReason(
+  trace: Trace,
+  replayed: Story['replayed'],
+  failure: string | undefined,
+): Generator<undefined, Trace> {
   const property = decidedIn(replayed)
   if (!property) return trace
   const story = new Story(trace, replayed)
@@ -51,7 +55,7 @@ export function withReason(trace: Trace, replayed: Story['replayed'], failure: s
   const reason = label ? naming(label, plain ?? sentencesOf(trace.text)[0]) : plain
   const reasonSteps = written || !lead ? [] : [...(told?.steps ?? []), misreported?.step ?? 0].filter(Boolean)
   return {
-    ...withCauses(trace, story, told?.facts ?? []),
+    ...(yield* withCauses(trace, story, told?.facts ?? [])),
     text: joined(trace.text, fault, ...(written || !lead ? more : [])),
     ...(reason && { reason }),
     ...(reasonSteps.length > 0 && { reasonSteps }),
@@ -97,10 +101,14 @@ function lastMisreported({ steps }: Trace): { step: number; text: string } | und
 }
 
 /** As {@link withReason}, for a deadline of a simulation. @param awaited what had to become true */
-export function withDeadlineReason(trace: Trace, replayed: Story['replayed'], awaited: Predicate): Trace {
+export function* withDeadlineReason(
+  trace: Trace,
+  replayed: Story['replayed'],
+  awaited: Predicate,
+): Generator<undefined, Trace> {
   const story = new Story(trace, replayed)
   const told = apart(() => overdue(story, awaited))
-  return told ? { ...omit(withCauses(trace, story, told.facts), ['reasonSteps']), reason: told.text } : trace
+  return told ? { ...omit(yield* withCauses(trace, story, told.facts), ['reasonSteps']), reason: told.text } : trace
 }
 
 /** The time limit that a simulated run has missed, and what is wrong in its last state. */

@@ -19,7 +19,7 @@ import { hasMetAllBounds, withBounds } from '../../../engine/checker/bounds.js'
 import type { RemoteSearch } from '../../../engine/checker/index.js'
 import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
-import { now, pure, restartFor, Slices } from '../../../engine/confinement/index.js'
+import { hurriedBy, now, pure, restartFor, Slices } from '../../../engine/confinement/index.js'
 import { awaitedNames } from '../../../engine/properties/index.js'
 import { Growth } from '../../../engine/search/growth/growth.js'
 import {
@@ -409,7 +409,10 @@ class ClusterCheck {
       growing: this.#progress.growing,
     }
     await loadTraceWriter()
-    const report = reportOf({ search, options, ended, seconds }, new Liveness(search), this.#runs, this.audits)
+    const report = await hurriedBy(
+      options.signal,
+      reportOf({ search, options, ended, seconds }, new Liveness(search), this.#runs, this.audits),
+    )
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
     const advised = { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
     const cuts = [search.border.cutFacts, ...levels.results.flat().flatMap((each) => each.cuts ?? [])]

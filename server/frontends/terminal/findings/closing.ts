@@ -38,7 +38,9 @@ export function cutLines(examined: Pick<Examined, 'notebooks' | 'errors'>): stri
   const { notebooks } = examined
   const end = endText(examined)
   const left = notRunIn(notebooks).map(({ file }) => file)
-  const unfinished = notebooks.flatMap(({ cut, errors }) => (cut === 'unfinished' ? errors.filter(isInterruption) : []))
+  // A single notebook has just said this itself.
+  const cut = notebooks.filter(({ cut }) => cut === 'unfinished' && notebooks.length > 1)
+  const unfinished = cut.flatMap(({ errors }) => errors.filter(isInterruption))
   return [
     ...unfinished.map(({ file, text }) => `${file}: ${text}`),
     ...(left.length > 0 ? [`${plural(left.length, 'notebook')} did not run: ${listed(left)}`] : []),

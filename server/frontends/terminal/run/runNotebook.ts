@@ -170,7 +170,8 @@ function explainEnd(
   } else if (signal.aborted && (left.length > 0 || lacksTypes)) {
     const { text, code } = stopOf(signal)
     const undone = leftText(left, false) || 'The types were not checked. '
-    result.addFailure(interruption.name, `${text}. ${undone}`.trim(), code)
+    // The end of the whole run says that it was interrupted.
+    result.addFailure(interruption.name, (code === 130 ? undone : `${text}. ${undone}`).trim(), code)
   } else {
     // Report only the cells that never started. If the kernel died, the cell that was running already has an error.
     const skipped = left.filter(({ began }) => !began)

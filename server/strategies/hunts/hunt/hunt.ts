@@ -7,7 +7,7 @@ import type { DirectExpander } from '../../../engine/search/directExpander.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import type { Schedule } from '../../../engine/search/parts.js'
 import { Random } from '../../../engine/search/random.js'
-import { doubleRunSteps, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
+import { doubleRunSteps, maxValuesPerStep, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
 import { maxStepsWithoutNew, walkLength } from '../../../engine/search/schedules/walks.js'
 import type { Search } from '../../../engine/search/search.js'
 import { ActionKind, actorOf, copyOf, type Step, type VectorPair } from '../../../engine/semantics/index.js'
@@ -75,6 +75,9 @@ export class Hunt implements Schedule {
   #steps = 0
   #looks = 0
   #stepsWithoutNew = 0
+  /** Numbers of states and of passed milestones before the current step. */
+  #statesBefore = 0
+  #passedBefore = 0
 
   /** @param seed the same seed gives the same hunt */
   constructor(
@@ -172,14 +175,25 @@ export class Hunt implements Schedule {
     }
   }
 
-  advance(): void {
-    const { search } = this
-    const end = this.#work + workPerSlice(search)
-    do this.#step()
-    while (this.#work < end && !search.stopped && !search.isPaused)
+  get isMidway(): boolean {
+    return this.stuck?.moments.isMidway ?? false
   }
 
-  #step(): void {
+  advance(isDue: () => boolean): void {
+    const { search } = this
+    const end = this.#work + workPerSlice(search)
+    do {
+      if (!this.isMidway) this.#beginStep()
+      const { visits } = search.model.values
+      this.#hunter.member.expand(this.#hunter.state)
+      const isTooLarge = search.model.values.visits > visits + maxValuesPerStep && !this.stuck?.isConcluding
+      if (isTooLarge && this.stuck) this.stuck.moments.isMidway = false
+      if (!this.isMidway) this.#endStep()
+      if (isTooLarge) this.#hunter.state = -1
+    } while (this.#work < end && !search.stopped && !search.isPaused && !isDue())
+  }
+
+  #beginStep(): void {
     if (this.#work >= this.#turnEnd && !this.stuck?.isConcluding) this.#changeTurns()
     const hunter = this.#hunter
     if (hunter.state < 0) {
@@ -188,17 +202,20 @@ export class Hunt implements Schedule {
     }
     hunter.steps++
     this.#steps++
-    const { size } = this.search.states
-    const { passed } = this.#milestones
+    this.#statesBefore = this.search.states.size
+    this.#passedBefore = this.#milestones.passed
     this.#from = hunter.state
     this.#next = []
-    hunter.member.expand(hunter.state)
+  }
+
+  #endStep(): void {
+    const hunter = this.#hunter
     this.#lookAtFindings()
     hunter.state = hunter.member.next(this.#next)
     if (hunter.state < 0 && this.#depths[this.#from] >= longRun) this.endOfLongRun = this.#from
     // Long runs would be slow to make use of a new milestone.
-    if (this.#milestones.passed > passed) for (const each of this.#hunters) each.state = -1
-    this.#stepsWithoutNew = this.search.states.size > size ? 0 : this.#stepsWithoutNew + 1
+    if (this.#milestones.passed > this.#passedBefore) for (const each of this.#hunters) each.state = -1
+    this.#stepsWithoutNew = this.search.states.size > this.#statesBefore ? 0 : this.#stepsWithoutNew + 1
     if (this.#stepsWithoutNew >= maxStepsWithoutNew(this.search.states.size)) this.search.stopped = true
   }
 

@@ -52,6 +52,13 @@ export function* shorterRun(
   const { model, successors, limits } = search
   const endings = new Endings(model, limits, finding.property)
   let [taken, takenAtBest] = [0, 0]
+  let { computed } = model.localStates
+  /** Has a machine run since this was last asked? Cached steps are too fast to be worth a yield. */
+  function hasComputed(): boolean {
+    const before = computed
+    computed = model.localStates.computed
+    return computed > before
+  }
   const isEnd = ({ state, decides }: Path) =>
     endings.test.isOfStuckStates ? endings.from(state) !== undefined : decides
 
@@ -81,7 +88,7 @@ export function* shorterRun(
   }
 
   /** Takes the last steps of some paths in order, skipping those that are not possible. @returns the path up to a finding */
-  function attempt(steps: readonly Path[]): Path | undefined {
+  function* attempt(steps: readonly Path[]): Generator<void, Path | undefined> {
     // A walk has whole rounds that it does not need. Without one, all later messages have other terms.
     const counterparts = search.sampled ? new Counterparts(model) : undefined
     let path = start
@@ -94,6 +101,7 @@ export function* shorterRun(
       const next = action ? firstResult(longer(path, [action]), judged) : step
       if (next && action) counterparts?.pair(step.sent, next.sent)
       path = next ?? path
+      if (hasComputed()) yield
     }
     return isEnd(path) ? path : undefined
   }
@@ -107,12 +115,16 @@ export function* shorterRun(
   const found = search.runTo(finding)
   const states = pathTo(found.run.states, found.finding.state).map((state) => pairOf(found.run, state))
   const start: Path = { state: states[0] }
-  let needed = states.slice(1).map((state, at) => stepBetween(successors, states[at], state))
+  let needed: Path[] = []
+  for (let at = 1; at < states.length; at++) {
+    needed.push(stepBetween(successors, states[at - 1], states[at]))
+    if (hasComputed()) yield
+  }
   if (found.finding.last)
     needed.push({ state: states.at(-1)!, action: found.finding.last, before: needed.at(-1) ?? start })
   let best: Path | undefined
   for (const rest of shorterLists(() => needed, search.sampled ? 'thorough' : 'forward')) {
-    const shorter = attempt(rest)
+    const shorter = yield* attempt(rest)
     if (shorter) {
       best = shorter
       needed = chainTo(shorter).slice(1)

@@ -58,7 +58,7 @@ export class Calms {
     const { moments, loops } = this
     const goal = moments.goals.all[index]
     const [passed, alike] = [new Set<number>(), new Map<number, Trail[]>()]
-    let moment = this.#settle(withoutDelays(from), luck)
+    let moment = yield* this.#settle(withoutDelays(from), luck)
     let [failedProofs, nextProof] = [0, 0]
     const whole = new Stretch(moments.agenda)
     /** Since the goal was last pending. */
@@ -92,7 +92,7 @@ export class Calms {
           }
           earlier.push(trail)
         }
-        const next = this.#nextQuiet(goal, moment, luck)
+        const next = yield* this.#nextQuiet(goal, moment, luck)
         if (next === moment) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
         if (next && !mustLast(goal) && !moments.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
           return 'harmless'
@@ -133,30 +133,29 @@ export class Calms {
   }
 
   /** @returns the moment itself if nothing has to happen; `undefined` if the run leaves the bound */
-  #nextQuiet(goal: Goal, quiet: Moment, luck: Luck): Moment | undefined {
+  *#nextQuiet(goal: Goal, quiet: Moment, luck: Luck): Generator<void, Moment | undefined> {
     const { moments } = this
     const waited = wait(moments, quiet)
     const pending = moments.goals.afterWaiting(quiet.pending, pairOf(moments.search, quiet.trail.state))
-    let moment = waited ? this.#settle(waited, luck) : { ...quiet, pending }
+    let moment = waited ? yield* this.#settle(waited, luck) : { ...quiet, pending }
     for (const wanted of getOrMake(this.#owed, goal.labels, () => this.#owedTo(goal))) {
       if (!moment) return undefined
       moments.load(moment)
       const from: Moment = { ...moment, burst: 0 }
       const next: Moment[] | undefined = moments.withLuck(luck, () => moments.take(from, wanted))
-      if (next) moment = next[0] && this.#settle(next[luck.pick(next.length)], luck)
+      if (next) moment = next[0] && (yield* this.#settle(next[luck.pick(next.length)], luck))
     }
     return !waited && moment?.trail === quiet.trail ? quiet : moment
   }
 
   /** Takes the steps of good weather up to the next quiet moment. */
-  #settle(from: Moment, luck: Luck): Moment | undefined {
-    return this.moments.withLuck(luck, () => {
-      for (let moment = from; ; ) {
-        const next = goodStep(this.moments, moment)?.next
-        if (!next || next.length === 0) return next ? undefined : moment
-        moment = next[luck.pick(next.length)]
-      }
-    })
+  *#settle(from: Moment, luck: Luck): Generator<void, Moment | undefined> {
+    const { moments } = this
+    for (let moment = from; ; yield* moments.breakOff()) {
+      const next = moments.withLuck(luck, () => goodStep(moments, moment))?.next
+      if (!next || next.length === 0) return next ? undefined : moment
+      moment = next[luck.pick(next.length)]
+    }
   }
 
   /** The actions beside deliveries and timers that are fair. */

@@ -2,6 +2,7 @@
  * Searches all runs with 0, 1, 2 ... mishaps. This is delay-bounded search: a run in good weather is cheap however long
  * it is, and most bugs need few deviations from it.
  */
+
 import {
   type Horizon,
   joinScopes,
@@ -12,7 +13,7 @@ import {
 import { propertyOf } from '../../../engine/properties/index.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
 import type { Schedule } from '../../../engine/search/parts.js'
-import { doubleRunSteps, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
+import { doubleRunSteps, maxValuesPerStep, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
 import type { Search } from '../../../engine/search/search.js'
 import { Ladder } from './ladder.js'
 import { LongRuns } from './longRuns.js'
@@ -53,6 +54,8 @@ export class MishapSearch implements Schedule {
   /** Have all runs without a mishap shown their timers? */
   #hasGoodWeather = false
   #loads = 0
+  /** The work before the turn of the latest part, until that turn has ended. */
+  #turnStart: number | undefined
 
   constructor(
     readonly search: Search,
@@ -107,13 +110,27 @@ export class MishapSearch implements Schedule {
     return findings.some(({ property }) => !propertyOf(model.protocol, property)!.isGoal)
   }
 
-  advance(): void {
-    const [search, work] = [this.search, this.#work]
+  get isMidway(): boolean {
+    return this.#turnStart !== undefined
+  }
+
+  advance(isDue: () => boolean): void {
+    const { search, stuck } = this
     // A calm answers for all ladders, so none may complete a level before it has ended.
-    if (!this.stuck.isInCalm) this.#latest = this.#open.reduce((least, each) => (each.work < least.work ? each : least))
-    const next = this.#latest
+    if (!stuck.isInCalm && !this.isMidway)
+      this.#latest = this.#open.reduce((least, each) => (each.work < least.work ? each : least))
+    const [next, work] = [this.#latest, (this.#turnStart ??= this.#work)]
     let isDone: boolean | undefined
-    while (!isDone && !search.stopped && this.#work < work + workPerSlice(search)) isDone = next.steps.next().done
+    while (!isDone && (stuck.moments.isMidway || (!search.stopped && this.#work < work + workPerSlice(search)))) {
+      const { visits } = search.model.values
+      isDone = next.steps.next().done
+      if (search.model.values.visits > visits + maxValuesPerStep && !stuck.isConcluding) {
+        search.stopped = true
+        break
+      }
+      if (!isDone && isDue()) return
+    }
+    this.#turnStart = undefined
     const { ladder } = next
     next.work += (this.#work - work) / this.#shareOf(ladder)
     if (

@@ -80,6 +80,8 @@ export class Moments {
   readonly agenda: Agenda
   readonly goals: Goals
   luck: Luck
+  /** See {@link breakOff}. */
+  isMidway = false
 
   constructor(readonly host: Host) {
     this.search = host.expander.search
@@ -113,6 +115,13 @@ export class Moments {
     const result = work()
     this.luck = usual
     return result
+  }
+
+  /** Yields only for the sake of the clock: no search counts this as a step, or lets another run go on. */
+  *breakOff(): Generator<void, void> {
+    this.isMidway = true
+    yield
+    this.isMidway = false
   }
 
   /** Puts the state of a moment into the vectors of the search's `successors`. */

@@ -124,7 +124,7 @@ export class StuckRuns implements Stalls {
     for (const rest of shorterLists(() => steps, 'thorough')) {
       if (model.localStates.computed > computed + shrinkingSteps.new) break
       if (search.generated > generated + shrinkingSteps.all) break
-      const end = this.moments.withLuck(luck, () => this.#replay(first, rest))
+      const end = yield* this.#replay(first, rest, luck)
       const outcome = yield* this.#calms.run(index, end, luck, { length: best.end.length })
       yield
       if (!isStuck(outcome)) continue
@@ -137,15 +137,18 @@ export class StuckRuns implements Stalls {
   }
 
   /** Skips the steps that are not possible. */
-  #replay(first: Trail, steps: readonly Trail[]): Moment {
-    const { search, model } = this.moments
-    const counterparts = new Counterparts(model)
-    return steps.reduce((moment, step) => {
-      const [then, now] = [step.before!, moment.trail].map(({ state }) => pairOf(search, state))
-      const next = this.follow(moment, counterparts.of(step, then, now))
+  *#replay(first: Trail, steps: readonly Trail[], luck: Luck): Generator<void, Moment> {
+    const { moments } = this
+    const counterparts = new Counterparts(moments.model)
+    let moment = moments.withLuck(luck, () => moments.first(first.a)!)
+    for (const step of steps) {
+      const [then, now] = [step.before!, moment.trail].map(({ state }) => pairOf(moments.search, state))
+      const next = moments.withLuck(luck, () => this.follow(moment, counterparts.of(step, then, now)))
       if (next) counterparts.pair(step.step?.sent, next.trail.step?.sent)
-      return next ?? moment
-    }, this.moments.first(first.a)!)
+      moment = next ?? moment
+      yield* moments.breakOff()
+    }
+    return moment
   }
 }
 

@@ -137,7 +137,7 @@ export class Campaign {
     const before = now()
     const [first] = await this.#own.run([{ number: 0, seed: this.#seed }])
     this.#pace = (now() - before) / 1000
-    let goesOn = this.#take(first)
+    let goesOn = this.#take(first) && !this.options.signal?.aborted
     for (let from = 1; goesOn && from < this.#runs; ) {
       const left = this.#runs - from
       const plans = this.#guidance
@@ -160,7 +160,13 @@ export class Campaign {
       const all = dispatcher.all([this.#own, ...this.#others])
       await Promise.race([all, stopped])
       dispatcher.end()
-      goesOn &&= !this.options.signal?.aborted
+      if (this.options.signal?.aborted) {
+        // A run that was cut short would distort the figures, but its violation must not be lost.
+        for (const result of await dispatcher.rest())
+          if (result.summary.ended !== 'cancelled' || result.summary.violations.length > 0)
+            goesOn &&= this.#take(result)
+        return
+      }
       from += plans.length
     }
   }
@@ -258,6 +264,7 @@ class Dispatcher {
   #wanted = 0
   readonly #waiting = new Map<number, Result>()
   readonly #active: Promise<void>[] = []
+  #ownWork: Promise<void> | undefined
   #failed: (error: unknown) => void = () => {}
 
   /** @param plans in the order of their numbers, which are consecutive @param own this thread's runner */
@@ -286,6 +293,12 @@ class Dispatcher {
     this.#over = true
   }
 
+  /** The results that were not taken before the {@link end}, once this thread has left its runs. */
+  async rest(): Promise<Result[]> {
+    await this.#ownWork
+    return [...this.#waiting.values()].sort((a, b) => a.plan.number - b.plan.number)
+  }
+
   /** Lets another runner take part. */
   join(runner: Runner): void {
     if (this.#runners.includes(runner)) return
@@ -295,6 +308,7 @@ class Dispatcher {
       const work = this.#serve(runner)
       work.catch(this.#failed)
       this.#active.push(work)
+      if (runner === this.own) this.#ownWork = work
     }
   }
 

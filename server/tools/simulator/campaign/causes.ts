@@ -10,6 +10,7 @@ import { countIn, groupBy } from '../../../common/wire/collections.js'
 import type { Cause, ShorterRun } from '../../../common/wire/simulation/campaign.js'
 import { mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
+import { interruptGraceMs, realTimers } from '../../../engine/confinement/index.js'
 import { directlyBefore } from '../../../engine/traces/writer.js'
 import { hashOfText } from '../run/memory.js'
 import type { Options, Setting } from '../setting.js'
@@ -40,11 +41,6 @@ export type Causes = ReadonlyMap<string, Compared>
 const maxSeeds = 100
 /** The checker looks for a shorter counterexample for at most this many groups of violations of a property. */
 const maxAsked = 5
-
-/** Grace period after a cancellation, in which counterexamples are still completed. */
-const stopGraceMs = 10_000
-// While a machine runs, `pure` makes timers throw. This is the original.
-const later = setTimeout
 
 /** Default budgets: steps for shrinking violations, and states for the checker's search for shorter runs. */
 const defaults = { shrink: 2_000_000, shortest: 200_000 }
@@ -175,7 +171,8 @@ async function shrunkBy(
       }
     }
   }
-  await untilStopped(Promise.all(runners.map(serve)), signal)
+  const [here, ...elsewhere] = runners.map(serve)
+  await Promise.all([here, untilStopped(Promise.all(elsewhere), signal)])
   let before = 0
   return wanted.flatMap((each, place) => {
     const shrunken = done[place]
@@ -189,11 +186,11 @@ async function shrunkBy(
   })
 }
 
-/** Waits until the work is done. After a stop, the work has only {@link stopGraceMs} milliseconds left. */
+/** Waits for the work of other threads. They do not notice a stop, so then it waits only for a moment. */
 async function untilStopped(work: Promise<unknown>, signal: AbortSignal | undefined): Promise<void> {
   let stop: () => void = () => {}
   const stopped = new Promise<void>((resolve) => {
-    stop = () => later(resolve, stopGraceMs)
+    stop = () => realTimers.setTimeout(resolve, interruptGraceMs)
   })
   if (signal?.aborted) stop()
   else signal?.addEventListener('abort', stop)

@@ -3,8 +3,7 @@
 import type { Protocol, SimulationOptions } from '../../../../protocols/model/index.js'
 import type { Handler } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
-import { runToEnd } from '../../../common/wire/collections.js'
-import { pure, Slices } from '../../../engine/confinement/index.js'
+import { atOnce, type Hurriable, isLateFor, pure, Slices } from '../../../engine/confinement/index.js'
 import { HdrHistogram, type PackedHistogram } from '../metrics/histogram.js'
 import { mergedOptions } from '../setting.js'
 import { type Plan, type Result, type Shrinking, type Shrunken, Work } from './work.js'
@@ -66,7 +65,10 @@ export class LocalRunner implements Runner {
 
   async #run(plans: readonly Plan[]): Promise<readonly Result[]> {
     const results: Result[] = []
-    for (const plan of plans) results.push(await this.#slices.run(this.work.run(plan)))
+    for (const plan of plans) {
+      if (plan.number > 0 && this.work.options.signal?.aborted) break
+      results.push(await this.#slices.run(this.work.run(plan)))
+    }
     return results
   }
 
@@ -75,8 +77,9 @@ export class LocalRunner implements Runner {
   }
 
   /** Does a piece of work in slices, after all that was asked for earlier. */
-  perform<T>(work: Generator<undefined, T>): Promise<T> {
-    return this.#inTurn(() => this.#slices.run(work))
+  perform<T>(work: Hurriable<T>): Promise<T> {
+    const { signal } = this.work.options
+    return this.#inTurn(() => this.#slices.run({ next: () => work.next(isLateFor(signal)) }))
   }
 
   /** Runs share their tables, so they run one at a time. */
@@ -98,19 +101,16 @@ type Task =
 /** Does the tasks of a {@link remoteRunner}. */
 export function serveRunner(protocol: Protocol, options: SimulationOptions): Handler<Task, object> {
   const work = pure(() => new Work(protocol, mergedOptions(protocol, options)))
-  return (task) => ('run' in task ? runAll(work, task.run, task.afresh) : finish(work.shrink(task.shrink, task.steps)))
+  return (task) => ('run' in task ? runAll(work, task.run, task.afresh) : atOnce(work.shrink(task.shrink, task.steps)))
 }
 
 function runAll(work: Work, plans: readonly Plan[], afresh = false): PackedResult[] {
   if (afresh) work.coverage.forget()
   return plans.map((plan) => {
-    const result = finish(work.run(plan))
+    const result = atOnce(work.run(plan))
     return { ...result, histograms: result.histograms.map((histogram) => histogram.packed()) }
   })
 }
-
-/** Does work without pauses, because the thread has nothing else to do. */
-const finish = <T>(work: Generator<undefined, T>): T => pure(() => runToEnd(work))
 
 /** @param ask sends a task to {@link serveRunner} */
 export const remoteRunner = (ask: (task: Task) => Promise<object>): Runner => ({

@@ -5,14 +5,14 @@ import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
 import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
 import type { RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
 import { hooks } from '../../../engine/code/hooks.js'
-import { substitutionsOf } from '../../../engine/confinement/index.js'
+import { type Hurriable, substitutionsOf, unlessLate } from '../../../engine/confinement/index.js'
 import { MachineError, skippedWarnings } from '../../../engine/semantics/index.js'
 import { attachRun } from '../../../engine/traces/writer.js'
 import type { HdrHistogram } from '../metrics/histogram.js'
 import { closeUpOf, maxRecorded, traceOfRun } from '../record/closeUp.js'
 import type { Effect, Subject } from '../record/effects.js'
 import { numbersOf, recordOf, summaryOf } from '../record/record.js'
-import { Run } from '../run/run.js'
+import { eventsPerYield, Run } from '../run/run.js'
 import { type Options, Setting } from '../setting.js'
 import { Effort } from '../shrinking/effort.js'
 import { type Recorded, type SmallTrace, shrunk } from '../shrinking/shrinking.js'
@@ -59,9 +59,6 @@ export interface Shrunken {
   /** Number of steps that were tried. */
   readonly spent: number
 }
-
-/** Number of events between yields to the event loop. It is small, so that a run of slow steps can be stopped in time. */
-const eventsPerYield = 32
 
 export class Work {
   readonly setting: Setting
@@ -132,7 +129,7 @@ export class Work {
   }
 
   /** Adds finer samples and the steps to the record of a run, if it needs them. */
-  *closeUp(plan: Plan, record: RunRecord): Generator<undefined, RunRecord> {
+  *closeUp(plan: Plan, record: RunRecord): Hurriable<RunRecord> {
     const setting = this.#settingOf(plan)
     const wanted = closeUpOf(setting, record)
     if (!wanted) return record
@@ -146,16 +143,17 @@ export class Work {
     const scenes = again.scenes.map((scene, at) => (scene.pictures ? scene : record.scenes[at]))
     const closer = { ...record, ...again, scenes }
     run.log.recorded = run.log.recorded?.filter(({ at }) => at <= run.time)
-    const trace = yield* traceOfRun(run)
+    const trace = yield* unlessLate(traceOfRun(run))
     return trace ? { ...closer, trace } : closer
   }
 
   /** @param steps maximum number of steps that may be tried */
-  *shrink({ plan, run, property }: Shrinking, steps: number): Generator<undefined, Shrunken> {
+  *shrink({ plan, run, property }: Shrinking, steps: number): Hurriable<Shrunken> {
     const effort = new Effort(property, steps)
     this.effort = effort
+    if (this.options.signal?.aborted) effort.stop()
     const known = plan.number === 0 ? this.#known.get(property) : undefined
-    const small = yield* shrunk(this.#settingOf(plan), run, property, effort, known)
+    const small = yield* unlessLate(shrunk(this.#settingOf(plan), run, property, effort, known))
     this.effort = undefined
     return { small, spent: effort.spent }
   }

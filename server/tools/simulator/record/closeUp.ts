@@ -67,7 +67,7 @@ export function* traceOfRun(run: Run): Generator<undefined, Trace | undefined> {
   if (!actions || run.memory.model.localStates.readsClocks) return undefined
   try {
     const schedule = scheduleOf(run, walked, actions)
-    const taken = schedule.taken(actions)
+    const taken = yield* schedule.taken(actions)
     const steps = actions.filter(({ type }) => type !== 'world' && type !== 'partition')
     if (taken.actions.length < steps.length) return undefined
     const text = 'One simulated run. Other seeds may give other runs.'

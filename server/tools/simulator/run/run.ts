@@ -68,6 +68,9 @@ export interface RunData {
 /** Bounds the cost of a deadline that is far longer than the run. @param events those within the duration */
 const maxOvertimeEvents = (events: number): number => 1_000_000 + 10 * events
 
+/** Number of events between yields to the event loop. It is small, so that a run of slow steps can be stopped in time. */
+export const eventsPerYield = 32
+
 export class Run {
   now = 0
   ended: 'duration' | 'violation' | 'nothing left' | 'goal' | 'cancelled' | undefined

@@ -157,7 +157,7 @@ export class Schedule {
   }
 
   /** Takes the actions that can be taken, up to the violation. @returns `undefined` if there is no violation */
-  violating(wanted: readonly Happening[]): Taken | undefined {
+  *violating(wanted: readonly Happening[]): Generator<undefined, Taken | undefined> {
     const judge = this.#judge
     judge.restart()
     this.start()
@@ -181,6 +181,7 @@ export class Schedule {
       if (judge.state(after.configuration, after.locals, after.network).length > 0)
         return { actions, coded, said: this.#saidIn(after.locals) }
       before = after
+      yield
     }
     return undefined
   }
@@ -196,13 +197,18 @@ export class Schedule {
   }
 
   /** Takes the actions that can be taken, and leaves out the others. */
-  taken(wanted: readonly Happening[]): Taken {
+  *taken(wanted: readonly Happening[]): Generator<undefined, Taken> {
     this.start()
-    const found = wanted.flatMap((action) => {
-      const coded = this.take(action)?.coded
-      return coded ? [{ action, coded }] : []
-    })
-    return { actions: found.map(({ action }) => action), coded: found.map(({ coded }) => coded) }
+    const actions: Happening[] = []
+    const coded: CodedAction[] = []
+    for (const action of wanted) {
+      const taken = this.take(action)?.coded
+      if (!taken) continue
+      actions.push(action)
+      coded.push(taken)
+      yield
+    }
+    return { actions, coded }
   }
 
   /**

@@ -53,7 +53,7 @@ export function* shownRun(
   if (missed?.deadline) {
     const visited = [...taken.map((step) => step.from), from].map((state) => vectorsOf(states, state))
     const run = { model, property, states: visited, coded, actions: [], observed: [] }
-    trace = withDeadlineReason(trace, run, missed.deadline.predicate)
+    trace = yield* withDeadlineReason(trace, run, missed.deadline.predicate)
   }
   const first = trace.part?.before ?? 0
   const timed = trace.steps.map((step, index) => ({ ...step, time: toMillis(steps[first + index].at) }))

@@ -16,7 +16,7 @@ import { chosenAtStart, isAboutMessage, outcomeIn } from '../../../engine/semant
 import { startText } from '../../../engine/traces/writer.js'
 import { limitOf } from '../judging/deadlines.js'
 import type { Happening } from '../record/eventLog.js'
-import { Run } from '../run/run.js'
+import { eventsPerYield, Run } from '../run/run.js'
 import type { Start } from '../run/start.js'
 import { toMicros, toMillis } from '../run/time.js'
 import { type Options, Setting } from '../setting.js'
@@ -98,8 +98,8 @@ function* smallTrace(
     if (after) return { ...after, steps }
   }
   const schedule = scheduleOf(first, property, small.actions)
-  const violating = isSafety && schedule.violating(small.actions)
-  const taken = violating || schedule.taken(small.actions)
+  const violating = isSafety && (yield* schedule.violating(small.actions))
+  const taken = violating || (yield* schedule.taken(small.actions))
   const text = `${textOf(small)}${leftOutText(first, small)}`
   const isOverdue = !violating && propertyOf(protocol, property)?.kind === 'monitor'
   const deadline = first.setting.options.deadlines?.[property]
@@ -130,7 +130,7 @@ function* timelessRun(
   property: string,
 ): Generator<undefined, SmallTrace['timeless']> {
   const schedule = scheduleOf(first, property, first.actions)
-  const taken = schedule.violating(actions)
+  const taken = yield* schedule.violating(actions)
   if (!taken || hasManyOutcomes(taken)) return undefined
   const trace = yield* shownRun(schedule, actions, taken, textOf(first, taken.said))
   return trace && { trace: withoutTimes(trace), actions }
@@ -160,7 +160,7 @@ function* untimedViolationOf(
 ): Generator<undefined, Taken | undefined> {
   if (effort.isOver) return undefined
   const schedule = scheduleOf(first, property, first.actions)
-  const found = schedule.violating(first.actions)
+  const found = yield* schedule.violating(first.actions)
   const fixed = new Set(first.actions.slice(0, first.prefixLength))
   return found && (yield* withFewerActions(schedule, found, fixed, effort))
 }
@@ -174,7 +174,7 @@ function* inTime(
   const { setting } = first
   const asked = renumbered(setting, few)
   const schedule = scheduleOf(first, property, asked)
-  const found = schedule.violating(asked)
+  const found = yield* schedule.violating(asked)
   if (found?.actions.length !== asked.length) return undefined
   const moments = momentsOf(setting, schedule, asked)
   if (!moments) return undefined
@@ -276,11 +276,11 @@ function* withFewerActions(
   let best = all
   effort.found(all.actions.length)
   const prefix = all.actions.filter((action) => fixed.has(action))
-  const attempt = (wanted: readonly Happening[]): void => {
+  function* attempt(wanted: readonly Happening[]): Generator<undefined, void> {
     const actions = [...prefix, ...wanted.filter((action) => !fixed.has(action))]
     if (wanted.length < best.actions.length && actions.length === best.actions.length) return
     effort.spend(actions.length)
-    const found = schedule.violating(actions)
+    const found = yield* schedule.violating(actions)
     if (!found || found.actions.length > best.actions.length) return
     best = found
     effort.found(found.actions.length)
@@ -294,21 +294,21 @@ function* withFewerActions(
   for (const leaves of without) {
     if (effort.isHopeless) break
     const rest = best.actions.filter((action) => !leaves(action))
-    if (rest.length < best.actions.length) attempt(rest)
+    if (rest.length < best.actions.length) yield* attempt(rest)
     yield
   }
   for (const rest of shorterLists(() => best.actions, 'thorough')) {
     if (effort.isHopeless) break
-    attempt(rest)
+    yield* attempt(rest)
     yield
   }
   // Fall back to the last action's causal past: in a long run, that removes far more than the budget allows one by one.
-  if (effort.isHopeless && !effort.isOver) attempt(pastOf(schedule, best.actions))
+  if (effort.isHopeless && !effort.isOver) yield* attempt(yield* pastOf(schedule, best.actions))
   // A duplicate whose second copy has no effect can be an ordinary delivery.
   for (let place = 0; place < best.actions.length && !effort.isOver; place++) {
     const action = best.actions[place]
     if (action.type === 'duplicate' && !fixed.has(action))
-      attempt(best.actions.with(place, { ...action, type: 'deliver' }))
+      yield* attempt(best.actions.with(place, { ...action, type: 'deliver' }))
     yield
   }
   return best
@@ -317,7 +317,7 @@ function* withFewerActions(
 const nodeOf = (action: Happening): number => ('node' in action ? action.node : 'to' in action ? action.to : -1)
 
 /** The last action and all actions that happened before it: at the same node, or by a message (Lamport 1978). */
-function pastOf(schedule: Schedule, actions: readonly Happening[]): readonly Happening[] {
+function* pastOf(schedule: Schedule, actions: readonly Happening[]): Generator<undefined, readonly Happening[]> {
   const before: (readonly number[])[] = []
   const last = new Map<number, number>()
   const sent = new Map<number, number>()
@@ -329,6 +329,7 @@ function pastOf(schedule: Schedule, actions: readonly Happening[]): readonly Hap
     before.push(earlier.filter((each) => each !== undefined))
     last.set(node, place)
     for (const envelope of step?.sent ?? []) sent.set(envelope, place)
+    yield
   }
   const past = new Set([actions.length - 1])
   for (const place of past) for (const earlier of before[place] ?? []) past.add(earlier)
@@ -351,10 +352,8 @@ export interface Recorded {
   readonly text: string
 }
 
-/** Number of events between yields to the event loop. */
-const eventsPerYield = 1024
-/** Number of events after which a run is given up if shrinking was stopped. */
-const maxAfterStop = 200_000
+/** The run is tested for its violation after so many batches of events. */
+const batchesPerTest = 32
 
 /**
  * Repeats a run up to the violation.
@@ -372,9 +371,7 @@ export function* recorded(
   const run = new Run(setting, seed, false, { recorded: [] })
   const violation = () => run.violations.find((each) => each.property === property)
   while (!run.ended && !violation() && run.now <= until) {
-    if (effort.isStopped && run.log.count + run.overtimeEvents > maxAfterStop) return undefined
-    run.advance(eventsPerYield)
-    yield
+    for (let batch = 0; batch < batchesPerTest && !run.ended; batch++, yield) run.advance(eventsPerYield)
   }
   effort.spend(run.log.count + run.overtimeEvents)
   const found = violation()

@@ -1,5 +1,6 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
+import { atOnce } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { isOfPathsIn, Liveness, planOf } from '../../../../server/engine/search/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
@@ -21,7 +22,9 @@ export function searchedLinks(protocol: Protocol, states: number, precision: Pre
   const liveness = new Liveness(search)
   const ruledOut = propertiesOf(protocol).flatMap(([name, { demand }]) => {
     if (!search.done || task.hasDoubtfulCuts || task.abandoned.has(name) || found.includes(name)) return []
-    return !isOfPathsIn(model, name) || pathVerdict(liveness, name, demand!, undefined).verdict === 'holds' ? name : []
+    return !isOfPathsIn(model, name) || atOnce(pathVerdict(liveness, name, demand!, undefined)).verdict === 'holds'
+      ? name
+      : []
   })
   return { search, found, ruledOut }
 }

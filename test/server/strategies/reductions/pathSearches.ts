@@ -5,7 +5,7 @@ import type { PropertyReport } from '../../../../server/common/wire/report.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
-import { ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
+import { atOnce, ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { directSearch, Liveness, type Search } from '../../../../server/engine/search/index.js'
 import { livenessIn } from '../../../../server/engine/search/plan.js'
@@ -55,7 +55,7 @@ const isViolated = ({ violations, traps, search }: Liveness, name: string): bool
 function reportOn(liveness: Liveness, name: string): Pick<PropertyReport, 'verdict' | 'trace'> {
   if (liveness.search.findings.some(({ property }) => property === name)) return { verdict: 'violated' }
   const [, { demand }] = propertiesOf(liveness.search.model.protocol).find(([other]) => other === name)!
-  return pathVerdict(liveness, name, demand!, liveness.search.done ? undefined : 'The search was cut.')
+  return atOnce(pathVerdict(liveness, name, demand!, liveness.search.done ? undefined : 'The search was cut.'))
 }
 
 const verdictOn = (liveness: Liveness, name: string): string =>

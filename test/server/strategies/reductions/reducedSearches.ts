@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { ForgottenOrders, now, pure, restartFor } from '../../../../server/engine/confinement/index.js'
+import { atOnce, ForgottenOrders, now, pure, restartFor } from '../../../../server/engine/confinement/index.js'
 import type { Finding } from '../../../../server/engine/properties/index.js'
 import type { Limits } from '../../../../server/engine/search/limits.js'
 import type { Reductions } from '../../../../server/engine/search/options.js'
@@ -65,12 +65,14 @@ function resultOf(search: Search) {
   const { configurations: _, ...counts } = search.result.counts
   const traces = search.findings.map((found) => [
     found.property,
-    traceOf(
-      search,
-      found,
-      'violation',
-      '',
-      pure(() => chosenRun(search, found)),
+    atOnce(
+      traceOf(
+        search,
+        found,
+        'violation',
+        '',
+        pure(() => chosenRun(search, found)),
+      ),
     ),
   ])
   return { counts, levelEnds: search.levelEnds, ...search.reductions, traces: Object.fromEntries(traces) }

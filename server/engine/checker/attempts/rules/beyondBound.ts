@@ -4,7 +4,7 @@ import { guaranteesOf } from '../../../../common/wire/guarantees.js'
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { plural } from '../../../../common/wire/text/amounts.js'
 import { distanceText } from '../../../../common/wire/trace/reason.js'
-import { pure, substitutionsOf } from '../../../confinement/index.js'
+import { atOnce, pure, substitutionsOf } from '../../../confinement/index.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
 import { Model } from '../../../semantics/index.js'
@@ -113,7 +113,7 @@ export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: num
 function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckReport {
   const { run, finding } = shown
   const { property } = finding
-  const trace = traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding))
+  const trace = atOnce(traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding)))
   const steps = plural(trace.steps.length, 'step')
   const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
   if (exceeds === 'declared') {

@@ -9,7 +9,7 @@ import { withOpenLimits } from '../../../../common/wire/text/smallPrint.js'
 import { nodesAfter } from '../../../../common/wire/trace/presentState.js'
 import { sentencesOf } from '../../../../common/wire/trace/reason.js'
 import type { Trace } from '../../../../common/wire/trace/trace.js'
-import { pure, substitutionsOf } from '../../../confinement/index.js'
+import { atOnce, pure, substitutionsOf } from '../../../confinement/index.js'
 import { propertiesOf, propertyOf } from '../../../properties/index.js'
 import {
   FailureSearch,
@@ -88,7 +88,7 @@ function statesToVisit({ statistics: { distinct, complete, reductions }, limits 
 function traceOfFailure({ makeRun }: FoundFailure): Trace {
   const shown = pure(makeRun)
   const { model } = shown.run
-  const trace = traceWriter().traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding))
+  const trace = atOnce(traceWriter().traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding)))
   return { ...trace, text: trace.text + roundingText({ model, stepFacts: stepFactsOf(model) }) }
 }
 
@@ -180,6 +180,6 @@ function* seekRun(error: Error, { protocol }: Attempt): Proposals<void> {
   if (found)
     traceWriter().attachRun(
       error,
-      traceWriter().plainTraceOf(found.run, '', pathTo(found.run.states, found.finding.state), ''),
+      atOnce(traceWriter().plainTraceOf(found.run, '', pathTo(found.run.states, found.finding.state), '')),
     )
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
-import { pure } from '../../../../../server/engine/confinement/index.js'
+import { atOnce, pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { ContentIndex } from '../../../../../server/engine/search/contentRuns/contentIndex.js'
 import { Endings, firstStep } from '../../../../../server/engine/search/contentRuns/endings.js'
@@ -72,7 +72,7 @@ function tracesOf(search: CoreSearch) {
       const isGoal = search.model.protocol.properties[finding.property].kind === 'reachable'
       return [
         finding.property,
-        { ...traceOf(search, finding, isGoal ? 'witness' : 'violation', '', shown), shortest: true },
+        { ...atOnce(traceOf(search, finding, isGoal ? 'witness' : 'violation', '', shown)), shortest: true },
       ]
     }),
   )

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { auditsOf } from '../../../../../server/audits/index.js'
 import { reportOf } from '../../../../../server/engine/checker/report.js'
-import { pure } from '../../../../../server/engine/confinement/index.js'
+import { atOnce, pure } from '../../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../../server/engine/search/assemble.js'
 import { Components } from '../../../../../server/engine/search/core/components.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
@@ -66,7 +66,7 @@ function report(search: Search, limits: Limits) {
   const ended = { search: undefined, paths: undefined }
   const finished = { search, options: limits, ended, seconds: 1 }
   const audits = auditsOf(search.model.protocol, false)
-  const { properties, statistics, limits: cut } = reportOf(finished, liveness, minimiser.runs, audits)
+  const { properties, statistics, limits: cut } = atOnce(reportOf(finished, liveness, minimiser.runs, audits))
   const { configurations: _, memoryBytes: __, ...counts } = statistics
   const told = Object.entries(properties).map(([name, { verdict, trace }]) =>
     // If several loops have stems of equal length, the trace shows any of them.

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assign, createMachine } from 'xstate'
 import { nodesOf, type Protocol, protocol } from '../../../../../protocols/model/index.js'
-import { ForgottenOrders, now, pure, Slices } from '../../../../../server/engine/confinement/index.js'
+import { atOnce, ForgottenOrders, now, pure, Slices } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
 import type { Plan } from '../../../../../server/engine/search/plan.js'
@@ -47,12 +47,14 @@ async function outcome(plan: Partial<Plan>, interrupt: (search: CoreSearch, imag
     assert.ok(!search.done)
     search = pure(() => interrupt(search, image))
     await runUntil(search, Number.POSITIVE_INFINITY)
-    const trace = traceOf(
-      search,
-      search.findings[0]!,
-      'violation',
-      '',
-      await new Slices().run(search.chooseRun(search.findings[0]!)),
+    const trace = atOnce(
+      traceOf(
+        search,
+        search.findings[0]!,
+        'violation',
+        '',
+        await new Slices().run(search.chooseRun(search.findings[0]!)),
+      ),
     )
     replay(declared, trace)
     return { states: search.states.size, generated: search.generated, usedDisk: search.store.files.peakBytes > 0 }

@@ -1,0 +1,234 @@
+/** Interrupts checks and simulations at many moments of their work. Counted work marks a moment, and no clock. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assign, createMachine, enqueueActions } from 'xstate'
+import { type Protocol, protocol, send, steady, workload } from '../../../../protocols/model/index.js'
+import { reportText } from '../../../../server/common/text/report.js'
+import type { CheckProgress, CheckReport } from '../../../../server/common/wire/report.js'
+import { workDone } from '../../../../server/common/wire/workDone.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { check, checkWith } from '../../../../server/engine/checker/check.js'
+import { isLateFor, now, pure } from '../../../../server/engine/confinement/index.js'
+import { planOf } from '../../../../server/engine/search/index.js'
+import { maxValuesPerStep } from '../../../../server/engine/search/schedules/slices.js'
+import { Model } from '../../../../server/engine/semantics/index.js'
+import { simulate } from '../../../../server/tools/simulator/simulate.js'
+import { searchOf } from '../../strategies/searches.js'
+
+const work = () => workDone.xstateRuns + workDone.codePaths + workDone.expansions + workDone.simulatedEvents
+
+/**
+ * A signal that aborts when it is first read after a moment.
+ *
+ * @param isLate does the interrupted work find its grace used up?
+ */
+function signalWhen(hasCome: () => boolean, isLate = false): AbortSignal {
+  const controller = new AbortController()
+  let isAborted = false
+  const get = () => {
+    if (isAborted || !hasCome()) return isAborted
+    isAborted = true
+    controller.abort()
+    while (isLate && !isLateFor(controller.signal));
+    return true
+  }
+  return Object.defineProperty(controller.signal, 'aborted', { get })
+}
+
+function signalAfter(amount: number, isLate = false): AbortSignal {
+  const start = work()
+  return signalWhen(() => work() - start >= amount, isLate)
+}
+
+async function workOf<T>(task: () => Promise<T>): Promise<[number, T]> {
+  const start = work()
+  const result = await task()
+  return [work() - start, result]
+}
+
+const wrapping = (size: number) =>
+  protocol({
+    name: 'It wraps',
+    nodes: {
+      clock: {
+        machine: createMachine({
+          context: { seq: 0 },
+          initial: 'on',
+          states: {
+            on: {
+              after: {
+                100: {
+                  target: 'on',
+                  reenter: true,
+                  actions: assign({ seq: ({ context }) => (context.seq + 1) % size }),
+                },
+              },
+            },
+          },
+        }),
+      },
+    },
+    properties: ({ always, step, eventually }) => ({
+      small: always(({ clock }) => clock[0].context.seq < 3),
+      rises: step((before, after) => after.clock[0].context.seq >= before.clock[0].context.seq),
+      negative: eventually(({ clock }) => clock[0].context.seq < 0),
+    }),
+  })
+
+const lengthOf = ({ trace }: CheckReport['properties'][string]) => trace?.part?.of ?? trace?.steps.length
+
+test('a check that is interrupted at any moment keeps each violation that it has found', async () => {
+  const size = 3000
+  const options = { threads: 1, reductions: 'none' } as const
+  const [total] = await workOf(() => check(wrapping(size), options))
+  const cut = new Set<string>()
+  for (let tenths = 1; tenths < 10; tenths++) {
+    const report = await check(wrapping(size), { ...options, signal: signalAfter((total * tenths) / 10, true) })
+    const { small, rises, negative } = report.properties
+    assert.deepEqual([small.verdict, lengthOf(small)], ['violated', 3])
+    assert.notEqual(negative.verdict, 'holds')
+    if (report.statistics.complete) assert.equal(rises.verdict, 'violated')
+    if (rises.verdict !== 'unknown') assert.equal(lengthOf(rises), size)
+    for (const [name, { trace }] of Object.entries(report.properties)) {
+      if (!trace?.part) continue
+      cut.add(name)
+      assert.deepEqual(trace.steps.at(-1)!.nodes.clock1.context, { seq: 0 })
+      assert.match(reportText(report), /Of\s+3,000\s+steps\s+the\s+last\s+50/)
+    }
+  }
+  assert.deepEqual([...cut].sort(), ['negative', 'rises'])
+})
+
+test('the machines do not repeat all of a long counterexample, and no progress report carries it', async () => {
+  const size = 20_000
+  const whole = wrapping(size)
+  const wraps = { ...whole, properties: { rises: whole.properties.rises } } as unknown as Protocol
+  const seen: CheckProgress[] = []
+  const { xstateRuns } = workDone
+  const report = await checkWith({ thresholds: { ...thresholds, earlySeconds: 0 } }, wraps, {
+    threads: 1,
+    reductions: 'none',
+    progress: (now) => seen.push(now),
+  })
+  assert.equal(report.properties.rises.trace?.steps.length, size)
+  assert.ok(workDone.xstateRuns - xstateRuns < size / 2, `${workDone.xstateRuns - xstateRuns}`)
+  assert.ok(seen.every(({ verdicts }) => !verdicts?.rises?.trace))
+})
+
+/** Each message makes its receiver's queue twice as long, and so does the next round. */
+const echoing = protocol({
+  name: 'Echoes',
+  nodes: {
+    member: {
+      count: 2,
+      machine: createMachine({
+        types: {} as { input: { peers: readonly string[] }; events: { type: 'gossip'; queue: number[] } },
+        context: ({ input }) => ({ peer: input.peers[0], queue: [1] }),
+        initial: 'on',
+        states: {
+          on: {
+            after: {
+              200: {
+                target: 'on',
+                reenter: true,
+                actions: enqueueActions(({ context: { peer, queue }, enqueue }) =>
+                  enqueue(send(peer, { type: 'gossip', queue })),
+                ),
+              },
+            },
+            on: { gossip: { actions: assign({ queue: ({ context, event }) => [...context.queue, ...event.queue] }) } },
+          },
+        },
+      }),
+    },
+  },
+  properties: ({ eventually }) => ({ quiet: eventually(({ member }) => member[0].context.queue.length === 0) }),
+}) as unknown as Protocol
+
+for (const isSystematic of [false, true]) {
+  const options = { order: 'hunt', takesTurns: true, ...(isSystematic && { isSystematic }) } as const
+  const name = isSystematic ? 'the search of all mishaps' : 'a hunt'
+
+  test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {
+    pure(() => {
+      const model = new Model(echoing)
+      const search = searchOf(model, options, planOf(model, options))
+      let most = 0
+      for (let [slices, hasEnded] = [0, false]; slices < 150 && !hasEnded; slices++) {
+        const [{ visits }, { computed }] = [model.values, model.localStates]
+        hasEnded = search.run(now, 0)
+        assert.ok(model.localStates.computed - computed <= 8)
+        most = Math.max(most, model.values.visits - visits)
+      }
+      assert.ok(most > maxValuesPerStep && most < 4 * maxValuesPerStep, `${most}`)
+    })
+  })
+
+  test(`${name} pauses at the same place, however short its slices are`, () => {
+    const [short, long] = [0, Number.POSITIVE_INFINITY].map((until) =>
+      pure(() => {
+        const model = new Model(wrapping(500) as unknown as Protocol)
+        const search = searchOf(model, options, planOf(model, options))
+        search.pauseAbove = 20_000
+        while (!search.isPaused && !search.run(now, until));
+        return [search.generated, search.schedule.work, search.schedule.scope]
+      }),
+    )
+    assert.deepEqual(short, long)
+  })
+}
+
+const log = (limit: number) =>
+  protocol({
+    name: 'A log',
+    nodes: {
+      server: {
+        machine: createMachine({
+          types: {} as { context: { sum: number }; events: { type: 'write'; value: number } },
+          context: { sum: 0 },
+          on: { write: { actions: assign({ sum: ({ context, event }) => context.sum + Math.sign(event.value + 1) }) } },
+        }),
+      },
+    },
+    properties: ({ always }) => ({ short: always(({ server }) => server[0].context.sum < limit) }),
+  })
+
+const writes = (perSecond: number) =>
+  workload.open({
+    to: 'server',
+    arrivals: steady(perSecond),
+    event: ({ number }) => ({ type: 'write', value: number }),
+  })
+
+test('a simulation that is interrupted at any moment after its violation reports it', async () => {
+  const limit = 1500
+  const options = { workload: writes(1000), shortest: 0, shrink: 20_000 }
+  const [total] = await workOf(() => simulate(log(limit), options))
+  for (const isLate of [false, true]) {
+    for (let fifths = 0; fifths < 5; fifths++) {
+      const [start, events] = [work(), workDone.simulatedEvents]
+      const hasCome = () => workDone.simulatedEvents - events >= limit && work() - start >= (total * fifths) / 5
+      const signal = signalWhen(hasCome, isLate)
+      const { properties } = await simulate(log(limit), { ...options, signal })
+      assert.ok(signal.aborted)
+      assert.equal(properties.short.judgement, 'violated')
+      assert.equal(properties.short.causes?.[0].seed, 1)
+    }
+  }
+})
+
+test('an interruption keeps the violation of a later run that is still going on', async () => {
+  const unlucky = workload.open({
+    to: 'server',
+    arrivals: steady(1000),
+    event: ({ number, chance }) => ({ type: 'write', value: number === 0 && chance < 0.5 ? 0 : -1 }),
+  })
+  const options = { workload: unlucky, stop: false, shortest: 0 }
+  const { runs } = await simulate(log(1), { ...options, runs: 20, duration: 5 })
+  const isViolating = (at: number) => runs[at].violations.length > 0
+  const { seed } = runs.find((_, at) => !isViolating(at) && isViolating(at + 1))!
+  const [duration, events] = [30_000, workDone.simulatedEvents]
+  const signal = signalWhen(() => workDone.simulatedEvents - events > duration + 100)
+  const { properties } = await simulate(log(1), { ...options, seed, runs: 1000, duration, signal })
+  assert.equal(properties.short.seeds[0], seed + 1)
+})
