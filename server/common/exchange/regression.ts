@@ -34,7 +34,7 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
       ? []
       : [`// The stem and one round of the loop, which begins after step ${trace.loop}.`]),
     'await replay(',
-    `  ${protocol},`,
+    `  ${protocolOf(trace, protocol)},`,
     '  [',
     ...[...starts, ...steps].map((text) => `    ${text},`),
     '  ],',
@@ -50,6 +50,12 @@ export const titleOf = (name: string): string => `// ${name.replace(/\s+/g, ' ')
 /** The field `simulated` of a trace. In reports up to release 0.7.0, only its times and its stall tell. */
 export const replayabilityIn = ({ simulated, steps, stall }: Trace): Trace['simulated'] =>
   simulated ?? (steps.every(({ time }) => time === undefined) ? undefined : stall ? 'unreplayable' : 'approximate')
+
+/** The protocol that has the run. @param declared an expression */
+function protocolOf({ variant }: Trace, declared: string): string {
+  if (!variant) return declared
+  return `${/^[\w$.]+$/.test(declared) ? declared : `(${declared})`}.with(${literal(variant)})`
+}
 
 /** The option that gives the steps of a trace their own length of a tick, if they need it. */
 const tickOf = ({ tick }: Trace): string[] => (tick ? [`tick: ${tick}`] : [])

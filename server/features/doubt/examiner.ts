@@ -5,6 +5,7 @@ import { unlessThrown } from '../../common/wire/errors.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { plural } from '../../common/wire/text/amounts.js'
+import { toJson } from '../../common/wire/text/json.js'
 import { messagesOf, writtenStep } from '../../common/wire/trace/actions.js'
 import type { JsonValue, Trace } from '../../common/wire/trace/trace.js'
 import { type CheckOptions, checkWith } from '../../engine/checker/index.js'
@@ -153,7 +154,8 @@ export class Examiner {
         ...this.watching,
       }),
     )
-    if (!mutant) return { ...result, trace, infected }
+    const variant = varied?.kind === 'fault' && { variant: toJson(varied.changes) }
+    if (!mutant) return { ...result, trace: trace && { ...trace, ...variant }, infected }
     const run = trace && runOf(trace)
     // The search of the original may have ended before it reached this run.
     if (run && variation !== undefined && (await inTask(() => replayed(original, options.only, [run]))) !== undefined)

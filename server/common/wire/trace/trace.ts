@@ -416,6 +416,8 @@ export interface Trace {
    * the steps, as a missed deadline does.
    */
   readonly simulated?: 'replayable' | 'approximate' | 'unreplayable'
+  /** The argument of `with` that gives the protocol a fault which it leaves out, if `doubt` has found the run with that. */
+  readonly variant?: JsonValue
   /** Nodes in the order of their declaration. Each is a lane of the diagram. */
   readonly nodes: readonly { readonly id: NodeId; readonly role: string }[]
   /** The nodes that are services. Only set if all others are handlers: the diagram then has a column for each run. */

@@ -7,7 +7,7 @@ import { propertyOf } from '../../../engine/properties/index.js'
 import { inputsOf } from '../../../engine/semantics/index.js'
 import type { Happening } from '../record/eventLog.js'
 
-/** The field `simulated` of a trace whose last step shows its violation. @param declared the simulated protocol */
+/** The field `simulated` of a trace that misses no deadline. @param declared the simulated protocol */
 export function replayabilityOf(declared: Protocol, trace: Trace, actions: readonly Happening[]): Trace['simulated'] {
   const events = actions.flatMap((action) => (action.type === 'input' ? [action.event] : []))
   // A replay that allows one restart allows all, and a node that may restart is no deadlock.
@@ -15,7 +15,8 @@ export function replayabilityOf(declared: Protocol, trace: Trace, actions: reado
     propertyOf(declared, trace.property)?.decidedBy === 'deadlock' &&
     actions.some(({ type }) => type === 'restart') &&
     Object.values(nodesAfter(trace, trace.steps.length)).some(({ up, absent }) => !up && !absent)
-  if (trace.part || endsWithRestartLeft || !events.every(isPlain)) return 'unreplayable'
+  // The checker's shorter run may be a loop, which is fair only because its model lacks the inputs that the run did not get.
+  if (trace.part || trace.loop !== undefined || endsWithRestartLeft || !events.every(isPlain)) return 'unreplayable'
   const guarded = inputsOf(declared).flatMap(({ when, event }) => (when ? event.type : []))
   const isExact = declared.timing.kind === 'asynchronous' && !events.some(({ type }) => guarded.includes(type))
   return isExact ? 'replayable' : 'approximate'

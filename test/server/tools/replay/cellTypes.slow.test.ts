@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { steady, workload } from '../../../../protocols/model/index.js'
+import { steady, synchronous, workload } from '../../../../protocols/model/index.js'
 import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import { sourceOf } from '../../../../server/common/wire/text/expressions.js'
+import { toJson } from '../../../../server/common/wire/text/json.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { regressionText } from '../../../../server/runtime/language/keptRun.js'
 import { TypeService } from '../../../../server/runtime/language/types/typeServiceThread.js'
@@ -44,6 +45,7 @@ async function writtenCells(): Promise<string[]> {
     { property: 'no unhandled error' },
     { property: 'no unhandled error', simulated: 'unreplayable' },
     { purpose: 'witness', tick: 5 },
+    { variant: toJson({ timing: synchronous({ delta: 5 }), faults: { crash: { max: 1, midStep: true } } }) },
     { initial: { ...first.initial, isOneOfTooMany: true, chosen: { client1: [{ random: 0.5 }] } } },
   ]
   const nested = fc.sample(oddValue, { seed: seedOr(1), numRuns: 300 }).map((value) => ({

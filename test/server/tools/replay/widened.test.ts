@@ -14,6 +14,7 @@ import {
 import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { check } from '../../../../server/engine/checker/index.js'
+import { doubt } from '../../../../server/features/doubt/doubt.js'
 import { replay } from '../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../server/tools/simulator/index.js'
 import { cellOf, runCell } from '../../../oracles/laws/support/cells.js'
@@ -76,7 +77,7 @@ test('a crash or a partition that the protocol does not declare is no fix, but s
     ...some,
     { crash: 'server1' },
   ])) {
-    assert.equal((await replay(store([]), steps, { regression: 'kept' })).properties.kept.verdict, 'violated')
+    assert.equal((await replay(store([]), steps, { regression: 'kept' })).properties.kept?.verdict, 'violated')
     assert.equal((await replay(store(['value']), steps, { regression: 'kept' })).asExpected, true)
     assert.equal((await replay(store(['value']), steps)).asExpected, false)
   }
@@ -94,7 +95,7 @@ test('a value that was written as its JSON reads is no fix', async () => {
       { deliver: { type: 'store', value: written }, to: 'server1' },
     ]
     const { properties } = await replay(ledger('payload', [value], [value]), steps, { regression: 'sound' })
-    assert.equal(properties.sound.verdict, 'violated')
+    assert.equal(properties.sound?.verdict, 'violated')
   }
 })
 
@@ -103,6 +104,14 @@ test('a simulated payload is not taken for a declared one of which it is a part'
   const timeline = [{ at: 1, fault: 'input', node: 'client1', event: { type: 'put' } }] as const
   const [trace] = await counterexamplesOf(models[0], { duration: 100, timeline })
   assert.deepEqual(await passes(cellOf(trace), models), [false, true])
+})
+
+test('the cell of a run with a fault that `doubt` has added has that fault', async () => {
+  const models = [ledger('duplication', [2], [0, 1]), ledger('none', [2], [0, 1])]
+  const { faults } = await doubt(models[0], { threads: 1, wider: false })
+  const { trace } = faults.find(({ name }) => name === 'reordered messages')!
+  assert.match(cellOf(trace!), /model\.with\(\{ network: \{ order: 'unordered' \} \}\)/)
+  assert.deepEqual(await passes(cellOf(trace!), models), [false, true])
 })
 
 test('a stricter `when` is a fix', async () => {

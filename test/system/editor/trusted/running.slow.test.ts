@@ -77,6 +77,19 @@ describe('running cells', () => {
     assert.match(shownText(mended), /Step 1 of the run names the input \\"pull\\", which/)
   })
 
+  it('keeps a missed deadline as a cell that repeats its simulation @long', async () => {
+    const late = `import { simulate, within } from 'protocol-notebook'
+await simulate(lamp, { deadlines: { never: within(10, () => false) }, expect: { never: 'violated' }, only: ['never'] })`
+    const document = await showCells('late', lamp, late)
+    assert.equal((await runCell(document, 1)).executionSummary?.success, true)
+    await commands.executeCommand('protocolNotebook.addRegressionCell', { property: 'never', name: 'kept' })
+    await eventually('the cell is there', () => document.cellCount === 3 || undefined)
+    assert.match(document.cellAt(2).document.getText(), /^\/\/ kept\nawait simulate\(lamp, /)
+    const cell = await runCell(document, 2)
+    assert.equal(cell.executionSummary?.success, false)
+    assert.ok(shownTypes(cell).includes(outputKinds.simulation.mime))
+  })
+
   it('fails a cell whose check is not as expected @long', async () => {
     const document = await showCells('unexpected', lamp, 'await check(lamp)')
     const cell = await runCell(document, 1)
