@@ -6,7 +6,7 @@ import type { Capacity } from './capacity.js'
 import type { Budget, Faults, Input, Membership, Network } from './environment.js'
 import type { Fairness } from './fairness.js'
 import type { FigureKinds, Picture } from './pictures.js'
-import type { Observation, Property, PropertyKinds, SentEvent, View } from './properties.js'
+import type { NodeView, Observation, Property, PropertyKinds, SentEvent, View } from './properties.js'
 import type { ActorOptions, Meaning } from './roles/actors.js'
 import type { OneOf } from './roles/oneOf.js'
 import type { Delay, Timing } from './timing.js'
@@ -143,7 +143,11 @@ export interface Definition<R extends Machines, P extends string, MaxCrashes = n
   readonly capacity?: { readonly [name in NameOfNodes<keyof NoInfer<R> & string>]?: Capacity }
   /** Events from outside the protocol, by the role that receives them. Default: none. */
   readonly inputs?: {
-    readonly [K in keyof NoInfer<R>]?: readonly Input<OutsideEvent<EventFrom<R[K]>>, View<NoInfer<R>>>[]
+    readonly [K in keyof NoInfer<R>]?: readonly Input<
+      OutsideEvent<EventFrom<R[K]>>,
+      View<NoInfer<R>>,
+      NodeView<NoInfer<R>[K]>
+    >[]
   }
   /**
    * How often timers may fire in a run, by the name of the timer and counted over all nodes. A check leaves out the runs

@@ -156,21 +156,27 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
   readonly clockSkew?: { readonly drift: number; readonly nodes?: Targets<Role> }
 }
 
+/** The fields of all events of a union. TypeScript cannot tell which of them an input has declared. */
+type FieldsOf<E> = {
+  readonly [K in E extends unknown ? keyof E : never]: E extends unknown ? (K extends keyof E ? E[K] : never) : never
+}
+
 /**
  * An event from outside the protocol. It happens only while the machine has a transition for it, or where it makes an
  * `always` transition possible.
  */
-export interface Input<E, State = never> {
+export interface Input<E, State = never, Node = never> {
   /** The event that the machine gets. It has no `from`. With `anyNode(role)`, its payload ranges over nodes. */
   readonly event: E
   /** How often the event may happen in a run, counted over all nodes of the role. */
   readonly max: number | 'unbounded'
   /**
-   * Condition on the state of the protocol. The event happens only while it is true. Default: none.
+   * Condition on the state of the protocol, and on the `node` that would get the `event`. The event happens there only
+   * while it is true. In `event`, each `anyNode` is replaced by a node's id. Default: none.
    *
-   * @example when: ({ server }) => server.every((node) => node.matches('follower'))
+   * @example when: ({ server }, { node }) => server.every((other) => other.context.term <= node.context.term)
    */
-  when?(state: State): boolean
+  when?(state: State, input: { readonly node: Node; readonly event: E & FieldsOf<E> }): boolean
   /**
    * Makes this input fair by itself, at each node and for each event that `anyNode` stands for. Other inputs of its type
    * cannot stand in for it, as they can under `fairness.inputs`, which applies as well. Default: none.

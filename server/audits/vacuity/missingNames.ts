@@ -10,7 +10,7 @@ import { type AnyNode, memberOf, nameOf, stringOf } from '../../engine/code/synt
 import { type AnyStateNode, decidersOf, stateNodes } from '../../engine/confinement/index.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
-import { actorsOf, type Model, membersReadBy, type Question } from '../../engine/semantics/index.js'
+import { actorsOf, type Model, membersReadBy, type Question, slot } from '../../engine/semantics/index.js'
 import { functionsOf } from '../../engine/traces/index.js'
 import { gapsOf } from './exercised.js'
 import { Vocabulary } from './vocabulary.js'
@@ -26,8 +26,17 @@ export class MissingNames {
 
   /** What `within`, a `when` or a machine lacks concerns every property. */
   of(name: string, property: KnownProperty): Untested[] {
-    const { protocol, inputs } = this.model
-    const bounds = new Set([unprepared(protocol).within, protocol.initially, ...inputs.map(({ when }) => when)])
+    const { protocol, inputs, conditions } = this.model
+    // One node and one event show what a declaration reads.
+    const whens = inputs.flatMap(({ budget }, input) =>
+      budget === slot.inputs + input
+        ? conditions
+            .numbersOf(input)
+            .slice(0, 1)
+            .map((each) => conditions.at(each).predicate)
+        : [],
+    )
+    const bounds = new Set([unprepared(protocol).within, protocol.initially, ...whens])
     this.#ofBounds ??= [
       ...missingStates(this.model, (asker) => propertiesOf(protocol).every(([own]) => own !== asker), [...bounds]),
       ...[...bounds].flatMap((bound) => (bound ? this.#readBy(bound) : [])),

@@ -83,6 +83,7 @@ export {
   refuseConnections,
 } from './environment/connections.js'
 export { withoutAliasing } from './environment/durableAliases.js'
+export { anyOf, type InputCondition, InputConditions } from './environment/inputConditions.js'
 export { messagesView } from './environment/messagesView.js'
 export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
 export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'

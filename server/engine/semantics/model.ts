@@ -18,6 +18,7 @@ import { CallNumbers, carriersOf } from './actors/callNumbers.js'
 import { Coverage } from './coverage.js'
 import { type Relative, RelativeNumbers } from './displacement/relative.js'
 import { Connections, connectedPeers, overlapsOf } from './environment/connections.js'
+import { InputConditions } from './environment/inputConditions.js'
 import { type Discipline, Envelopes, Mailboxes } from './environment/network.js'
 import { Queues } from './environment/queues.js'
 import { Starts } from './environment/starts.js'
@@ -52,6 +53,7 @@ export class Model {
   /** `undefined` if the network has none. */
   readonly connections: Connections | undefined
   readonly inputs: readonly InputEntry[]
+  readonly conditions: InputConditions
   /** Messages that Byzantine nodes may send. */
   readonly lies: readonly ByzantineMessage[]
   /** `undefined` in an asynchronous model. */
@@ -95,6 +97,7 @@ export class Model {
       ...entry,
       event: this.values.of(given(event), `input "${event.type}"`).value as EventObject,
     }))
+    this.conditions = new InputConditions(protocol)
     const ids = nodesOf(protocol).map(({ id }) => id)
     const isDeaf = nodesOf(protocol).map((node) => mayHit(protocol.faults.byzantine?.nodes ?? [], node))
     this.clock = clockOf(protocol)
@@ -160,7 +163,7 @@ export class Model {
 
   /** Does any input have a `when` condition? Then what a node may do also depends on the other nodes. */
   get hasConditions(): boolean {
-    return this.inputs.some(({ when }) => when !== undefined)
+    return this.conditions.count > 0
   }
 
   /**

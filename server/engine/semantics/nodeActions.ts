@@ -69,7 +69,7 @@ export class NodeActions extends LoadedState {
   /** Number of nodes, which is also the index of the surroundings in a configuration. */
   protected readonly nodeCount: number
   readonly #hasConditions: boolean
-  /** The inputs' `when` conditions, by index in `Model.inputs`. */
+  /** The inputs' `when` conditions, by their number in `Model.conditions`. */
   readonly #conditions: (StateFunction<boolean> | undefined)[] = []
 
   constructor(model: Model, views?: Views) {
@@ -121,7 +121,7 @@ export class NodeActions extends LoadedState {
     const { localStates, inputs, nodes } = this.model
     const isPossible = inputs[input]?.role === nodes[node].role && this.#hasLeft(inputs[input].budget)
     const step = isPossible && localStates.onInput(this.configuration[node], input)
-    return !step || !this.isInputAllowed(input) || this.#input(this.releasing(sink), node, input, step)
+    return !step || !this.#allows(input, node) || this.#input(this.releasing(sink), node, input, step)
   }
 
   /** Like `Successors.expand`, but only the rejection of one of the messages that are {@link rejectable}. */
@@ -377,7 +377,7 @@ export class NodeActions extends LoadedState {
         if (surroundings.at(now, this.model.inputs[input].budget) === 0) continue
         if (this.#hasConditions && this.model.inputs[input].when) {
           sink.conditional?.(input)
-          if (sink.conditional || !this.isInputAllowed(input)) continue
+          if (sink.conditional || !this.#allows(input, node)) continue
         }
         if (!this.#input(sink, node, input, step)) return false
       }
@@ -396,14 +396,16 @@ export class NodeActions extends LoadedState {
     return more
   }
 
-  /** Is the condition of an input true in the loaded state? */
-  isInputAllowed(input: number): boolean {
-    const { when, event } = this.model.inputs[input]
-    if (!when) return true
-    const condition = (this.#conditions[input] ??= new StateFunction(this.views, when, truthOf))
-    const isAllowed = evaluate(`the condition of input ${event.type}`, () =>
-      condition.at(this.configuration, this.network),
-    )
+  #allows(input: number, node: number): boolean {
+    const { inputs, conditions } = this.model
+    return !inputs[input].when || this.meetsCondition(conditions.numberOf(input, node))
+  }
+
+  /** Is the condition of an input true in the loaded state? @param number see `Model.conditions` */
+  meetsCondition(number: number): boolean {
+    const { input, name, predicate } = this.model.conditions.at(number)
+    const condition = (this.#conditions[number] ??= new StateFunction(this.views, predicate, truthOf))
+    const isAllowed = evaluate(name, () => condition.at(this.configuration, this.network))
     if (isAllowed) this.model.coverage.allowedInputs.add(input)
     return isAllowed
   }

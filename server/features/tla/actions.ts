@@ -1,7 +1,7 @@
 /** Generates the module's TLA+ actions, which model the network and the budgets of faults and inputs. */
 import type { Budget } from '../../../protocols/model/index.js'
 import { eventText } from '../../common/wire/text/values.js'
-import { type Model, slot } from '../../engine/semantics/index.js'
+import { type InputCondition, type Model, slot } from '../../engine/semantics/index.js'
 import { defined, setOf, stringText, tuple } from './syntax.js'
 import type { Tables } from './tables.js'
 
@@ -54,6 +54,10 @@ const networks = {
   },
 } as const
 
+/** Name of the operator for the condition of an input. */
+export const operatorOf = ({ input, node }: Pick<InputCondition, 'input' | 'node'>): string =>
+  `MayInput${input + 1}${node === undefined ? '' : `At${node + 1}`}`
+
 export class Actions {
   /** Initial values of the bounded budgets, by field name in the TLA+ variable `left`. */
   readonly #left = new Map<string, number>()
@@ -88,6 +92,7 @@ export class Actions {
         `\\E n \\in Nodes : \\E s \\in ${table}[n][local[n]] :`,
         ...[...more, ...step('s', next, 'network')].map((each) => `     /\\ ${each}`),
       ].join('\n')
+    const conditionsOf = (input: number) => model.conditions.numbersOf(input).map((each) => model.conditions.at(each))
     const duplicable = discipline === 'set' ? undefined : network.duplication
     const actions = [
       ...add('Deliver', delivery('Without(m)', marksArrivals ? ['m \\in network'] : []), 'UNCHANGED <<left, cut>>'),
@@ -104,13 +109,18 @@ export class Actions {
           )
         : []),
       ...add('Timer', ofNode('OnTimer', '1'), 'UNCHANGED <<left, cut>>'),
-      ...model.inputs.flatMap(({ event, when, budget, declared }, input) => [
+      ...model.inputs.flatMap(({ event, budget, declared }, input) => [
         `\\* ${stringText(eventText(event)).slice(1, -1)}`,
         ...add(
           `Input${input + 1}`,
           this.#may(`input${budget - slot.inputs + 1}`, declared),
-          when ? `MayInput${input + 1}` : '',
-          ofNode('OnInput', '2', [`s[1] = ${input + 1}`]),
+          conditionsOf(input).find(({ node }) => node === undefined) ? operatorOf({ input, node: undefined }) : '',
+          ofNode('OnInput', '2', [
+            `s[1] = ${input + 1}`,
+            ...conditionsOf(input).flatMap((each) =>
+              each.node === undefined ? [] : `(n # ${each.node + 1} \\/ ${operatorOf(each)})`,
+            ),
+          ]),
           'UNCHANGED cut',
         ),
       ]),

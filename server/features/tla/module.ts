@@ -6,8 +6,8 @@ import { type Faults, type Property, type Protocol, ProtocolError } from '../../
 import { assuming } from '../../common/wire/assumptions.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import { substitutionsOf } from '../../engine/confinement/index.js'
-import { budgetedTimers, inputsOf } from '../../engine/semantics/index.js'
-import { Actions } from './actions.js'
+import { budgetedTimers, type InputCondition, InputConditions } from '../../engine/semantics/index.js'
+import { Actions, operatorOf } from './actions.js'
 import { localStepsOf, type Predicate } from './localSteps.js'
 import { decided, decisionRows, defined, invariantNames, moduleName, predicateName, stringText } from './syntax.js'
 import { Tables } from './tables.js'
@@ -46,13 +46,11 @@ export function tlaOf(protocol: Protocol, maxStates = 1_000_000): TlaModule {
   for (const [name, property] of judged)
     if ('predicate' in property) predicates.set(name, property.predicate as Predicate)
   if (protocol.within) predicates.set('within', protocol.within as Predicate)
-  const conditions = inputsOf(protocol)
-  conditions.forEach(({ when }, input) => {
-    if (when) predicates.set(conditionName(input), when as Predicate)
-  })
+  const conditions = new InputConditions(protocol).all
+  for (const each of conditions) predicates.set(conditionName(each), each.predicate as Predicate)
   const found = localStepsOf({ ...protocol, properties: Object.fromEntries(judged) }, predicates, maxStates)
   const readsMessages = (name: string) => found.decisions.get(name)?.readsMessages === true
-  for (const name of ['within', ...conditions.map((_, input) => conditionName(input))]) {
+  for (const name of ['within', ...conditions.map(conditionName)]) {
     if (readsMessages(name))
       throw new ProtocolError(
         `"${protocol.name}" cannot become a TLA+ module, because "${name}" reads the contents of messages.`,
@@ -77,8 +75,8 @@ export function tlaOf(protocol: Protocol, maxStates = 1_000_000): TlaModule {
     ]
     return { name: property, isGoal, invariant, text }
   })
-  const conditioned = conditions.flatMap(({ when }, input) =>
-    when ? [decided(`MayInput${input + 1}`, rowsOf(conditionName(input)), conditionName(input))] : [],
+  const conditioned = conditions.map((each) =>
+    decided(operatorOf(each), rowsOf(conditionName(each)), conditionName(each)),
   )
   const text = [
     `---- MODULE ${name} ----`,
@@ -116,7 +114,8 @@ export function tlaOf(protocol: Protocol, maxStates = 1_000_000): TlaModule {
   return { name, text, config, states: found.states, properties: exported, leftOut }
 }
 
-const conditionName = (input: number) => `the condition of input ${input + 1}`
+const conditionName = ({ input, node }: InputCondition) =>
+  `the condition of input ${input + 1}${node === undefined ? '' : ` at node ${node + 1}`}`
 
 /** Does a single state decide the property? */
 function isJudged({ kind }: Property<never>): boolean {

@@ -35,7 +35,7 @@ export interface LocalMove extends CodedAction {
   readonly after: LocalConfig
   readonly sent: readonly number[]
   readonly observations: number
-  /** The input whose condition has to be true, plus 1; 0 if there is none. */
+  /** Number of the condition that has to be true, plus 1; 0 if there is none. */
   readonly gate: number
   /** Equal for moves with the same `sent`, `observations` and `gate`. */
   readonly effects: number
@@ -91,7 +91,10 @@ export class LocalMoves {
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyOwn(local))
     this.#load(config, emptyMailbox)
     this.#semantics.expandOwn(node, { ...this.#into(moves, config), conditional: (input) => gated.push(input) })
-    for (const input of gated) this.#semantics.expandInput(node, input, this.#into(moves, config, undefined, input + 1))
+    for (const input of gated) {
+      const gate = this.model.conditions.numberOf(input, node) + 1
+      this.#semantics.expandInput(node, input, this.#into(moves, config, undefined, gate))
+    }
     config.own = moves
     return moves
   }

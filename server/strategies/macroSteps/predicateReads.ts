@@ -60,10 +60,9 @@ export class PredicateReads {
     readonly isDecided: (property: string) => boolean,
   ) {
     this.model = projections.model
-    const { protocol, inputs } = this.model
+    const { protocol, conditions } = this.model
     if (protocol.within) this.#bounds.push({ subject: '`within`', run: protocol.within })
-    for (const { event, when } of inputs)
-      if (when) this.#ofStates.push({ subject: `the condition of input ${event.type}`, run: when })
+    for (const { name, predicate } of conditions.all) this.#ofStates.push({ subject: name, run: predicate })
     for (const [name, property] of propertiesOf(protocol)) {
       const list = property.judges === 'steps' ? this.#ofSteps : this.#ofStates
       if ('predicate' in property) list.push({ subject: 'the property', property: name, run: property.predicate })

@@ -17,7 +17,7 @@ export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedS
   copyInto(conditions, state)
   return model.nodes
     .flatMap((_, node) => macroStepsIn(assumed, state, node))
-    .filter(({ last: { move } }) => move.gate === 0 || conditions.isInputAllowed(move.gate - 1))
+    .filter(({ last: { move } }) => move.gate === 0 || conditions.meetsCondition(move.gate - 1))
     .map((macro) => {
       const next = { ...copyOf(state), steps: [] as SmallStep[] }
       for (let at: MacroStep | undefined = macro; at; at = at.before) next.steps.unshift(at.last)

@@ -112,7 +112,7 @@ export class Scout {
     const steps: SmallStep[] = []
     for (let node = 0; node < state.network.length; node++) {
       for (const step of lazy.stepsFrom(lazy.sliceIn(state, node)))
-        if (step.move.gate === 0 || successors.isInputAllowed(step.move.gate - 1)) steps.push(step)
+        if (step.move.gate === 0 || successors.meetsCondition(step.move.gate - 1)) steps.push(step)
     }
     return steps
   }

@@ -44,7 +44,7 @@ export class Occasions {
     )
     this.functions = [
       ...(within ? [['within', within as StateFunction] as const] : []),
-      ...model.inputs.flatMap(({ when, event }) => (when ? [[event.type, when] as const] : [])),
+      ...model.conditions.all.map(({ input, predicate }) => [model.inputs[input].event.type, predicate] as const),
       ...all.flatMap(([name, property]) => functionsOf(property).map((of) => [name, of] as const)),
     ]
     this.transitions = all.flatMap(([name, property]) =>

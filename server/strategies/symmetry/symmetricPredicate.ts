@@ -6,8 +6,8 @@
  * for each of them, and again with a finer projection if it reads more in one of them. The projections that are done are
  * remembered, so a search without symmetry would need at least as many evaluations.
  */
-import type { Action } from '../../../protocols/model/index.js'
-import { sumOf } from '../../common/wire/collections.js'
+import { type Action, idsByRole } from '../../../protocols/model/index.js'
+import { getOrMake, sumOf } from '../../common/wire/collections.js'
 import { number } from '../../common/wire/text/amounts.js'
 import { inAnyOrder, restartFor } from '../../engine/confinement/index.js'
 import { propertiesOf } from '../../engine/properties/index.js'
@@ -198,7 +198,11 @@ export function truthOf(evaluate: () => unknown): Value {
  */
 export class SymmetricProperties {
   /** Predicates of a state. `settled`: numbers of the configurations in which it is verified and reads no messages. */
-  readonly #predicates: { readonly symmetric: SymmetricPredicate; readonly settled: boolean[] }[] = []
+  readonly #predicates: {
+    readonly symmetric: SymmetricPredicate
+    readonly action?: Action
+    readonly settled: boolean[]
+  }[] = []
   /** Predicates of the step properties, by name. */
   readonly #steps = new Map<string, SymmetricPredicate>()
 
@@ -232,12 +236,24 @@ export class SymmetricProperties {
         // `RenamedObservers` verifies that the monitor treats ids as mere names.
       }
     }
-    for (const { event, when } of model.inputs) if (when) add(`the condition of input ${event.type}`, when)
+    const ids = idsByRole(model.protocol)
+    const ofInputs = new Map<unknown, SymmetricPredicate>()
+    for (const { input, node, name, predicate } of model.conditions.all) {
+      if (node === undefined) add(name, predicate)
+      else {
+        // The node and the event are renamed with the state, like the action of a step.
+        const { when, role, event, declared } = model.inputs[input]
+        const isAllowed = (state: never, action: Action & { type: 'input' }) =>
+          when!(state, { node: state[role][ids[role].indexOf(action.node)], event: action.event })
+        const symmetric = getOrMake(ofInputs, declared, () => new SymmetricPredicate(name, isAllowed, canonical, views))
+        this.#predicates.push({ symmetric, action: { type: 'input', node: model.nodes[node].id, event }, settled: [] })
+      }
+    }
     if (within) add('`within`', within as (state: never) => unknown)
   }
 
   get bytes(): number {
-    const all = [...this.#predicates.map(({ symmetric }) => symmetric), ...this.#steps.values()]
+    const all = new Set([...this.#predicates.map(({ symmetric }) => symmetric), ...this.#steps.values()])
     return sumOf(all, ({ bytes }) => bytes)
   }
 
@@ -248,8 +264,8 @@ export class SymmetricProperties {
    * @throws ReductionRefused if a predicate has another value in a renaming of the state
    */
   compare(number: number, state: VectorPair): void {
-    for (const { symmetric, settled } of this.#predicates) {
-      settled[number] ||= !symmetric.verify({ states: [state] }).network
+    for (const { symmetric, action, settled } of this.#predicates) {
+      settled[number] ||= !symmetric.verify({ states: [state], action }).network
     }
   }
 

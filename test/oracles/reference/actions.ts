@@ -319,7 +319,7 @@ function inputs(protocol: Protocol, state: GlobalState): Successor[] {
       eventsFor(entry.event, idsByRole(protocol)).map((event) => ({ ...entry, event, index })),
     )
     for (const { index, event, when, fairness = 'none' as const } of all) {
-      if (left[index] === 0 || (when && !when(viewOf(protocol, state) as never))) continue
+      if (left[index] === 0) continue
       const budgets = {
         ...state.budgets,
         inputs: {
@@ -327,8 +327,11 @@ function inputs(protocol: Protocol, state: GlobalState): Successor[] {
           [role]: left.with(index, left[index]! - 1),
         },
       }
+      const view = when && viewOf(protocol, state)
       for (const { id } of nodesOf(protocol).filter((node) => node.role === role)) {
         if (isByzantine(protocol, id)) continue
+        if (when && !when(view as never, { node: view![role]!.find((node) => node.id === id) as never, event }))
+          continue
         const all = outcomes(() => step(nodeOf(protocol, id), state.nodes[id]!, event as EventObject))
         if (all.every((taken) => !taken.handled && isIdle(state.nodes[id]!, taken))) continue
         for (const taken of all) {

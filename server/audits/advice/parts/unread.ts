@@ -81,10 +81,10 @@ export class Readers {
   constructor(readonly search: Search) {
     this.#model = search.model
     this.#views = new Views(search.model)
-    const { protocol, inputs } = search.model
+    const { protocol, conditions } = search.model
     const { within, initially, picture } = protocol
     this.#predicates = [
-      ...[within, initially, picture, ...inputs.map(({ when }) => when)],
+      ...[within, initially, picture, ...conditions.all.map(({ predicate }) => predicate)],
       ...propertiesOf(protocol).flatMap(([, property]) => Object.values(property)),
     ].filter((each) => typeof each === 'function') as Predicate[]
     this.#functions = functionsIn(protocol)

@@ -69,8 +69,11 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     this.#parent.set(successors.network, model.width)
     this.#checksum = state
     // Checksum the inputs' `when` conditions too: they read the whole state, so cached steps do not cover them.
-    for (let input = 0; input < model.inputs.length; input++)
-      this.#mix([Number(unlessFailing(() => successors.isInputAllowed(input)) ?? 2)])
+    for (let input = 0; input < model.inputs.length; input++) {
+      if (!model.inputs[input].when) this.#mix([1])
+      for (const condition of model.conditions.numbersOf(input))
+        this.#mix([Number(unlessFailing(() => successors.meetsCondition(condition)) ?? 2)])
+    }
     if (this.#next < this.#end) this.#replay()
     else this.#words.push(this.#computeEntry())
   }

@@ -33,22 +33,22 @@ export class Conditions {
     this.#views = new NodeReads(model)
     this.#state = new Successors(model, this.#views)
     // In a timed model, conditions can also read whether the network is stable, which is in the surroundings.
-    this.#reads = model.inputs.map(() => ({ parts: new Set(model.clock ? [model.nodes.length] : []) }))
+    this.#reads = model.conditions.all.map(() => ({ parts: new Set(model.clock ? [model.nodes.length] : []) }))
     this.#memo = memory.memo()
-    this.#block = memory.allocateWords(1 + model.inputs.length)
+    this.#block = memory.allocateWords(1 + model.conditions.count)
     memory.put(this.#block, this.#memo)
     memory.set(field.conditions, this.#block)
   }
 
   /** See `judgeCondition` in assembly/imports.ts. */
-  judge(input: number): number {
-    const { parts } = this.#reads[input]
+  judge(condition: number): number {
+    const { parts } = this.#reads[condition]
     this.store.components.shown(this.#state.configuration, this.#state.network)
     this.#views.forget()
     this.#views.read = parts
-    const answer = this.#state.isInputAllowed(input) ? answers.true : answers.false
+    const answer = this.#state.meetsCondition(condition) ? answers.true : answers.false
     if (this.#views.networkRead) this.#noteNetwork(parts)
-    if (!this.#isFull) this.#remember(input, answer)
+    if (!this.#isFull) this.#remember(condition, answer)
     return answer
   }
 
@@ -72,9 +72,9 @@ export class Conditions {
     }
   }
 
-  #remember(input: number, answer: number): void {
+  #remember(condition: number, answer: number): void {
     const { memory, components } = this.store
-    const { parts, address } = this.#listed(input)
+    const { parts, address } = this.#listed(condition)
     const shown = memory.core.view()
     const valueIn = (part: number) =>
       part < components.count ? memory.at(shown + 4 * part) : part === components.count ? this.#state.inFlight() : 0
@@ -90,14 +90,14 @@ export class Conditions {
   }
 
   /** Tells the core if a condition has read more. The old list stays, because other threads may be reading it. */
-  #listed(input: number): NonNullable<Reads['listed']> {
-    const reads = this.#reads[input]
+  #listed(condition: number): NonNullable<Reads['listed']> {
+    const reads = this.#reads[condition]
     if (reads.listed?.size === reads.parts.size) return reads.listed
     const { memory, components } = this.store
     const parts = [...reads.parts]
     while (parts.length === 0 || parts.length % 2 !== 0) parts.push(components.count + 1)
     const address = memory.store([parts.length, ...parts])
-    Atomics.store(memory.words, (this.#block >>> 2) + 1 + input, address)
+    Atomics.store(memory.words, (this.#block >>> 2) + 1 + condition, address)
     reads.listed = { size: reads.parts.size, parts, address }
     return reads.listed
   }

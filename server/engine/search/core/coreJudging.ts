@@ -84,7 +84,7 @@ export class CoreJudging {
       putIn: (mailbox, envelope) => this.#answer(() => moves.putIn(mailbox, envelope), none),
       observe: (observer, state, observations) =>
         this.#answer(() => moves.observe(observer, state, observations), none),
-      judgeCondition: (input) => this.#answer(() => this.conditions!.judge(input), 0),
+      judgeCondition: (condition) => this.#answer(() => this.conditions!.judge(condition), 0),
       describe: (component, value) => this.#answer(() => orbits!.describe(component, value), 0),
       rename: (...question) => this.#answer(() => orbits!.rename(...question), none),
       judgeConfiguration: (number) => this.#answer(() => this.#judgeConfiguration(number), 0),

@@ -258,10 +258,19 @@ export class MoveLists {
   }
 
   #ofNode(node: number): number[][] {
+    const { conditions } = this.successors.model
     const lists = Array.from({ length: ownParts }, (): number[] => [])
     this.successors.expandOwn(node, {
       ...this.#sinkInto((kind) => lists[ownPart(kind)], node),
-      conditional: (input) => lists[ownPart(ActionKind.input)].push(ActionKind.input | isGate, node, input, 0, 0, 0),
+      conditional: (input) =>
+        lists[ownPart(ActionKind.input)].push(
+          ActionKind.input | isGate,
+          node,
+          input,
+          conditions.numberOf(input, node),
+          0,
+          0,
+        ),
     })
     this.addReceivers()
     return lists

@@ -153,7 +153,7 @@ export interface InputEntry {
   readonly event: EventObject
   readonly role: string
   /** `undefined` if the input may always happen. */
-  readonly when: ((state: never) => boolean) | undefined
+  readonly when: ((state: never, input: { node: never; event: EventObject }) => boolean) | undefined
   readonly declared: Input<EventObject>
   /** Index of its budget in the surroundings. The entries of one declaration share the slot of the first. */
   readonly budget: number

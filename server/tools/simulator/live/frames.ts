@@ -92,17 +92,17 @@ function stateOf({ memory, state }: Run, node: number): Pick<FrameNode, 'state' 
 }
 
 function nodeOf(run: Run, node: number): FrameNode {
-  const { localStates, inputs, nodes } = run.memory.model
+  const { localStates, inputs, nodes, conditions } = run.memory.model
   const local = run.state[node]
   const { context, chart, timers } = localStates.all[local]
   const spans = run.timers.spansOf(node)
   // Guards are not asked: one that reads a clock would change when the run retries its own inputs.
   const possible = inputs.filter(
-    ({ role, event, when }) =>
+    ({ role, event }, input) =>
       role === nodes[node].role &&
       localStates.accepts(local, event) &&
       chart!._nodes.some((state) => hasTransition(state, event)) &&
-      (!when || run.holds(`the condition of input ${event.type}`, when)),
+      run.meets(conditions.of(input, node)),
   )
   const entries = Object.entries(context ?? {}).filter(([key]) => !key.startsWith('$'))
   return {

@@ -26,7 +26,10 @@ interface Source {
   readonly role: string
   readonly nodes: readonly number[]
   readonly events: readonly EventObject[]
+  /** Does `when` allow it somewhere? */
   readonly isAllowed: () => boolean
+  /** Does a node take an event, and does `when` allow that? @param place index in `events` */
+  readonly isPossible: (node: number, place: number) => boolean
   readonly input: Input<EventObject>
   /** Occurrences that wait for a transition. */
   readonly waiting: Occurrence[]
@@ -55,9 +58,7 @@ export class Inputs {
       const nodes = run.memory.model.nodes.flatMap((node, number) => (node.role === role ? [number] : []))
       for (const input of inputs.filter((each) => !isReplaced(run.setting, role, each))) {
         const { event, max, when } = input
-        const isAllowed = () => !when || run.holds(`the condition of input ${event.type}`, when)
-        const events = eventsFor(event, ids)
-        const source: Source = { role, nodes, events, isAllowed, input, waiting: [], blocked: [] }
+        const source = this.#sourceOf(role, nodes, input, eventsFor(event, ids))
         this.#sources.push(source)
         const count = max === 'unbounded' ? Math.ceil(span / unboundedPeriodMicros) : max - this.#givenBefore(source)
         // Such an input is a reaction, like a failure detector's. A random delay would dominate the workload's figures.
@@ -69,6 +70,21 @@ export class Inputs {
         if (max === 'unbounded' && duration > span) run.later(span, () => this.#repeat(source, random))
       }
     }
+  }
+
+  #sourceOf(role: string, nodes: readonly number[], input: Input<EventObject>, events: readonly EventObject[]): Source {
+    const { run } = this
+    const { conditions, inputs } = run.memory.model
+    const first = inputs.findIndex((each) => each.role === role && each.declared === input)
+    const isPossible = (node: number, place: number) =>
+      run.takes(node, events[place]) && run.meets(conditions.of(first + place, node))
+    const some = events.length > 0 && nodes.length > 0 ? conditions.of(first, nodes[0]) : undefined
+    // A condition that is true only at a node that refuses the event must still be watched for the other nodes.
+    const isAllowed =
+      some?.node === undefined
+        ? () => run.meets(some)
+        : () => nodes.some((node) => events.some((_, place) => isPossible(node, place)))
+    return { role, nodes, events, isAllowed, isPossible, input, waiting: [], blocked: [] }
   }
 
   /** Resumes the retries that the duration has cut off, and keeps unbounded inputs coming at the same rate. */
@@ -124,7 +140,7 @@ export class Inputs {
 
   #give(source: Source, occurrence: Occurrence): void {
     const { run } = this
-    const { nodes, events, isAllowed, input } = source
+    const { nodes, events, isAllowed, isPossible, input } = source
     const again = () => this.#give(source, occurrence)
     if (!isAllowed()) {
       if (isFair(run.setting, input) || !this.#poll(again)) source.blocked.push(occurrence)
@@ -133,15 +149,15 @@ export class Inputs {
     }
     // A full queue would drop an immediate retry, too.
     const onDropped = () => isFair(run.setting, input) && (this.#poll(again) || source.waiting.push(occurrence))
-    for (const event of occurrence.order.map((drawn) => events[drawn])) {
+    for (const place of occurrence.order) {
       for (const offset of nodes.keys()) {
         const node = nodes[(occurrence.first + offset) % nodes.length]
         const isStillPossible = () => {
-          const isPossible = isAllowed() && run.takes(node, event)
-          if (!isPossible) run.later(run.now, again)
-          return isPossible
+          const isStill = isPossible(node, place)
+          if (!isStill) run.later(run.now, again)
+          return isStill
         }
-        if (run.takes(node, event) && run.give(node, event, { isAllowed: isStillPossible, onDropped })) return
+        if (isPossible(node, place) && run.give(node, events[place], { isAllowed: isStillPossible, onDropped })) return
       }
     }
     source.waiting.push(occurrence)
@@ -225,12 +241,10 @@ export class InputsLeft {
   /** Could a node that is up get an input now? */
   isAnyPossible(node: number): boolean {
     const { run } = this
-    const { inputs, localStates } = run.memory.model
-    return localStates.onInputs(run.steps.interned(node)).some(({ input }) => {
-      const { budget, when, event } = inputs[input]
-      if (this.#isSpent(budget)) return false
-      return !when || run.holds(`the condition of input ${event.type}`, when)
-    })
+    const { inputs, localStates, conditions } = run.memory.model
+    return localStates
+      .onInputs(run.steps.interned(node))
+      .some(({ input }) => !this.#isSpent(inputs[input].budget) && run.meets(conditions.of(input, node)))
   }
 
   /** A `max` that a workload has exceeded says nothing about this run. */

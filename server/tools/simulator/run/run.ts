@@ -11,6 +11,7 @@ import type { Trace } from '../../../common/wire/trace/trace.js'
 import { workDone } from '../../../common/wire/workDone.js'
 import type { FirstSteps } from '../../../engine/following/index.js'
 import { Random } from '../../../engine/search/index.js'
+import type { InputCondition } from '../../../engine/semantics/index.js'
 import { ActionKind, areRivals, isHeldWrite, picksOf, type Step } from '../../../engine/semantics/index.js'
 import type { RunCoverage } from '../campaign/coverage.js'
 import { Choices } from '../chance/choices.js'
@@ -272,6 +273,10 @@ export class Run {
   /** Value of a condition that the protocol declares outside its properties. @param name for an error */
   holds(name: string, condition: (state: never) => unknown): boolean {
     return this.judging.holds(name, condition)
+  }
+
+  meets(condition: InputCondition | undefined): boolean {
+    return !condition || this.holds(condition.name, condition.predicate)
   }
 
   takes(node: number, event: EventObject): boolean {

@@ -5,7 +5,7 @@
 import type { EventObject } from 'xstate'
 import type { Fault } from '../../../../protocols/model/index.js'
 import type { Random } from '../../../engine/search/index.js'
-import type { Step } from '../../../engine/semantics/index.js'
+import type { InputCondition, Step } from '../../../engine/semantics/index.js'
 import type { Ticket } from '../metrics/entries.js'
 import type { Ledger } from '../metrics/ledger.js'
 import type { Effects } from '../record/effects.js'
@@ -47,6 +47,8 @@ export interface World {
 export interface VisibleWorld extends World {
   readonly view: object
   holds(name: string, condition: (state: never) => unknown): boolean
+  /** Is the condition of an input true now, or absent? */
+  meets(condition: InputCondition | undefined): boolean
 }
 
 /** A run into which faults can be injected. */

@@ -13,6 +13,7 @@ import {
   ActionKind,
   actionOf,
   actorOf,
+  anyOf,
   type CodedAction,
   follow,
   inputsOf,
@@ -110,10 +111,10 @@ export function limitsOfRun(
 }
 
 /** An event may be declared several times, and can then come whenever one declaration allows it. */
-function conditionOf(protocol: Protocol, role: string, event: EventObject): { when?: (state: never) => boolean } {
+function conditionOf(protocol: Protocol, role: string, event: EventObject): { when?: ReturnType<typeof anyOf> } {
   const declared = inputsOf(protocol).filter((each) => each.role === role && same(each.event, event))
   const isFree = declared.length === 0 || declared.some(({ when }) => !when)
-  return isFree ? {} : { when: (state) => declared.some(({ when }) => when!(state)) }
+  return isFree ? {} : { when: anyOf(declared.map(({ when }) => when!)) }
 }
 
 /** The schedule for some actions of a run. */

@@ -87,6 +87,9 @@ export const withinSpec: fc.Arbitrary<WithinSpec> = fc
 
 const role = fc.record({ machine: machineSpec, durable: fc.subarray(['data', 'votes', 'value', 'fuel']) })
 
+/** What the condition of an input asks of its receiver, by the input's `max`. */
+const receivers = { 1: 's0', 2: 'voted', unbounded: 'first' } as const
+
 const drawn = fc.record({
   counts: word([1], [1, 1], [1, 1], [1, 1], [1, 1], [2], [2], [2], [2, 1], [3]),
   roles: fc.tuple(role, role),
@@ -115,13 +118,18 @@ const drawn = fc.record({
     }),
   ),
   inputs: fc.array(
-    fc.record({
-      role: fc.nat(1),
-      type: word(...inputTypes),
-      max: word(1, 1, 2, 'unbounded'),
-      when: sometimes(15, claim),
-      names: sometimes(25, word('any', 'any', 'each', 'each', 'first')),
-    }),
+    fc
+      .record({
+        role: fc.nat(1),
+        type: word(...inputTypes),
+        max: word(1, 1, 2, 'unbounded'),
+        when: sometimes(15, claim),
+        names: sometimes(25, word('any', 'any', 'each', 'each', 'first')),
+      })
+      .map((input) => {
+        const at = input.names ? 'named' : input.type === 'i' ? receivers[input.max] : undefined
+        return input.when && at ? { ...input, at } : input
+      }),
     { maxLength: 2 },
   ),
   starts: sometimes(8, word('freely', 'alike')),

@@ -169,6 +169,20 @@ export function predicateOf(claim: Claim, traits: Traits): (view: AnyView) => bo
   return claim.asksIfFrozen ? (view) => Object.isFrozen(view[traits.ids[0]![0]!]![0]) && holds(view) : holds
 }
 
+/** What a condition asks of the node that gets an input. `named`: is it the node in the payload? */
+export type ReceiverSpec = 's0' | 'voted' | 'named' | 'first'
+
+/** The claim has the opposite value at the receivers that fit. */
+export function receiverConditionOf(claim: Claim, at: ReceiverSpec, traits: Traits) {
+  type Given = { readonly node: Node; readonly event: { readonly node?: string } }
+  const holds = predicateOf(claim, traits)
+  const nodesIn = nodesReader(traits)
+  if (at === 'named') return (view: AnyView, { node, event }: Given) => holds(view) !== (node.id === event.node)
+  if (at === 'first') return (view: AnyView, { node }: Given) => holds(view) !== (node === view[node.id[0]!]![0])
+  const answer = answerTo(at, traits)
+  return (view: AnyView, { node }: Given) => holds(view) !== answer(node, nodesIn(view))
+}
+
 /** It changes its state, but never its voters. */
 const abstract = createMachine({
   context: { votes: new Set<string>() },

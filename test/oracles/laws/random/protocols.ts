@@ -28,7 +28,14 @@ import { dataOf } from './data.js'
 import { asyncRolesOf } from './handlers.js'
 import type { ActorSpec } from './machines.js'
 import { type MachineSpec, machineOf, type Traits } from './machines.js'
-import { type Claim, type PropertySpec, predicateOf, propertyOf } from './properties.js'
+import {
+  type Claim,
+  type PropertySpec,
+  predicateOf,
+  propertyOf,
+  type ReceiverSpec,
+  receiverConditionOf,
+} from './properties.js'
 import { type WithinSpec, withinOf } from './within.js'
 import { silentWrites } from './writes.js'
 
@@ -43,6 +50,8 @@ interface InputSpec {
   readonly type: string
   readonly max: number | 'unbounded'
   readonly when: Claim | undefined
+  /** A further condition, on the node that gets the input. */
+  readonly at?: ReceiverSpec | undefined
   /** Nodes of p in the payload: `anyNode`, one input for each node, or only the first node. */
   readonly names?: 'any' | 'each' | 'first' | undefined
 }
@@ -140,8 +149,11 @@ export function definitionOf(spec: ProtocolSpec): Definition<Machines, string> {
   const inputsOf = (role: number) =>
     spec.inputs
       .filter((each) => each.role % roles.length === role)
-      .flatMap(({ type, max, when, names }) => {
-        const limits = { max, ...(when && { when: predicateOf(when, traits) }) }
+      .flatMap(({ type, max, when, at, names }) => {
+        const limits = {
+          max,
+          ...(when && { when: at ? receiverConditionOf(when, at, traits) : predicateOf(when, traits) }),
+        }
         const events = names ? named[names].map((node) => ({ type, node })) : [{ type }]
         return events.map((event) => ({ event, ...limits, ...fairByItself(spec.fairness) }))
       })

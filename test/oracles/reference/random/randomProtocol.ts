@@ -237,7 +237,9 @@ export function protocolOf(spec: ProtocolSpec): Protocol {
   ])
   const isFifo = spec.network.order === 'fifo'
   const { within, starts, condition } = spec
-  const when = condition && ((view: AnyView) => holds(condition, view))
+  const ofState = (view: AnyView) => holds(condition!, view)
+  const ofReceiver = (view: AnyView, { node, event }: { node: AnyView[string][number]; event: { k: number } }) =>
+    ofState(view) !== (node.context.n === event.k)
   const initially = starts?.initially
   const choosing = names[(starts?.role ?? 0) % names.length]
   const inputOf = (role: string) =>
@@ -281,7 +283,7 @@ export function protocolOf(spec: ProtocolSpec): Protocol {
           .map(({ type, k, max }, place) => ({
             event: { type, k },
             max,
-            ...(when && place === 0 && { when }),
+            ...(condition && place === 0 && { when: type === spec.inputs.at(-1)!.type ? ofReceiver : ofState }),
             ...(k === 1 && fairByItself(spec.fairness)),
           })),
       ]),

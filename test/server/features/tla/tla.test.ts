@@ -116,6 +116,10 @@ test('the events of an input with anyNode share one budget', async () => {
     properties: ({ always }) => ({ one: always(({ server }) => server.some(({ context }) => context.heir === '')) }),
   }) as unknown as Protocol
   await compare(naming, tlaOf(naming))
+  const when = (_: never, { node, event }: { node: { id: string }; event: { to: string } }) => event.to !== node.id
+  const others = naming.with({ inputs: { server: [{ ...naming.inputs.server[0], when }] } } as never) as Protocol
+  assert.equal(tlaOf(others).states, 3)
+  await compare(others, tlaOf(others))
 })
 
 test('no name clashes with another, or with one of TLA+', async () => {

@@ -1,6 +1,6 @@
 /** A trap for each condition of symmetry, in each search that uses it. */
 import { assign } from 'xstate'
-import { broadcast, choose } from '../../../../protocols/model/index.js'
+import { anyNode, broadcast, choose } from '../../../../protocols/model/index.js'
 import { bySets, inMacroSteps, reducedBy } from '../../engine/search/trapSearches.js'
 import {
   badIf,
@@ -57,6 +57,7 @@ const ids = ['p1', 'p2', 'p3']
 const pickOther = assign({ y: ({ context }) => choose(ids.filter((id) => id !== context.id)) })
 const pickAny = assign({ y: () => choose(ids) })
 const hasEnded = (node: Seen) => node.matches('end')
+type Given = { readonly node: { readonly id: string }; readonly event: { readonly to: string } }
 const poke = { event: { type: 'poke' }, max: 1 }
 
 testTraps(searches, {
@@ -130,6 +131,26 @@ testTraps(searches, {
   'the condition of an input names a node': naming((_, index) => ({
     q: { s0: { on: { poke: 'bad' } } },
     model: { inputs: { ...going(1).inputs, q: [{ ...poke, when: ({ p }: View) => p[index].matches('s1') }] } },
+  })),
+  'the condition of an input names its receiver': naming((id) => ({
+    p: { s1: { on: { poke: 'bad' } } },
+    model: { inputs: { p: [...going(1).inputs.p, { ...poke, when: (_: View, { node }: Given) => node.id === id }] } },
+  })),
+  'the condition of an input names the node in its payload': naming((id) => ({
+    q: { s0: { on: { poke: 'bad' } } },
+    model: {
+      inputs: {
+        ...going(1).inputs,
+        q: [
+          {
+            event: { type: 'poke', to: anyNode('p') },
+            max: 1,
+            when: ({ p }: View, { event }: Given) =>
+              event.to === id && p.some((node) => Object(node).id === event.to && node.matches('s1')),
+          },
+        ],
+      },
+    },
   })),
   'a monitor names a node that emits on a timer': naming((id) => ({
     p: { s1: later('end', emits('e')) },

@@ -32,7 +32,7 @@ export declare function putIn(mailbox: u32, envelope: u32): u32
 /** Records and returns an observer's state after the observations of a step; -1 if the observer fails. */
 export declare function observe(observer: u32, state: u32, observations: u32): u32
 /** Evaluates the condition of an input in the state in `shown`. @returns an answer of `tables/conditions.ts`; 0 after a failure */
-export declare function judgeCondition(input: u32): u32
+export declare function judgeCondition(condition: u32): u32
 /** Records the shape of a value; see `symmetry/shapes.ts`. @returns its address; 0 after a failure */
 export declare function describe(component: u32, value: u32): u32
 /**

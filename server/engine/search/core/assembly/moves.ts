@@ -331,7 +331,7 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
     let move = list + (part === 0 ? parts << 2 : load<u32>(list + ((part - 1) << 2)))
     for (; move < end; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
       if (load<u32>(move) & isGate) {
-        if (!applyGate(node, nodes, load<u32>(move, move_b))) return false
+        if (!applyGate(node, nodes, load<u32>(move, move_b), load<u32>(move, move_local))) return false
         continue
       }
       begin(move, nodes)
@@ -343,8 +343,8 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
 }
 
 /** Adds the successors from an input, if its condition is true. @returns the same as {@link applyPart} */
-function applyGate(node: u32, nodes: u32, input: u32): bool {
-  const answer = answerOf(input)
+function applyGate(node: u32, nodes: u32, input: u32, condition: u32): bool {
+  const answer = answerOf(condition)
   if (answer === answer_unknown) missing = true
   if (answer !== answer_true) return !missing
   let list = inputMovesOf(node, nodes, input)

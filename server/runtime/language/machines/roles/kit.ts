@@ -159,7 +159,7 @@ export class KitFlow {
     }
   }
 
-  #readOptions(written: ts.Node, isRoot: boolean): void {
+  #readOptions(written: ts.Node, isRoot: boolean, role = ''): void {
     const { flow } = this
     for (const [key, value] of this.#newEntriesOf(written)) {
       const entries = this.#entriesOf(value)
@@ -169,12 +169,15 @@ export class KitFlow {
         for (const { node } of this.#follower.results(followed)) this.#readOptions(node, false)
       else if (isRoot && byRole.test(key)) {
         this.target.join(flow.of(value).keys)
-        for (const [, each] of entries) this.#readOptions(each, false)
+        for (const [name, each] of entries) this.#readOptions(each, false, name)
       } else if (key === 'options') this.#readOptions(value, true)
       else if (key === 'places' || (key === 'nodes' && entries.length > 0))
         for (const [, each] of entries) this.#readTarget(each)
       else if (key === 'event') this.#message.join(flow.of(value))
-      else if (key === 'input') {
+      else if (key === 'when') {
+        const node = new Shape({ id: this.node, role: this.target, context: this.#contexts.ofRoles(value)(role) })
+        flow.give(value, this.#viewAt(value), new Shape({ node, event: this.#message }))
+      } else if (key === 'input') {
         flow.give(value, this.node, this.node, this.#input.member('nodes'))
         this.#input.join(flow.of(value))
       } else if (ofOwnNames.test(key)) continue

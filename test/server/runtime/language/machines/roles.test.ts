@@ -61,7 +61,7 @@ const leases = protocol({
   network: { links: [{ from: 'holder', to: '§' }, { from: '§1', to: 'holder1' }] },
   faults: { crash: { max: 1, nodes: ['§'] }, partition: { max: 1, nodes: ['§2'] } },
   capacity: { §: { queue: 1 }, §2: { queue: 2 } },
-  inputs: { §: [{ event: { type: 'poke' }, max: 1, when: (s) => s.§[0].up }] },
+  inputs: { §: [{ event: { type: 'poke' }, max: 1, when: (s, { node }) => s.§[0].up && node.id !== '§2' }] },
   within: ({ messages }) => messages.every((each) => each.to !== '§2' && each.desk !== 'desk'),
   properties: ({ always, step }) => ({
     desk1: always(({ §, holder }) => §.every(({ id }) => id !== '§1') && holder[0].context.desk > 0),

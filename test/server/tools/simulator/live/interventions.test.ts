@@ -70,6 +70,16 @@ test('a frame has the timers, the messages, the inputs and the end of a log', ()
   assert.deepEqual(flightsIn(frame), [['ping', 1000, 1010]])
 })
 
+test('a frame offers an input only at the nodes where its condition is true', () => {
+  const when = (_: unknown, { node }: { node: { id: string } }) => node.id === 'pinger2'
+  const nodes = { pinger: { machine: pinger, count: 2 }, echo: { machine: echo } }
+  const frame = reader(pinging({ nodes, inputs: { pinger: [{ event: { type: 'stop' }, max: 1, when }] } })).at(5)
+  assert.deepEqual(
+    frame.nodes.map(({ inputs }) => inputs),
+    [[], [{ type: 'stop' }], []],
+  )
+})
+
 test('a message is lost or delayed, and a timer fires early', () => {
   const user = reader(pinging())
   assert.deepEqual(flightsIn(user.do(5, { fault: 'delay', ...ping, by: 500 }).frame), [['ping', 0, 510]])

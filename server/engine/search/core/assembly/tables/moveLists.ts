@@ -21,7 +21,7 @@ export const outcomeShift: u32 = 17
 export const move_mailbox: u32 = 4
 /** Bit of a move's first word that is set if the move is not a fault. */
 export const isProgress: u32 = 0x100
-/** Bit of a gate: a move that stands for those of the input `b` if its condition is true, and otherwise for none. */
+/** Bit of a gate: a move that stands for those of the input `b` if the condition `local` is true, and otherwise for none. */
 export const isGate: u32 = 0x200
 /**
  * Number of parts in a list of moves. A list begins with the offset of the end of each part. Actions are ordered by
