@@ -11,20 +11,26 @@ export function isRightBy(output: CellOutput): boolean | undefined {
   return /\bright: true\b/.test(output.text) || undefined
 }
 
+/** After a wrong result, `right: true` would contradict the verdict. The rest of the value may still be a hint. */
+function withoutApproval(text: string): CellOutput[] {
+  const rest = text.replace(/,\s+right: true\b|\bright: true\b(?:,\s+)?/g, '')
+  return /\w/.test(rest) ? [{ type: 'value', text: rest }] : []
+}
+
 export class ExerciseRun {
   /** For each output that judges the answer: is the answer right? */
   readonly #judgements: boolean[] = []
 
-  /** Notes an output of the cell. @returns the output to show */
-  add(output: CellOutput): CellOutput {
+  /** Notes an output of the cell. @returns the outputs to show in its place */
+  add(output: CellOutput): CellOutput[] {
     if (!('report' in output && 'asExpected' in output.report)) {
       const isRight = isRightBy(output)
       if (isRight !== undefined) this.#judgements.push(isRight)
-      return output
+      return output.type === 'value' && isRight && !this.isSolved ? withoutApproval(output.text) : [output]
     }
     this.#judgements.push(output.report.asExpected === true)
     const report = { ...output.report, inExercise: true as const }
-    return { ...output, report, text: textOfReport(output.type, report) } as ReportOutput
+    return [{ ...output, report, text: textOfReport(output.type, report) } as ReportOutput]
   }
 
   get isSolved(): boolean {

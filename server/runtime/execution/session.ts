@@ -322,7 +322,8 @@ export class NotebookSession {
         break
       case 'output': {
         const output = this.#explained(message.output)
-        this.listener.output(message.cell, this.#exerciseIn(message.cell)?.add(output) ?? output)
+        for (const shown of this.#exerciseIn(message.cell)?.add(output) ?? [output])
+          this.listener.output(message.cell, shown)
         break
       }
       case 'tail':

@@ -17,13 +17,19 @@ export function toneOfJudged({ judgement, asExpected }: SimulatedProperty): Tone
 export function simulationHeadline({
   properties,
   count,
-}: Pick<SimulationReport, 'properties' | 'count'>): Headline | undefined {
+  inExercise,
+}: Pick<SimulationReport, 'properties' | 'count' | 'inExercise'>): Headline | undefined {
   const all = Object.entries<SimulatedProperty>(properties)
   const namesOf = (test: (property: SimulatedProperty) => boolean) =>
     all.filter(([, property]) => test(property)).map(([name]) => name)
   const unexpected = namesOf(({ judgement, asExpected }) => judgement === 'violated' && !asExpected)
   if (unexpected.length > 0) return violation(unexpected)
   const wrong = namesOf(({ judgement, asExpected }) => judgement !== 'not judged' && !asExpected)
+  // An exercise puts its own verdict first, so the headline gives the reason.
+  if (wrong.length > 0 && inExercise) {
+    const text = l10n.t('{0} is {1}', listed(wrong.slice(0, 1)), judgementText(properties[wrong[0]].judgement))
+    return { tone: 'bad', names: wrong.slice(0, 1), text }
+  }
   if (wrong.length > 0) return { tone: 'bad', names: wrong, text: l10n.t('Not as expected: {0}', listed(wrong)) }
   const open = namesOf(({ asExpected }) => !asExpected)
   if (open.length > 0) return { tone: 'open', names: open, text: l10n.t('Not judged: {0}', listed(open)) }

@@ -36,6 +36,18 @@ test('an exercise is neutral until it is solved, and only an error fails it', as
   )
 })
 
+test('an unsolved exercise gives one verdict', async (context) => {
+  const codes = [
+    'await check(lamp(false))\n;({ sent: 3, right: true })',
+    "await simulate(lamp(true), { expect: { safe: 'violated' } })\n;({ right: true })",
+  ]
+  const text = [definitions, ...codes.map(exercise)].map((code) => `\`\`\`ts protocol\n${code}\n\`\`\`\n`).join('\n')
+  const { out } = await runWith({}, 'run', '--types', 'ignore', new Recording(context).write('one.protocol.md', text))
+  assert.match(out, /\{ sent: 3 \}/)
+  assert.match(out, /^Not solved yet: “safe” is not violated/m)
+  assert.doesNotMatch(out, /right: true|Not as expected|\{ *\}/)
+})
+
 test('an unsolved exercise fails no run and no reporter, shows no cross, and is not updated', async (context) => {
   const codes = ['await check(lamp(false))', 'await simulate(lamp(false))', ';({ right: true })']
   const text = [definitions, ...codes.map(exercise)].map((code) => `\`\`\`ts protocol\n${code}\n\`\`\`\n`).join('\n')
