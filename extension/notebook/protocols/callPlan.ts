@@ -1,4 +1,5 @@
 /** Plans the cell that a lens adds: which protocols it can refer to, where it belongs, and what it must import. */
+import { takeWhile } from 'es-toolkit'
 import type { CellFacts } from '../../../server/common/wire/editor/cellFacts.js'
 
 export type LensFunction = 'check' | 'doubt' | 'explore' | 'play' | 'simulate'
@@ -14,9 +15,15 @@ export function cellsSeeing<Cell extends CellFacts>(variable: string, below: rea
   return below.slice(0, end < 0 ? undefined : end)
 }
 
-/** The last cell that runs a protocol, among the cells below the protocol's. */
-export const lastRunOf = <Cell extends CellFacts>(variable: string, below: readonly Cell[]): Cell | undefined =>
-  cellsSeeing(variable, below).findLast(({ runs }) => runs.some(({ subject }) => subject === variable))
+/**
+ * The last of the mere calls with a protocol that directly follow its cell, such as those of other lenses. Anything
+ * further down may belong to the text around it, as an exercise does.
+ */
+export function lastRunOf<Cell extends CellFacts>(variable: string, below: readonly Cell[]): Cell | undefined {
+  const isCall = ({ variables, runs }: Cell) =>
+    variables.length === 0 && runs.some(({ subject }) => subject === variable)
+  return takeWhile(cellsSeeing(variable, below), isCall).at(-1)
+}
 
 /**
  * How a new cell refers to the function `name`, and the import with which it must begin. Extending an existing import

@@ -1,6 +1,16 @@
 /** The commands of a protocol's lenses: each runs a cell that calls its function with a protocol, or adds one. */
 
-import { commands, type Disposable, l10n, type NotebookCell, type NotebookDocument, window, workspace } from 'vscode'
+import { takeWhile } from 'es-toolkit'
+import {
+  commands,
+  type Disposable,
+  l10n,
+  type NotebookCell,
+  NotebookCellKind,
+  type NotebookDocument,
+  window,
+  workspace,
+} from 'vscode'
 import {
   type CheckProtocol,
   type ChosenProtocol,
@@ -91,7 +101,7 @@ function registerCheckProtocol(server: Server, controller: NotebookController): 
 const cellsOf = (notebook: NotebookDocument, uris: readonly string[]) =>
   notebook.getCells().filter(({ document }) => uris.includes(document.uri.toString()))
 
-/** Adds `await name(variable, options)` below the cells that already run the protocol, which `source` declares. */
+/** Adds `await name(variable, options)` below `source`, which declares the protocol. */
 async function addCall(
   server: Server,
   source: NotebookCell,
@@ -99,7 +109,11 @@ async function addCall(
   variable: string,
   options?: string,
 ): Promise<NotebookCell | undefined> {
-  const below = await readCells(server, source.notebook.getCells().slice(source.index + 1))
+  const following = source.notebook.getCells().slice(source.index + 1)
+  const below = await readCells(
+    server,
+    takeWhile(following, ({ kind }) => kind === NotebookCellKind.Code),
+  )
   const call = `await ${name}(${options ? `${variable}, ${options}` : variable})`
   return addBelow(server, lastRunOf(variable, below)?.cell ?? source, name, call)
 }

@@ -5,10 +5,11 @@ import { factsOf } from '../../../server/runtime/language/cellFacts.js'
 
 const read = (...texts: string[]) => texts.map((text) => ({ ...factsOf({ id: 'cell', text }), text }))
 
-test('a new cell follows the last one that runs the same protocol', () => {
-  const runs = ['await check(trip)', 'const n = 1', 'await doubt(trip)', 'await check(other)']
+test('a new cell follows its protocol, and the mere calls directly below that', () => {
+  const runs = ['await check(trip)', 'await doubt(trip)', 'await check(other)', 'await play(trip)']
   assert.equal(lastRunOf('trip', read(...runs))?.text, 'await doubt(trip)')
   assert.equal(lastRunOf('trip', read(...runs, 'const trip = other', 'await explore(trip)'))?.text, 'await doubt(trip)')
+  assert.equal(lastRunOf('trip', read('const crashes = 0 // ←\nawait simulate(trip)', ...runs)), undefined)
   assert.equal(lastRunOf('trip', read('// await check(trip)')), undefined)
 })
 
