@@ -1,8 +1,10 @@
 /** Reads values that are written as objects, lists and names, and records those that cannot be read. */
+
 import ts from 'typescript'
+import { distinctBy } from '../../../../common/wire/collections.js'
 import { calledName, isWrapper, nodesIn, valueNode } from '../../syntax.js'
 import { Follower, type Value } from './follow.js'
-import { type Code, isAt, type Name, type Place, type Unfollowed } from './place.js'
+import type { Code, Name, Place, Unfollowed } from './place.js'
 import type { Sources } from './sources.js'
 
 /** A member of an object, as it is written. */
@@ -50,10 +52,11 @@ export class Reader {
    * followed, because the call shows the value of the parameter, or if nothing uses the function.
    */
   get allUnfollowed(): Unfollowed[] {
-    return this.unfollowed.filter((each) => {
+    const open = this.unfollowed.filter((each) => {
       const owner = this.#waiting.get(each)
       return !owner || !(this.follower.called.has(owner) || this.#isUnused(owner))
     })
+    return distinctBy(open, ({ what, source, start, end }) => `${what} ${source} ${start} ${end}`)
   }
 
   /** Is it a function whose name occurs nowhere else? */
@@ -71,10 +74,7 @@ export class Reader {
     const place = this.place(node)
     const declaration = frame ? undefined : this.sources.declarationOf(node)
     const waitsFor = declaration?.kind === 'parameter' ? declaration.of : undefined
-    const known = this.unfollowed.some(
-      (one) => one.what === what && isAt(one, place) && one.end === place.end && this.#waiting.get(one) === waitsFor,
-    )
-    if (known) return
+    // Code that is read again is recorded again, because each machine that a function makes has to know its gaps.
     const unfollowed = { ...place, what, reason: why ?? reason ?? reasonFor(node) }
     this.unfollowed.push(unfollowed)
     if (waitsFor) this.#waiting.set(unfollowed, waitsFor)
