@@ -1,5 +1,5 @@
 /** Faults of simulated runs: the faults of a timeline, and random faults. */
-import type { EventObject } from 'xstate'
+import type { AnyEventObject, EventObject } from 'xstate'
 import type { NodeId } from '../actions/messages.js'
 import type { PartitionShape } from '../environment.js'
 import type { Distribution } from './distribution.js'
@@ -37,7 +37,7 @@ export type Fault =
   | { readonly fault: 'slow'; readonly node: NodeId; readonly factor: number; readonly timers?: boolean }
   /** The clock of the node jumps ahead by `by`, or back if `by` is negative. Its timers follow the clock. */
   | { readonly fault: 'clockJump'; readonly node: NodeId; readonly by: Milliseconds }
-  | { readonly fault: 'input'; readonly node: NodeId; readonly event: EventObject }
+  | { readonly fault: 'input'; readonly node: NodeId; readonly event: EventObject | AnyEventObject }
   /** A pending timer with this name runs out now. */
   | { readonly fault: 'fire'; readonly node: NodeId; readonly timer: string }
   /**
@@ -60,7 +60,12 @@ export type Fault =
       readonly by: Milliseconds
     }
   /** A Byzantine node sends a message. */
-  | { readonly fault: 'lie'; readonly node: NodeId; readonly to: NodeId; readonly message: EventObject }
+  | {
+      readonly fault: 'lie'
+      readonly node: NodeId
+      readonly to: NodeId
+      readonly message: EventObject | AnyEventObject
+    }
 
 /** A fault and its time, in milliseconds from the start of the run. */
 export type TimedFault = Fault & { readonly at: Milliseconds }

@@ -1,6 +1,6 @@
 /** Timelines of scenarios: which faults happen, when, and to which nodes. */
 
-import type { EventObject } from 'xstate'
+import type { AnyEventObject, EventObject } from 'xstate'
 import type { NodeId } from '../actions/messages.js'
 import type { Distribution } from './distribution.js'
 import type { Milliseconds } from './duration.js'
@@ -104,7 +104,7 @@ export interface Commands<Role extends string, S> {
   /** Makes the clocks of nodes jump. */
   clockJump(who: Who<Role, S>, by: Distribution): Entry<Role, S>
   /** Sends an external event to nodes. A node whose machine has no transition for it ignores it. */
-  input(who: Who<Role, S>, event: EventObject): Entry<Role, S>
+  input(who: Who<Role, S>, event: EventObject | AnyEventObject): Entry<Role, S>
   /** Puts a toxic on the links from some nodes to others. Without `from` or `to`: from or to any node. */
   poison(toxic: Toxic, links?: { readonly from?: Who<Role, S>; readonly to?: Who<Role, S> }): Entry<Role, S>
 }

@@ -8,13 +8,13 @@ import { cellFacts } from '../../common/wire/editor/cellFacts.js'
 import { cellCode, keptRun, type NotebookCode } from '../../common/wire/editor/messages.js'
 import { unattendedCells } from '../../runtime/execution/compile/unattended.js'
 import { codeKeys } from '../../runtime/execution/freshness.js'
-import { adviceInsertions } from '../../runtime/language/adviceInsertions.js'
+import { typedInsertions } from '../../runtime/language/adviceInsertions.js'
 import { factsOf } from '../../runtime/language/cellFacts.js'
 import { keptRunText } from '../../runtime/language/keptRun.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
 
-export function register({ connection, notebooks, texts }: Server): void {
+export function register({ connection, notebooks, texts, types }: Server): void {
   const report = (notebook: string) => {
     const cells = notebooks.analysed(notebook)
     const code: NotebookCode = { keys: Object.fromEntries(codeKeys(cells)), unattended: [...unattendedCells(cells)] }
@@ -24,7 +24,12 @@ export function register({ connection, notebooks, texts }: Server): void {
     const open = notebooks.all.flatMap((notebook) => notebooks.analysed(notebook))
     return texts.map((text) => factsOf(open.find((cell) => cell.text === text) ?? { id: 'cell', text }))
   })
-  answer(connection, insertionsForAdvice, adviceInsertions)
+  answer(connection, insertionsForAdvice, (advised) => {
+    const uri = notebooks.all.find((each) => notebooks.cellsOf(each).some(({ text }) => text === advised.text))
+    return uri === undefined
+      ? null
+      : typedInsertions(types, { uri, path: notebooks.pathOf(uri), cells: notebooks.cellsOf(uri) }, advised)
+  })
   answer(connection, keptRun, keptRunText)
   notebooks.onChange(report)
   texts.onChange((where) => {
