@@ -1,6 +1,6 @@
 /** Quick fixes, refactorings, and actions for imports. */
 import { isDeepStrictEqual } from 'node:util'
-import { partition } from 'es-toolkit'
+import { partition, uniqBy } from 'es-toolkit'
 import { type CodeAction, type CodeActionParams, CodeActionTriggerKind, type Command } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
 import { renameAt } from '../../common/wire/editor/messages.js'
@@ -36,7 +36,11 @@ export function registerCodeActions(
     // A request with `only` comes from a save, which must not wait.
     if (!invoked && !context.only) await asker.notebooks.foreground.idle()
     if (token.isCancellationRequested) return []
-    const contributed = contributors.flatMap((each) => each.codeActions?.(params) ?? [])
+    // A rule and a refactoring may offer the same edit.
+    const contributed = uniqBy(
+      contributors.flatMap((each) => each.codeActions?.(params) ?? []),
+      ({ title, edit }) => JSON.stringify([title, edit]),
+    )
     const style = await settings.style()
     const found = await asker.askOfText(
       'actions',

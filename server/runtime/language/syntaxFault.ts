@@ -5,6 +5,7 @@
 import ts from 'typescript'
 import type { ParsedCell, TextSpan } from './cell.js'
 import { nodesAround, nodesIn } from './syntax.js'
+import { inserting, type TextChange } from './textChanges.js'
 
 type SyntaxProblem = ParsedCell['syntax'][number]
 
@@ -18,6 +19,8 @@ interface Repair extends TextSpan {
   readonly text: string
   readonly at: Token
   readonly message: string
+  /** Set if the edit makes the cell parse, but not mean what the author wants. */
+  readonly isPartial?: true
 }
 
 /** Each repair parses the cell again, so their number is limited by the text that is parsed in all. */
@@ -26,19 +29,34 @@ const maxParsedCharacters = 200_000
 const unterminatedString = 1002
 const expressionExpected = 1109
 
-/** The first syntax error of a cell, with its repair if one is found. */
-export function syntaxFaultOf(cell: ParsedCell): SyntaxProblem | undefined {
+/** The first syntax error of a cell. Its message names the repair, if one is found. */
+export const syntaxFaultOf = (cell: ParsedCell): SyntaxProblem | undefined => repairOf(cell)?.fault
+
+/** The first syntax error of a cell, and the changes that its message names. */
+export function repairOf(cell: ParsedCell): { fault: SyntaxProblem; changes?: TextChange[] } | undefined {
   const {
     syntax: [first],
     tree,
     text,
   } = cell
   const bareObject = bareObjectIn(cell)
-  if (bareObject || !first) return bareObject
+  const inParentheses = (start: number, end: number) => [inserting(start, '('), inserting(end, ')')]
+  if (bareObject) {
+    // Without a semicolon, the parentheses would call the line above.
+    const [open, close] = inParentheses(
+      bareObject.start,
+      closerOf(tokensOf(tree), bareObject.start)?.end ?? text.length,
+    )
+    return { fault: bareObject, changes: [{ ...open, text: ';(' }, close] }
+  }
+  if (!first) return undefined
   const tokens = tokensOf(tree)
   const before = tokens.findLast(({ end }) => end <= first.start)
-  const at = ({ start, end }: TextSpan, message: string) => ({ start, end, message, code: first.code })
-  if (!before) return first
+  const at = ({ start, end }: TextSpan, message: string, changes: TextChange[] = []) => ({
+    fault: { start, end, message, code: first.code },
+    changes,
+  })
+  if (!before) return { fault: first }
   if (first.code === unterminatedString)
     return at(before, `Unterminated string literal. Add the \`${before.text[0]}\` that is missing in this line.`)
   const following = tokens.indexOf(before) + 1
@@ -49,15 +67,17 @@ export function syntaxFaultOf(cell: ParsedCell): SyntaxProblem | undefined {
     ...separatorRepairs(before, tokens[following], tokens[following + 1]?.text),
     ...listRepairs(tokens, text, before),
   ]
-  if (body && parses(`(${text.slice(body.start, closerOf(tokens, body.start)?.end)})`))
+  const bodyEnd = (body && closerOf(tokens, body.start)?.end) ?? text.length
+  if (body && parses(`(${text.slice(body.start, bodyEnd)})`))
     return at(
       body,
       'These braces are the body of a function. To return an object, put them in parentheses: `=> ({ ... })`.',
+      inParentheses(body.start, bodyEnd),
     )
   const repair = repairs
     .slice(0, maxParsedCharacters / text.length)
     .find((each) => parses(text.slice(0, each.start) + each.text + text.slice(each.end)))
-  return repair ? at(repair.at, repair.message) : first
+  return repair ? at(repair.at, repair.message, repair.isPartial ? [] : [repair]) : { fault: first }
 }
 
 /** An object that ends a cell. JavaScript reads its braces as a block, which is mostly a syntax error. */
@@ -135,7 +155,7 @@ const isCloser = ({ text }: Token): boolean => /^[)}\]]$/.test(text)
 const insertion = (at: Token, text: string, message: string): Repair => ({
   start: at.end,
   end: at.end,
-  text: ` ${text} `,
+  text: /^[,:)\]]/.test(text) ? text : ` ${text}`,
   at,
   message,
 })
@@ -159,7 +179,7 @@ function listRepairs(tokens: readonly Token[], text: string, before: Token): Rep
     (token, i) => token.end < before.end && /^(?:actions|entry|exit)$/.test(token.text) && tokens[i + 1].text === ':',
   )
   if (key < 0) return []
-  const [at, start] = [tokens[key], tokens[key + 1].end]
+  const [at, start] = [tokens[key], tokens[key + 2].start]
   const message = `Several actions need a list. Write \`${at.text}: [..., ...]\`.`
   return tokens
     .filter((token, i) => token.end >= before.end && token.text === ')' && /^[,}]$/.test(tokens[i + 1]?.text ?? ''))
@@ -182,7 +202,12 @@ function separatorRepairs(before: Token, next: Token | undefined, tokenAfter: st
   const operator = operators.get(next.text)
   if (operator) return [replacement(next, operator, `\`${next.text}\` is not an operator. Write \`${operator}\`.`)]
   if (next.text === '=>' || next.text === 'implies')
-    return [replacement(next, '||', 'There is no operator for implication. For "a implies b", write `!a || b`.')]
+    return [
+      {
+        ...replacement(next, '||', 'There is no operator for implication. For "a implies b", write `!a || b`.'),
+        isPartial: true,
+      },
+    ]
   if (before.line < next.line || tokenAfter === ':') return [',', ':', '=>'].map(add)
   return (before.text === ')' ? ['=>', ','] : [':', ',']).map(add)
 }

@@ -1,15 +1,18 @@
 /** Quick fixes, refactorings, and actions for a whole cell, such as "Organize Imports". */
+
 import { differenceBy } from 'es-toolkit'
 import ts from 'typescript'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { firstResult } from '../../../common/wire/collections.js'
+import { distinctBy, firstResult } from '../../../common/wire/collections.js'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
 import { isIdentifier, nodeAt } from '../syntax.js'
+import { repairOf } from '../syntaxFault.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 import { importables, importOf } from './autoImports.js'
 import { changesOf } from './edits.js'
 import { changesIn, documentOf, positionAt, spanOf, tsSpan } from './places.js'
+import { errorsIn } from './problems/causes.js'
 import { problemsOf, withExports } from './problems/cellProblems.js'
 import { isLibrary, rankOfModule } from './ranking.js'
 import { barePath, bareService } from './structure.js'
@@ -71,7 +74,12 @@ function quickFixes(program: NotebookProgram, module: CellModule, asked: Asked<'
   const fixIds = new Set<string>()
   const all = problems.length > 0 ? problemsOf(program, module.cell.id) : []
   for (const { code, span } of problems) {
-    const fixes = fixesAt(program, module, code, span, style, isExplicit(asked))
+    const advised = advisedAt(program, module, code, span)
+    actions.push(...advised)
+    // TypeScript guesses a spelling without knowing the library: `Event` for `event`.
+    const fixes = fixesAt(program, module, code, span, style, isExplicit(asked)).filter(
+      ({ fixName }) => fixName !== 'spelling' || advised.length === 0,
+    )
     for (const fix of fixes) {
       const { description, changes, commands, fixId, fixAllDescription } = fix
       const mapped = commands?.length ? undefined : changesOf(program, changes)
@@ -86,7 +94,24 @@ function quickFixes(program: NotebookProgram, module: CellModule, asked: Asked<'
       }
     }
   }
-  return actions
+  return distinctBy(actions, ({ title, resolves, changes }) => JSON.stringify([resolves, changes ?? title]))
+}
+
+/** The edits that the message of a syntax error or a reworded error spells out. */
+function advisedAt(program: NotebookProgram, { path, cell }: CellModule, code: number, span: TextSpan): Action[] {
+  const isAsked = (error: { code: number; start: number | undefined }) =>
+    error.code === code && error.start === span.start
+  const { fault, changes: repair = [] } = repairOf(cell) ?? {}
+  const fixes =
+    fault && isAsked(fault) && repair.length > 0
+      ? [{ title: 'Repair the syntax as advised', changes: repair }]
+      : (errorsIn(program, path).find(isAsked)?.fixes ?? [])
+  return fixes.flatMap(({ title, changes: all }) => {
+    const textChanges = all.map((each) => ({ span: tsSpan(each), newText: each.text }))
+    const changes = changesOf(program, [{ fileName: path, textChanges }])
+    const preferred = fixes.length === 1 && { isPreferred: true }
+    return changes ? [{ title, kind: 'quickfix', resolves: code, ...preferred, changes }] : []
+  })
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Types of a lint rule and of its findings. */
 import type { MachineIndex } from '../machines/machineIndex.js'
 import type { Place } from '../machines/reading/place.js'
+import type { TextChange } from '../textChanges.js'
 import type { Functions } from './functions.js'
 
 export type Severity = 'error' | 'warning' | 'information' | 'hint'
@@ -43,6 +44,16 @@ export interface Fix {
   /** Title in a menu: `Make "votedFor" durable`. */
   readonly title: string
   readonly edits: readonly Edit[]
+}
+
+/** The `fix` of a finding, made of changes of one text; none without changes. */
+export function fixIn(
+  { source }: Place,
+  title: string,
+  ...changes: (TextChange | readonly TextChange[])[]
+): { fix?: Fix } {
+  const edits = changes.flat().map((change) => ({ ...change, source }))
+  return edits.length > 0 ? { fix: { title, edits } } : {}
 }
 
 /** Replacement of a range. An empty range makes it an insertion. */

@@ -1,5 +1,6 @@
 /** Findings about unknown names, with suggestions of the names that were probably meant. */
 
+import ts from 'typescript'
 import { isMisspelt, nearest } from '../../../../protocols/model/validation/nearest.js'
 import { listed } from '../../../common/wire/text/amounts.js'
 import type { ImplementationKind, Machine } from '../machines/machine.js'
@@ -7,7 +8,9 @@ import type { MachineIndex } from '../machines/machineIndex.js'
 import { implementationOf, usesOf } from '../machines/messages.js'
 import { written } from '../machines/names/occurrences.js'
 import type { Name } from '../machines/reading/place.js'
-import type { Finding } from './rule.js'
+import { nodeAt } from '../syntax.js'
+import { importing, replacing } from '../textChanges.js'
+import { type Finding, type Fix, fixIn } from './rule.js'
 
 /**
  * A finding at an unknown name. Its fix replaces the name by the suggestion.
@@ -48,6 +51,14 @@ function rewritingOf(kind: ImplementationKind, name: string): string | undefined
     : undefined
 }
 
+/** The fix for a guard such as `'!fresh'`. */
+function negating({ files }: MachineIndex, name: Name): { fix?: Fix } {
+  const node = nodeAt(files.get(name.source)!, name.start)
+  const code = `not('${name.name.slice(1)}')`
+  const isNegation = /^!\w+$/.test(name.name) && ts.isStringLiteralLike(node)
+  return isNegation ? fixIn(name, `Write \`${code}\``, importing(node, 'not', 'xstate'), replacing(node, code)) : {}
+}
+
 /**
  * The known message type that `type` probably misspells. Short types must match more closely, because they are often
  * similar on purpose: `ping`, `pong`.
@@ -78,7 +89,9 @@ export function* unknownImplementations(index: MachineIndex, kind: Implementatio
       if (!setup && (kind === 'action' || kind === 'actor') && !isMisspelt(name.name, known)) continue
       const problem = `There is no ${kind} "${name.name}"${where}.`
       const rewriting = rewritingOf(kind, name.name)
-      yield rewriting ? { ...name, message: `${problem} ${rewriting}` } : unknownName(index, name, problem, known)
+      yield rewriting
+        ? { ...name, message: `${problem} ${rewriting}`, ...negating(index, name) }
+        : unknownName(index, name, problem, known)
     }
   }
 }

@@ -1,14 +1,15 @@
 /** Adds missing states, handlers and event types. */
 import ts from 'typescript'
 import { keyText, quotedText } from '../../../common/wire/text/source.js'
-import { conversationsIn, handles, receiversOf } from '../lint/conversation.js'
-import type { Edit } from '../lint/rule.js'
+import { conversationsIn, handles, type RoleMessage, receiversOf } from '../lint/conversation.js'
+import { type Edit, type Fix, fixIn } from '../lint/rule.js'
 import type { Machine, StateNode, Target } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { eventsOf, transitionsOf } from '../machines/messages.js'
 import { neighboursOf } from '../machines/names/stateNeighbours.js'
 import type { Name } from '../machines/reading/place.js'
-import { nodesAround, propertyOf } from '../syntax.js'
+import { contains, nodeAt, nodesAround, propertyOf } from '../syntax.js'
+import { importing, inserting } from '../textChanges.js'
 import { inserted, isKeyBesideOn, type Refactoring, type Span, touches } from './refactoring.js'
 
 /** Adds the state that a target or an `initial` names, if it does not exist. */
@@ -60,13 +61,13 @@ export function addHandlers(machine: Machine, span: Span): Refactoring[] {
 export function addReceivers(index: MachineIndex, span: Span): Refactoring[] {
   return conversationsIn(index).flatMap(({ roles, sent: all }) =>
     all.flatMap((sent) => {
-      const { type, fields } = sent.message
+      const { type } = sent.message
       const receivers = touches(type, span) ? receiversOf(roles, sent) : []
       if (receivers.some(({ machine }) => handles(machine, type.name))) return []
       return receivers.flatMap(({ machine, name }): Refactoring[] => {
         const handler = entryAdded(machine.root, 'on', type.name)
         if (!handler) return []
-        const edits = [handler, ...typeAdded(index, machine, type, fields)]
+        const edits = [handler, ...(eventTypeAdded(index, machine, type.name, sent)?.edits ?? [])]
         return [{ title: `Handle "${type.name}" in ${name.name}`, kind: 'quickfix', edits }]
       })
     }),
@@ -75,22 +76,55 @@ export function addReceivers(index: MachineIndex, span: Span): Refactoring[] {
 
 /** Declares the event type of a transition, if the machine does not declare it. */
 export function addEventType(index: MachineIndex, machine: Machine, span: Span): Refactoring[] {
-  const name = eventsOf(transitionsOf(machine)).find((type) => touches(type, span))
-  const edits = name && !name.name.includes('*') && !isKeyBesideOn(name.name) ? typeAdded(index, machine, name) : []
-  return name && edits.length > 0 ? [{ title: `Add event type "${name.name}"`, kind: 'quickfix', edits }] : []
+  const { name } = eventsOf(transitionsOf(machine)).find((type) => touches(type, span)) ?? {}
+  const fix = name && !isKeyBesideOn(name) && eventTypeAdded(index, machine, name)
+  return fix ? [{ ...fix, kind: 'quickfix' }] : []
 }
 
-/**
- * Declares an event after the last declared one. Its fields have the type `unknown`, because only the user knows their
- * types.
- */
-function typeAdded({ files }: MachineIndex, { setup }: Machine, name: Name, fields: readonly Name[] = []): Edit[] {
+/** The first message of a type that a role sends. */
+export const sentAs = (index: MachineIndex, type: string): RoleMessage | undefined =>
+  conversationsIn(index)
+    .flatMap(({ sent }) => sent)
+    .find(({ message }) => message.type.name === type)
+
+/** Declares an event after the last declared one, with the fields that its sender gives it. */
+export function eventTypeAdded(
+  index: MachineIndex,
+  { setup }: Machine,
+  type: string,
+  sent = sentAs(index, type),
+): Fix | undefined {
   const events = setup?.events
   const last = events?.members.at(-1)
-  if (!events?.complete || !last || events.members.some(({ type }) => type.name === name.name)) return []
-  const file = files.get(last.type.source)
+  if (!events?.complete || !last || type.includes('*') || events.members.some((each) => each.type.name === type))
+    return undefined
+  const file = index.files.get(last.type.source)
   const literal = file && nodesAround(file, last.type).findLast(ts.isTypeLiteralNode)
-  if (!literal) return []
-  const declared = [`type: ${quotedText(name.name)}`, ...fields.map((field) => `${keyText(field.name)}: unknown`)]
-  return [{ source: last.type.source, start: literal.end, end: literal.end, text: ` | { ${declared.join('; ')} }` }]
+  if (!literal) return undefined
+  const declared = eventTypeOf(index, type, sent)
+  const changes =
+    sent && !last.message
+      ? [...importing(literal, 'type Message'), inserting(literal.end, ` | Message<${declared}>`)]
+      : inserting(literal.end, ` | ${declared}`)
+  return fixIn(last.type, `Add event type "${type}"`, changes).fix
+}
+
+export function eventTypeOf(index: MachineIndex, type: string, sent: RoleMessage | undefined): string {
+  const fields = sent?.message.fields.map((field) => `${keyText(field.name)}: ${typeSent(index, sent, field)}`) ?? []
+  return `{ ${[`type: ${quotedText(type)}`, ...fields].join('; ')} }`
+}
+
+/** The type of a literal, or of a key of the sender's context. A type with a name may mean nothing to the receiver. */
+function typeSent({ files }: MachineIndex, { machine }: RoleMessage, field: Name): string {
+  const declarationOf = ({ source, start }: Name) => nodeAt(files.get(source)!, start).parent
+  const property = declarationOf(field)
+  const value = property && ts.isPropertyAssignment(property) ? property.initializer : undefined
+  if (!value) return 'unknown'
+  if (ts.isNumericLiteral(value)) return 'number'
+  if (ts.isStringLiteralLike(value)) return 'string'
+  if (/^(?:true|false)$/.test(value.getText())) return 'boolean'
+  const key = machine.setup?.context?.members.find(({ name }) => value.getText() === `context.${name.name}`)
+  const declaration = key && declarationOf(key.name)
+  const type = declaration && ts.isPropertySignature(declaration) && declaration.type?.getText()
+  return type && !contains(declaration, ts.isTypeReferenceNode) ? type : 'unknown'
 }

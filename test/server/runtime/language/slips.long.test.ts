@@ -146,6 +146,33 @@ for (const [from, to, marked, advice] of asyncSlips) {
   })
 }
 
+const allSlips: readonly Replacements[] = [
+  ...[...slips, ...newcomersSlips].map(([from, to]) => [[from, to]] as const),
+  ...asyncSlips.map(
+    ([from, to]) =>
+      [
+        [right, asyncCode],
+        [from, to],
+      ] as const,
+  ),
+]
+
+test('a quick fix removes its error, and nearly always leaves a notebook without any', async () => {
+  const remaining: string[] = []
+  let count = 0
+  for (const replacements of allSlips) {
+    const [slip] = await underlinedAfter(...replacements)
+    for (const cells of await slip.fixed()) {
+      const left = await underlinedAfter([right, cells.map(({ text }) => text).join('\n---\n')])
+      assert.ok(!left.some(({ message }) => message === slip.message), slip.message)
+      if (left.length > 0) remaining.push(`${slip.message} Then: ${left[0].message}`)
+      count++
+    }
+  }
+  assert.ok(count >= 130, `${count} fixes`)
+  assert.ok(remaining.length <= count / 20, remaining.join('\n'))
+})
+
 test('of several slips that hold each other back, one is shown until all are fixed', async () => {
   const all: Replacements = [
     ["initial: 'asking',", "initial: 'asking'"],

@@ -14,10 +14,10 @@ import type { NotebookProgram } from '../../types/notebookProgram.js'
 import { isAsyncMaker } from './wording/asyncCode.js'
 import { isCallOfLibrary, isInMachine } from './wording/found.js'
 import { unknownNameIn } from './wording/names.js'
-import { linesOf, worded } from './wording.js'
+import { linesOf, type WordedError, worded } from './wording.js'
 
 /** Type errors of a cell's module or of a file, with one short message per mistake. */
-export function errorsIn(program: NotebookProgram, path: string): ts.Diagnostic[] {
+export function errorsIn(program: NotebookProgram, path: string): WordedError[] {
   const all = program.diagnostics(path)
   const file = all[0]?.file
   if (!file) return all
@@ -40,7 +40,7 @@ function errorsOf(program: NotebookProgram, statement: ts.Statement): ts.Diagnos
 
 const infersTypes = (node: ts.Node): boolean => isCallOfLibrary(node) || isAsyncMaker(node)
 
-function causesIn(program: NotebookProgram, statement: ts.Statement, files: readonly ts.SourceFile[]): ts.Diagnostic[] {
+function causesIn(program: NotebookProgram, statement: ts.Statement, files: readonly ts.SourceFile[]): WordedError[] {
   // Only earlier statements count, so that two errors never hide each other.
   const isEarlier = (other: ts.Statement) => other.parent !== statement.parent || other.pos < statement.pos
   const earlier = files.flatMap(({ statements }) => statements.filter(isEarlier))

@@ -8,6 +8,7 @@ import { nodeAt } from '../../syntax.js'
 import type { NotebookProgram } from '../../types/notebookProgram.js'
 import * as asyncCode from './wording/asyncCode.js'
 import * as calls from './wording/calls.js'
+import { offer, respelling } from './wording/fixes.js'
 import { type Found, isCallOfLibrary, type Worded } from './wording/found.js'
 import { repeatedKey, unknownKey } from './wording/keys.js'
 import { misplacedAction, missingInput, missingSender, unknownImplementation } from './wording/machines.js'
@@ -16,8 +17,12 @@ import * as names from './wording/names.js'
 import { isCallOfExport } from './wording/types.js'
 import { wrongComparison, wrongOperand, wrongStep, wrongValue } from './wording/values.js'
 
+export interface WordedError extends ts.Diagnostic {
+  readonly fixes?: Found['fixes']
+}
+
 /** The error with a short message. Errors in plain TypeScript stay as they are. */
-export function worded(program: NotebookProgram, diagnostic: ts.Diagnostic): ts.Diagnostic {
+export function worded(program: NotebookProgram, diagnostic: ts.Diagnostic): WordedError {
   const { file, start, length = 0, category } = diagnostic
   if (!file || start === undefined || category !== ts.DiagnosticCategory.Error) return diagnostic
   const node = ts.findAncestor(nodeAt(file, start), ({ end }) => end >= start + length)
@@ -30,16 +35,22 @@ export function worded(program: NotebookProgram, diagnostic: ts.Diagnostic): ts.
     node,
     lines,
     cause: lines[lines.length - 1],
+    fixes: [],
   }
   const isOurs =
     lines.some((line) => hasInnerTypes(line) || ourTypes.test(line)) ||
     ts.findAncestor(node, (each) => isCallOfLibrary(each) || isCallOfExport(found, each)) !== undefined
   const general = isOurs ? wordings : wordingsOfAnyCode
   for (const word of asyncCode.isInAsyncCode(node) ? [...wordingsOfAsyncCode, ...general] : general) {
-    const { message, at } = word(found) ?? {}
+    const own: Found = { ...found, fixes: [] }
+    const { message, at } = word(own) ?? {}
     if (message === undefined) continue
+    // TypeScript's own messages, which some wordings only shorten, suggest a name in the same words.
+    const meant = /Did you mean '([^']+)'(?: from '[^']+')?\?$/.exec(message)?.[1]
+    if (meant)
+      offer(own, `Change spelling to '${meant}'`, respelling(at ?? node, meant, !!names.unknownNameIn(message)))
     const place = at && { start: at.getStart(), length: at.getWidth() }
-    return { ...diagnostic, ...place, messageText: message, relatedInformation: [] }
+    return { ...diagnostic, ...place, messageText: message, relatedInformation: [], fixes: own.fixes }
   }
   return diagnostic
 }

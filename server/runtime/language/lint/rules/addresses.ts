@@ -1,4 +1,5 @@
 /** Rules about the receiver of a message: names that reach no node or role, and the action `reply`. */
+
 import ts from 'typescript'
 import { meantBy } from '../../../../../protocols/model/validation/nearest.js'
 import { appendTo } from '../../../../common/wire/collections.js'
@@ -11,10 +12,11 @@ import type { DeclaredProtocol } from '../../machines/reading/declaredProtocol.j
 import { argumentOf } from '../../machines/reading/follow.js'
 import { encloses, type Name } from '../../machines/reading/place.js'
 import { isWrapper, nodesIn } from '../../syntax.js'
+import { importing, replacing, wrapping } from '../../textChanges.js'
 import { readsOf } from '../context.js'
 import { conversationsIn, knownRoles, roleOfNode } from '../conversation.js'
 import { pathFromArgument } from '../functions.js'
-import type { Finding, Rule } from '../rule.js'
+import { type Finding, fixIn, type Rule } from '../rule.js'
 import { unknownName } from '../unknown.js'
 
 /** XState's `sendTo` with the name of a node, in a machine without children. */
@@ -29,8 +31,15 @@ export const sendToNode: Rule = {
         if (how !== 'sendTo' || !receiver || !roleOfNode(roles, receiver.name) || !ts.isCallExpression(node)) continue
         const call = `send('${receiver.name}', ...)`
         const code = node.expression.getText() === 'enqueue.sendTo' ? `enqueue(${call})` : call
+        const place = index.reader.place(node.expression)
+        const changes =
+          code === call
+            ? [replacing(node.expression, 'send')]
+            : [replacing(node.expression, 'enqueue(send'), ...wrapping(node, '', ')')]
         yield {
-          ...index.reader.place(node.expression),
+          ...place,
+          // `send` has no options, such as a delay.
+          ...(node.arguments.length === 2 && fixIn(place, `Write \`${code}\``, importing(node, 'send'), changes)),
           message: `\`sendTo\` finds only child actors by name. To send to a node, write \`${code}\`, with \`send\` from 'protocol-notebook'.`,
           // The action may never run.
           harm: 'possible',
@@ -78,8 +87,11 @@ function* outOfRangeIn(
     const isTested = own.some(({ key }) => key === 'length') || beyond.some(({ node }) => !isDereferenced(node))
     if (beyond.length === 0 || count === 0 || isTested) continue
     const [{ node, key }] = beyond
+    const place = index.reader.place(node)
+    const changes = ts.isElementAccessExpression(node) ? replacing(node.argumentExpression, `${count - 1}`) : []
     yield {
-      ...index.reader.place(node),
+      ...place,
+      ...fixIn(place, `Write \`${role}[${count - 1}]\``, changes),
       message: `There is no \`${role}[${key}]\`: the role has ${plural(count, 'node')}, and they count from 0. Write \`${role}[${count - 1}]\` for the last, or raise \`count\`.`,
       // Another notebook may import the protocol, and give it more nodes.
       harm: 'possible',

@@ -1,4 +1,5 @@
 /** Rules about the values that `assign` gives: shared, unchanged, or growing without end. */
+
 import ts from 'typescript'
 import { getOrMake } from '../../../../common/wire/collections.js'
 import type { Effect, StateNode, Transition } from '../../machines/machine.js'
@@ -6,10 +7,11 @@ import type { MachineIndex } from '../../machines/machineIndex.js'
 import { actionsOf } from '../../machines/messages.js'
 import type { DeclaredProtocol } from '../../machines/reading/declaredProtocol.js'
 import { calledName, isLiteralFunction, methodCallsIn, nodesIn, plainName, returnsOf, unwrapped } from '../../syntax.js'
+import { wrapping } from '../../textChanges.js'
 import { grows, isConditional, writesOf } from '../context.js'
 import { Endless } from '../endless.js'
 import { type Functions, isWithin, pathFromArgument, placeIn } from '../functions.js'
-import type { Rule } from '../rule.js'
+import { fixIn, type Rule } from '../rule.js'
 
 /** `context.list.push(...)` in a machine with `assign({ list: [] })`, which assigns the same list every time. */
 export const mutatedConstant: Rule = {
@@ -23,11 +25,17 @@ export const mutatedConstant: Rule = {
       if (constants.size === 0) continue
       for (const action of actions) {
         for (const { key, at } of mutationsIn(action.node)) {
-          const value = constants.get(key)
-          if (!value) continue
+          const constant = constants.get(key)
+          if (!constant) continue
+          const value = unwrapped(constant).getText()
           yield {
             ...placeIn(action, at),
             message: `This changes \`context.${key}\` in place, but \`assign({ ${key}: ${value} })\` reuses one object every time. Assign a changed copy here, or write \`${key}: () => ${value}\` there.`,
+            ...fixIn(
+              index.reader.place(constant),
+              `Write \`${key}: () => ${value}\``,
+              wrapping(constant, '() => ', ''),
+            ),
             // That `assign` may never run.
             harm: 'possible',
           }
@@ -38,7 +46,7 @@ export const mutatedConstant: Rule = {
 }
 
 /** The keys to which an `assign` gives a list, a set or a map that is made only once, with its code. */
-function collectionsIn(assign: ts.Node): [key: string, value: string][] {
+function collectionsIn(assign: ts.Node): [key: string, value: ts.Expression][] {
   // `enqueue.assign(...)` and the like evaluate their argument in every step.
   if (!ts.isCallExpression(assign) || ts.findAncestor(assign, ts.isFunctionLike)) return []
   const [changes] = assign.arguments
@@ -49,7 +57,7 @@ function collectionsIn(assign: ts.Node): [key: string, value: string][] {
     const isCollection =
       ts.isArrayLiteralExpression(value) ||
       (ts.isNewExpression(value) && /^(?:Set|Map)$/.test(value.expression.getText()))
-    return key && isCollection ? [[key, value.getText()]] : []
+    return key && isCollection ? [[key, initializer]] : []
   })
 }
 

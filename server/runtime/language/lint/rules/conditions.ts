@@ -1,10 +1,12 @@
 /** Rules about properties and guards that do not test what they seem to. */
+
 import ts from 'typescript'
 import type { Guard, Machine, Transition } from '../../machines/machine.js'
 import type { Code } from '../../machines/reading/place.js'
 import { nodesIn, propertyOf, unwrapped } from '../../syntax.js'
+import { replacing } from '../../textChanges.js'
 import { type Functions, isFunction, pathFromArgument } from '../functions.js'
-import type { Rule } from '../rule.js'
+import { fixIn, type Rule } from '../rule.js'
 
 /** A property with the same value in every state. */
 export const constantProperty: Rule = {
@@ -41,13 +43,24 @@ export const outputOfError: Rule = {
   severity: 'warning',
   *find({ index, functions }) {
     for (const machine of index.origins) {
-      for (const { guard } of machine.states.flatMap(({ transitions }) => transitions.filter(isOnError))) {
+      const transitions = machine.states.flatMap((state) => state.transitions)
+      for (const { guard } of transitions.filter(isOnError)) {
         if (!guard) continue
         const fields = functionsOf(guard, machine).flatMap((node) => eventFieldsIn(node, functions))
         // A guard that serves `onDone`, too, tells the two events apart.
         if (!fields.includes('output') || fields.includes('error') || fields.includes('type')) continue
+        const elsewhere = transitions.flatMap((each) =>
+          each.guard && !isOnError(each) ? functionsOf(each.guard, machine) : [],
+        )
+        const [own, ...others] = functionsOf(guard, machine)
+        const reads =
+          others.length > 0 || elsewhere.includes(own) ? [] : nodesIn(own).filter(ts.isPropertyAccessExpression)
+        const changes = reads.flatMap((each) =>
+          each.getText() === 'event.output' ? replacing(each.name, 'error') : [],
+        )
         yield {
           ...guard,
+          ...fixIn(index.reader.place(own), 'Read `event.error`', changes),
           message: 'This guard reads `event.output`, which is always `undefined` in `onError`. Read `event.error`.',
           // The actor may never fail.
           harm: 'possible',

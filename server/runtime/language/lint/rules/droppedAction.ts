@@ -1,11 +1,11 @@
 import ts from 'typescript'
-import { importInsertion } from '../../imports.js'
 import { actionsOf } from '../../machines/messages.js'
 import type { Code } from '../../machines/reading/place.js'
-import { bindingOf } from '../../machines/reading/scopes.js'
 import { boundNames, calledName, contains, isLiteralFunction, nodesIn, returnsOf, unwrapped } from '../../syntax.js'
+import { importing, wrapping } from '../../textChanges.js'
 import { isFunction, isWithin, placeIn } from '../functions.js'
 import type { Edit, Fix, Rule } from '../rule.js'
+import { fixIn } from '../rule.js'
 
 /** An action that a function creates but XState never runs, as in `() => assign(...)`. */
 export const droppedAction: Rule = {
@@ -22,6 +22,12 @@ export const droppedAction: Rule = {
         if (update && update.properties.length > 0)
           yield {
             ...placeIn(action, update),
+            ...fixIn(
+              action,
+              'Wrap the function in `assign(...)`',
+              importing(action.node, 'assign', 'xstate'),
+              wrapping(action.node, 'assign(', ')'),
+            ),
             harm: 'possible',
             message:
               'XState ignores what an action returns. To change the context, wrap the function in `assign(...)`.',
@@ -155,15 +161,8 @@ function enqueuing(
 const isOfLoop = ({ parent }: ts.Node): boolean =>
   ts.isCallExpression(parent) && /\.(forEach|map)$/.test(parent.expression.getText())
 
-function importOf(action: Code): Edit[] {
-  const file = action.node.getSourceFile()
-  if (
-    contains(file, (node) => ts.isIdentifier(node) && node.text === 'enqueueActions' && bindingOf(node) !== undefined)
-  )
-    return []
-  const insertion = importInsertion(file, 'xstate', 'enqueueActions')
-  return [at(action, insertion.at, insertion.text)]
-}
+const importOf = ({ node, source }: Code): Edit[] =>
+  importing(node, 'enqueueActions', 'xstate').map((change) => ({ ...change, source }))
 
 const at = ({ source }: Code, position: number, text: string): Edit => ({
   source,

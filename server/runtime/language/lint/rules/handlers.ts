@@ -1,10 +1,12 @@
 /** Slips in the use of `fromAsync` that the types allow. */
+
 import ts from 'typescript'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { Reader } from '../../machines/reading/reader.js'
 import { bindingOf } from '../../machines/reading/scopes.js'
 import {
   calledName,
+  hasModifier,
   isReference,
   isWrapper,
   methodCallsIn,
@@ -13,7 +15,8 @@ import {
   plainName,
   valueNode,
 } from '../../syntax.js'
-import type { Finding, Rule } from '../rule.js'
+import { awaiting } from '../../textChanges.js'
+import { type Finding, fixIn, type Rule } from '../rule.js'
 
 /** A call of a service whose promise is dropped, or taken for its result. */
 export const unawaitedCall: Rule = {
@@ -26,10 +29,13 @@ export const unawaitedCall: Rule = {
       const client = clientOf(reader, call)
       if (!client) continue
       const place = reader.place(call.expression)
+      const owner = ts.findAncestor(call, ts.isFunctionLike)
+      const fix = owner && hasModifier(owner, ts.SyntaxKind.AsyncKeyword) && fixIn(place, 'Add `await`', awaiting(call))
       const called = `\`${call.expression.getText()}(...)\``
       if (usesOf(call).some(isTakenAsResult))
         yield {
           ...place,
+          ...fix,
           message: `${called} returns a promise, which is used as if it were the result. Add \`await\` before the call.`,
           harm: 'possible',
           isEvident: true,
@@ -37,6 +43,7 @@ export const unawaitedCall: Rule = {
       else if (ts.isExpressionStatement(call.parent))
         yield {
           ...place,
+          ...fix,
           message: `Nothing waits for ${called}. Add \`await\` before it, or \`void\` if it should run in the background.`,
           harm: 'possible',
           // The transaction may end before its statement arrives.

@@ -1,5 +1,6 @@
 /** Rules about the structure of a statechart: states and transitions that cannot work as written. */
 
+import ts from 'typescript'
 import { countIn } from '../../../../common/wire/collections.js'
 import { quotedText } from '../../../../common/wire/text/source.js'
 import type { Effect, Guard, Machine, StateNode, Target, Transition } from '../../machines/machine.js'
@@ -8,8 +9,9 @@ import { doneBy, effectsOfState, implementationOf, transitionsOf } from '../../m
 import { isInside, lineageOf } from '../../machines/names/targets.js'
 import { argumentOf } from '../../machines/reading/follow.js'
 import { propertyNamed, propertyOf, stringOf } from '../../syntax.js'
+import { inserting, removing } from '../../textChanges.js'
 import { isStructureKnown } from '../conversation.js'
-import type { Finding, Rule } from '../rule.js'
+import { type Finding, fixIn, type Rule } from '../rule.js'
 import { unknownName } from '../unknown.js'
 
 /** A state that no transition leads to. */
@@ -82,7 +84,18 @@ export const neverTaken: Rule = {
           if (before) {
             const message =
               'This transition is never taken: an earlier transition for the same event has no guard. Put this transition first.'
-            yield { ...transition, message, isUnusedOption: isSwitch(before.guard) }
+            const { node } = transition
+            const isListed = node.parent === before.node.parent && ts.isArrayLiteralExpression(node.parent)
+            const changes =
+              isListed && transition.guard
+                ? [inserting(before.node.getStart(), `${node.getText()}, `), removing(node)]
+                : []
+            yield {
+              ...transition,
+              message,
+              ...fixIn(transition, 'Put this transition first', changes),
+              isUnusedOption: isSwitch(before.guard),
+            }
           }
         }
       }

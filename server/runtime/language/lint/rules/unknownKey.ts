@@ -3,8 +3,10 @@ import { isMisspelt, meantBy, synonymOf } from '../../../../../protocols/model/v
 import type { Machine, StateNode } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { Code, Name } from '../../machines/reading/place.js'
-import { isKeyBesideOn, movedOutOfOn } from '../../refactor/refactoring.js'
-import type { Finding, Rule } from '../rule.js'
+import { inserted, isKeyBesideOn, movedOutOfOn } from '../../refactor/refactoring.js'
+import { propertyNamed, propertyOf, valueNode } from '../../syntax.js'
+import { removing, replacing, type TextChange } from '../../textChanges.js'
+import { type Finding, fixIn, type Rule } from '../rule.js'
 import { unknownName } from '../unknown.js'
 
 /** A misspelt or misplaced key of a state or a transition. XState ignores it, and its types accept any further key. */
@@ -58,6 +60,7 @@ const rewritings = new Map([
 
 interface Entry {
   readonly key: Name
+  readonly property: ts.ObjectLiteralElementLike
   /** The keys of its value, if that is an object. */
   readonly inner: readonly string[]
 }
@@ -70,7 +73,7 @@ function entriesOf(index: MachineIndex, code: Code | undefined): Entry[] {
     const inner = ts.isObjectLiteralExpression(value)
       ? value.properties.flatMap(({ name }) => name?.getText() ?? [])
       : []
-    return key ? [{ key, inner }] : []
+    return key ? [{ key, property, inner }] : []
   })
 }
 
@@ -97,7 +100,12 @@ export function unknownKeysOf(index: MachineIndex, { states }: Machine): Finding
       // Keys that belong in the same place lack one pair of braces.
       if (harm && moves.has(advice)) return []
       moves.add(advice)
-      return { ...key, harm, message: `${problem} ${advice}` }
+      return {
+        ...key,
+        harm,
+        message: `${problem} ${advice}`,
+        ...fixIn(key, `Rewrite \`${key.name}\` as advised`, followed(advice, entry)),
+      }
     })
   }
   return states.flatMap((state): Finding[] => {
@@ -114,6 +122,23 @@ export function unknownKeysOf(index: MachineIndex, { states }: Machine): Finding
 }
 
 const maxListedKeys = 11
+
+/** The changes that follow the advice for a key, if they are unambiguous. */
+function followed(advice: string, { key: { name }, property }: Entry): TextChange[] {
+  const object = property.parent
+  const value = valueNode(property).getText()
+  if (obsoleteKeys.includes(name) || `${name}: ${value}` === 'internal: true') return [removing(property)]
+  const rewritten = (key: string, text: string) =>
+    propertyNamed(object, key) ? [] : [replacing(property, `${key}: ${text}`)]
+  if (`${name}: ${value}` === 'internal: false') return rewritten('reenter', 'true')
+  const type = /^Write `type: (.*)`/.exec(advice)?.[1]
+  if (type) return value === 'true' ? rewritten('type', type) : []
+  const part = /^Move it into `(on|after):/.exec(advice)?.[1]
+  const known = part && propertyOf(object, part)
+  if (!known) return part ? rewritten(part, `{ ${property.getText()} }`) : []
+  const isFree = ts.isObjectLiteralExpression(known) && !propertyNamed(known, name)
+  return isFree ? [removing(property), inserted('', known, property.getText())] : []
+}
 
 const declares = ({ setup }: Machine, event: string): boolean =>
   !!setup?.events?.members.some(({ type }) => type.name === event)

@@ -6,7 +6,8 @@ import type { ImplementationKind, Machine } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { eventsOf, matchesType, transitionsOf } from '../../machines/messages.js'
 import type { StateTest } from '../../machines/names/stateTests.js'
-import type { Name } from '../../machines/reading/place.js'
+import type { Name, Place } from '../../machines/reading/place.js'
+import { eventTypeAdded, eventTypeOf, sentAs } from '../../refactor/missing.js'
 import { isKeyBesideOn } from '../../refactor/refactoring.js'
 import { nodeAt } from '../../syntax.js'
 import { conversationsIn, isStructureKnown, type KnownRole, knownRoles, raisedBy, roleOfNode } from '../conversation.js'
@@ -42,23 +43,22 @@ function* unknown(index: MachineIndex, machine: Machine, name: Name): Iterable<F
   const types = machine.setup?.events?.members.map(({ type }) => type.name) ?? []
   const problem = `\`types.events\` does not declare the event "${name.name}".`
   // If the sender spells it the same way, it is no typo.
-  const isSent = conversationsIn(index).some(({ sent }) => sent.some(({ message }) => message.type.name === name.name))
-  yield isSent
-    ? {
-        ...name,
-        message: `${problem} Add \`| Message<{ type: '${name.name}' }>\` there.`,
-        cause: lackingEvent(index, machine, name.name),
-      }
-    : unknownName(index, name, problem, types)
+  const sent = sentAs(index, name.name)
+  const fix = eventTypeAdded(index, machine, name.name)
+  if (!sent) return yield { ...(fix && { fix }), ...unknownName(index, name, problem, types) }
+  const advice = `Add \`| Message<${eventTypeOf(index, name.name, sent)}>\``
+  const place = placeOfEvents(index, machine)
+  const message = `The machine handles "${name.name}", which is not declared here. ${advice}.`
+  const cause = place && { ...place, message, ...(fix && { fix }) }
+  yield { ...name, message: `${problem} ${advice} there.`, ...(fix && { fix }), cause }
 }
 
-/** A finding at the declaration of a machine's events, if they are written out in its `setup`. */
-function lackingEvent({ files, reader }: MachineIndex, { setup }: Machine, type: string): Finding | undefined {
+/** The declaration of a machine's events, if they are written out in its `setup`. */
+function placeOfEvents({ files, reader }: MachineIndex, { setup }: Machine): Place | undefined {
   const other = setup?.events?.members[0]?.type
   const file = other && files.get(other.source)
   const events = file && ts.findAncestor(nodeAt(file, other.start), ts.isPropertyAssignment)
-  const message = `The machine handles "${type}", which is not declared here. Add \`| Message<{ type: '${type}' }>\`.`
-  return events && { ...reader.place(events.name), message }
+  return events && reader.place(events.name)
 }
 
 /**

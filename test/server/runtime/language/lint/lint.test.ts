@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { lintCells } from '../../../../../server/frontends/terminal/lintCells.js'
+import { parseCell } from '../../../../../server/runtime/language/cells.js'
 import { inEditor, isIgnored, type Problem, problemsIn } from '../../../../../server/runtime/language/lint/lint.js'
 import { rules } from '../../../../../server/runtime/language/lint/rules.js'
 import { indexMachines } from '../../../../../server/runtime/language/machines/machineIndex.js'
@@ -35,6 +36,24 @@ for (const { code, name, severity } of rules) {
     assert.ok(found.length > 0)
     assert.equal(render(wrong, found), wrong)
   })
+
+  const wrong = textOf(page(code).wrong)
+  const isOwn = ({ rule }: Problem) => rule.code === code
+  if (page(code).text.includes('quick fix')) {
+    test(`${code} ${name}: each quick fix removes a finding, and the text still parses`, () => {
+      const found = problemsOf(wrong).filter(isOwn)
+      assert.ok(found.some(({ fix }) => fix))
+      for (const { edits } of found.flatMap(({ fix }) => fix ?? [])) {
+        const sorted = edits.toSorted((a, b) => a.start - b.start)
+        const text = sorted.reduceRight(
+          (all, each) => all.slice(0, each.start) + each.text + all.slice(each.end),
+          wrong,
+        )
+        assert.deepEqual(parseCell({ id: '1', text }).syntax, [])
+        assert.ok(problemsOf(text).filter(isOwn).length < found.length, text)
+      }
+    })
+  }
 
   test(`${code} ${name}: is quiet on what its page says is right`, () => {
     const { right } = page(code)
@@ -421,4 +440,14 @@ const machine = setup({ delays: { timeout: () => 150 + jitter() } }).createMachi
     found.toSorted((a, b) => a.start - b.start).map(({ message }) => /randomDelay|choose/.exec(message)?.[0]),
     ['randomDelay', 'randomDelay', 'choose'],
   )
+})
+
+test('what the editor cannot analyse in a function is unknown in each machine that it makes', () => {
+  const text = `const source = setup({}).createMachine({ entry: send('api1', { type: 'marked' }) })
+const api = (isFixed) => setup({}).createMachine({ on: { marked: isFixed ? {} : { actions: [] } } })
+const design = (isFixed) => protocol({ name: 'x', nodes: { source: { machine: source }, api: { machine: api(isFixed) } } })
+const wrong = design(Math.random() < 2)`
+  const codesIn = (text: string) => problemsOf(text).map(({ rule }) => rule.code)
+  assert.deepEqual(codesIn(text), ['PN130'])
+  assert.ok(codesIn(text.replace('marked: isFixed ? {} : { actions: [] }', '')).includes('PN104'))
 })

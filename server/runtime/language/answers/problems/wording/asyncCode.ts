@@ -1,9 +1,12 @@
 /** Errors in handlers, services and stores. */
+
 import ts from 'typescript'
 import { SymbolFlags } from 'typescript-native/sync'
 import { meantBy } from '../../../../../../protocols/model/validation/nearest.js'
 import { calledName, isLiteralFunction, namesakesOf, nodesIn, plainName } from '../../../syntax.js'
+import { inserting, replacing, withParameters } from '../../../textChanges.js'
 import { advice, fits } from './examples.js'
+import { adding, offer, rewriting, write } from './fixes.js'
 import { ancestorsOf, type Found, keyOf, quoted, valueAt, type Worded } from './found.js'
 import { fromArgument, unknownNameIn } from './names.js'
 import { fieldsOf, keysOf, namesOf } from './types.js'
@@ -28,15 +31,21 @@ function isMethodOfService(node: ts.Node): boolean {
 }
 
 /** TypeScript marks each `await`, and the function for returning no promise. All get the same message. */
-export function missingAsync({ node, cause }: Found): Worded {
+export function missingAsync(found: Found): Worded {
+  const { node, cause } = found
   const around = (isLiteralFunction(node) || cause.startsWith("'await' expressions are only")) && functionOf(node)
   if (!around || ts.getCombinedModifierFlags(around) & ts.ModifierFlags.Async) return undefined
   if (!nodesIn(around).some((each) => ts.isAwaitExpression(each) && functionOf(each) === around)) return undefined
   if (isMethodOfService(around))
     return { message: 'A method is one atomic step, so it cannot `await`. Move this into a handler.' }
+  const start =
+    around
+      .getChildren()
+      .find(({ kind }) => kind === ts.SyntaxKind.FunctionKeyword)
+      ?.getStart() ?? around.getStart()
   return {
     at: around.name ?? around.parameters[0] ?? around.getFirstToken(),
-    message: 'This function uses `await`. Write `async` before it.',
+    message: `This function uses \`await\`. ${write(found, 'async', inserting(start, 'async '))} before it.`,
   }
 }
 
@@ -73,7 +82,8 @@ function wrongOption(found: Found, value: ts.Expression): Worded {
 }
 
 /** A client that a handler takes from its argument, although `fromAsync` has not got the service. */
-export function unlistedService({ types, node, cause }: Found): Worded {
+export function unlistedService(found: Found): Worded {
+  const { types, node, cause } = found
   const handler = cause.includes('does not exist on') && ts.isBindingElement(node.parent) && functionOf(node)
   const clients = node.parent.parent
   if (!handler || !isArgument(handler, 'fromAsync', 1) || handler.parameters[0]?.name !== clients) return undefined
@@ -82,7 +92,7 @@ export function unlistedService({ types, node, cause }: Found): Worded {
   const isDeclared = types.checker.resolveName(name, SymbolFlags.Variable, types.native(handler.parent), true)
   if (!isDeclared || meantBy(name, listed)) return undefined
   return {
-    message: `This handler has no service '${name}'. Add it: \`fromAsync({ ${[...listed, name].join(', ')} }, ...)\`.`,
+    message: `This handler has no service '${name}'. ${offer(found, 'Add it', adding((handler.parent as ts.CallExpression).arguments[0], name))}: \`fromAsync({ ${[...listed, name].join(', ')} }, ...)\`.`,
   }
 }
 
@@ -110,7 +120,8 @@ export function untypedEvent({ node, cause }: Found): Worded {
 }
 
 /** `this.stock` in a method, as in a class. */
-export function thisAsState({ types, node, cause }: Found): Worded {
+export function thisAsState(found: Found): Worded {
+  const { types, node, cause } = found
   const method = cause.includes("does not exist on type 'ServiceCall'") && ts.findAncestor(node, isMethodOfService)
   if (!method) return undefined
   const [state] = ts.findAncestor(method, ts.isCallExpression)!.arguments
@@ -122,8 +133,12 @@ export function thisAsState({ types, node, cause }: Found): Worded {
   if (first && ts.isObjectBindingPattern(first))
     return { message: `${lead} Name it \`state\`, and write \`state.${key}\`.` }
   const isState = first && types.typeAt(first).getProperty(key) && isOnlyOwner(first, own)
-  if (isState) return { message: `${lead} Write \`${first.getText()}.${key}\`.` }
-  return { message: `${lead} Add it: \`(${withState(own)})\`, and write \`state.${key}\`.` }
+  const owner = (node.parent as ts.PropertyAccessExpression).expression
+  if (isState)
+    return { message: `${lead} ${write(found, `${first.getText()}.${key}`, replacing(owner, first.getText()))}.` }
+  return {
+    message: `${lead} ${offer(found, 'Add it', withParameters(own, withState(own)), replacing(owner, 'state'))}: \`(${withState(own)})\`, and write \`state.${key}\`.`,
+  }
 }
 
 /** Does a function only take members of this parameter? Without a type, an argument gets that of the state. */
@@ -134,33 +149,41 @@ const withState = ({ parameters }: ts.SignatureDeclaration): string =>
   ['state', ...parameters.map((each) => each.getText())].join(', ')
 
 /** Keys that the queries of Prisma have, and those of a `rowStore` do not. */
-export function keyOfPrisma({ types, node, cause }: Found): Worded {
+export function keyOfPrisma(found: Found): Worded {
+  const { types, node, cause } = found
   const value = valueAt(node)
   if (!cause.startsWith('Object literal may only') || value === node) return undefined
   const name = node.getText()
   const known = namesOf(fieldsOf(types, types.expectedAt(node.parent.parent)))
   if (name === 'decrement' && known.includes('increment')) {
     const amount = ts.isNumericLiteral(value) || ts.isIdentifier(value) ? value.text : `(${quoted(value)})`
-    return { message: `There is no \`decrement\`. Write \`increment: -${amount}\`.` }
+    return {
+      message: `There is no \`decrement\`. ${write(found, `increment: -${amount}`, rewriting(node.parent, `increment: -${amount}`, value))}.`,
+    }
   }
   const isWrapper =
     /^(?:where|data)$/.test(name) &&
     ts.isObjectLiteralExpression(value) &&
     value.properties.every((each) => known.includes(each.name?.getText() ?? ''))
-  return isWrapper ? { message: `Leave out \`${name}\`, and pass \`${quoted(value)}\` itself.` } : undefined
+  const object = node.parent.parent as ts.ObjectLiteralExpression
+  const changes = object.properties.length === 1 ? replacing(object, value.getText()) : []
+  return isWrapper
+    ? { message: `${offer(found, `Leave out \`${name}\``, changes)}, and pass \`${quoted(value)}\` itself.` }
+    : undefined
 }
 
 /** A method that begins with the arguments of its call. */
-export function missingState({ node, lines, cause }: Found): Worded {
+export function missingState(found: Found): Worded {
+  const { node, lines, cause } = found
   const isOfState =
     unknownNameIn(cause) === 'state' ||
     lines.some((line) => /^Types of parameters '(?!state')\w+' and 'state'/.test(line))
-  const found = isOfState && ts.findAncestor(valueAt(node), isMethodOfService)
-  const method = found && functionOf(found)
+  const member = isOfState && ts.findAncestor(valueAt(node), isMethodOfService)
+  const method = member && functionOf(member)
   if (!method) return undefined
   return {
     at: method.name ?? keyOf(method),
-    message: `A method gets the state first, and then the arguments of the call. Write \`(${withState(method)})\`.`,
+    message: `A method gets the state first, and then the arguments of the call. ${write(found, `(${withState(method)})`, withParameters(method, withState(method)))}.`,
   }
 }
 
@@ -172,13 +195,20 @@ export function missingSleep({ node, cause }: Found): Worded {
   }
 }
 
-export function wrongServices({ node, cause }: Found): Worded {
+export function wrongServices(found: Found): Worded {
+  const { node, cause } = found
   if (!isArgument(node, 'fromAsync', 0) || ts.isObjectLiteralExpression(node) || unknownNameIn(cause)) return undefined
   const clients = (node.parent as ts.CallExpression).arguments.find(isLiteralFunction)?.parameters[0]?.name
   const services = clients && ts.isObjectBindingPattern(clients) ? quoted(clients) : '{ db }'
+  const changes =
+    services === `{ ${node.getText().replace(/^\[(.*)\]$/, '$1')} }`
+      ? replacing(node, services)
+      : node === clients?.parent.parent && ts.isObjectBindingPattern(clients)
+        ? inserting(node.getStart(), `${clients.getText()}, `)
+        : []
   return {
     at: (node.parent as ts.CallExpression).expression,
-    message: `The first argument is an object with the services. Write \`fromAsync(${services}, async (${services}) => ...)\`.`,
+    message: `The first argument is an object with the services. ${write(found, `fromAsync(${services}, async (${services}) => ...)`, changes)}.`,
   }
 }
 

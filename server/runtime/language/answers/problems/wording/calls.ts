@@ -1,11 +1,15 @@
 /** Errors about the form of a call. */
+
+import { lowerFirst } from 'es-toolkit'
 import ts from 'typescript'
 import { TypeFlags } from 'typescript-native/sync'
 import { abridged, hasInnerTypes } from '../../../abridged.js'
 import { calledName, isLiteralFunction, nodesIn, returnsOf, unwrapped } from '../../../syntax.js'
+import { importing, inserting, replacing, taking, wrapping } from '../../../textChanges.js'
 import type { Types } from '../../../types/types.js'
 import { isInAsyncCode } from './asyncCode.js'
 import { advice, documentedCall, examplesOf, fits, listed } from './examples.js'
+import { offer, write } from './fixes.js'
 import { ancestorsOf, calleeOf, type Found, keyOf, quoted, valueAt, type Worded } from './found.js'
 import { argumentAt, fieldsOf, isOptionalParameter, namesOf, signatureOf } from './types.js'
 
@@ -27,7 +31,12 @@ const fullCalls = new Map([
   ['matches', "node.matches('a') || node.matches('b')"],
 ])
 
-export function wrongArguments({ types, node, lines: [first] }: Found): Worded {
+export function wrongArguments(found: Found): Worded {
+  const {
+    types,
+    node,
+    lines: [first],
+  } = found
   const isOfCount = /^Expected .* arguments, but|^No overload expects/.test(first) && !first.includes('type arg')
   // For several surplus arguments, the code that is marked is the call itself.
   const isWhole = isOfCount && ts.isCallExpression(node) && node.arguments.length > 2
@@ -38,16 +47,25 @@ export function wrongArguments({ types, node, lines: [first] }: Found): Worded {
   const [head, second] = call.arguments
   const isArgument =
     node.parent === call && node !== call.expression && !isLiteralFunction(node) && !ts.isObjectLiteralExpression(node)
-  if (name === 'send' && node === head && types.checker.isArrayLikeType(types.typeAt(head)))
-    return {
-      message: `\`send\` takes one receiver. For several, write \`broadcast(message, { to: ${quoted(head)} })\`.`,
-    }
+  if (name === 'send' && node === head && types.checker.isArrayLikeType(types.typeAt(head))) {
+    const code = `broadcast(message, { to: ${quoted(head)} })`
+    if (call.arguments.length === 2)
+      write(
+        found,
+        code,
+        importing(call, 'broadcast'),
+        replacing(call, `broadcast(${second.getText()}, { to: ${head.getText()} })`),
+      )
+    return { message: `\`send\` takes one receiver. For several, write \`${code}\`.` }
+  }
   const isNameOfFunction = node === head && ts.isStringLiteralLike(head) && second && isLiteralFunction(second)
   if (isNameOfFunction && !usages.has(name) && name !== 'forEach')
     return { message: `\`${name}\` takes no name. Make it the key: \`${head.getText()}: ${name}(...)\`.` }
   const isSwapped = name === 'send' && head && ts.isObjectLiteralExpression(head)
   const isMistyped = isArgument && usages.has(name) && /^Argument|^No overload|no properties in common/.test(first)
   if (!isOfCount && !isSwapped && !isMistyped) return undefined
+  if (isSwapped && second && ts.isStringLiteralLike(second))
+    offer(found, 'Put the receiver first', replacing(head, second.getText()), replacing(second, head.getText()))
   const usage = usages.get(name) ?? fullCalls.get(name) ?? documentedCall(types, call) ?? usageOf(types, call)
   // The implementations of XState 4 come a whole machine below the name of the function.
   const isSurplus = name === 'createMachine' && node === second
@@ -74,12 +92,19 @@ function usageOf(types: Types, call: ts.CallExpression): string {
   return `${callee}(${written.join(', ')})`
 }
 
-export function needlessNew({ node, cause }: Found): Worded {
+export function needlessNew(found: Found): Worded {
+  const { node, cause } = found
   if (!cause.startsWith("'new' expression, whose") || !ts.isNewExpression(node)) return undefined
-  return { at: node.expression, message: `\`${quoted(node.expression)}\` is not a class. Remove \`new\`.` }
+  const fix = offer(found, 'Remove `new`', { start: node.getStart(), end: node.expression.getStart(), text: '' })
+  return { at: node.expression, message: `\`${quoted(node.expression)}\` is not a class. ${fix}.` }
 }
 
-export function needlessCall({ types, node, lines: [first] }: Found): Worded {
+export function needlessCall(found: Found): Worded {
+  const {
+    types,
+    node,
+    lines: [first],
+  } = found
   if (!first.startsWith('This expression is not callable')) return undefined
   if (ts.isCallExpression(node) && calledName(node) === 'setup')
     return {
@@ -93,19 +118,35 @@ export function needlessCall({ types, node, lines: [first] }: Found): Worded {
   const members = fieldsOf(types, types.typeAt(node))
   if (members.length > 0 && members.every((each) => signatureOf(types.typeOf(each))))
     return { message: `\`${quoted(node)}\` is not a function. Call one of its methods.${advice('', namesOf(members))}` }
-  return { message: `\`${quoted(node)}\` is not a function. Remove the parentheses after it.` }
+  const call = ts.findAncestor(node.parent, ts.isCallExpression)
+  const changes =
+    call?.expression.end === node.end && call.arguments.length === 0 ? { start: node.end, end: call.end, text: '' } : []
+  return {
+    message: `\`${quoted(node)}\` is not a function. ${offer(found, 'Remove the parentheses', changes)} after it.`,
+  }
 }
 
 /** A function for one field of a message, as `assign` takes them. Nothing would call it. */
-export function functionInMessage({ types, node, cause }: Found): Worded {
+export function functionInMessage(found: Found): Worded {
+  const { types, node, cause } = found
   const field = cause.includes("implicitly has an 'any' type") && ts.findAncestor(node, isLiteralFunction)
   const key = field && keyOf(field)
   if (!field || !key || signatureOf(types.expectedAt(field)) || !argumentAt(types, field.parent.parent))
     return undefined
   const type = nodesIn(field.parent.parent).find(ts.isStringLiteralLike)?.text ?? '...'
+  const object = field.parent.parent
+  const isOnly = nodesIn(object).filter((each) => isLiteralFunction(each) && each.parent.parent === object).length === 1
+  const changes =
+    isOnly && !ts.isBlock(field.body)
+      ? [
+          inserting(object.getStart(), `(${field.parameters.map((each) => each.getText()).join(', ')}) => (`),
+          replacing(field, field.body.getText()),
+          inserting(object.end, ')'),
+        ]
+      : []
   return {
     at: key,
-    message: `A single field cannot be a function. Compute the whole object: \`(${quoted(field.parameters[0])}) => ({ type: '${type}', ${key.getText()}: ${quoted(field.body)} })\`.`,
+    message: `A single field cannot be a function. ${offer(found, 'Compute the whole object', changes)}: \`(${quoted(field.parameters[0])}) => ({ type: '${type}', ${key.getText()}: ${quoted(field.body)} })\`.`,
   }
 }
 
@@ -122,12 +163,13 @@ export function fallback(found: Found): Worded {
   return { message: short + (fix ?? '') }
 }
 
-function adviseOn({ types, node, lines, cause }: Found): string | undefined {
+function adviseOn(found: Found): string | undefined {
+  const { types, node, lines, cause } = found
   const text = quoted(node)
   if (/^Parameter .* implicitly has/.test(cause)) return ` Declare its type, as in \`${text}: string\`.`
   if (cause.endsWith("is of type 'unknown'."))
     return ts.isPropertyAccessExpression(node.parent) && node.parent.expression === node
-      ? ` Test its type first, or write \`Object(${text}).${node.parent.name.text}\`.`
+      ? ` Test its type first, or ${lowerFirst(write(found, `Object(${text}).${node.parent.name.text}`, wrapping(node, 'Object(', ')')))}.`
       : ` Say what it is, as in \`${text} as number\`.`
   if (/ is possibly '/.test(cause)) return ' Test for that first, or give it a default with `??`.'
   if (/^Operator .* cannot be applied|side of an arithmetic operation/.test(cause))
@@ -154,7 +196,8 @@ const isProperties = (node: ts.Node): node is ts.PropertyAssignment =>
   /^(?:protocol|with)$/.test(calledName(node.parent.parent))
 
 /** Errors in the form of a protocol's `properties`. TypeScript infers their names, so it expects no type of each. */
-export function wrongProperties({ types, node }: Found): Worded {
+export function wrongProperties(found: Found): Worded {
+  const { types, node } = found
   const properties = ancestorsOf(node).find(isProperties)
   if (!properties) return undefined
   const value = unwrapped(properties.initializer)
@@ -176,8 +219,10 @@ export function wrongProperties({ types, node }: Found): Worded {
     if (signature?.getReturnType().getProperty('kind') && !isLiteralFunction(initializer))
       return {
         at: initializer,
-        message: `\`${text}\` is a function. Call it: \`${text}(${signature.parameters.length > 1 ? '...' : ''})\`.`,
+        message: `\`${text}\` is a function. ${offer(found, 'Call it', signature.parameters.length > 1 ? [] : inserting(initializer.end, '()'))}: \`${text}(${signature.parameters.length > 1 ? '...' : ''})\`.`,
       }
+    if (isLiteralFunction(initializer) && isLiteralFunction(value))
+      write(found, 'always(...)', taking(value, 'always'), wrapping(initializer, 'always(', ')'))
     return {
       at: name,
       message:

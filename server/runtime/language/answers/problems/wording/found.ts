@@ -3,6 +3,7 @@
 import ts from 'typescript'
 import { toolsWith } from '../../../../../common/wire/tools.js'
 import { calledName, isLiteralFunction } from '../../../syntax.js'
+import type { TextChange } from '../../../textChanges.js'
 import type { Types } from '../../../types/types.js'
 
 /** An error as TypeScript has found it. */
@@ -18,6 +19,8 @@ export interface Found {
   readonly lines: readonly string[]
   /** The last line, which names the cause. */
   readonly cause: string
+  /** The quick fixes that the wording has offered: see `fixes.ts`. */
+  readonly fixes: { readonly title: string; readonly changes: readonly TextChange[] }[]
 }
 
 /** A reworded message. `at` is the code to underline, if it differs from what TypeScript underlines. */

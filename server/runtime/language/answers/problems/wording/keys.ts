@@ -1,9 +1,12 @@
 /** Errors about a key that an object must not have. */
+
 import ts from 'typescript'
 import type { Symbol as TypeSymbol } from 'typescript-native/sync'
 import { meantBy, synonymOf } from '../../../../../../protocols/model/validation/nearest.js'
 import { calledName, nodesIn, plainName } from '../../../syntax.js'
+import { removing, replacing } from '../../../textChanges.js'
 import { advice, either, examplesOf, fits, listed, madeBy } from './examples.js'
+import { adding, offer, respelling, rewriting, write } from './fixes.js'
 import {
   ancestorsOf,
   type Found,
@@ -15,6 +18,7 @@ import {
   valueAt,
   type Worded,
 } from './found.js'
+import { declaredAround } from './machines.js'
 import { choicesOf, fieldsOf, isRecord, isRequired, libraryType, literalsOf, namesOf, pathTo } from './types.js'
 import { wordValue } from './values.js'
 
@@ -48,12 +52,8 @@ const unwritten = (fields: TypeSymbol[], object: ts.ObjectLiteralExpression): Ty
   fields.filter((field) => !object.properties.some((each) => each.name?.getText() === field.name))
 
 /** Without `types.emitted`, XState lets `enqueue.emit` take nothing but a `type`. */
-function undeclaredInEmit(
-  { types }: Found,
-  event: ts.ObjectLiteralExpression,
-  name: string,
-  fields: TypeSymbol[],
-): Worded {
+function undeclaredInEmit(found: Found, event: ts.ObjectLiteralExpression, name: string, fields: TypeSymbol[]): Worded {
+  const { types } = found
   const lead = `Property '${name}' is not declared for \`emit\`.`
   const isDeclared = fields.some((field) => field.name === 'type' && literalsOf(types.typeOf(field)).length > 0)
   if (isDeclared) return { message: `${lead} Add it to this event in \`types.emitted\`.` }
@@ -66,7 +66,10 @@ function undeclaredInEmit(
       if (isTag && ts.isStringLiteral(written.initializer)) return written.getText()
       return `${field.name}: ${types.checker.typeToString(types.checker.getBaseTypeOfLiteralType(types.typeOf(field)))}`
     })
-  return { message: `${lead} Add \`emitted: {} as { ${members.join('; ')} }\` to \`types\` in \`setup\`.` }
+  const entry = `emitted: {} as { ${members.join('; ')} }`
+  return {
+    message: `${lead} ${offer(found, `Add \`${entry}\``, adding(declaredAround(event, 'types'), entry))} to \`types\` in \`setup\`.`,
+  }
 }
 
 const maxOptionalKeys = 5
@@ -76,11 +79,12 @@ function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: strin
   const value = valueAt(node)
   const typeOf = (field: TypeSymbol) => types.typeOf(field)
   const free = unwritten(fields, object)
+  const asEntry = (code: string) => ` ${write(found, code, rewriting(node.parent, code, value))}.`
   const instead = (meant: string | undefined): string | undefined => {
     const field = fields.find((each) => each.name === meant)
     if (!field) return undefined
     const isReady = ts.isFunctionLike(value) || isInMachine(node) || fits(types, value, typeOf(field))
-    return ` Did you mean '${meant}'?${isReady ? '' : ` Write \`${meant}: ${examplesOf(types, typeOf(field), value)[0]}\`.`}`
+    return ` Did you mean '${meant}'?${isReady ? '' : asEntry(`${meant}: ${examplesOf(types, typeOf(field), value)[0]}`)}`
   }
   const asValue = fields.find((field) => literalsOf(typeOf(field)).includes(name))
   const missing = free.filter(isRequired)
@@ -96,17 +100,21 @@ function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: strin
       ts.isObjectLiteralExpression(value) &&
       missing.find((field) => field.name === 'nodes')
     if (wrapper) return ' Move the roles into `nodes: { ... }`.'
-    if (holder) return ` Write \`${examplesOf(types, expected!, object)[0]}\`.`
+    const [whole] = holder ? examplesOf(types, expected!, object) : []
+    if (whole) return ` ${write(found, whole, rewriting(object, whole))}.`
     const only =
       missing.length === 1 &&
       !ts.isCallExpression(object.parent) &&
       !ts.isLiteralExpression(value) &&
       fits(types, value, typeOf(missing[0]))
-    return only ? ` Write \`${missing[0].name}: ${quoted(value)}\`.` : undefined
+    return only
+      ? ` ${write(found, `${missing[0].name}: ${quoted(value)}`, respelling(node, missing[0].name, false))}.`
+      : undefined
   }
   return (
     instead(synonymOf(name, namesOf(free))) ??
-    (asValue && ` Write \`${asValue.name}: '${name}'\`.`) ??
+    (asValue &&
+      ` ${write(found, `${asValue.name}: '${name}'`, value.getText() === 'true' ? replacing(node.parent, `${asValue.name}: '${name}'`) : [])}.`) ??
     inMissing() ??
     (missing.length > 0 && !ts.isCallExpression(object.parent) ? undefined : elsewhere(found, name)) ??
     instead(meantBy(name, namesOf(free))) ??
@@ -115,7 +123,7 @@ function adviseKey(found: Found, object: ts.ObjectLiteralExpression, name: strin
       ? ` Write ${listed(examplesOf(types, expected!, object))}.${optional}`
       : undefined) ??
     // Advising a key that is already there would only lead to the next error.
-    ((free.length > 0 && advice(name, namesOf(fields))) || ' Remove it.')
+    ((free.length > 0 && advice(name, namesOf(fields))) || ` ${offer(found, 'Remove it', removing(node.parent))}.`)
   )
 }
 

@@ -1,19 +1,25 @@
 /** Errors about something that a machine uses, but does not declare. */
+
 import ts from 'typescript'
 import { hasInnerTypes } from '../../../abridged.js'
 import { calledName, nodesIn, plainName } from '../../../syntax.js'
+import { importing, wrapping } from '../../../textChanges.js'
 import { advice } from './examples.js'
+import { adding, offer } from './fixes.js'
 import { ancestorsOf, type Found, isKey, keyOf, quoted, valueAt, type Worded } from './found.js'
 
-export function missingInput({ types, node }: Found): Worded {
+export function missingInput(found: Found): Worded {
+  const { types, node } = found
   const used = ts.isPropertyAccessExpression(node.parent) ? node.parent.expression : bindingAround(node)
   if (!used || !/^(?:\w+\.)?input$/.test(used.getText())) return undefined
   const type = types.typeAt(ts.isBindingElement(used.parent) ? used.parent.name : used)
   if (!/^(?:NonReducibleUnknown|unknown|\{\})$/.test(types.checker.typeToString(type))) return undefined
   const declared = declaredAround(node, 'types')
+  const entry = 'input: {} as NodeInput'
+  const changes = adding(declared, entry).flatMap((each) => [...importing(node, 'type NodeInput'), each])
   return {
     at: (declared && keyOf(declared)) ?? used,
-    message: 'The machine reads its input, which has no type. Add `input: {} as NodeInput` to `types` in `setup`.',
+    message: `The machine reads its input, which has no type. ${offer(found, `Add \`${entry}\``, changes)} to \`types\` in \`setup\`.`,
   }
 }
 
@@ -24,7 +30,8 @@ function bindingAround({ parent }: ts.Node): ts.Node | undefined {
 }
 
 /** An event that a node sends, but that its receiver declares without `Message`. The slip is in that declaration. */
-export function missingSender({ cells, node, cause }: Found): Worded {
+export function missingSender(found: Found): Worded {
+  const { cells, node, cause } = found
   if (!/^Property 'from' (?:is missing.*'Sender'|does not exist on type '\{ type: )/.test(cause)) return undefined
   const entries = ancestorsOf(node).filter(ts.isPropertyAssignment)
   const handler = entries.find(({ parent }) => keyOf(parent)?.getText() === 'on')
@@ -39,7 +46,7 @@ export function missingSender({ cells, node, cause }: Found): Worded {
   if (!at) return undefined
   return {
     at,
-    message: `'${type}' needs a sender, for \`reply\` or \`event.from\`. Declare it as \`Message<${quoted(at)}>\`.`,
+    message: `'${type}' needs a sender, for \`reply\` or \`event.from\`. ${offer(found, `Declare it as \`Message<${quoted(at)}>\``, importing(at, 'type Message'), wrapping(at, 'Message<', '>'))}.`,
   }
 }
 
@@ -101,7 +108,7 @@ export function unknownImplementation({ node, lines, cause }: Found): Worded {
 }
 
 /** The value of a key in the `setup(...)` before the `createMachine(...)` around a node. */
-function declaredAround(node: ts.Node, key: string): ts.Expression | undefined {
+export function declaredAround(node: ts.Node, key: string): ts.Expression | undefined {
   const made = ts.findAncestor(node, (each) => ts.isCallExpression(each) && calledName(each) === 'createMachine')
   return (made ? nodesIn((made as ts.CallExpression).expression) : [])
     .filter(ts.isPropertyAssignment)

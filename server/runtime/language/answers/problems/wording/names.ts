@@ -1,10 +1,15 @@
 /** Errors about a name that is not declared, or not exported. */
+
+import { lowerFirst } from 'es-toolkit'
 import ts from 'typescript'
 import { SymbolFlags } from 'typescript-native/sync'
 import { meantBy, nearest, synonymOf } from '../../../../../../protocols/model/validation/nearest.js'
 import { firstResult } from '../../../../../common/wire/collections.js'
+import { importInsertion } from '../../../imports.js'
 import { isCallee, isLiteralFunction, nodesIn, plainName } from '../../../syntax.js'
+import { inserting, removing, replacing, taking, wrapping } from '../../../textChanges.js'
 import { advice } from './examples.js'
+import { offer, write } from './fixes.js'
 import {
   ancestorsOf,
   type Found,
@@ -37,17 +42,26 @@ export function laterBuiltIn({ cause }: Found): Worded {
   return { message: `${fault} Cells have the types of Node.js ${process.versions.node}, which runs them.` }
 }
 
+/** Puts an expression in the place of a name. A shorthand keeps its key. */
+const reading = (name: ts.Node, code: string) =>
+  ts.isShorthandPropertyAssignment(name.parent) ? inserting(name.end, `: ${code}`) : replacing(name, code)
+
 /** The name is part of what a function around it gets. */
-export function fromArgument({ types, node }: Found, name: string): string | undefined {
+export function fromArgument(found: Found, name: string): string | undefined {
+  const { types, node } = found
   for (const around of functionsAround(node)) {
     const path = pathTo(types, argumentAt(types, around), name, isCallee(node) ? 1 : 2)
     if (!path) continue
     const first = around.parameters[0]?.name
-    if (first && ts.isIdentifier(first)) return `Write \`${[first.text, ...path].join('.')}\`.`
+    if (first && ts.isIdentifier(first)) {
+      const code = [first.text, ...path].join('.')
+      return `${write(found, code, reading(node, code))}.`
+    }
     const taken = first?.elements.map((each) => each.getText()) ?? []
     const signature = `\`({ ${[...taken, path[0]].join(', ')} }) => ...\``
-    if (path.length === 1) return `Take it from the function's argument: ${signature}.`
-    return `Write \`${path.join('.')}\`${taken.includes(path[0]) ? '' : `, in ${signature}`}.`
+    if (path.length === 1)
+      return `${offer(found, "Take it from the function's argument", taking(around, name))}: ${signature}.`
+    return `${write(found, path.join('.'), taking(around, path[0]), reading(node, path.join('.')))}${taken.includes(path[0]) ? '' : `, in ${signature}`}.`
   }
   return undefined
 }
@@ -58,9 +72,10 @@ function fromLibrary(found: Found, name: string): string | undefined {
 }
 
 /** The name of a state, a guard or a node, without its quotes. */
-function asText({ types, node }: Found, name: string): string | undefined {
+function asText(found: Found, name: string): string | undefined {
+  const { types, node } = found
   if (isCallee(node) && ['guards', 'actions'].some((group) => implementedAround(node, group).includes(name)))
-    return `What \`setup\` declares is not called, but named: write \`'${name}'\` as the guard or the action.`
+    return `What \`setup\` declares is not called, but named: ${lowerFirst(write(found, `'${name}'`, keyAround(node.parent) && node.parent.getText() === `${name}()` ? replacing(node.parent, `'${name}'`) : []))} as the guard or the action.`
   const expected = types.expectedAt(node)
   if (!expected || !types.checker.isTypeAssignableTo(types.checker.getStringLiteralType(name), expected))
     return undefined
@@ -68,7 +83,7 @@ function asText({ types, node }: Found, name: string): string | undefined {
     (each) => ts.isPropertyAssignment(each) && each.name.getText() === name,
   )
   const isMeant = literalsOf(expected).includes(name) || (isInMachine(node) && (isMentioned || /\d$/.test(name)))
-  return isMeant ? `Put it in quotes: \`'${name}'\`.` : undefined
+  return isMeant ? `${offer(found, 'Put it in quotes', reading(node, `'${name}'`))}: \`'${name}'\`.` : undefined
 }
 
 function asKindOfProperty(found: Found, name: string): string | undefined {
@@ -78,11 +93,18 @@ function asKindOfProperty(found: Found, name: string): string | undefined {
   const isProperty = isCallee(node) && keyOf(functionsAround(node)[0] ?? node)?.getText() === 'properties'
   const kind = isProperty || !isCallee(node) ? synonymOf(name, kinds) : kinds.find((each) => each === name)
   if (!kind) return isProperty ? advice(name, kinds).trim() : undefined
+  const properties = functionsAround(node).find((each) => keyOf(each)?.getText() === 'properties')
+  const changes =
+    properties && !properties.parameters[0]?.name.getText().match(/^\w/)
+      ? [...taking(properties, kind), replacing(node, kind)]
+      : []
+  offer(found, `Take \`${kind}\` from the argument of \`properties\``, changes)
   return `${kind === name ? 'Take it' : `Did you mean '${kind}'? Take it`} from the argument of \`properties\`: \`properties: ({ ${kind} }) => ({ name: ${kind}(...) })\`.`
 }
 
 /** The name would be known if a value around it were a function. */
-function fromNewFunction({ types, node }: Found, name: string): string | undefined {
+function fromNewFunction(found: Found, name: string): string | undefined {
+  const { types, node } = found
   for (const value of ancestorsOf(node)) {
     if (isLiteralFunction(value) || ts.isSourceFile(value)) continue
     // XState infers the expected type of a machine's parts from what is written, which hides that a function is allowed.
@@ -94,7 +116,12 @@ function fromNewFunction({ types, node }: Found, name: string): string | undefin
     const path = isOfXState ? [name] : pathTo(types, argumentAt(types, value), name, 2)
     if (!path) continue
     const code = path.length > 1 ? `... ${path.join('.')} ...` : quoted(value)
-    return `Only a function gets it. Write \`({ ${path[0]} }) => ${code.startsWith('{') ? `(${code})` : code}\`.`
+    const [head, tail] = ts.isObjectLiteralExpression(value)
+      ? [`({ ${path[0]} }) => (`, ')']
+      : [`({ ${path[0]} }) => `, '']
+    const own = path.length > 1 ? [reading(node, path.join('.'))] : []
+    const shown = `({ ${path[0]} }) => ${code.startsWith('{') ? `(${code})` : code}`
+    return `Only a function gets it. ${write(found, shown, wrapping(value, head, ''), own, wrapping(value, '', tail))}.`
   }
   return undefined
 }
@@ -128,6 +155,12 @@ export function unknownExport(found: Found): Worded {
   if (!found.libraries.has(from)) return undefined
   const kind = asKindOfProperty(found, name)
   const fix = fromLibrary(found, name) ?? (kind ? `Remove it here. ${kind}` : similarExport(found, name))
+  const item = found.node.parent
+  const other = exportsOf(found).find((each) => each.name === name)?.from
+  if (other && ts.isImportSpecifier(item)) {
+    const { at, text } = importInsertion(item.getSourceFile(), other, item.getText())
+    offer(found, `Import it from '${other}'`, removing(item), inserting(at, text))
+  } else if (kind || !fix) offer(found, `Remove \`${name}\``, removing(item))
   return { message: `'${from}' has no exported member '${name}'. ${fix ?? 'Remove it.'}` }
 }
 
@@ -148,19 +181,25 @@ export function unknownModule({ libraries, cause }: Found): Worded {
 }
 
 /** A type among the `types` of `setup`, which are values. */
-export function typeAsValue({ node, cause }: Found): Worded {
+export function typeAsValue(found: Found): Worded {
+  const { node, cause } = found
   if (!cause.includes('only refers to a type')) return undefined
   const at = ancestorsOf(node).find((each) => each.parent && keyOf(each) && keyAround(each.parent.parent) === 'types')
-  return at && { message: `\`types\` takes values, not types. Write \`${keyAround(at)}: {} as ${quoted(at)}\`.` }
+  return (
+    at && {
+      message: `\`types\` takes values, not types. ${write(found, `${keyAround(at)}: {} as ${quoted(at)}`, wrapping(at, '{} as ', ''))}.`,
+    }
+  )
 }
 
 /** Something other than an object type with a `type`, where events are declared. */
-export function wrongEventType({ node, lines }: Found): Worded {
+export function wrongEventType(found: Found): Worded {
+  const { node, lines } = found
   const isOfEvents = node.getText() === 'events' && keyAround(node.parent.parent) === 'types'
   if (!isOfEvents && !/constraint 'EventObject'|^Generic type 'Message\b/.test(lines[0])) return undefined
   const name = nodesIn(node).find(ts.isStringLiteralLike)?.text ?? 'ping'
   const example = `${isOfEvents ? 'events: {} as ' : ''}Message<{ type: '${name}' }>`
   return {
-    message: `An event is one object, with a \`type\` and its other fields. Write \`${example}\`, and join several with \`|\`.`,
+    message: `An event is one object, with a \`type\` and its other fields. ${write(found, example, ts.isLiteralTypeNode(node) || ts.isLiteralTypeNode(node.parent) ? wrapping(node, '{ type: ', ' }') : [])}, and join several with \`|\`.`,
   }
 }

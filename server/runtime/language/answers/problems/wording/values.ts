@@ -1,10 +1,14 @@
 /** Errors about a value of the wrong shape. The advice comes from the type that is expected in its place. */
+
+import { lowerFirst } from 'es-toolkit'
 import ts from 'typescript'
 import { type Type, TypeFlags } from 'typescript-native/sync'
 import { firstResult } from '../../../../../common/wire/collections.js'
-import { calledName, hasModifier, isLiteralFunction, plainName, returnsOf } from '../../../syntax.js'
+import { calledName, hasModifier, isLiteralFunction, nodesIn, plainName, returnsOf } from '../../../syntax.js'
+import { inserting, replacing, wrapping } from '../../../textChanges.js'
 import type { Types } from '../../../types/types.js'
 import { advice, examplesOf, fits, listed, madeBy } from './examples.js'
+import { adding, hasGap, offer, rewriting, write } from './fixes.js'
 import {
   ancestorsOf,
   calleeOf,
@@ -71,6 +75,10 @@ interface Mismatch extends Found {
   readonly expected: Type
 }
 
+/** The advice to put the value into other code. */
+const writeAround = (found: Mismatch, before: string, after: string): string =>
+  write(found, before + quoted(found.value) + after, wrapping(found.value, before, after))
+
 export function wordValue(found: Found, value: ts.Node): Worded {
   const { types } = found
   // After a failed inference, the guards and actions of `setup` have no expected type, except in the message.
@@ -81,7 +89,7 @@ export function wordValue(found: Found, value: ts.Node): Worded {
   const mismatch = { ...found, value, expected, given: types.typeAt(value) }
   const known = literalsOf(expected)
   if (ts.isStringLiteralLike(value) && known.length > 0 && !known.includes(value.text))
-    return { at: value, message: `'${value.text}' is not known here.${adviseText(value, known)}` }
+    return { at: value, message: `'${value.text}' is not known here.${adviseText(found, value, known)}` }
   const isArgument = ts.isObjectLiteralExpression(value) && ts.isCallExpression(value.parent)
   const at = keyOf(value) ?? (isArgument ? calleeOf(value.parent as ts.CallExpression) : value)
   const wordings = [wrongFunction, wrongLibraryValue, wrongCondition, missingKeys, wrongPartOfMachine, wrongShape]
@@ -89,14 +97,19 @@ export function wordValue(found: Found, value: ts.Node): Worded {
   return message ? { at, message } : undefined
 }
 
-function adviseText({ text, parent }: ts.StringLiteralLike, known: readonly string[]): string {
+function adviseText(found: Found, value: ts.StringLiteralLike, known: readonly string[]): string {
+  const { text, parent } = value
   const [outer, inner] = text.split('.')
   const isPath = inner && known.includes(outer) && ts.isCallExpression(parent)
-  return isPath ? ` Write \`{ ${outer}: '${inner}' }\`.` : advice(text, known)
+  const code = `{ ${outer}: '${inner}' }`
+  return isPath
+    ? ` ${write(found, code, text === `${outer}.${inner}` ? replacing(value, code) : [])}.`
+    : advice(text, known)
 }
 
 /** A comparison with a string that the other side never is. */
-export function wrongComparison({ types, node, cause }: Found): Worded {
+export function wrongComparison(found: Found): Worded {
+  const { types, node, cause } = found
   if (!cause.startsWith('This comparison appears') || !ts.isBinaryExpression(node)) return undefined
   const [text, other] = ts.isStringLiteralLike(node.left) ? [node.left, node.right] : [node.right, node.left]
   const type = types.typeAt(other)
@@ -107,6 +120,8 @@ export function wrongComparison({ types, node, cause }: Found): Worded {
     }
   const owner = ts.isPropertyAccessExpression(other) && other.name.text === 'status' ? other.expression : other
   const isOfNode = types.typeAt(owner).getProperty('matches')
+  const test = `${node.operatorToken.getText().startsWith('!') ? '!' : ''}${owner.getText()}.matches(${text.getText()})`
+  if (isOfNode) write(found, test, replacing(node, test))
   const fix = isOfNode
     ? ` For a state, write \`${quoted(owner)}.matches('${text.text}')\`.`
     : advice(text.text, known) || ` Compare it with ${kindOf(types, type)}.`
@@ -114,20 +129,28 @@ export function wrongComparison({ types, node, cause }: Found): Worded {
 }
 
 /** A collection in the place of its size, as in `messages <= 3`. */
-export function wrongOperand({ types, node, cause }: Found): Worded {
+export function wrongOperand(found: Found): Worded {
+  const { types, node, cause } = found
   if (!/^Operator '[<>]=?' cannot be applied|side of an arithmetic operation must/.test(cause)) return undefined
   for (const at of ts.isBinaryExpression(node) ? [node.left, node.right] : [node]) {
     const type = types.typeAt(at)
     const size = types.checker.isArrayLikeType(type) ? 'length' : type.getProperty('size')?.name
-    if (size) return { at, message: `This is a collection, not a number. Add \`.${size}\` to count its items.` }
+    if (size)
+      return {
+        at,
+        message: `This is a collection, not a number. ${offer(found, `Add \`.${size}\``, ts.isLeftHandSideExpression(at) ? inserting(at.end, `.${size}`) : [])} to count its items.`,
+      }
   }
   return undefined
 }
 
-function wrongFunction({ types, value, given, expected, lines, cause }: Mismatch): string | undefined {
+function wrongFunction(found: Mismatch): string | undefined {
+  const { types, value, given, expected, lines, cause } = found
   const [around] = functionsAround(value)
-  if (around && hasModifier(around, ts.SyntaxKind.AsyncKeyword) && lines.some((line) => line.includes('Promise<')))
-    return 'This function must return its result at once. Remove `async`.'
+  if (around && hasModifier(around, ts.SyntaxKind.AsyncKeyword) && lines.some((line) => line.includes('Promise<'))) {
+    const change = { start: around.getStart(), end: around.getChildAt(1).getStart(), text: '' }
+    return `This function must return its result at once. ${offer(found, 'Remove `async`', change)}.`
+  }
   const signature = signatureOf(given)
   if (!signature) return undefined
   if (!isLiteralFunction(value)) {
@@ -138,19 +161,25 @@ function wrongFunction({ types, value, given, expected, lines, cause }: Mismatch
     if (!isUncalled) return undefined
     const needed = signature.getParameters().filter((each) => !isOptionalParameter(types, each))
     const written = needed.map((each) => examplesOf(types, types.typeOf(each))[0])
-    return `\`${quoted(value)}\` is a function. Call it: \`${quoted(value)}(${written.join(', ')})\`.`
+    const call = `(${written.join(', ')})`
+    return `\`${quoted(value)}\` is a function. ${offer(found, 'Call it', hasGap(call) ? [] : inserting(value.end, call))}: \`${quoted(value)}(${written.join(', ')})\`.`
   }
   if (!ts.isBlock(value.body) || !/^Type '(?:void|undefined)'/.test(cause)) return undefined
   if (partsOf(value).length > 0) return 'This function does not always return a value. End it with a `return`.'
-  if (value.body.statements.some(ts.isLabeledStatement))
+  if (value.body.statements.some(ts.isLabeledStatement)) {
+    if (ts.isArrowFunction(value)) offer(found, 'Put the braces in parentheses', wrapping(value.body, '(', ')'))
     return 'These braces are the body of a function. To return an object, put them in parentheses: `=> ({ ... })`.'
+  }
   if (ts.isCallExpression(value.parent) && calledName(value.parent) === 'assign')
     return 'This function returns nothing. Return the keys that change: `assign(({ context }) => ({ key: ... }))`.'
-  return 'This function returns nothing. Add `return`, or remove the braces around its body.'
+  const last = value.body.statements.at(-1)
+  const changes = last && ts.isExpressionStatement(last) ? wrapping(last, 'return ', '') : []
+  return `This function returns nothing. ${offer(found, 'Add `return`', changes)}, or remove the braces around its body.`
 }
 
 /** Machines, roles, protocols and properties that are mistaken for each other. */
-function wrongLibraryValue({ types, value, given, expected }: Mismatch): string | undefined {
+function wrongLibraryValue(found: Mismatch): string | undefined {
+  const { types, value, given, expected } = found
   const [is, wanted] = [given, expected].map((type) =>
     // A list of machines is printed as `StateMachine<...>[]`.
     types.checker.isArrayType(type) ? 'Array' : /^(?:Any)?(\w*)/.exec(types.checker.typeToString(type))?.[1],
@@ -162,50 +191,62 @@ function wrongLibraryValue({ types, value, given, expected }: Mismatch): string 
   if (key === 'within' && signatureOf(expected) && !isLiteralFunction(value))
     return '`within` is a condition on the state, which bounds the search. Write `({ messages }) => messages.length <= 3`, for example.'
   if (key === 'input' && signatureOf(expected) && ts.isObjectLiteralExpression(value) && !isInMachine(value))
-    return `\`input\` is a function. Write \`(id, peers, nodes) => (${quoted(value)})\`.`
+    return `\`input\` is a function. ${writeAround(found, '(id, peers, nodes) => (', ')')}.`
   if (ts.isStringLiteralLike(value) && namesOf(fieldsOf(types, expected)).includes('only'))
-    return `The options are an object. To check one property, write \`{ only: [${quoted(value)}] }\`.`
+    return `The options are an object. To check one property, ${lowerFirst(writeAround(found, '{ only: [', '] }'))}.`
   if (is?.endsWith('Report') && wanted === 'Protocol') return 'This is a report. Pass the protocol itself.'
   if (is === 'Scenario' && wanted === 'Protocol')
     return `This is a scenario. Pass its protocol here, and \`{ scenario: ${quoted(value)} }\` as the options.`
   if (is === 'StateMachine' && wanted === 'Protocol')
     return 'This is a machine, not a protocol. Put it into `protocol({ name, nodes })`.'
-  if (is === 'StateMachine' && wanted === 'Role') return `A role is an object. Write \`{ machine: ${quoted(value)} }\`.`
-  if (ts.isArrayLiteralExpression(value) && wanted === 'Role') return wordListAsRole(types, value)
+  if (is === 'StateMachine' && wanted === 'Role')
+    return `A role is an object. ${writeAround(found, '{ machine: ', ' }')}.`
+  if (ts.isArrayLiteralExpression(value) && wanted === 'Role') return wordListAsRole(found, value)
   if (is === 'StateMachine' && literalsOf(expected).length > 0)
     return `This needs the name of a role, in quotes.${advice(value.getText(), literalsOf(expected))}`
   if (is === 'SetupReturn' && wanted === 'StateMachine')
     return 'This is not a machine yet. Add `.createMachine({ ... })` after `setup(...)`.'
   if (is === 'Actor' && wanted === 'StateMachine')
-    return 'This is an actor. Pass the machine itself, without `createActor`.'
+    return `This is an actor. ${offer(found, 'Pass the machine itself', ts.isCallExpression(value) && calledName(value) === 'createActor' ? replacing(value, value.arguments[0].getText()) : [])}, without \`createActor\`.`
   if (ts.isStringLiteralLike(value) && (wanted === 'StateMachine' || wanted === 'Protocol'))
-    return `This needs the ${wanted === 'Protocol' ? 'protocol' : 'machine'} itself, not its name. Write its variable, without quotes.`
+    return `This needs the ${wanted === 'Protocol' ? 'protocol' : 'machine'} itself, not its name. ${offer(found, 'Write its variable', /^\w+$/.test(value.text) ? replacing(value, value.text) : [])}, without quotes.`
   if (is === 'Property' && (signatureOf(expected) || wanted === 'boolean'))
     return 'Properties cannot be nested. Write `infinitelyOften(p)` for "always eventually", `stabilizes(p)` for "eventually always", `leadsTo(p, q)`, or `forEach(role, (i) => ...)`.'
   return undefined
 }
 
-function wordListAsRole(types: Types, { elements }: ts.ArrayLiteralExpression): string {
+function wordListAsRole(found: Found, list: ts.ArrayLiteralExpression): string {
+  const { types } = found
+  const { elements } = list
   const [first] = elements
   const machine = first && isMachine(types.typeAt(first)) ? quoted(first) : undefined
   if (machine && elements.some((each) => each.getText() !== first.getText()))
     return `A role has one machine. Write \`{ machine: ${machine} }\`, and give each other machine its own role.`
-  return `A role is an object, not a list. Write \`{ machine: ${machine ?? '...'}, count: ${elements.length || 1} }\`.`
+  const role = `{ machine: ${machine ?? '...'}, count: ${elements.length || 1} }`
+  return `A role is an object, not a list. ${write(found, role, rewriting(list, role, first))}.`
 }
 
-function wrongCondition({ types, value, given, expected }: Mismatch): string | undefined {
+function wrongCondition(found: Mismatch): string | undefined {
+  const { types, value, given, expected } = found
   if (!(expected.flags & TypeFlags.Boolean) || (keyOf(value) && !isLiteralFunction(value))) return undefined
   if (ts.isBinaryExpression(value) && value.operatorToken.kind === ts.SyntaxKind.EqualsToken)
-    return '`=` assigns. To compare, write `===`.'
+    return `\`=\` assigns. To compare, ${lowerFirst(write(found, '===', replacing(value.operatorToken, '===')))}.`
   if (given.flags & TypeFlags.Void)
     return 'This call returns nothing. Return the condition itself; for a list, use `every` or `some`.'
   if (types.checker.isArrayLikeType(given))
     return 'This is a list, not a condition. Use `every` or `some`, or compare its `length`.'
   const example = given.flags & TypeFlags.NumberLike ? `${quoted(value)} > 0` : `Boolean(${quoted(value)})`
+  const test = example.startsWith('Boolean(')
+    ? wrapping(value, 'Boolean(', ')')
+    : ts.isLeftHandSideExpression(value)
+      ? wrapping(value, '', ' > 0')
+      : []
+  write(found, example, test)
   return `A condition must be \`true\` or \`false\`. Write a test, such as \`${example}\`.`
 }
 
-function missingKeys({ types, value, expected, cause }: Mismatch): string | undefined {
+function missingKeys(found: Mismatch): string | undefined {
+  const { types, value, expected, cause } = found
   const [, one, several] =
     /^Property '(.+?)' is missing in type|is missing the following properties from type '.*': (.+)$/.exec(cause) ?? []
   if (!ts.isObjectLiteralExpression(value) || madeBy(types, expected)) return undefined
@@ -219,7 +260,7 @@ function missingKeys({ types, value, expected, cause }: Mismatch): string | unde
     return `${field.name}: ${startsEmpty ? '[]' : examplesOf(types, type)[0]}`
   })
   const subject = one ? `Property '${one}' is` : `Properties ${missing.map(({ name }) => `'${name}'`).join(', ')} are`
-  return `${subject} missing here. Add \`${entries.join(', ')}\`.`
+  return `${subject} missing here. ${offer(found, `Add \`${entries.join(', ')}\``, adding(value, entries.join(', ')))}.`
 }
 
 const action = 'an action, such as `assign({ ... })`, `send(...)` or a name from `setup`, or a list of actions'
@@ -250,7 +291,8 @@ const entriesOfMachines = new Map([
   ['actions', 'one action. Combine several with `enqueueActions(({ enqueue }) => { ... })`'],
 ])
 
-function wrongPartOfMachine({ value }: Mismatch): string | undefined {
+function wrongPartOfMachine(found: Mismatch): string | undefined {
+  const { value } = found
   const key = keyAround(value)
   const call = ts.findAncestor(value.parent, ts.isCallExpression)
   if (!key || !call || !isInMachine(value) || !/^(?:setup|create)/.test(calledName(call))) return undefined
@@ -258,13 +300,14 @@ function wrongPartOfMachine({ value }: Mismatch): string | undefined {
   const object = ts.findAncestor(value.parent, ts.isObjectLiteralExpression)!
   const wanted = entriesOfMachines.get(keyOf(object)?.getText() ?? '') ?? partsOfMachines.get(key)
   if (wanted === transition && (ts.isCallExpression(value) || isLiteralFunction(value)))
-    return `\`${key}\` takes a transition, not an action. Write \`{ actions: ${quoted(value)} }\`.`
+    return `\`${key}\` takes a transition, not an action. ${writeAround(found, '{ actions: ', ' }')}.`
   return wanted && `\`${key}\` takes ${wanted}.`
 }
 
-function wrongShape({ types, value, given, expected, cause }: Mismatch): string | undefined {
+function wrongShape(found: Mismatch): string | undefined {
+  const { types, value, given, expected, cause } = found
   if (cause.includes("is 'readonly' and cannot be assigned"))
-    return `This list is read-only. Declare its place as \`readonly\`, or copy it: \`[...${quoted(value)}]\`.`
+    return `This list is read-only. Declare its place as \`readonly\`, or ${lowerFirst(offer(found, 'Copy it', wrapping(value, '[...', ']')))}: \`[...${quoted(value)}]\`.`
   if (cause.endsWith("to type 'never'.") || types.checker.typeToString(expected) === 'null')
     return isInMachine(value)
       ? 'The type of this key is inferred from its empty first value. Declare it in `types.context`.'
@@ -275,7 +318,7 @@ function wrongShape({ types, value, given, expected, cause }: Mismatch): string 
   const absent = /^Type '(undefined|null)' is not assignable/.exec(cause)?.[1]
   const [is, wanted] = [kindOf(types, given), kindOf(types, expected)]
   if (is === 'a string' && wanted === 'a number' && !ts.isLiteralExpression(value) && !isInMachine(value))
-    return `${subject} must be a number, but is a string. Write \`Number(${quoted(value)})\`.`
+    return `${subject} must be a number, but is a string. ${writeAround(found, 'Number(', ')')}.`
   if (absent && choicesOf(given).length > 0)
     return `${subject} may be \`${absent}\`. Give it a default with \`??\`, or assert that it is there with \`!\`.`
   const isComputed = !ts.isLiteralExpression(value) && !ts.isObjectLiteralExpression(value) && isInMachine(value)
@@ -285,18 +328,30 @@ function wrongShape({ types, value, given, expected, cause }: Mismatch): string 
     return '`push` changes a list and returns its length. Make a new list: `[...list, item]`.'
   const item = is === 'a list' && !ts.isArrayLiteralExpression(value) && given.getNumberIndexType()
   if (item && types.checker.isTypeAssignableTo(item, expected))
-    return `${subject} cannot be a list. Choose one item, as in \`${quoted(value)}[0]\`.`
+    return `${subject} cannot be a list. ${offer(found, 'Choose one item', ts.isLeftHandSideExpression(value) ? inserting(value.end, '[0]') : [])}, as in \`${quoted(value)}[0]\`.`
   const [part, ...otherParts] = ts.isObjectLiteralExpression(value) ? partsOf(value) : []
   if (part && otherParts.length === 0 && /^a (?:string|number)$/.test(wanted) && fits(types, part, expected))
-    return `${subject} cannot be an object. Write only \`${quoted(part)}\`.`
+    return `${subject} cannot be an object. ${offer(found, `Write only \`${quoted(part)}\``, replacing(value, part.getText()))}.`
   const [name, ...literals] = (!ts.isObjectLiteralExpression(value) && widenedField(types, given, [expected])) || []
   const literal = literals.find((each) => value.getText().includes(`'${each}'`)) ?? literals[0]
-  if (name)
+  if (name) {
+    const written = nodesIn(value).filter((each) => ts.isStringLiteralLike(each) && keyOf(each)?.getText() === name)
+    offer(
+      found,
+      'Add `as const`',
+      written.map(({ end }) => inserting(end, ' as const')),
+    )
     return `TypeScript has widened \`${name}\` to \`string\`. Keep its literal type, as in \`${name}: '${literal}' as const\`.`
+  }
   const problem = is === wanted ? 'has the wrong shape' : `cannot be ${is}`
   const examples = examplesOf(types, expected, value)
-  if (/^\{ max: 0?\.\d/.test(examples[0]))
-    return `${subject} takes a count, not a probability: a check tries every case. Write ${listed(examplesOf(types, expected))}.`
+  if (/^\{ max: 0?\.\d/.test(examples[0])) {
+    const counts = examplesOf(types, expected)
+    for (const count of counts) write(found, count, replacing(value, count))
+    return `${subject} takes a count, not a probability: a check tries every case. Write ${listed(counts)}.`
+  }
+  for (const example of examples)
+    write(found, example, value.getText() === `'${example}'` ? replacing(value, example) : rewriting(value, example))
   return `${subject} ${problem}. Write ${examples[0] === '1' ? 'a number' : listed(examples)}.${meaningOf(types, value, wanted)}`
 }
 
