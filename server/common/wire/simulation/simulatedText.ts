@@ -62,7 +62,7 @@ export function runText({ seed, at, steps, trace }: Cause): string {
   const length = trace?.part?.of ?? trace?.steps.length
   if (length === undefined) {
     return l10n.t(
-      '{0}. There is no trace, because the run has too many steps, or because machines read clocks. Run it again with this seed.',
+      '{0}. There is no trace, because the run has too many steps, machines read clocks, or the simulation was stopped. Run it again with this seed.',
       when,
     )
   }

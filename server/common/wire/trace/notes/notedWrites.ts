@@ -23,6 +23,8 @@ const reasons = ['undone', 'judged', 'besideJudged', 'deciding', 'guessed'] as c
 type Reason = (typeof reasons)[number]
 
 const maxPerStep = 2
+/** Only so many of the last steps get notes. Ranking all of a very long run would hold up its report for seconds. */
+const maxNotedSteps = 10_000
 /** The budget of a diagram, in characters of notes. */
 const budgetChars = { base: 40, perStep: 11 }
 
@@ -75,7 +77,7 @@ class Ranking {
   constructor(readonly trace: Trace) {
     const { states } = evidenceOf(trace)
     this.candidates = trace.steps.flatMap((step, index) =>
-      Object.entries(step.changes).flatMap(([node, changes]) => {
+      Object.entries(index < trace.steps.length - maxNotedSteps ? {} : step.changes).flatMap(([node, changes]) => {
         const [before, after] = [states[index][node], states[index + 1][node]]
         // The context of a handler only repeats what it has returned or thrown.
         if (!before || step.awaited?.node === node) return []
