@@ -46,3 +46,9 @@ export const actionBetween = (successors: Successors, before: VectorPair, after:
 
 export const envelopesIn = ({ mailboxes }: Model, mailbox: number): number[] =>
   Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position))
+
+/** The envelopes that no other is ahead of on their links. */
+export const headsIn = (model: Model, { network }: VectorPair): number[] =>
+  [...network].flatMap((mailbox) =>
+    envelopesIn(model, mailbox).filter((_, position) => model.mailboxes.deliverable(mailbox, position)),
+  )

@@ -1,8 +1,12 @@
-/** Faults of the links, which the law `retries` has to find on the protocols that retry. */
+/** Faults of the links, which a trap has to find, or else the law `retries` on the protocols that retry. */
 const folder = 'server/strategies/messageSets/links'
 const law = { trap: 'test/oracles/laws/trials/retrying.test.ts', test: 'protocols that retry' }
-const fault = (file, replace, by) => ({ file: `${folder}/${file}.ts`, replace, by, ...law })
-const isAccepted = 'graph.accepts(this.#afterSteps(configuration), message)'
+const fault = (file, replace, by, judge = law) => ({ file: `${folder}/${file}.ts`, replace, by, ...judge })
+const starves = (reason) => ({
+  trap: 'test/server/strategies/messageSets/links.test.ts',
+  test: `need not arrive if ${reason}`,
+})
+const isAccepted = 'graph.accepts(after, message)'
 const receiver = 'graph.model.localStates.all[configuration.vector[this.table.channelOf(message).to]]'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
@@ -31,12 +35,16 @@ export const retries = {
     'edges.flatMap((edge) => edge.sent)',
     'edges.flatMap((edge) => (edge.left ? [] : edge.sent))',
   ),
-  weakMessageMustArrive: fault('recurrence', '(this.#mustArrive(message) ? delivered : taken)', 'delivered'),
+  weakMessageMustArrive: fault('recurrence', '(areOpen && this.#mustArrive(message) ? delivered : taken)', 'delivered'),
   keptMessageMustArrive: fault('recurrence', "=== 'strong' && !mayStarve", "=== 'strong'"),
   starMustArrive: fault('recurrence', 'current.certain.every((message)', 'current.messages.every((message)'),
   certainMessageAlwaysLeaves: fault('recurrence', '!flows(message) || taken.has(message)))', 'taken.has(message)))'),
   unfairMessageFlows: fault('recurrence', "this.#labels.levelOfMessage(message) !== 'none' && ", ''),
-  oneFairHeadIsEnough: fault('recurrence', 'current.heads.every(isOwed)', 'current.heads.some(isOwed)'),
+  oneFairHeadIsEnough: fault(
+    'recurrence',
+    '!waiting.has(message) && !this.#owes(configuration, message)',
+    'current.heads.every((head) => !this.#owes(configuration, head.message))',
+  ),
   linkToCrashedNodeFlows: fault('recurrence', isAccepted, `(${isAccepted} || !${receiver}.up)`),
   cutLinkFlows: fault(
     'recurrence',
@@ -50,10 +58,43 @@ export const retries = {
   ),
   openOnceIsEnough: fault(
     'recurrence',
-    isAccepted,
-    'states.some((state) => graph.accepts(state.configuration, message))',
+    "this.#labels.levelOfMessage(head) === 'strong' && ",
+    '',
+    starves('deliveries are only weakly fair'),
   ),
-  brokenConnectionFlows: fault('recurrence', 'new Set(edges.flatMap(({ flushed }) => flushed))', 'new Set()'),
+  unsentMessageIsOwedBehindOthers: fault(
+    'recurrence',
+    '[first, ...heads.map(({ message }) => message)]',
+    '[first]',
+    starves('it would wait behind an unfair one'),
+  ),
+  unsentMessageIsAlwaysOwed: fault(
+    'recurrence',
+    'this.#owesStrongly(state.configuration, head) && ',
+    '',
+    starves('it is only weakly fair before a crash loses it'),
+  ),
+  unsentMessageNeverArrives: fault('recurrence', ' && !delivered.has(head)', '', starves('only its request does')),
+  noRunKeepsAHead: fault(
+    'recurrence',
+    'return { dead, keeping }',
+    'return { dead, keeping: [] }',
+    starves('the receiver may stay down'),
+  ),
+  waitingMessageMustArrive: fault('recurrence', 'areOpen && ', '', starves('it is lost while the receiver is down')),
+  waitingOutlastsABreak: fault(
+    'recurrence',
+    '!flushed.has(channel) && keeping',
+    'keeping',
+    starves('it is lost with its connection'),
+  ),
+  edgesOfAPartStayRemoved: fault(
+    'recurrence',
+    'for (const edge of edges) removed.delete(edge)',
+    '',
+    starves('it need not be sent'),
+  ),
+  brokenConnectionFlows: fault('recurrence', 'new Set(edges.flatMap((edge) => edge.flushed))', 'new Set()'),
   freeLossIsLeftOut: fault('linkExpander', '(rest !== link || move.target === configuration)', 'rest !== link'),
   starKeepsARunGoing: fault('linkExpander', 'current.certain.length === 0 ||', 'false ||'),
   cutPaysADebt: fault('linkPaths', 'if (edges!.some(({ to }) => !to)) debts.isOutside = true', ''),

@@ -148,6 +148,26 @@ const settings: Record<string, Setting> = {
   parted: { network: {}, faults: { partition: { max: 1, shape: 'one-way' } }, fairness: {} },
 }
 
+/** A link is open only now and then, which is enough for strongly fair messages, unless they are lost meanwhile. */
+const intermittent = fc
+  .tuple(
+    fc.constantFrom('fifo', 'unordered'),
+    fc.constantFrom<Omit<Setting, 'fairness'>>(
+      settings.flaps,
+      { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, losesMessages: true } } },
+      { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, midStep: true } } },
+      { network: { unhandled: 'keep' }, faults: {} },
+      { network: { unhandled: 'keep', loss: 'unbounded' }, faults: {} },
+    ),
+    fc.constantFrom<Fairness['deliveries']>('strong', 'strong', { a: 'strong' }),
+    fc.constantFrom('weak', 'weak', 'none'),
+  )
+  .map(([order, { network, faults }, deliveries, restarts]) => ({
+    network: { ...network, order },
+    faults,
+    fairness: { deliveries, restarts },
+  }))
+
 /** One node talks and the other listens, mostly where the number and order of messages matter most. */
 const stream = fc
   .tuple(
@@ -176,11 +196,13 @@ export const retryingSpec = fc
     isBounded: rarely(10),
     setting: sometimes(50, fc.constantFrom(...Object.values(settings))),
     stream: sometimes(25, stream),
+    intermittent: sometimes(20, intermittent),
   })
-  .map(({ world, setting, stream, ...rest }) => ({
+  .map(({ world, setting, stream, intermittent, ...rest }) => ({
     ...world,
     ...rest,
     ...setting,
+    ...intermittent,
     ...stream,
   })) as fc.Arbitrary<RetryingSpec>
 

@@ -24,6 +24,29 @@ const asker = node({
 const acker = node({ on: { ask: { actions: reply({ type: 'ack' }) } } })
 const asking = { nodes: { a: asker, b: acker }, network: { ...fifo, loss: { max: 1 } } }
 
+const crashing = {
+  faults: { crash: { max: 'unbounded', maxDown: 1, nodes: ['b'] } },
+  fairness: { restarts: 'weak', deliveries: 'strong' },
+} as const
+const midStep = { ...crashing, faults: { crash: { ...crashing.faults.crash, midStep: true } } } as const
+/** It takes an `ask` only while it is open. */
+const nowAndThen = (closed: Config) =>
+  node({
+    initial: 'closed',
+    states: { closed, open: { after: { 30: 'closed' }, on: { ask: { actions: reply({ type: 'ack' }) } } } },
+  })
+const deferring = {
+  nodes: { a: asker, b: nowAndThen({ after: { 30: 'open' } }) },
+  network: { ...fifo, unhandled: 'keep' },
+  fairness: { deliveries: 'strong' },
+} as const
+/** Only a message opens it, which no timer forces it to take. */
+const wakingItself = {
+  nodes: { a: asker, b: nowAndThen(repeating('closed', tell('wake'), { wake: 'open' })) },
+  network: { unhandled: 'keep' },
+  fairness: { deliveries: { ask: 'strong' } },
+} as const
+
 const finishes: Claim = ({ eventually }) => eventually(isIn('done'))
 const staysGood: Claim = ({ always }) => always(({ b: [b] }) => !b.matches('bad'))
 const modelOf = (world: World, claim: Claim) =>
@@ -45,6 +68,15 @@ const worlds: Record<string, Partial<World>> = {
     faults: { crash: { max: 1, nodes: ['b'], midStep: true, losesMessages: true } },
     fairness: { restarts: 'weak' },
   },
+  'any number of crashes and strong fairness': crashing,
+  'any number of crashes in an unordered network': { ...crashing, network: {} },
+  'any number of crashes of both nodes': {
+    ...crashing,
+    faults: { crash: { max: 'unbounded', maxDown: 1 } },
+  },
+  'any number of crashes in the middle of steps': midStep,
+  'a receiver that accepts only now and then': deferring,
+  'a receiver that accepts only after another message': wakingItself,
   'a partition that heals': { faults: { partition: { max: 1 } }, fairness: { heals: 'weak' } },
   'connections that break': { network: { ...fifo, connections: { breaks: { max: 2 } } } },
   'connections that overlap': { network: { ...fifo, connections: { breaks: { max: 2 }, overlap: true } } },
@@ -52,6 +84,64 @@ const worlds: Record<string, Partial<World>> = {
 
 for (const [name, world] of Object.entries(worlds))
   test(`a retry gets its answer with ${name}`, () => assertProved({ ...asking, ...world }, finishes))
+
+const askingOnce = node({
+  initial: 'asking',
+  states: { asking: { entry: tell('ask'), on: { ack: 'done' } }, done: {} },
+})
+const askingAtWill = node({
+  initial: 'asking',
+  states: { asking: { on: { go: { actions: tell('ask') }, ack: 'done' } }, done: {} },
+})
+const starving: Record<string, World> = {
+  'deliveries are only weakly fair': {
+    ...crashing,
+    nodes: { a: askingOnce, b: acker },
+    fairness: { restarts: 'weak' },
+  },
+  'the receiver may stay down': { ...crashing, nodes: { a: askingOnce, b: acker }, fairness: { deliveries: 'strong' } },
+  'it is lost while the receiver is down': {
+    ...asking,
+    ...crashing,
+    faults: { crash: { ...crashing.faults.crash, losesMessages: true } },
+  },
+  'it is lost with its connection': {
+    ...deferring,
+    network: { ...deferring.network, connections: { breaks: 'unbounded' } },
+  },
+  'it is only weakly fair before a crash loses it': {
+    ...midStep,
+    nodes: { a: askingOnce, b: acker },
+    fairness: { restarts: 'weak', deliveries: { ask: 'strong' } },
+  },
+  'it would wait behind an unfair one': {
+    ...midStep,
+    nodes: {
+      a: node({ ...askingOnce.machine.config, on: { noise: {} } } as Config),
+      b: node({ ...acker.machine.config, entry: send('a1', { type: 'noise' }) } as Config),
+    },
+    network: { ...fifo, loss: 'unbounded' },
+    fairness: { restarts: 'weak', deliveries: { ask: 'strong', ack: 'strong', noise: 'none' } },
+  },
+  'only its request does': {
+    nodes: { a: asker, b: acker },
+    faults: { crash: { max: 'unbounded', nodes: ['a'], midStep: true } },
+    fairness: { restarts: 'weak', deliveries: { ask: 'strong', ack: 'none' } },
+    network: { loss: 'unbounded' },
+  },
+  'it need not be sent': {
+    ...wakingItself,
+    nodes: { ...wakingItself.nodes, a: askingAtWill },
+    inputs: { a: [{ event: { type: 'go' }, max: 'unbounded' }] },
+  },
+}
+
+for (const [name, world] of Object.entries(starving))
+  test(`a message that is possible now and then need not arrive if ${name}`, async () => {
+    const model = modelOf(world, finishes)
+    assert.equal((await check(model, { inFlight: 3 })).verdict, 'violated')
+    assert.deepEqual(searchedLinks(model, 1000).ruledOut, [])
+  })
 
 test('the report counts the states that cover all others', async () => {
   const report = await check(modelOf(asking, finishes), { threads: 1 })
