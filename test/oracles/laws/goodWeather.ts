@@ -102,6 +102,17 @@ const outageSpec: fc.Arbitrary<ProtocolSpec> = fc
   )
   .map(([spec, faults, holds]) => ({ ...spec, faults, data: { holds }, properties: [...spec.properties, recovers] }))
 
+/** Weakly fair messages pile up at a node that crashes again and again, or that keeps them waiting. */
+const starvingSpec: fc.Arbitrary<ProtocolSpec> = fc
+  .tuple(electionSpec, fc.boolean(), fc.constantFrom('term' as const, 'counter' as const))
+  .map(([spec, keeps, holds]) => ({
+    ...spec,
+    data: { holds },
+    network: { ...spec.network, unhandled: keeps ? 'keep' : 'consume' },
+    faults: keeps ? {} : { crash: { max: Number.POSITIVE_INFINITY, maxDown: 1 } },
+    fairness: { restarts: 'weak' },
+  }))
+
 export const goodWeather: Law = {
   protocols: fc.oneof(
     { weight: 2, arbitrary: protocolSpec },
@@ -109,6 +120,7 @@ export const goodWeather: Law = {
     { weight: 2, arbitrary: livenessSpec.map((spec) => ({ ...spec, fuel: undefined })) },
     { weight: 1, arbitrary: electionSpec },
     { weight: 1, arbitrary: outageSpec },
+    { weight: 1, arbitrary: starvingSpec },
   ),
   async verify({ spec: drawn, choice }) {
     const spec = await withLateGoals(drawn, choice >> 4)

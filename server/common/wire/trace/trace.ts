@@ -459,7 +459,7 @@ export interface Trace {
   readonly loop?: number
   /** The `growing` keys that each round of the loop raises. Only apart from them does it lead back. */
   readonly raised?: readonly string[]
-  /** True if each round of the loop leaves more messages to a node that is down for good. */
+  /** True if each round of the loop leaves more messages that are never delivered. */
   readonly deadLetters?: true
   /** Set for a lasso, or a simulated run that misses a goal, if it has stopped making progress. */
   readonly stall?: TraceStall

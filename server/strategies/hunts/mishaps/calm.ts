@@ -1,6 +1,10 @@
-/** A **calm** is good weather without a disturbance, other than those that fairness demands. */
+/**
+ * A **calm** is good weather without a disturbance, other than those that fairness demands. A **stubborn** one exploits
+ * that weak fairness owes no message that has to wait now and then. It never delivers those that wait in its first quiet
+ * moment, and a node that has to restart crashes again at once.
+ */
 import { chainTo, getOrMake } from '../../../common/wire/collections.js'
-import { Lists } from '../../../engine/search/agenda.js'
+import { contentOf, held, Lists } from '../../../engine/search/agenda.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind } from '../../../engine/semantics/index.js'
@@ -8,6 +12,7 @@ import { type Goal, mustLast } from './goals.js'
 import { goodStep, wait } from './goodWeather.js'
 import { Loops } from './loops.js'
 import { type Luck, type Moment, type Moments, type Trail, type Wanted, withoutDelays } from './moments.js'
+import { Piles, withoutStranded } from './piles.js'
 import { Stretch, waitLimits } from './stretch.js'
 
 /** A run that misses a goal for ever. The steps after `stem` repeat; without any, the run has come to rest. */
@@ -35,6 +40,13 @@ interface Limits {
   readonly length?: number
   /** The quiet moments that earlier calms with this goal and this luck have passed. This one adds its own. */
   readonly known?: Set<number>
+  readonly isStubborn?: boolean
+}
+
+interface Weather {
+  readonly luck: Luck
+  /** Only in a stubborn calm: the contents of the messages that it never delivers. */
+  readonly starved?: ReadonlySet<number>
 }
 
 /** A loop may pass this many quiet moments that are equal but for numbers, as with a rotating leader. */
@@ -54,11 +66,13 @@ export class Calms {
   }
 
   /** Goes on until a goal is met. Yields often. @param index of the goal */
-  *run(index: number, from: Moment, luck: Luck, { waits, length, known }: Limits): Generator<void, Outcome> {
+  *run(index: number, from: Moment, luck: Luck, limits: Limits): Generator<void, Outcome> {
+    const { waits, length, known, isStubborn } = limits
     const { moments, loops } = this
     const goal = moments.goals.all[index]
     const [passed, alike] = [new Set<number>(), new Map<number, Trail[]>()]
-    let moment = yield* this.#settle(withoutDelays(from), luck)
+    let moment = yield* this.#settle(withoutDelays(from), { luck })
+    const weather: Weather = isStubborn ? { luck, starved: new Set(moment?.queue.map(contentOf)) } : { luck }
     let [failedProofs, nextProof] = [0, 0]
     const whole = new Stretch(moments.agenda)
     /** Since the goal was last pending. */
@@ -70,7 +84,7 @@ export class Calms {
         whole.pass(moment)
         const isPending = pending.includes(index)
         if (!isPending && !mustLast(goal)) return 'harmless'
-        const live = loops.withoutStranded(pairOf(moments.search, trail.state))
+        const live = withoutStranded(moments.model, pairOf(moments.search, trail.state))
         // What follows a later right moment depends on how long the goal has been right.
         if (isPending || !right) {
           const key = this.#keys.idOf([Number(isPending)], live.configuration, live.network, dues)
@@ -81,7 +95,9 @@ export class Calms {
         right?.pass(moment)
         if (right?.isOver(waitLimits.few, 1)) return 'harmless'
         if (isPending) {
-          const { configuration, network } = loops.withoutNumbers(live)
+          const { configuration, network } = loops.withoutNumbers(
+            new Piles(moments.model, [live], []).removedFrom(live),
+          )
           const earlier = getOrMake(alike, this.#keys.idOf(configuration, network, dues), (): Trail[] => [])
           if (earlier.length > 0 && count >= nextProof) {
             for (const stem of earlier.slice(-maxPeriod).reverse()) {
@@ -92,7 +108,7 @@ export class Calms {
           }
           earlier.push(trail)
         }
-        const next = yield* this.#nextQuiet(goal, moment, luck)
+        const next = yield* this.#nextQuiet(goal, moment, weather)
         if (next === moment) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
         if (next && !mustLast(goal) && !moments.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
           return 'harmless'
@@ -133,25 +149,36 @@ export class Calms {
   }
 
   /** @returns the moment itself if nothing has to happen; `undefined` if the run leaves the bound */
-  *#nextQuiet(goal: Goal, quiet: Moment, luck: Luck): Generator<void, Moment | undefined> {
+  *#nextQuiet(goal: Goal, quiet: Moment, weather: Weather): Generator<void, Moment | undefined> {
     const { moments } = this
     const waited = wait(moments, quiet)
     const pending = moments.goals.afterWaiting(quiet.pending, pairOf(moments.search, quiet.trail.state))
-    let moment = waited ? yield* this.#settle(waited, luck) : { ...quiet, pending }
+    let moment = waited ? yield* this.#settle(waited, weather) : { ...quiet, pending }
     for (const wanted of getOrMake(this.#owed, goal.labels, () => this.#owedTo(goal))) {
       if (!moment) return undefined
-      moments.load(moment)
-      const from: Moment = { ...moment, burst: 0 }
-      const next: Moment[] | undefined = moments.withLuck(luck, () => moments.take(from, wanted))
-      if (next) moment = next[0] && (yield* this.#settle(next[luck.pick(next.length)], luck))
+      const taken = this.#take(moment, wanted, weather)
+      if (!taken) continue
+      const relapses = weather.starved && wanted.kind === ActionKind.restart && taken[0]
+      const [next] = (relapses && this.#take(taken[0], { ...wanted, kind: ActionKind.crash }, weather)) || taken
+      moment = next && (yield* this.#settle(next, weather))
     }
     return !waited && moment?.trail === quiet.trail ? quiet : moment
   }
 
+  /** As `Moments.take`, but with one outcome at most. */
+  #take(from: Moment, wanted: Wanted, { luck }: Weather): Moment[] | undefined {
+    const { moments } = this
+    moments.load(from)
+    const all = moments.withLuck(luck, () => moments.take({ ...from, burst: 0 }, wanted))
+    return all?.length ? [all[luck.pick(all.length)]] : all
+  }
+
   /** Takes the steps of good weather up to the next quiet moment. */
-  *#settle(from: Moment, luck: Luck): Generator<void, Moment | undefined> {
+  *#settle(from: Moment, { luck, starved }: Weather): Generator<void, Moment | undefined> {
     const { moments } = this
     for (let moment = from; ; yield* moments.breakOff()) {
+      if (starved)
+        moment = { ...moment, queue: moment.queue.map((each) => (starved.has(contentOf(each)) ? held(each) : each)) }
       const next = moments.withLuck(luck, () => goodStep(moments, moment))?.next
       if (!next || next.length === 0) return next ? undefined : moment
       moment = next[luck.pick(next.length)]

@@ -20,17 +20,15 @@ import {
   type Model,
   MovableNumbers,
   MovedParts,
-  nowhere,
   type Step,
   Successors,
-  slot,
   type VectorPair,
   Views,
 } from '../../../engine/semantics/index.js'
 import { roundsToTake } from '../../rising/limits.js'
 import type { Goal } from './goals.js'
-import { isStranded } from './goodWeather.js'
 import type { Moments } from './moments.js'
+import { Piles } from './piles.js'
 import { type Constants, Rise } from './rise.js'
 
 /** A state, and the step that has led to it. */
@@ -68,12 +66,6 @@ export class Loops {
     this.#successors = new Successors(model, this.#views)
   }
 
-  withoutStranded(state: VectorPair): VectorPair {
-    const model = this.#model
-    const kept = (envelope: number) => (isStranded(model, envelope, state) ? nowhere : envelope)
-    return { configuration: state.configuration, network: state.network.map((each) => model.mailboxes.map(each, kept)) }
-  }
-
   /** A property may refuse to have its numbers shifted, as `causally` does. Then a loop has to repeat them exactly. */
   withoutNumbers(state: VectorPair): VectorPair {
     return unlessThrown(() => this.#parts.state(state, (number) => -number), ProtocolError) ?? state
@@ -83,29 +75,38 @@ export class Loops {
   *prove(goal: Goal, round: Round): Generator<void, Recurrence | undefined> {
     if (!this.#violates(goal, round)) return undefined
     const [first, last] = [round[0], round.at(-1)!]
-    const recurs = isSameState(this.withoutStranded(first), this.withoutStranded(last))
-    const rising = recurs ? undefined : yield* this.#probe(goal, round)
+    const piles = new Piles(this.#model, round, round.slice(1))
+    const end = piles.removedFrom(last)
+    const recurs = isSameState(piles.removedFrom(first), end)
+    const rising = recurs ? undefined : yield* this.#probe(goal, round, piles)
     if (!(recurs || rising) || !(yield* this.#isFair(goal, round, rising?.second ?? []))) return undefined
-    const strandsMessages = (node: number) => this.withoutStranded(last).network[node] !== last.network[node]
-    const piles = [...last.network.keys()].filter(strandsMessages)
-    if (!piles.every((node) => this.#staysOrGrows(node, first, last))) return undefined
-    if (!isSameState(first, last) && !this.#mayIgnoreStranded(round)) return undefined
-    return { piles, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
+    const piled = [...last.network.keys()].filter((node) => end.network[node] !== last.network[node])
+    if (!piled.every((node) => this.#staysOrGrows(node, first, last))) return undefined
+    if (!isSameState(first, last) && !this.#mayIgnore(piles, round)) return undefined
+    if (recurs && piles.blockers.length > 0 && !isSameState(first, last)) {
+      // Strong fairness may owe what waits behind a blocker, and only the second round has all of that from its start.
+      const second = this.#repeating(goal, round, piles)(last)
+      if (!second || !(yield* this.#isFair(goal, second, []))) return undefined
+    }
+    return { piles: piled, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
   }
 
   /** Really takes a proved loop for long, since probes miss a limit that the code computes. Yields often. */
   *lasts(goal: Goal, first: Round, keys: readonly string[]): Generator<void, boolean> {
     const { protocol, localStates } = this.#model
-    const [repeat, excusedBefore] = [this.#repeating(goal, first), this.excusedWork]
+    const piles = new Piles(this.#model, first, first.slice(1))
+    const [repeat, excusedBefore] = [this.#repeating(goal, first, piles), this.excusedWork]
     const passed: string[] = []
     let round: Round | undefined = first
     this.isTaking = true
     for (let left = roundsToTake(protocol, keys, first.length - 1); round && left > 0; left--) {
-      const from = this.withoutStranded(round.at(-1)!)
+      const from = piles.removedFrom(round.at(-1)!)
       const key = [goal.property, goal.instance, first.length, from.configuration, from.network].join()
       const { computed } = localStates
       passed.push(key)
-      round = this.#ending.has(key) ? undefined : repeat(from)
+      const next: Round | undefined = this.#ending.has(key) ? undefined : repeat(from)
+      // Larger counters may make a blocker welcome.
+      round = next && (piles.blockers.length === 0 || (yield* this.#isFair(goal, round, next))) ? next : undefined
       this.excusedWork += newStepWork * (localStates.computed - computed)
       yield
     }
@@ -145,15 +146,9 @@ export class Loops {
     return isOpen || (step?.choices?.some(({ isChance }) => isChance) ?? false)
   }
 
-  /** Stranded messages must stay so, and nothing may read them. */
-  #mayIgnoreStranded(round: Round): boolean {
-    const { nodes, localStates, surroundings } = this.#model
-    if (round.every((each) => isSameState(each, this.withoutStranded(each)))) return true
-    const outageIn = ({ configuration }: Arrival) =>
-      nodes.map((_, node) => localStates.all[configuration[node]].isReachable).join() +
-      surroundings.at(configuration[nodes.length], slot.partition)
+  #mayIgnore(piles: Piles, round: Round): boolean {
     const areRead = this.moments.goals.readsMessages || this.#boundReadsMessages || this.#views.networkRead
-    return !areRead && new Set(round.map(outageIn)).size === 1
+    return !areRead || round.every((each) => isSameState(each, piles.removedFrom(each)))
   }
 
   /** @param second the next round, which may settle what is owed to a message with a counter */
@@ -176,8 +171,8 @@ export class Loops {
   }
 
   /** Do the same steps go on with larger counters, also where one of them meets a number of the code or the state? */
-  *#probe(goal: Goal, first: Round): Generator<void, { second: Round; keys: string[] } | undefined> {
-    const repeat = this.#repeating(goal, first)
+  *#probe(goal: Goal, first: Round, piles: Piles): Generator<void, { second: Round; keys: string[] } | undefined> {
+    const repeat = this.#repeating(goal, first, piles)
     const taken = [first]
     while (taken.length <= rounds.taken) {
       const next = repeat(taken.at(-1)!.at(-1)!)
@@ -186,19 +181,14 @@ export class Loops {
       yield
     }
     const last = taken.at(-1)!
-    const rise = Rise.between(
-      this.#model,
-      this.#parts,
-      this.withoutStranded(last[0]),
-      this.withoutStranded(last.at(-1)!),
-    )
+    const rise = Rise.between(this.#model, this.#parts, piles.removedFrom(last[0]), piles.removedFrom(last.at(-1)!))
     if (!rise || !unlessThrown(() => rise.after(1), ProtocolError)) return undefined
     this.#constants ??= constantsOf(this.#model)
     let farthest = 0
     for (const ahead of new Set([...rounds.ahead, ...rise.roundsToMeet(this.#constants)])) {
       farthest = Math.max(farthest, ahead)
       const end = repeat(rise.after(ahead))?.at(-1)
-      if (!end || !isSameState(this.withoutStranded(end), rise.after(ahead + 1))) return undefined
+      if (!end || !isSameState(piles.removedFrom(end), rise.after(ahead + 1))) return undefined
       yield
     }
     // Large counters may allow an input or a delivery that fairness then demands.
@@ -208,21 +198,19 @@ export class Loops {
   }
 
   /** @returns a function that takes the round from another state, if it is possible there and still misses the goal */
-  #repeating(goal: Goal, first: Round): (from: VectorPair) => Round | undefined {
-    const shapes = first.map((state) => this.#shapeOf(state))
+  #repeating(goal: Goal, first: Round, piles: Piles): (from: VectorPair) => Round | undefined {
+    const shapeOf = (state: VectorPair) => this.withoutNumbers(piles.removedFrom(state))
+    const shapes = first.map(shapeOf)
+    const fits = (state: VectorPair, at: number) => isSameState(shapeOf(state), shapes[at])
     return (from) =>
       unlessThrown(() => {
-        const round = this.#again(first, shapes, from)
+        const round = this.#again(first, fits, from)
         return round && this.#violates(goal, round) ? round : undefined
       }, ProtocolError)
   }
 
-  #shapeOf(state: VectorPair): VectorPair {
-    return this.withoutNumbers(this.withoutStranded(state))
-  }
-
   /** Takes the steps of a round from another state. Each must lead to the same state but for numbers. */
-  #again(round: Round, shapes: readonly VectorPair[], from: VectorPair): Round | undefined {
+  #again(round: Round, fits: (state: VectorPair, at: number) => boolean, from: VectorPair): Round | undefined {
     const successors = this.#successors
     const again: Arrival[] = [{ ...round[0], ...copyOf(from) }]
     for (let at = 1; at < round.length; at++) {
@@ -233,8 +221,7 @@ export class Loops {
       successors.expandNear(round[at], {
         wants,
         successor: (kind, a, b, step) => {
-          if (wants(kind, a) && isSameState(this.#shapeOf(successors), shapes[at]))
-            again.push({ ...copyOf(successors), kind, a, b, step })
+          if (wants(kind, a) && fits(successors, at)) again.push({ ...copyOf(successors), kind, a, b, step })
           return again.length === at
         },
       })

@@ -15,6 +15,8 @@ import type { Luck, Moment, Moments, Trail } from './moments.js'
 const otherCalms = 6
 /** Once a calm has left a property in doubt, the later ones only look for a short loop. */
 const waitsInDoubt = 40
+/** A stubborn calm only looks for a short loop, too. Most are unfair, and so have no end. */
+const stubbornWaits = 16
 /** Shrinking ends after so many new steps of machines, or so many steps in all. */
 const shrinkingSteps = { new: 10_000, all: 300_000 }
 
@@ -31,6 +33,7 @@ export class StuckRuns implements Stalls {
   isInCalm = false
   readonly #calms: Calms
   readonly #known = new Map<Luck, Set<number>[]>()
+  readonly #knownStubborn: Set<number>[] = []
   readonly #otherLuck = randomLuck(new Random(1, 'calms'))
 
   constructor(readonly moments: Moments) {
@@ -85,8 +88,13 @@ export class StuckRuns implements Stalls {
         this.inDoubt.add(property)
         if (milliseconds !== undefined) this.suspicions.set(property, { stem: statesOf(moment.trail), milliseconds })
       }
+      const isStubborn = !isStuck(outcome) && this.#mayStarve(goals.all[index], moment)
+      if (isStubborn) {
+        const limits = { waits: stubbornWaits, known: (this.#knownStubborn[index] ??= new Set()), isStubborn }
+        outcome = yield* this.#calms.run(index, moment, luck, limits)
+      }
       if (!isStuck(outcome)) continue
-      yield* this.#shrink(index, outcome, luck)
+      yield* this.#shrink(index, outcome, luck, isStubborn)
       search.decideOnPaths(property)
       search.stopped ||= !search.complete
     }
@@ -113,8 +121,15 @@ export class StuckRuns implements Stalls {
     return taken?.find(({ trail }) => isLike(trail, action))
   }
 
+  /** May a message that waits in a quiet moment become possible again and again, and still never be owed for long? */
+  #mayStarve({ fairness, labels }: Goal, { queue }: Moment): boolean {
+    const { network, faults } = this.moments.model.protocol
+    const mayRelapse = faults.crash?.max === Number.POSITIVE_INFINITY && labels.declaredFor('restarts') !== 'none'
+    return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayRelapse)
+  }
+
   /** Leaves out steps, as long as a calm after the others is stuck sooner. */
-  *#shrink(index: number, found: StuckRun, luck: Luck): Generator<void, void> {
+  *#shrink(index: number, found: StuckRun, luck: Luck, isStubborn: boolean): Generator<void, void> {
     const { goals, search, model } = this.moments
     const goal = goals.all[index]
     const [computed, generated] = [model.localStates.computed, search.generated]
@@ -125,7 +140,7 @@ export class StuckRuns implements Stalls {
       if (model.localStates.computed > computed + shrinkingSteps.new) break
       if (search.generated > generated + shrinkingSteps.all) break
       const end = yield* this.#replay(first, rest, luck)
-      const outcome = yield* this.#calms.run(index, end, luck, { length: best.end.length })
+      const outcome = yield* this.#calms.run(index, end, luck, { length: best.end.length, isStubborn })
       yield
       if (!isStuck(outcome)) continue
       best = outcome

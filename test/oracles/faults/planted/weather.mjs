@@ -2,6 +2,7 @@
 
 const folder = 'server/strategies/hunts/mishaps'
 const trap = 'test/server/strategies/mishaps/stuck.slow.test.ts'
+const piles = 'test/server/strategies/mishaps/piles.test.ts'
 const scopeLaw = {
   trap: 'test/oracles/horizons/scopes.test.ts',
   test: 'every run that a scope includes has been searched',
@@ -41,6 +42,27 @@ export const weather = {
     by: '',
     trap: 'test/server/strategies/mishaps/horizons.slow.test.ts',
     test: 'a recovery of five minutes beside a poll is not suspected, and leaves a scope',
+  },
+  blockerMayMove: {
+    file: `${folder}/piles.ts`,
+    replace: '!moving.has(this.#linkOf(head)) && ',
+    by: '',
+    trap: piles,
+    test: 'a pile that shrinks',
+  },
+  blockerIsNotAskedAgain: {
+    file: `${folder}/loops.ts`,
+    replace: 'piles.blockers.length === 0 || (yield*',
+    by: 'true || (yield*',
+    trap: piles,
+    test: 'a blocker that a rising counter lets in',
+  },
+  goalOverlooksBlockedPile: {
+    file: `${folder}/loops.ts`,
+    replace: 'return !areRead || ',
+    by: 'return piles.blockers.length > 0 || !areRead || ',
+    trap: piles,
+    test: 'a pile that the goal counts',
   },
   eachTraitorCounts: {
     file: `${folder}/disturbances.ts`,
