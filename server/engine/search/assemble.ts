@@ -22,7 +22,7 @@ export type CoreSearch = Search<CoreStore, CoreExpander, Levels>
 
 /** How a strategy changes a search: it builds one of its own, or adds parts to the usual one. */
 export interface Extension {
-  replace?(model: Model, options: SearchOptions, plan: Plan): Search
+  replace?(model: Model, options: SearchOptions, plan: Plan & LoadedPlan): Search
   extend?(successors: Successors, plan: Partial<Plan>, options: SearchOptions): Additions
 }
 
@@ -120,5 +120,5 @@ export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPla
   })
 }
 
-const additionsTo = (successors: Successors, plan: LoadedPlan, options: SearchOptions): Additions =>
+export const additionsTo = (successors: Successors, plan: LoadedPlan, options: SearchOptions): Additions =>
   Object.assign({}, ...plan.extensions.map(({ extend }) => extend?.(successors, plan, options)))

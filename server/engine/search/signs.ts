@@ -92,8 +92,13 @@ const pile = { letters: 8, states: 200 }
 export function nodeWithDeadLetters(search: Search): string | undefined {
   const { model, states } = search
   if (model.protocol.faults.crash?.restart !== false || !search.store.isIndexed) return undefined
+  // Where machines read clocks, the copies may differ in their times.
+  const likenessOf = (envelope: number) => {
+    const { content, from, event } = model.envelopes.all[envelope]
+    return model.times ? `${from} ${event.type}` : content
+  }
   const hasPile = (mailbox: number) => {
-    const equals = groupBy(envelopesIn(model, mailbox), (envelope) => model.envelopes.all[envelope].content)
+    const equals = groupBy(envelopesIn(model, mailbox), likenessOf)
     return [...equals.values()].some(({ length }) => length >= pile.letters)
   }
   // Whole levels do not depend on threads, but their order does.

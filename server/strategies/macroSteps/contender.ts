@@ -1,4 +1,5 @@
 /** A search in macro steps, beside a search of all states that is large. */
+import type { Protocol } from '../../../protocols/model/index.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
@@ -12,7 +13,7 @@ import { defaultMemory, isOfPathsIn, ReductionRefused, severalOf } from '../../e
 import { inputsOf, type Model } from '../../engine/semantics/index.js'
 import { renamingsOf, symmetryCandidates } from '../symmetry/candidates.js'
 import { withVerdictsOf } from '../variants/verdicts.js'
-import { fitsMacroSteps, obstacleToPaths } from './scope.js'
+import { fitsMacroSteps, obstacleToDeadLetters, obstacleToPaths } from './scope.js'
 import { MacroStepsRefused, MacroTask } from './task.js'
 
 /** The sets of roles whose nodes may be interchangeable, the best first. The last is empty. */
@@ -33,6 +34,17 @@ function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed =
   return withAssumptions({ ...report, impossibleFaults }, named)
 }
 
+/**
+ * Why a search cannot decide a property, as a clause. Liveness has a search of its own, because it allows only one of the
+ * three reductions. One that drops nothing but dead letters serves both.
+ */
+const obstacles = {
+  safety: (_: Protocol, property: KnownProperty) =>
+    fitsMacroSteps(property) ? undefined : 'they judge no deadlocks, refinements or pairs of observations',
+  liveness: obstacleToPaths,
+  deadLetters: obstacleToDeadLetters,
+}
+
 export class MacroSteps implements Contender {
   readonly #symmetries: (readonly string[])[]
   /** One for each symmetry and scope that has been tried. */
@@ -42,10 +54,9 @@ export class MacroSteps implements Contender {
   /** Is the search of all states known to have no end? Then any saving pays. */
   #isOnlyHope = false
 
-  /** @param concern liveness has a search of its own, because it allows only one of the three reductions */
   constructor(
     readonly attempt: Attempt,
-    readonly concern: 'safety' | 'liveness',
+    readonly concern: keyof typeof obstacles,
   ) {
     this.#symmetries = concern === 'safety' ? symmetriesOf(attempt) : [[]]
   }
@@ -84,6 +95,8 @@ export class MacroSteps implements Contender {
     const own = this.turns.at(-1)!.proposal.evidence!
     evidence.hasTies ||= own.hasTies
     evidence.isRounded ||= own.isRounded
+    const { isRelative, isStrict, outlines, grain } = own
+    if (isRelative) Object.assign(evidence, { isRelative, isStrict, outlines, grain })
     const merged = mergeVerdicts(
       withVerdictsOf(full, [{ without: [], names: Object.keys(found), report: reduced }], isOpen),
       found,
@@ -102,13 +115,9 @@ export class MacroSteps implements Contender {
   #admits(model: Model, name: string, property: KnownProperty): boolean {
     // Whichever search decides the declared properties has to say whether a node may fail.
     if (isImplied(property)) return true
-    const isLiveness = isOfPathsIn(model, name)
-    if (isLiveness !== (this.concern === 'liveness')) return false
-    const obstacle = isLiveness
-      ? obstacleToPaths(model.protocol, property)
-      : fitsMacroSteps(property)
-        ? undefined
-        : 'they judge no deadlocks, refinements or pairs of observations'
+    const concern = isOfPathsIn(model, name) ? 'liveness' : 'safety'
+    if (this.concern !== concern && this.concern !== 'deadLetters') return false
+    const obstacle = obstacles[this.concern](model.protocol, property)
     if (obstacle) this.#note(obstacle, [name])
     return !obstacle
   }
@@ -119,10 +128,11 @@ export class MacroSteps implements Contender {
       task: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
-      ...(this.concern === 'liveness' && { threads: 1 }),
+      ...(this.concern !== 'safety' && { threads: 1 }),
     }
     const protocol = only(this.attempt.protocol, names)
-    const proposal: Proposal = { purpose: 'macroSteps', protocol, options, evidence: noEvidence(protocol) }
+    const evidence = { ...noEvidence(protocol), grain: this.attempt.evidence.grain }
+    const proposal: Proposal = { purpose: 'macroSteps', protocol, options, evidence }
     return new Turns(this.attempt, proposal, (error) => this.#goOnAfter(error))
   }
 

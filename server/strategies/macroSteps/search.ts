@@ -1,5 +1,12 @@
 import { getOrMake } from '../../common/wire/collections.js'
-import { type CoreSearch, type DirectSearch, type Extension, ifCoreFits } from '../../engine/search/assemble.js'
+import {
+  additionsTo,
+  type CoreSearch,
+  type DirectSearch,
+  type Extension,
+  ifCoreFits,
+  type LoadedPlan,
+} from '../../engine/search/assemble.js'
 import { CoreExpander } from '../../engine/search/core/coreExpander.js'
 import { CoreJudging } from '../../engine/search/core/coreJudging.js'
 import { CoreStore } from '../../engine/search/core/coreStore.js'
@@ -23,7 +30,8 @@ import { MacroStepsRefused, type MacroTask } from './task.js'
 export const macroSteps: Extension = {
   replace(model, options, plan) {
     const task = options.task as MacroTask
-    if (livenessIn(model) !== undefined) return singleStepSearch(model, options, task)
+    if (livenessIn(model) !== undefined || dropsOnlyDeadLetters(model.protocol))
+      return singleStepSearch(model, options, plan, task)
     const search = ifCoreFits(plan, () => macroSearch(model, options, plan, task))
     if (!search) throw new MacroStepsRefused('they need the WebAssembly core, which cannot hold this protocol')
     return search
@@ -55,7 +63,12 @@ function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: Mac
 }
 
 /** Of the three reductions of macro steps, only that of dead messages keeps all fair paths. */
-function singleStepSearch(model: Model, options: SearchOptions, task: MacroTask): DirectSearch {
+function singleStepSearch(
+  model: Model,
+  options: SearchOptions,
+  plan: Plan & LoadedPlan,
+  task: MacroTask,
+): DirectSearch {
   const reductionOf = (search: Search) => {
     if (dropsOnlyDeadLetters(model.protocol)) return new DeadLetters(search, task)
     const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, undefined, mattersToPaths))
@@ -63,12 +76,14 @@ function singleStepSearch(model: Model, options: SearchOptions, task: MacroTask)
   }
   const views = new WatchedViews(model, task)
   const successors = new Successors(model, views)
-  const store = new TableStore(successors)
+  // Machines that read clocks have finitely many states only up to a shift of all times.
+  const { relative, reductions } = additionsTo(successors, plan, options)
+  const store = new TableStore(successors, relative)
   return new Search(successors, options, options.complete ?? false, {
     store,
     views,
     expander: (search) => new DirectExpander(search, store),
-    reductions: (search) => [reductionOf(search)],
+    reductions: (search, expander) => [reductionOf(search), ...(reductions?.(expander) ?? [])],
     schedule: (search) => new Levels(search),
     chooseRun: shorterRun,
   })

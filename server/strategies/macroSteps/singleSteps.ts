@@ -180,11 +180,8 @@ export class DeadLetters implements Reduction {
 
   afterLevel(): void {
     const { search, task } = this
-    const { envelopes, observations, times } = search.model
-    if (envelopes.all.some(({ order }) => order))
+    if (search.model.envelopes.all.some(({ order }) => order))
       task.refusal ??= new MacroStepsRefused('a `boot` may start a node again')
-    if (times || observations.followsMessages)
-      task.refusal ??= new MacroStepsRefused('more than the network depends on the messages in flight')
     if (task.refusal) throw task.refusal
     task.work = search.generated
   }

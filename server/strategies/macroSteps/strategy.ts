@@ -72,7 +72,7 @@ export const macroSteps: Strategy<'macroSteps'> = {
   },
 }
 
-/** Macro steps for liveness: they only drop dead messages. */
+/** Only drops dead messages: for liveness, and for all properties where macro steps are ruled out. */
 export const deadMessages: Strategy = {
   isRuledOut: (attempt) =>
     dropsOnlyDeadLetters(attempt.protocol)
@@ -90,6 +90,9 @@ export const deadMessages: Strategy = {
   },
   leads: macroSteps.leads,
   gives: 'all',
-  begin: async (attempt) => new (await import('./contender.js')).MacroSteps(attempt, 'liveness'),
+  async begin(attempt) {
+    const { MacroSteps } = await import('./contender.js')
+    return new MacroSteps(attempt, dropsOnlyDeadLetters(attempt.protocol) ? 'deadLetters' : 'liveness')
+  },
   joins: 'reduced',
 }

@@ -48,7 +48,7 @@ export const macroSteps: Law = {
     .oneof(protocolSpec, livenessSpec)
     .filter(
       ({ timing, capacity, faults }) =>
-        (timing.kind === 'asynchronous' || faults.crash?.restart === false) && !capacity,
+        (timing.kind === 'asynchronous' && !capacity) || faults.crash?.restart === false,
     )
     .map((spec) => ({ ...spec, growing: undefined })),
   verify: ({ spec, choice }) =>

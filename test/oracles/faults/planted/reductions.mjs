@@ -135,6 +135,20 @@ export const reductions = {
     trap: 'test/server/strategies/reductions/deadLetters.test.ts',
     test: 'timers that tie',
   },
+  deadLettersHideTheGrain: {
+    file: 'server/strategies/macroSteps/contender.ts',
+    replace: '{ isRelative, isStrict, outlines, grain })',
+    by: '{ isRelative })',
+    trap: 'test/server/strategies/reductions/deadLetters.test.ts',
+    test: 'may differ in their times',
+  },
+  deadLetterIsLostUnseen: {
+    file: 'server/strategies/macroSteps/scope.ts',
+    replace: "judges === 'steps' && mayBeLost",
+    by: 'false',
+    trap: 'test/server/strategies/reductions/deadLetters.test.ts',
+    test: 'sees the loss of a dead letter',
+  },
   noProviso: {
     file: 'server/strategies/partialOrder/search.ts',
     replace: 'store.selectedNumber > state',

@@ -1,12 +1,15 @@
-/** Liveness where messages pile up at a node that has crashed for good. */
+/** Checks in which messages pile up at a node that has crashed for good. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
-import { protocol, reply, send, synchronous } from '../../../../protocols/model/index.js'
+import { protocol, readClock, reply, send, synchronous } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { checkAt } from '../../engine/checker/withThresholds.js'
+
+type View = { readonly client: readonly { matches(state: string): boolean }[] }
 
 const client = createMachine({
   initial: 'asking',
@@ -40,6 +43,94 @@ test('a retry against crashed servers is a loop, although its messages pile up',
 
 test('a goal holds, although heartbeats pile up at a crashed server', async () => {
   assert.equal((await check(asking(1), small)).verdict, 'holds')
+})
+
+const isDone = ({ client }: View) => client[0].matches('done')
+const safety = asking(1).with({
+  properties: ({ always, eventually, noDeadlock, step, reachable }) => ({
+    oneIsUp: always(({ server }) => server.some(({ up }) => up)),
+    staysDone: step((before, after) => !isDone(before) || isDone(after)),
+    goesOn: noDeadlock(),
+    answered: eventually(isDone),
+    bothDown: reachable(({ server }) => server.every(({ up }) => !up)),
+  }),
+})
+const verdictsIn = ({ properties }: CheckReport) => Object.values(properties).map(({ verdict }) => verdict)
+
+const worlds = {
+  'a timing': {},
+  'a capacity': { capacity: { server: { queue: 4 } } },
+  'strong fairness under fifo': { network: { order: 'fifo' }, fairness: { deliveries: 'strong' } },
+} as const
+
+for (const [name, world] of Object.entries(worlds))
+  test(`dead letters keep no kind of property undecided, with ${name}`, async () => {
+    const report = await check(safety.with(world), { threads: 1, states: 100_000 })
+    assert.deepEqual(verdictsIn(report), ['holds', 'holds', 'holds', 'holds', 'violated'])
+    assert.deepEqual([report.limits, report.statistics.complete], [[], true])
+  })
+
+test('dead letters may differ in their times, and the verdict is confirmed between the ticks', async () => {
+  const beating = createMachine({
+    initial: 'beating',
+    states: {
+      beating: {
+        entry: send('server1', () => ({ type: 'beat', at: readClock() })),
+        after: { 100: { target: 'beating', reenter: true } },
+      },
+    },
+  })
+  const verdictWith = async (isOdd: (age: number) => boolean) => {
+    const timing = createMachine({
+      initial: 'calm',
+      states: {
+        calm: { on: { beat: { guard: ({ event }) => isOdd(readClock() - event.at), target: 'odd' } } },
+        odd: {},
+      },
+    })
+    const stamped = protocol({
+      name: 'stamped',
+      nodes: { client: { machine: beating }, server: { machine: timing } },
+      timing: synchronous({ delta: 50, skew: 0 }),
+      faults: { crash: { max: 1, nodes: ['server'], restart: false } },
+      properties: ({ always }) => ({ calm: always(({ server }) => !server[0]!.matches('odd')) }),
+    })
+    return (await check(stamped, small)).properties.calm
+  }
+  const { verdict, text } = await verdictWith((age) => age > 50)
+  assert.equal(verdict, 'holds')
+  assert.match(text, /probed/)
+  assert.equal((await verdictWith((age) => age > 0 && age < 50)).verdict, 'violated')
+})
+
+test('an invariant that reads dead letters is violated by them, and the others still hold', async () => {
+  const reading = asking(1).with({
+    properties: ({ always }) => ({
+      few: always(({ messages }) => messages.length < 12),
+      oneIsUp: always(({ server }) => server.some(({ up }) => up)),
+    }),
+  })
+  const report = await checkAt({ first: 2 }, reading as never, { ...small, expect: { few: 'violated' } })
+  assert.deepEqual(verdictsIn(report), ['violated', 'holds'])
+})
+
+test('a `step` property sees the loss of a dead letter', async () => {
+  const waits = Array.from({ length: 30 }, (_, at) => [`s${at}`, { after: { 50: `s${at + 1}` } }])
+  const late = createMachine({
+    entry: Array.from({ length: 8 }, () => send('server1', { type: 'beat' })),
+    initial: 's0',
+    states: { ...Object.fromEntries(waits), s30: { type: 'final' } },
+  })
+  const losing = protocol({
+    name: 'losing',
+    nodes: { client: { machine: late }, server: { machine: server } },
+    timing: synchronous({ delta: 50 }),
+    faults: { crash: { max: 1, nodes: ['server'], restart: false, losesMessages: true } },
+    properties: ({ step }) => ({
+      keeps: step(({ client }, _, { type }) => !client[0]!.matches('s30') || type !== 'lose'),
+    }),
+  })
+  assert.equal((await checkAt({ first: 2 }, losing as never, small)).verdict, 'violated')
 })
 
 test('a verdict without dead letters is confirmed for timers that tie', async () => {

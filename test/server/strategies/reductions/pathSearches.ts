@@ -1,4 +1,4 @@
-/** Compares the verdicts on liveness without dead messages with those of the search of all states. */
+/** Compares the verdicts without dead messages with those of the search of all states. */
 import assert from 'node:assert/strict'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import type { PropertyReport } from '../../../../server/common/wire/report.js'
@@ -8,11 +8,12 @@ import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
 import { atOnce, ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { directSearch, Liveness, type Search } from '../../../../server/engine/search/index.js'
-import { livenessIn } from '../../../../server/engine/search/plan.js'
+import { isOfPathsIn, livenessIn } from '../../../../server/engine/search/plan.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { loadTraceWriter } from '../../../../server/engine/traces/index.js'
 import {
   dropsOnlyDeadLetters,
+  obstacleToDeadLetters,
   obstacleToMacroSteps,
   obstacleToPaths,
 } from '../../../../server/strategies/macroSteps/scope.js'
@@ -27,9 +28,11 @@ import { drawLivenessProtocol } from './pathTables.js'
 
 await loadTraceWriter()
 
-/** The properties for which dead messages may be dropped, if they ask for liveness. */
+/** The properties for which dead letters may be dropped, or those about liveness for which all dead messages may. */
 function pathScopeOf(protocol: Protocol): string[] {
-  if (obstacleToMacroSteps(protocol) && !dropsOnlyDeadLetters(protocol)) return []
+  if (dropsOnlyDeadLetters(protocol))
+    return propertiesOf(protocol).flatMap(([name, property]) => (obstacleToDeadLetters(protocol, property) ? [] : name))
+  if (obstacleToMacroSteps(protocol)) return []
   return propertiesOf(protocol).flatMap(([name, property]) =>
     property.demand && !obstacleToPaths(protocol, property) ? name : [],
   )
@@ -44,6 +47,8 @@ function judged(search: Search): Liveness {
 /** @throws MacroStepsRefused */
 function judgedWithoutDead(search: Search): Liveness {
   const liveness = judged(search)
+  // This throws unless a real run leads there.
+  if (dropsOnlyDeadLetters(search.model.protocol)) for (const finding of search.findings) search.runTo(finding)
   const { refusal } = (liveness.search.reducers[0] as SingleSteps).task
   if (refusal) throw refusal
   return liveness
@@ -55,17 +60,18 @@ const isViolated = ({ violations, traps, search }: Liveness, name: string): bool
 function reportOn(liveness: Liveness, name: string): Pick<PropertyReport, 'verdict' | 'trace'> {
   if (liveness.search.findings.some(({ property }) => property === name)) return { verdict: 'violated' }
   const [, { demand }] = propertiesOf(liveness.search.model.protocol).find(([other]) => other === name)!
+  if (!isOfPathsIn(liveness.search.model, name)) return { verdict: liveness.search.done ? 'holds' : 'unknown' }
   return atOnce(pathVerdict(liveness, name, demand!, liveness.search.done ? undefined : 'The search was cut.'))
 }
 
 const verdictOn = (liveness: Liveness, name: string): string =>
   `${name}: ${isViolated(liveness, name) ? 'violated' : reportOn(liveness, name).verdict}`
 
-/** @returns `undefined` if no property asks for liveness */
+/** @returns `undefined` if no property is left for such a search */
 function modelOf(protocol: Protocol): Model | undefined {
   if (Object.keys(protocol.properties).length === 0) return undefined
   const model = new Model(protocol, undefined, new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)))
-  return livenessIn(model) === undefined ? undefined : model
+  return livenessIn(model) === undefined && !dropsOnlyDeadLetters(protocol) ? undefined : model
 }
 
 /** @returns `undefined` after a refusal, or if the states are too many */

@@ -144,6 +144,12 @@ export function drawLivenessProtocol(seed: number, hasDeadLetters = false): Prot
       ...(often(0.3) && { alwaysPossible: kinds.alwaysPossible(fact()) }),
       ...(often(0.2) && { each: kinds.forEach([fact(), fact()], (goal: unknown) => kinds.eventually(goal)) }),
       ...(emits && { answered: kinds.monitor(answered) }),
+      ...(hasDeadLetters && {
+        always: kinds.always(fact()),
+        noDeadlock: kinds.noDeadlock(),
+        quiescent: kinds.quiescent(fact()),
+        step: kinds.step(fact()),
+      }),
     }),
   } as never) as unknown as Protocol
 }
