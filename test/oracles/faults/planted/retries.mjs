@@ -66,7 +66,7 @@ export const retries = {
     'recurrence',
     '[first, ...heads.map(({ message }) => message)]',
     '[first]',
-    starves('it would wait behind an unfair one'),
+    starves('it would wait behind another'),
   ),
   unsentMessageIsAlwaysOwed: fault(
     'recurrence',

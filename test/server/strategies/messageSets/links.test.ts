@@ -42,7 +42,10 @@ const deferring = {
 } as const
 /** Only a message opens it, which no timer forces it to take. */
 const wakingItself = {
-  nodes: { a: asker, b: nowAndThen(repeating('closed', tell('wake'), { wake: 'open' })) },
+  nodes: {
+    a: asker,
+    b: nowAndThen({ after: { 100: { target: 'closed', reenter: true, actions: tell('wake') } }, on: { wake: 'open' } }),
+  },
   network: { unhandled: 'keep' },
   fairness: { deliveries: { ask: 'strong' } },
 } as const
@@ -89,10 +92,23 @@ const askingOnce = node({
   initial: 'asking',
   states: { asking: { entry: tell('ask'), on: { ack: 'done' } }, done: {} },
 })
+/** Its first state makes a star of `ask`, which then covers the empty link. */
 const askingAtWill = node({
-  initial: 'asking',
-  states: { asking: { on: { go: { actions: tell('ask') }, ack: 'done' } }, done: {} },
+  initial: 'early',
+  states: {
+    early: { after: { 10: 'asking' }, on: { go: { actions: [tell('ask'), tell('ask')], target: 'done' } } },
+    asking: { on: { go: { actions: tell('ask') }, ack: 'done' } },
+    done: {},
+  },
 })
+const askA = send('a1', { type: 'ask' })
+const reconnecting = {
+  a: node({
+    initial: 'closed',
+    states: { closed: { after: { 30: 'open' } }, open: { after: { 30: 'closed' }, on: { ask: 'done' } }, done: {} },
+  }),
+  b: node({ entry: askA, on: { disconnected: { actions: askA } } }),
+}
 const starving: Record<string, World> = {
   'deliveries are only weakly fair': {
     ...crashing,
@@ -107,21 +123,18 @@ const starving: Record<string, World> = {
   },
   'it is lost with its connection': {
     ...deferring,
+    nodes: reconnecting,
     network: { ...deferring.network, connections: { breaks: 'unbounded' } },
   },
   'it is only weakly fair before a crash loses it': {
     ...midStep,
-    nodes: { a: askingOnce, b: acker },
+    nodes: asking.nodes,
     fairness: { restarts: 'weak', deliveries: { ask: 'strong' } },
   },
-  'it would wait behind an unfair one': {
+  'it would wait behind another': {
     ...midStep,
-    nodes: {
-      a: node({ ...askingOnce.machine.config, on: { noise: {} } } as Config),
-      b: node({ ...acker.machine.config, entry: send('a1', { type: 'noise' }) } as Config),
-    },
-    network: { ...fifo, loss: 'unbounded' },
-    fairness: { restarts: 'weak', deliveries: { ask: 'strong', ack: 'strong', noise: 'none' } },
+    nodes: { a: asker, b: node({ ...acker.machine.config, entry: send('a1', { type: 'noise' }) } as Config) },
+    network: deferring.network,
   },
   'only its request does': {
     nodes: { a: asker, b: acker },
@@ -138,9 +151,9 @@ const starving: Record<string, World> = {
 
 for (const [name, world] of Object.entries(starving))
   test(`a message that is possible now and then need not arrive if ${name}`, async () => {
-    const model = modelOf(world, finishes)
-    assert.equal((await check(model, { inFlight: 3 })).verdict, 'violated')
-    assert.deepEqual(searchedLinks(model, 1000).ruledOut, [])
+    const { search, ruledOut } = searchedLinks(modelOf(world, finishes), 1000)
+    assert.deepEqual([ruledOut, search.hasRoom()], [[], true])
+    assert.equal((await judged(world, finishes)).verdict, 'violated')
   })
 
 test('the report counts the states that cover all others', async () => {

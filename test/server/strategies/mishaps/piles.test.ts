@@ -73,14 +73,14 @@ for (const [name, world] of Object.entries(stuck))
     assertRepeats(model, trace!, ['tries'])
   })
 
-async function assertNoLoop(world: World, claim?: Claim): Promise<void> {
-  const { properties } = await searchAlone(modelOf(world, claim), searchesForBugs.mishaps, 3000)
+async function assertNoLoop(world: World, claim?: Claim, work = 3000): Promise<void> {
+  const { properties } = await searchAlone(modelOf(world, claim), searchesForBugs.mishaps, work)
   assert.equal(properties.goal.verdict, 'unknown')
 }
 
 test('a pile that shrinks in each round is no loop', async () => {
   const a = node({
-    entry: [...Array(6).fill(tell('work')), tell('query')],
+    entry: [...Array(12).fill(tell('work')), tell('query')],
     initial: 'asking',
     states: { asking: { on: { result: 'done' } }, done: {} },
   })
@@ -88,7 +88,7 @@ test('a pile that shrinks in each round is no loop', async () => {
     initial: 'resting',
     states: { resting: { after: { 100: 'ready' } }, ready: { on: { work: 'resting', query: answers.query } } },
   })
-  const c = node({ initial: 'beating', states: { beating: retrying('beating', 'beat', {}) } })
+  const c = node({ initial: 'beating', states: { beating: retrying('beating', 'beat', {}, [tell('beat')]) } })
   await assertNoLoop({ nodes: { a, b, c }, network: fifo })
 })
 
@@ -104,7 +104,11 @@ test('a blocker that a rising counter lets in now and then is no loop', () => {
     states: { counting: { after: { 100: { target: 'counting', reenter: true, actions: count } } } },
     on: { query: { guard: ({ context }) => Math.sin(context.tries) > 0.999, ...answers.query } },
   })
-  return assertNoLoop({ nodes: { a: asker, b }, network: unordered, fairness: { deliveries: 'strong' } })
+  return assertNoLoop(
+    { nodes: { a: asker, b }, network: unordered, fairness: { deliveries: 'strong' } },
+    finishes,
+    50_000,
+  )
 })
 
 test('a strongly fair message is not starved by crashes', () =>
