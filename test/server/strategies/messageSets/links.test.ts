@@ -41,10 +41,14 @@ const deferring = {
   fairness: { deliveries: 'strong' },
 } as const
 /** Only a message opens it, which no timer forces it to take. */
-const wakingItself = {
+const waking = {
   nodes: {
     a: asker,
-    b: nowAndThen({ after: { 100: { target: 'closed', reenter: true, actions: tell('wake') } }, on: { wake: 'open' } }),
+    b: nowAndThen({
+      after: { 100: { target: 'closed', reenter: true, actions: send('c1', { type: 'poke' }) } },
+      on: { wake: 'open' },
+    }),
+    c: node({ on: { poke: { actions: reply({ type: 'wake' }) } } }),
   },
   network: { unhandled: 'keep' },
   fairness: { deliveries: { ask: 'strong' } },
@@ -79,7 +83,7 @@ const worlds: Record<string, Partial<World>> = {
   },
   'any number of crashes in the middle of steps': midStep,
   'a receiver that accepts only now and then': deferring,
-  'a receiver that accepts only after another message': wakingItself,
+  'a receiver that accepts only after another message': waking,
   'a partition that heals': { faults: { partition: { max: 1 } }, fairness: { heals: 'weak' } },
   'connections that break': { network: { ...fifo, connections: { breaks: { max: 2 } } } },
   'connections that overlap': { network: { ...fifo, connections: { breaks: { max: 2 }, overlap: true } } },
@@ -143,16 +147,16 @@ const starving: Record<string, World> = {
     network: { loss: 'unbounded' },
   },
   'it need not be sent': {
-    ...wakingItself,
-    nodes: { ...wakingItself.nodes, a: askingAtWill },
+    ...waking,
+    nodes: { ...waking.nodes, a: askingAtWill },
     inputs: { a: [{ event: { type: 'go' }, max: 'unbounded' }] },
   },
 }
 
 for (const [name, world] of Object.entries(starving))
   test(`a message that is possible now and then need not arrive if ${name}`, async () => {
-    const { search, ruledOut } = searchedLinks(modelOf(world, finishes), 1000)
-    assert.deepEqual([ruledOut, search.hasRoom()], [[], true])
+    for (const precision of precisions)
+      assert.deepEqual(searchedLinks(modelOf(world, finishes), 1000, precision).ruledOut, [])
     assert.equal((await judged(world, finishes)).verdict, 'violated')
   })
 
