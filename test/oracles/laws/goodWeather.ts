@@ -109,7 +109,7 @@ const starvingSpec: fc.Arbitrary<ProtocolSpec> = fc
     ...spec,
     data: { holds },
     network: { ...spec.network, unhandled: keeps ? 'keep' : 'consume' },
-    faults: keeps ? {} : { crash: { max: Number.POSITIVE_INFINITY, maxDown: 1 } },
+    faults: keeps ? {} : { crash: { max: 'unbounded' as never, maxDown: 1 } },
     fairness: { restarts: 'weak' },
   }))
 

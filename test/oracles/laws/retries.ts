@@ -14,12 +14,13 @@ import { literal } from '../fuzz/source.js'
 import { searchLevels } from '../reference/search.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { protocolOf } from './random/protocols.js'
-import { retryingProtocol, retryingSpec } from './random/retrying.js'
+import { intermittentSpec, retryingProtocol, retryingSpec } from './random/retrying.js'
 import { assertCoversRealStates } from './support/coveredStates.js'
 import { checked, deniesRun, isShownByRun, type Law, unlessRefused } from './support/law.js'
 
 const maxStates = { links: 1500, reference: 80, plain: 3000, covered: 500 }
-const retryingPerTrial = 3
+const specs = { retrying: retryingSpec, intermittent: intermittentSpec }
+const ofEachTrial = ['retrying', 'retrying', 'retrying', 'intermittent'] as const
 
 const assertCovers = async ({ search }: ReturnType<typeof searchedLinks>) =>
   unlessRefused(() => inTask(() => pure(() => assertCoversRealStates(search, maxStates.covered))))
@@ -43,8 +44,11 @@ async function compareWithPlain(protocol: Protocol, ruledOut: readonly string[],
 }
 
 /** @returns what was compared; `undefined` if the links have decided nothing */
-export async function compareRetrying(seed: number): Promise<string | undefined> {
-  const [spec] = fc.sample(retryingSpec, { seed, numRuns: 1, unbiased: true })
+export async function compareRetrying(
+  seed: number,
+  kind: keyof typeof specs = 'retrying',
+): Promise<string | undefined> {
+  const [spec] = fc.sample(specs[kind], { seed, numRuns: 1, unbiased: true })
   const declared = await unlessRefused(async () => retryingProtocol(spec))
   const links = declared && (await searched(declared, seed))
   if (!links || links.ruledOut.length === 0) return undefined
@@ -60,7 +64,7 @@ export async function compareRetrying(seed: number): Promise<string | undefined>
     await assertCovers(links)
     return isWhole ? 'finite' : 'retrying'
   } catch (error) {
-    throw new Error(`${error}\nin compareRetrying(${seed}), which is ${literal(spec, '')}`, { cause: error })
+    throw new Error(`${error}\nin compareRetrying(${seed}, '${kind}'), which is ${literal(spec, '')}`, { cause: error })
   }
 }
 
@@ -82,8 +86,8 @@ export const retries: Law = {
     .map((spec) => ({ ...spec, growing: undefined })),
   async verify({ spec, choice }) {
     const kinds: (string | undefined)[] = []
-    for (let index = 0; index < retryingPerTrial; index++)
-      kinds.push(await compareRetrying(choice * 1024 + ((JSON.stringify(spec).length + index) % 1024)))
+    for (const [index, kind] of ofEachTrial.entries())
+      kinds.push(await compareRetrying(choice * 1024 + ((JSON.stringify(spec).length + index) % 1024), kind))
     const declared = await unlessRefused(async () => protocolOf(spec))
     const ofFeatures = declared && (await compareFeatures(declared, choice))
     return [ofFeatures, kinds.includes('retrying') && 'retrying'].filter(Boolean).join(' and ') || undefined

@@ -196,15 +196,17 @@ export const retryingSpec = fc
     isBounded: rarely(10),
     setting: sometimes(50, fc.constantFrom(...Object.values(settings))),
     stream: sometimes(25, stream),
-    intermittent: sometimes(20, intermittent),
   })
-  .map(({ world, setting, stream, intermittent, ...rest }) => ({
+  .map(({ world, setting, stream, ...rest }) => ({
     ...world,
     ...rest,
     ...setting,
-    ...intermittent,
     ...stream,
   })) as fc.Arbitrary<RetryingSpec>
+
+export const intermittentSpec = fc
+  .tuple(retryingSpec, intermittent)
+  .map(([spec, setting]) => ({ ...spec, ...setting })) as fc.Arbitrary<RetryingSpec>
 
 function machineOf(states: readonly StateSpec[], node: number, { machines, network }: RetryingSpec) {
   const receiver = (skips: boolean) => `${roles[(node + 1 + (skips ? machines.length - 2 : 0)) % machines.length]}1`
