@@ -47,7 +47,7 @@ export function worded(program: NotebookProgram, diagnostic: ts.Diagnostic): Wor
     if (message === undefined) continue
     // TypeScript's own messages, which some wordings only shorten, suggest a name in the same words.
     const meant = /Did you mean '([^']+)'(?: from '[^']+')?\?$/.exec(message)?.[1]
-    if (meant)
+    if (meant && own.fixes.length === 0)
       offer(own, `Change spelling to '${meant}'`, respelling(at ?? node, meant, !!names.unknownNameIn(message)))
     const place = at && { start: at.getStart(), length: at.getWidth() }
     return { ...diagnostic, ...place, messageText: message, relatedInformation: [], fixes: own.fixes }

@@ -202,8 +202,10 @@ function wrongLibraryValue(found: Mismatch): string | undefined {
   if (is === 'StateMachine' && wanted === 'Role')
     return `A role is an object. ${writeAround(found, '{ machine: ', ' }')}.`
   if (ts.isArrayLiteralExpression(value) && wanted === 'Role') return wordListAsRole(found, value)
-  if (is === 'StateMachine' && literalsOf(expected).length > 0)
+  if (is === 'StateMachine' && literalsOf(expected).length > 0) {
+    for (const role of literalsOf(expected).sort()) write(found, `'${role}'`, replacing(value, `'${role}'`))
     return `This needs the name of a role, in quotes.${advice(value.getText(), literalsOf(expected))}`
+  }
   if (is === 'SetupReturn' && wanted === 'StateMachine')
     return 'This is not a machine yet. Add `.createMachine({ ... })` after `setup(...)`.'
   if (is === 'Actor' && wanted === 'StateMachine')

@@ -28,6 +28,7 @@ const server = setup({ types: { context: {} as { token: number } }, guards: { sp
 })
 const model = protocol({
   name: 'Slips',
+  faults: { crash: { max: 1, nodes: ['client'] } },
   nodes: { client: { machine: client }, server: { machine: server } },
   properties: ({ always }) => ({ positive: always((state) => state.server[0].context.token > 0) }),
 })`
@@ -45,6 +46,7 @@ const slips: readonly (readonly [right: string, wrong: string, message: RegExp])
   ["not('spent')", "'!spent'", /no guard "!spent"/],
   ['assign(() => ({ token: 2 }))', '() => ({ token: 2 })', /wrap the function/],
   ["name: 'Slips',", "name: 'Slips'", /',' expected/],
+  ["nodes: ['client']", 'nodes: [client]', /name of a role, in quotes/],
   ['{ machine: server }', 'server', /A role is an object/],
 ]
 
