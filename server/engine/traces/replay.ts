@@ -68,6 +68,8 @@ import { withStuckMessages } from './stuckMessages.js'
 
 /** A trace that is late shows only so many of its last steps. */
 const stepsWhenLate = 50
+/** A longer trace is cut even if it is written by then, because printing it would take too long. */
+const maxStepsWhenLate = 2000
 /** The machines repeat so many steps at each end of a run. Between them they repeat one in 16, as in a large search. */
 const repeatedAtEnds = 1000
 
@@ -126,6 +128,11 @@ export function* traceOfRun(
   if (found.length < moves.length) return yield* endOf(replay, replayed, moves.slice(found.length))
   const plain = withHistory(replay, replayed)
   const trace = yield* explained(replay, { ...plain, text: plain.text + clocksText(search.model, replay.states) })
+  if (moves.length > maxStepsWhenLate && (yield)) {
+    replay.states.length -= stepsWhenLate
+    const begun = { ...replayed, steps: replayed.steps.slice(0, -stepsWhenLate) }
+    return yield* endOf(replay, begun, moves.slice(-stepsWhenLate))
+  }
   const { explanation } = trace
   const { decidedBy, judges } = propertyOf(search.model.protocol, finding.property)!
   // Find the part of the text that merely says whether the property is true: all of it for a state or step, the last
