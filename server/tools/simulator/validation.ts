@@ -29,6 +29,7 @@ import {
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { forSimulation } from '../../engine/checker/index.js'
 import { fromFields } from '../../engine/following/index.js'
+import { impliedName } from '../../engine/properties/index.js'
 import type { Options } from './setting.js'
 
 /**
@@ -93,7 +94,7 @@ const simulationFields = (protocol: Protocol, options: Options): Fields<AllOptio
   shortest: most('states'),
   only: listOf(nameOf(claimsOf(protocol, options))),
   expect: byName(
-    claimsOf(protocol, options),
+    expectableIn(protocol, options),
     oneOf<Judgement>('violated', 'not violated', 'reached', 'not reached', 'not judged'),
   ),
   sample: that('more than 0 milliseconds, as in seconds(1)', (value) => typeof value === 'number' && value > 0),
@@ -108,6 +109,13 @@ const claimsOf = ({ properties }: Protocol, { deadlines = {} }: Options): Names 
   known: [...Object.keys(properties), ...Object.keys(deadlines)],
   lack: 'is neither a property nor a deadline',
 })
+
+/** An expectation may also name the implied property, but a message about a misspelt name does not list that. */
+function expectableIn(protocol: Protocol, options: Options): Names {
+  const claims = claimsOf(protocol, options)
+  const implied = impliedName(protocol)
+  return implied && implied in Object(options.expect) ? { ...claims, known: [...claims.known!, implied] } : claims
+}
 
 const metrics: Names = { known: allMetrics satisfies readonly Metric[], lack: 'is not a metric' }
 

@@ -209,3 +209,12 @@ test('a view that lags behind another one of the same output does not make that 
   assert.ok('frame' in (await show('ahead', 320)))
   assert.ok(served > 0 && served < 4, `${served} messages were served`)
 })
+
+test('a run that ends in an unhandled error can be kept as a simulation that expects it', async () => {
+  const failing = createMachine({ after: { 5: { actions: () => assert.fail('broken') } } })
+  const model = protocol({ name: 'Failing', nodes: { node: { machine: failing } } }) as Protocol
+  const kept = liveRunOf(model, {}).keep({ at: 10, interventions: [] })
+  assert.deepEqual(kept.expect, { 'no unhandled error': 'violated' })
+  const { properties } = await simulate(model, kept as never)
+  assert.equal(properties['no unhandled error'].judgement, 'violated')
+})
