@@ -16,21 +16,19 @@ export function rowsOf(trace: Trace, isWhole: boolean): TraceRow[] {
   const all = mergedTicks(trace)
   if (isWhole || !storyOf(trace)) return all
   const rows: TraceRow[] = []
-  for (const row of all) {
-    if (isShown(trace, row.last)) {
-      rows.push(row)
+  const goesOnFolding = (next?: ShownStep) => next && !isShown(trace, next.last) && next.first - 1 !== trace.loop
+  for (let index = 0; index < all.length; index++) {
+    const { first, last, step } = all[index]
+    if (isShown(trace, last)) {
+      rows.push(all[index])
       continue
     }
-    const earlier = rows.at(-1)?.folded && row.first - 1 !== trace.loop ? rows.pop()! : row
-    const step = { ...row.step, nodes: { ...earlier.step.nodes, ...row.step.nodes } }
-    rows.push({
-      ...row,
-      first: earlier.first,
-      step,
-      folded: '…',
-    })
+    const nodes = { ...step.nodes }
+    while (goesOnFolding(all[index + 1])) Object.assign(nodes, all[++index].step.nodes)
+    const end = all[index]
+    rows.push({ ...end, first, step: { ...end.step, nodes }, folded: foldText(trace, first, end.last) })
   }
-  return rows.map((row) => (row.folded ? { ...row, folded: foldText(trace, row.first, row.last) } : row))
+  return rows
 }
 
 /** Numbers of a row's steps in the whole run. */

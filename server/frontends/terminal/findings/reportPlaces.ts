@@ -59,10 +59,16 @@ export class ReportPlaces {
       this.cells.some(({ id }) => id === each?.source),
     )
     const found = this.#rangeOf(place) ?? { file: this.file, line }
-    const steps = (trace?.steps ?? []).map(({ text, inCone }, index) => {
-      const [taken] = protocol && trace ? placesOfStep(protocol, trace, index) : []
-      return { text, place: this.#rangeOf(taken?.place) ?? found, matters: inCone !== false }
-    })
+    const placeOf = (index: number) =>
+      this.#rangeOf(protocol && placesOfStep(protocol, trace!, index)[0]?.place) ?? found
+    const steps = (trace?.steps ?? []).map(({ text, inCone }, index) => ({
+      text,
+      // Most reporters show the places of few steps, or of none.
+      get place() {
+        return placeOf(index)
+      },
+      matters: inCone !== false,
+    }))
     return { property: found, steps }
   }
 

@@ -18,6 +18,9 @@ const kindsByCount: Readonly<Record<keyof MishapCounts, readonly DisturbanceKind
 /** A prime above the size of any level. Its multiples visit a level in a scattered order. */
 const stride = 15_485_863
 
+/** Only a model in which each mishap leads to a few new moments gets so far, and any search follows such a line sooner. */
+const maxMishaps = 1000
+
 type Age = readonly [waits: number, milliseconds: number]
 const newborn: Age = [0, 0]
 
@@ -71,7 +74,7 @@ export class Ladder {
   }
 
   /**
-   * Ends when one more mishap leads to nothing new. Yields often.
+   * Ends when one more mishap leads to nothing new, or at {@link maxMishaps}. Yields often.
    *
    * @param onComplete gets no horizon if all runs have repeated themselves, or come to rest
    */
@@ -84,6 +87,7 @@ export class Ladder {
     }
     for (let count = 0; this.#level.size > 0; count++) {
       onComplete(count, yield* this.#horizon())
+      if (count === maxMishaps) return
       const level = [...this.#level]
       const ages = this.duration > 0 ? level.map((id) => this.#ageAfterDisturbing(id)) : []
       this.#level = new Set()
