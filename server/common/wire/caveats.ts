@@ -613,6 +613,7 @@ export const caveats: Table = {
       `${property} says nothing of runs ${of === 'timelock' ? 'after time has stopped in them' : 'that never come to rest'}. The states are too many to rule those out. Check a smaller model too.`,
     takesTick: true,
   },
+  interrupted: { note: () => l10n.t('interrupted before it was known what this tests'), takesTick: true },
   openLivingKeys: {
     note: () => l10n.t('judged only after the keys have expired'),
     warning: (_, property) =>

@@ -15,6 +15,8 @@ export type Untested =
   | { readonly kind: 'openPremise'; readonly text: string }
   /** The states are too many to tell whether the note `of` applies. */
   | { readonly kind: 'openTrap'; readonly of: 'timelock' | 'restless' }
+  /** An interruption has ended the search for what the verdict has not tested, or for a violation beyond the bound. */
+  | { readonly kind: 'interrupted' }
   /** `quiescent` rejects the values of keys before they expire, and no run leaves better ones. Or the states are too many to tell. */
   | { readonly kind: 'openLivingKeys' }
   /** With these clients, even a store that forgets every write would satisfy the consistency model. */

@@ -5,13 +5,14 @@ import { reportText } from '../../common/text/report.js'
 import { withText } from '../../common/text/style.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { holdingPatches, watchLateEvents } from '../confinement/index.js'
+import { holdingPatches, isLateFor, watchLateEvents } from '../confinement/index.js'
 import { fromFields } from '../following/writtenSteps.js'
 import { type CheckOptions, checkFields, type SearchOptions } from '../search/index.js'
 import { placed } from '../semantics/index.js'
 import type { Attempt } from './attempts/attempt.js'
 import { firstAttempt, runFirst } from './attempts/first.js'
 import { AttemptLoop, type Helpers, type RemoteSearch } from './attempts/loop.js'
+import { noteInterruption } from './attempts/merge.js'
 import { thresholds } from './attempts/scheduler/thresholds.js'
 import { withBoundTexts } from './bounds.js'
 import { withWarnings } from './report.js'
@@ -70,11 +71,13 @@ function validated(protocol: Protocol, options: CheckOptions): CheckOptions {
 }
 
 async function searchAndAudit(loop: AttemptLoop, first: Attempt): Promise<CheckReport> {
-  const { untilViolation, folded } = first.options
+  const { untilViolation, folded, signal } = first.options
   const audits = auditsOf(first.declared, !untilViolation)
   const refuseLateEvents = watchLateEvents(first.declared)
   let report = await runFirst(loop, { ...first, audits })
   await refuseLateEvents()
+  // Audits are given up only when they are late.
+  if (isLateFor(signal)) report = noteInterruption(report)
   if (!untilViolation) for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
   return folded ? { ...report, repeated: true } : report
 }

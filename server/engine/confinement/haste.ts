@@ -24,6 +24,10 @@ export function hurriedBy<T>(signal: AbortSignal | undefined, work: Hurriable<T>
 /** Does the work without pauses. */
 export const atOnce = <T>(work: Iterator<unknown, T>): T => pure(() => runToEnd(work))
 
+/** Does the work in slices, and gives it up when it is late. */
+export const unlessInterrupted = <T>(signal: AbortSignal | undefined, work: Iterator<unknown, T>) =>
+  hurriedBy(signal, unlessLate(work))
+
 /** @returns `undefined` if the work was given up, because it was late */
 export function* unlessLate<T>(work: Iterator<unknown, T>): Hurriable<T | undefined> {
   while (!(yield)) {

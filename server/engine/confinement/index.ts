@@ -7,7 +7,15 @@ export { inTask } from './effects/microtasks.js'
 export { decidersOf, readBy } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
 export { type AnyStateNode, type AnyTransition, actionsOf, stateNodes, transitionsOf } from './effects/stateNodes.js'
-export { atOnce, type Hurriable, hurriedBy, interruptGraceMs, isLateFor, unlessLate } from './haste.js'
+export {
+  atOnce,
+  type Hurriable,
+  hurriedBy,
+  interruptGraceMs,
+  isLateFor,
+  unlessInterrupted,
+  unlessLate,
+} from './haste.js'
 export { watchMachines } from './outside/machines.js'
 export { holdingPatches, withPatches } from './patches.js'
 export { pause, realTimers, type SliceRunner, Slices, unlimited } from './realTime.js'

@@ -2,7 +2,7 @@
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { Pool } from '../../../common/threads/pool.js'
 import type { CheckReport, SearchKind } from '../../../common/wire/report.js'
-import { type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
+import { type Hurriable, hurriedBy, type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
 import type { Search, SearchOptions } from '../../search/index.js'
 import type { Audit } from '../audit.js'
 import type { Evidence } from './evidence.js'
@@ -95,7 +95,7 @@ export interface Probe {
  *   `seconds` a little.
  * - `suspend`, in a pause, to suspend all attempts that share these turns. Their proposer gets `undefined`, and
  *   continues them by yielding the same proposal again.
- * - `load`, to wait for code that is imported on demand, or for another thread.
+ * - `load`, to wait for code that is imported on demand, for another thread, or for {@link hurried} work.
  */
 export type Request =
   | Proposal
@@ -152,6 +152,17 @@ export const forReader =
 /** Proposes an attempt that never waits. */
 export function* propose(proposal: Proposal): Proposals {
   return (yield proposal)!
+}
+
+/** Does a rule's own long work in slices, so that it learns of an interruption. */
+export function* hurried<Result>({ options }: Attempt, work: Hurriable<Result>): Proposals<Result> {
+  let result: Result
+  yield {
+    async load() {
+      result = await hurriedBy(options.signal, work)
+    },
+  }
+  return result!
 }
 
 /** Returns the error of a machine or a property, for searches that may reach states which the check does not need. */

@@ -2,18 +2,19 @@
 
 import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport } from '../../../common/wire/report.js'
-import { hurriedBy, inTask, pure, type SliceRunner, Slices } from '../../confinement/index.js'
+import { hurriedBy, inTask, isLateFor, pure, type SliceRunner, unlessInterrupted } from '../../confinement/index.js'
 import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
 import { clockOf, isLoosened } from '../../semantics/index.js'
 import { loadTraceWriter, placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
 import { hasMetAllBounds, withBounds } from '../bounds.js'
+import { limitsMet } from '../limits.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import { withStalls } from '../stalls.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
-import { noteUntested } from './merge.js'
+import { exhaustive, mergeVerdicts, noteUntested } from './merge.js'
 import type { PathJudging } from './pathJudging.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
@@ -53,12 +54,13 @@ export async function concludeSearch(
   )
   await gatherEvidence(attempt.evidence, runner, found, speculate)
   if (!isUnseen && !options.task?.overapproximates && !isLoosened(attempt.protocol))
-    await new Slices().run(examineWith(attempt.audits, search, found))
+    await unlessInterrupted(options.signal, examineWith(attempt.audits, search, found))
   const bounded = hasMetAllBounds(search)
     ? await surveyed(found, runner)
     : await hurriedBy(options.signal, withStalls(found, search))
-  const report = isUnseen ? bounded : noteUntested(bounded, await new Slices().run(blindSpotsOf(search, found)))
-  return { report: withPremises(report, attempt, search.isRelative), isFinished: !ended && !(cut && hasPaths) }
+  const blindSpots = isUnseen ? undefined : await unlessInterrupted(options.signal, blindSpotsOf(search, found))
+  const report = withPremises(noteUntested(bounded, blindSpots ?? []), attempt, search.isRelative)
+  return { report, isFinished: !ended && !(cut && hasPaths) && !isLateFor(options.signal) }
 }
 
 /** A short search has no advisor yet. It needs one only if it is unfinished, or may have continued a long one. */
@@ -69,10 +71,18 @@ async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undef
   return inTask(() => progress.advisor?.conclude(search, () => runner.isGraceOver))
 }
 
-/** The survey heeds no limit and no signal: a `holds` must not stand without it, and it is short beside the search. */
+/** The survey heeds no limit, because it is short beside the search. Within a bound, no `holds` stands without it. */
 async function surveyed(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
-  await new Slices().run(search.border.survey(search, search.outside > 0))
-  return withBounds(report, search, options, [search.border.cutFacts])
+  const mayCut = search.outside > 0
+  const facts = await unlessInterrupted(options.signal, search.border.survey(search, mayCut))
+  if (facts || !mayCut) return withBounds(report, search, options, [search.border.cutFacts])
+  const text = 'The check ended before it knew whether the bound cuts some transition every time.'
+  const open = exhaustive(report).map((name) => [
+    name,
+    { kind: report.properties[name].kind, verdict: 'unknown', text },
+  ])
+  const limits = limitsMet(search, options, 'cancelled')
+  return mergeVerdicts({ ...report, limits }, Object.fromEntries(open))
 }
 
 /** @param isRelative has the search merged states that differ only in absolute time or in the size of growing numbers? */

@@ -72,5 +72,16 @@ export function noteUntested(
   return { ...report, properties }
 }
 
+/** An interruption has cut short some work that might have taken the tick from any `holds` that no run shows. */
+export function noteInterruption(report: CheckReport): CheckReport {
+  const isNew = ({ verdict, untested = [] }: PropertyReport) =>
+    verdict === 'holds' && !untested.some(({ kind }) => kind === 'interrupted')
+  const names = exhaustive(report).filter((name) => isNew(report.properties[name]))
+  return noteUntested(
+    report,
+    names.map((name) => [name, [{ kind: 'interrupted' }]]),
+  )
+}
+
 export const isUnknownIn = ({ properties }: CheckReport, name: string): boolean =>
   (properties[name]?.verdict ?? 'unknown') === 'unknown'

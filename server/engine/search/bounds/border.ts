@@ -79,9 +79,10 @@ export class Border {
    * See {@link Survey.run}.
    * @param mayCut may a bound have cut a step? A partition does not know what the others have met.
    */
-  survey(search: SurveyedSearch, mayCut: boolean): Generator<void, void> {
+  *survey(search: SurveyedSearch, mayCut: boolean): Generator<void, SurveyFacts> {
     this.#survey ??= new Survey(search, () => this.#cuts)
-    return this.#survey.run(mayCut)
+    yield* this.#survey.run(mayCut)
+    return this.#survey.facts
   }
 
   /** Records that `within` has read the messages of a state. @param isByCount has it surely read only their number? */

@@ -19,7 +19,7 @@ import { hasMetAllBounds, withBounds } from '../../../engine/checker/bounds.js'
 import type { RemoteSearch } from '../../../engine/checker/index.js'
 import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
-import { hurriedBy, now, pure, restartFor, Slices } from '../../../engine/confinement/index.js'
+import { hurriedBy, now, pure, restartFor, Slices, unlessInterrupted } from '../../../engine/confinement/index.js'
 import { awaitedNames } from '../../../engine/properties/index.js'
 import { Growth } from '../../../engine/search/growth/growth.js'
 import {
@@ -113,11 +113,11 @@ async function checkOnCluster(
     const model = pure(() => new Model(protocol, undefined, forgotten))
     const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started, audits)
     const report = await check.report()
-    await new Slices().run(examineWith(audits, check.search, report))
+    await unlessInterrupted(options.signal, examineWith(audits, check.search, report))
     evidence.borders.learn(model, check.borderFacts)
     evidence.hasTies ||= hasTies(model)
     evidence.isRounded ||= stepFactsOf(model).rounding !== undefined
-    return noteUntested(report, await new Slices().run(blindSpotsOf(check.search, report)))
+    return noteUntested(report, (await unlessInterrupted(options.signal, blindSpotsOf(check.search, report))) ?? [])
   }
   try {
     return await from(checkpoint ?? empty)

@@ -9,7 +9,7 @@ import { workDone } from '../../../../server/common/wire/workDone.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
 import { isLateFor, now, pure } from '../../../../server/engine/confinement/index.js'
-import { planOf } from '../../../../server/engine/search/index.js'
+import { type CheckOptions, planOf } from '../../../../server/engine/search/index.js'
 import { maxValuesPerStep } from '../../../../server/engine/search/schedules/slices.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
@@ -113,6 +113,114 @@ test('the machines do not repeat all of a long counterexample, and no progress r
   assert.equal(report.properties.rises.trace?.steps.length, size)
   assert.ok(workDone.xstateRuns - xstateRuns < size / 2, `${workDone.xstateRuns - xstateRuns}`)
   assert.ok(seen.every(({ verdicts }) => !verdicts?.rises?.trace))
+})
+
+test('the searches for bugs do not follow a long line of states again and again', async () => {
+  const size = 65_536
+  const whole = wrapping(size)
+  const wraps = { ...whole, properties: { rises: whole.properties.rises } } as unknown as Protocol
+  const { successors } = workDone
+  const report = await check(wraps, { threads: 1 })
+  assert.equal(lengthOf(report.properties.rises), size)
+  assert.ok(workDone.successors - successors < 8 * size, `${workDone.successors - successors}`)
+})
+
+/** Interrupts a check at an even sample of its looks at the signal. */
+async function* interruptedReports(checked: Protocol, options: CheckOptions): AsyncGenerator<CheckReport> {
+  let total = 0
+  await check(checked, { ...options, signal: signalWhen(() => ++total < 0) })
+  for (let fifths = 1; fifths < 5; fifths++) {
+    let looks = 0
+    yield await check(checked, { ...options, signal: signalWhen(() => ++looks >= (total * fifths) / 5, true) })
+  }
+}
+
+const counter = (limit: number) =>
+  createMachine({
+    context: { count: 0 },
+    on: {
+      add: {
+        guard: ({ context }) => context.count < limit,
+        actions: assign({ count: ({ context }) => context.count + 1 }),
+      },
+    },
+  })
+
+const counting = (limit: number) => ({
+  name: 'It counts',
+  nodes: { counter: { machine: counter(limit) } },
+  inputs: { counter: [{ event: { type: 'add' }, max: 'unbounded' as const }] },
+})
+
+type Counted = { readonly counter: readonly { readonly context: { readonly count: number } }[] }
+const countIn = ({ counter }: Counted) => counter[0].context.count
+const hasTick = (found: CheckReport['properties'][string]) => found.verdict === 'holds' && !found.mayBeVacuous
+
+const plainly = { threads: 1, reductions: 'none' } as const
+
+test('an interrupted audit is given up, and gives no tick that the finished one withholds', async () => {
+  let calls = 0
+  const isNegative = (state: Counted) => {
+    calls++
+    return countIn(state) < 0
+  }
+  const size = 20_000
+  const vacuous = protocol({
+    ...counting(size),
+    properties: ({ leadsTo }) => ({ recovers: leadsTo(isNegative, () => false) }),
+  })
+  assert.ok((await check(vacuous, plainly)).properties.recovers.mayBeVacuous)
+  const callsOfWhole = calls
+  calls = 0
+  const signal = signalWhen(() => calls > callsOfWhole - size / 2, true)
+  const { recovers } = (await check(vacuous, { ...plainly, signal })).properties
+  assert.ok(calls < callsOfWhole - size / 4, `${calls} of ${callsOfWhole}`)
+  assert.deepEqual([recovers.verdict, hasTick(recovers)], ['holds', false])
+  assert.ok(recovers.untested?.some(({ kind }) => kind === 'interrupted'))
+})
+
+test('within a bound, an interruption leaves no plain `holds`, and cuts a long run beyond the bound', async () => {
+  const size = 3000
+  let highest = 0
+  const isLow = (state: Counted) => {
+    highest = Math.max(highest, countIn(state))
+    return countIn(state) < size
+  }
+  const bounded = protocol({
+    ...counting(2 * size),
+    within: (state: Counted) => countIn(state) < size,
+    properties: ({ always }) => ({ low: always(isLow) }),
+  })
+  // The state beyond the bound is judged between the search and the survey.
+  const { properties, limits } = await check(bounded, { ...plainly, signal: signalWhen(() => highest === size, true) })
+  assert.deepEqual([properties.low.verdict, limits.map(({ limit }) => limit)], ['unknown', ['cancelled']])
+  assert.match(properties.low.text, /whether the bound cuts/)
+  let isCut = false
+  for await (const { properties, beyondBound: [run] = [] } of interruptedReports(
+    bounded as unknown as Protocol,
+    plainly,
+  )) {
+    assert.ok(run || !hasTick(properties.low))
+    if (run) assert.match(run.warning, /a run of 3,000 steps/)
+    isCut ||= run?.part !== undefined
+  }
+  assert.ok(isCut)
+})
+
+test('an interruption leaves out the runs to other failures, and says so', async () => {
+  const failing = protocol({
+    ...counting(3000),
+    properties: ({ always }) => ({ low: always((state) => countIn(state) < 3000) }),
+  })
+  const options = { ...plainly, everyFailure: true }
+  assert.equal((await check(failing, options)).warnings, undefined)
+  let isSaid = false
+  for await (const { properties, warnings = [] } of interruptedReports(failing as unknown as Protocol, options)) {
+    assert.equal(properties.low.otherTraces, undefined)
+    const hasWholeTrace = properties.low.trace?.steps.length === 3000
+    isSaid ||= hasWholeTrace && warnings.some((text) => text.includes('other failures'))
+  }
+  assert.ok(isSaid)
 })
 
 /** Each message makes its receiver's queue twice as long, and so does the next round. */

@@ -4,7 +4,7 @@ import { guaranteesOf } from '../../../../common/wire/guarantees.js'
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { plural } from '../../../../common/wire/text/amounts.js'
 import { distanceText } from '../../../../common/wire/trace/reason.js'
-import { atOnce, pure, substitutionsOf } from '../../../confinement/index.js'
+import { type Hurriable, pure, substitutionsOf } from '../../../confinement/index.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
 import { Model } from '../../../semantics/index.js'
@@ -12,9 +12,9 @@ import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
 import { boundsChildren } from '../../bounds.js'
 import { withWarnings } from '../../report.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
-import { type Attempt, type Proposals, type Rule, unlessTimedOut } from '../attempt.js'
+import { type Attempt, hurried, type Proposals, type Rule, unlessTimedOut } from '../attempt.js'
 import type { Borders } from '../evidence.js'
-import { mergeVerdicts } from '../merge.js'
+import { mergeVerdicts, noteInterruption } from '../merge.js'
 
 /** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
 const stateBudgets = {
@@ -30,7 +30,8 @@ const stateBudgets = {
 export const lookBeyondBound: Rule = (attempt) => ({ onReport: (report) => addRuns(report, attempt) })
 
 /** @throws Restart if the check has to begin again */
-function* addRuns(report: CheckReport, { evidence, options }: Attempt): Proposals {
+function* addRuns(report: CheckReport, attempt: Attempt): Proposals {
+  const { evidence, options } = attempt
   const { borders, probedBeyond = [] } = evidence
   if (!borders.protocol.within || report.statistics.outside === 0) return report
   const task = taskOf(report, borders, probedBeyond)
@@ -43,7 +44,8 @@ function* addRuns(report: CheckReport, { evidence, options }: Attempt): Proposal
 
   const { runs, isComplete } = search
   if (runs.length > 0) yield { load: loadTraceWriter }
-  const judged = runs.reduce(withRun, withAssumptions(report, substitutionsOf(model)))
+  let judged = withAssumptions(options.signal?.aborted ? noteInterruption(report) : report, substitutionsOf(model))
+  for (const run of runs) judged = yield* hurried(attempt, withRun(judged, run))
   const open = isComplete
     ? []
     : task.sought.filter((name) => !runs.some(({ shown }) => shown.finding.property === name))
@@ -110,11 +112,11 @@ export function withFinerRuns(report: CheckReport, finer: CheckReport, tick: num
   return merged
 }
 
-function withRun(report: CheckReport, { shown, exceeds }: RunBeyond): CheckReport {
+function* withRun(report: CheckReport, { shown, exceeds }: RunBeyond): Hurriable<CheckReport> {
   const { run, finding } = shown
   const { property } = finding
-  const trace = atOnce(traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding)))
-  const steps = plural(trace.steps.length, 'step')
+  const trace = yield* traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding))
+  const steps = plural(trace.part?.of ?? trace.steps.length, 'step')
   const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
   if (exceeds === 'declared') {
     const warning = `“${property}” holds only within the bound: a run of ${steps} leaves the bound and violates it.${rounding}`

@@ -9,7 +9,7 @@ import { withOpenLimits } from '../../../../common/wire/text/smallPrint.js'
 import { nodesAfter } from '../../../../common/wire/trace/presentState.js'
 import { sentencesOf } from '../../../../common/wire/trace/reason.js'
 import type { Trace } from '../../../../common/wire/trace/trace.js'
-import { atOnce, pure, substitutionsOf } from '../../../confinement/index.js'
+import { type Hurriable, isLateFor, pure, substitutionsOf } from '../../../confinement/index.js'
 import { propertiesOf, propertyOf } from '../../../properties/index.js'
 import {
   FailureSearch,
@@ -25,7 +25,7 @@ import { loadTraceWriter, placeOf, traceWriter } from '../../../traces/index.js'
 import { withCauses } from '../../failureCauses.js'
 import { withWarnings } from '../../report.js'
 import { roundingText, searchedSteps, sentenceOf } from '../../sentences.js'
-import { type Attempt, catchProtocolError, type Proposals, type Rule } from '../attempt.js'
+import { type Attempt, catchProtocolError, hurried, type Proposals, type Rule } from '../attempt.js'
 
 const maxStates = 200_000
 const maxRunsPerProperty = 10
@@ -58,14 +58,17 @@ function* addRuns(report: CheckReport, attempt: Attempt): Proposals {
   for (const [name, { failures }] of places) {
     const keyOf = properties[name].kind === 'always' ? lastTransitionsOf : endOf
     const shown = keyOf(properties[name].trace!)
-    const traces = failures.slice(0, maxRunsPerProperty).map(traceOfFailure)
+    const traces = yield* hurried(attempt, tracesOf(failures.slice(0, maxRunsPerProperty)))
     const otherTraces = traces.filter((trace) => keyOf(trace) !== shown)
     if (otherTraces.length > 0) properties[name] = { ...properties[name], otherTraces }
     properties[name] = pure(() => withCauses(model, name, properties[name]))
-    const omitted = failures.length - traces.length
+    const omitted = failures.length - maxRunsPerProperty
     if (omitted > 0) warnings.add(`“${name}” fails in ${plural(omitted, 'more way')}. Fix these first to see the rest.`)
   }
-  const isCut = !search.isComplete || report.limits.some(({ limit }) => limit !== 'fingerprints')
+  const isCut =
+    !search.isComplete ||
+    isLateFor(attempt.options.signal) ||
+    report.limits.some(({ limit }) => limit !== 'fingerprints')
   if (isCut && withOpenLimits(report).limits.length === 0)
     warnings.add('Not all states were searched for other failures, so there may be more.')
   return withWarnings(withAssumptions({ ...report, properties }, substitutionsOf(model)), warnings)
@@ -85,11 +88,17 @@ function statesToVisit({ statistics: { distinct, complete, reductions }, limits 
   return distinct - (limits.find(({ limit }) => limit === 'seconds' || limit === 'states')?.cut ?? 0)
 }
 
-function traceOfFailure({ makeRun }: FoundFailure): Trace {
-  const shown = pure(makeRun)
-  const { model } = shown.run
-  const trace = atOnce(traceWriter().traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding)))
-  return { ...trace, text: trace.text + roundingText({ model, stepFacts: stepFactsOf(model) }) }
+/** @returns fewer traces than failures if it is late */
+function* tracesOf(failures: readonly FoundFailure[]): Hurriable<Trace[]> {
+  const traces: Trace[] = []
+  for (const { makeRun } of failures) {
+    if (yield) break
+    const shown = makeRun()
+    const { model } = shown.run
+    const trace = yield* traceWriter().traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding))
+    traces.push({ ...trace, text: trace.text + roundingText({ model, stepFacts: stepFactsOf(model) }) })
+  }
+  return traces
 }
 
 /** Recognises the failure that the report shows already, although the check may have chosen another run to it. */
@@ -171,15 +180,13 @@ export const showRunToError: Rule = (attempt) => ({
   },
 })
 
-function* seekRun(error: Error, { protocol }: Attempt): Proposals<void> {
+function* seekRun(error: Error, attempt: Attempt): Proposals<void> {
   const task = { names: [], isRelative: false, maxStates, error, onFailure() {} }
-  const search = pure(() => new FailureSearch(new Model(protocol), task))
+  const search = pure(() => new FailureSearch(new Model(attempt.protocol), task))
   yield { load: loadTraceWriter }
   yield { probe: search, hasGrace: true }
   const found = search.runToError
-  if (found)
-    traceWriter().attachRun(
-      error,
-      atOnce(traceWriter().plainTraceOf(found.run, '', pathTo(found.run.states, found.finding.state), '')),
-    )
+  if (!found) return
+  const path = pathTo(found.run.states, found.finding.state)
+  traceWriter().attachRun(error, yield* hurried(attempt, traceWriter().plainTraceOf(found.run, '', path, '')))
 }
