@@ -4,6 +4,7 @@
  */
 import { type AnyEventObject, type EventObject, emit, type MachineContext } from 'xstate'
 import { type Args, closingOver, type Expression, evaluated, type KitAction, madeBy, type Params } from './action.js'
+import { withLetter } from './letters.js'
 
 /** Outcome of an operation: the new state of the object, and the result that the client gets. */
 export interface Outcome<State = unknown, Result = unknown> {
@@ -85,13 +86,17 @@ function observing<C extends MachineContext, X extends EventObject, P extends Pa
   value: unknown,
   { process, failed }: RespondOptions<C, X, E>,
 ): KitAction<C, X, P, E> {
-  const action = emit((args: Args) => ({
+  const observation = (args: Args) => ({
     type,
     [key]: evaluated(value, args),
     ...(process !== undefined && { process: evaluated<unknown>(process, args) }),
     ...(Boolean(evaluated<unknown>(failed, args)) && { failed: true }),
-  }))
-  return madeBy(type, closingOver({ value, process, failed }, action)) as unknown as KitAction<C, X, P, E>
+  })
+  const action = withLetter(
+    (outbox, args) => outbox.emit(observation(args)),
+    () => closingOver({ value, process, failed }, emit(observation)),
+  )
+  return madeBy(type, action) as KitAction<C, X, P, E>
 }
 
 /**

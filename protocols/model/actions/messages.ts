@@ -24,6 +24,7 @@ import {
   type Needs,
   type Params,
 } from './action.js'
+import { withLetter } from './letters.js'
 
 /** Name of a node: its role and a number from 1, such as `server2`. */
 export type NodeId = string
@@ -124,16 +125,32 @@ export function send<
   P extends Params = Params,
   E extends EventObject = never,
 >(to: Expression<C, X, E, NodeId, P>, message: Expression<C, X, E, Sent, P>): KitAction<C, X, P, E> {
+  return madeBy('send', sending(to as never, message as never), message) as KitAction<C, X, P, E>
+}
+
+type Untied<R> = Expression<MachineContext, EventObject, EventObject, R>
+
+const sending = (to: Untied<NodeId>, message: Untied<Sent>): object =>
+  withLetter(
+    (outbox, args, params) => {
+      // XState asks for the message first, which matters if both functions choose.
+      const sent = { ...evaluated(message, args, params) }
+      outbox.send(evaluated(to, args, params), sent)
+    },
+    () => sendAction(to, message),
+  )
+
+function sendAction(to: Untied<NodeId>, message: Untied<Sent>): object {
   const receiver = (args: Args, params: unknown): NodeId =>
     typeof to === 'function' ? receiverBy(to as Choose, args, params) : to
   const action = sendTo(
     (args: Args, params: unknown) => peer(args, receiver(args, params)),
     (args: Args, params: unknown) => ({
-      ...evaluated(message as Expression<MachineContext, EventObject, EventObject, Sent>, args, params),
+      ...evaluated(message, args, params),
       ...unstamped(args, receiver(args, params)),
     }),
   )
-  return madeBy('send', closingOver({ to, message }, action), message) as unknown as KitAction<C, X, P, E>
+  return closingOver({ to, message }, action)
 }
 
 interface Sender {
@@ -182,25 +199,22 @@ export function reply<
     const action = enqueuedReply(message as never, when)
     return madeBy('reply', closingOver({ message, when }, action), message) as Reply<C, X, P, E>
   }
-  const sender = ({ event }: { event: { type: string; from?: NodeId } }): NodeId => {
-    if (event.from === undefined) {
-      const message =
-        `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
-        'only an actor with a systemId is named as the sender of its messages.)'
-      throw refusal(bug(about(new Error(message), { call: 'reply' })))
-    }
-    return event.from
-  }
   const answer = (args: Args): Sent => {
     const sent = evaluated(message as Expression<MachineContext, EventObject, EventObject, Sent>, args)
     const { $call } = args.event as { $call?: number }
     return $call === undefined ? sent : { ...sent, $answers: $call }
   }
-  return madeBy(
-    'reply',
-    closingOver({ message }, send<C, X, P, E>(sender as Expression<C, X, E, NodeId>, answer as never)),
-    message,
-  )
+  return madeBy('reply', closingOver({ message }, sending(senderOf, answer)), message) as Reply<C, X, P, E>
+}
+
+function senderOf({ event }: { event: { type: string; from?: NodeId } }): NodeId {
+  if (event.from === undefined) {
+    const message =
+      `reply() cannot answer "${event.type}", because this event has no sender: only messages have one. (Under createActor, ` +
+      'only an actor with a systemId is named as the sender of its messages.)'
+    throw refusal(bug(about(new Error(message), { call: 'reply' })))
+  }
+  return event.from
 }
 
 /** A reply that has a condition, or reads the action's parameters. */
@@ -262,18 +276,34 @@ export function broadcast(
       'broadcast() takes one message, an object with a type, or a function; the receivers are the peers, or those in { to: ... }.',
     )
   }
+  const action = withLetter(
+    (outbox, args) => {
+      const names = options && evaluated(options.to, args)
+      const receivers =
+        typeof names === 'string'
+          ? outbox.receivers(names, receiversOf)
+          : options
+            ? receiversOf(args, names!)
+            : [...peersOf(args)]
+      for (const to of receivers)
+        outbox.send(to, { ...(typeof message === 'function' ? message({ ...args, to }) : message) })
+    },
+    () => broadcastAction(message, options),
+  )
+  return madeBy('broadcast', action, message) as KitAction<MachineContext, EventObject, undefined, EventObject>
+}
+
+function broadcastAction(
+  message: MessageFor<MachineContext, EventObject, EventObject>,
+  options: { readonly to: Receivers | ((args: Args) => Receivers) } | undefined,
+): object {
   const action = enqueueActions((args) => {
     const receivers = options ? receiversOf(args as Args, evaluated(options.to, args as Args)) : peersOf(args as Args)
     for (const to of receivers) {
       args.enqueue(send(to, typeof message === 'function' ? (args: Args) => message({ ...args, to }) : message))
     }
   })
-  return madeBy('broadcast', closingOver({ message, options }, action), message) as unknown as KitAction<
-    MachineContext,
-    EventObject,
-    undefined,
-    EventObject
-  >
+  return closingOver({ message, options }, action)
 }
 
 /** The receivers of a broadcast without `to`. The engine's `system` knows the node's peers. */

@@ -55,20 +55,3 @@ export class PairMemo {
     for (let at = 0; at < old.length; at += 3) if (old[at + 2] !== 0) this.#put(old[at], old[at + 1], old[at + 2])
   }
 }
-
-/** Finds ids by two hashes. Unlike a `Map`, it holds no objects, so it costs the garbage collector nothing. */
-export class HashIndex {
-  readonly #ids = new PairMemo()
-
-  /** The id with these hashes that `isSame` accepts. If there is none, it adds and returns `newId`. */
-  idOf(a: number, b: number, newId: number, isSame: (id: number) => boolean): number {
-    for (let probe = b; ; probe = (probe + 1) | 0) {
-      const id = this.#ids.get(a, probe)
-      if (id < 0) {
-        this.#ids.add(a, probe, newId)
-        return newId
-      }
-      if (isSame(id)) return id
-    }
-  }
-}

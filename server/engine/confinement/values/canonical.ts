@@ -22,9 +22,6 @@ export interface Canonical {
   readonly sortedKey: string
 }
 
-/** A read-only value whose parts are canonical, with the hashes of its canonical form. It need not be interned itself. */
-export type Hashed = Pick<Canonical, 'value' | 'a' | 'b'>
-
 /** Longest text of a composite value that is cached. */
 const longestCachedText = 256
 

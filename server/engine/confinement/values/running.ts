@@ -115,7 +115,8 @@ export function noting(action: object, name: string): object {
   return Object.assign(
     Object.defineProperty(() => {}, 'name', { value: builtin.name }),
     builtin,
-    { resolve },
+    // A compiled step assigns by itself.
+    { resolve: Object.assign(resolve, { noted: { name, resolve: builtin.resolve } }) },
   )
 }
 

@@ -129,22 +129,6 @@ export class CanonicalValues {
     }
   }
 
-  /** Like {@link of}, for a part of an object that is not interned. @returns `undefined` if the part is not plain */
-  partOf(owner: object, part: unknown): Canonical | undefined {
-    if (typeof part === 'string') return this.#visit(part)
-    this.#above.push(owner)
-    try {
-      const canonical = this.#visit(part)
-      return canonical.levels < maxLevels ? canonical : undefined
-    } catch (error) {
-      if (error instanceof NotPlain) return undefined
-      throw error
-    } finally {
-      while (this.#above.length > 0) this.#above.pop()
-      while (this.#places.length > 0) this.#places.pop()
-    }
-  }
-
   /** Runs work on values whose objects say nothing about constants or aliases, because they are some node's own. */
   unnoted<T>(work: () => T): T {
     const { lasting, newObjects } = this

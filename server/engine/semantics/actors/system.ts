@@ -26,6 +26,13 @@ export interface Sending {
   readonly event: EventObject
 }
 
+/** What a compiled step does when its macrostep is over. A send goes to another node. */
+export type Effect =
+  | ({ readonly kind: 'send' } & Sending)
+  | { readonly kind: 'emit'; readonly event: EventObject }
+  | { readonly kind: 'timer'; readonly id: unknown; readonly event: EventObject; readonly delay: number }
+  | { readonly kind: 'cancel'; readonly id: unknown }
+
 /** What the actor system needs from the node's root machine. */
 interface Root extends Pick<Host, 'execute' | 'refusalFor'> {
   readonly self: { readonly id: NodeId; send(event: EventObject): void }
@@ -43,16 +50,10 @@ interface Root extends Pick<Host, 'execute' | 'refusalFor'> {
 /** The value of `Role.parent` that turns events sent to the parent into observations. */
 const outside = 'outside'
 
-const standInsOf = memoize((_ids: readonly NodeId[]) => new Map<NodeId, object>())
+/** Longer lists of receivers are not remembered, because each node would have its own. */
+const maxKnownReceivers = 128
 
-/** What a node sees of another. All nodes of a model share it. A real program appends the ids of its clients. */
-function standInFor(id: NodeId, ids: readonly NodeId[]): object | undefined {
-  const known = standInsOf(ids)
-  if (known.size < ids.length)
-    for (const each of ids.slice(known.size))
-      if (!known.has(each)) known.set(each, Object.freeze(asNode(standIn(each))))
-  return known.get(id)
-}
+const standInsOf = memoize((_ids: readonly NodeId[]) => new Map<NodeId, object>())
 
 export class NodeSystem {
   readonly children: Children
@@ -63,6 +64,9 @@ export class NodeSystem {
   readonly #outsiders = new Map<string, object>()
   readonly #snapshotChecks: (() => void)[] = []
   readonly #cycles = new AlwaysCycles()
+  /** What a node sees of the others. All nodes of a model share them. */
+  readonly #standIns: Map<NodeId, object>
+  #receivers: Map<string, readonly NodeId[]> | undefined
   sent: Sending[] = []
   observed: EventObject[] = []
   timersSet: Timer[] = []
@@ -80,6 +84,7 @@ export class NodeSystem {
     readonly ids: readonly NodeId[],
     readonly logics: Logics,
   ) {
+    this.#standIns = standInsOf(ids)
     this.children = new Children(this.#host(), logics)
     this.system = this.#system()
     for (const [id, snapshot] of Object.entries(logics.system ?? {})) {
@@ -110,10 +115,56 @@ export class NodeSystem {
     for (const check of this.#snapshotChecks) check()
   }
 
+  /** Is it the id of another node? */
+  isPeer(id: NodeId): boolean {
+    return id !== this.root.self.id && this.#standInFor(id) !== undefined
+  }
+
+  /** The nodes that a broadcast has found for a name. A child may take any name, so this is only for nodes without. */
+  knownReceivers(name: string): readonly NodeId[] | undefined {
+    return this.logics.areUsed ? undefined : this.#receivers?.get(name)
+  }
+
+  noteReceivers(name: string, receivers: readonly NodeId[]): readonly NodeId[] {
+    if (receivers.length <= maxKnownReceivers) (this.#receivers ??= new Map()).set(name, receivers)
+    return receivers
+  }
+
+  perform(effect: Effect): void {
+    const { self } = this.root
+    if (effect.kind === 'send') this.#relay(self, this.#standInFor(effect.to)!, effect.event)
+    else if (effect.kind === 'emit') this.observed.push(effect.event)
+    else if (effect.kind === 'cancel') this.#cancel(String(effect.id))
+    else this.#schedule(self, self, timerOf(effect.event, effect.delay, effect.id))
+  }
+
+  /** Records a microstep of the node's own machine, or of a child. */
+  tookMicrostep(snapshot: AnyMachineSnapshot, transitions: readonly AnyTransition[], isHandled: boolean, isOwn = true) {
+    if (this.children.isRouting) this.handled ||= isHandled
+    else if (isOwn) this.handled ??= isHandled
+    for (const transition of transitions) this.transitions.push(transition)
+    countMicrostep()
+    this.#cycles.note(snapshot, transitions)
+  }
+
+  #standInFor(id: NodeId): object | undefined {
+    const known = this.#standIns
+    // A real program appends the ids of its clients.
+    if (known.size < this.ids.length)
+      for (const each of this.ids.slice(known.size))
+        if (!known.has(each)) known.set(each, Object.freeze(asNode(standIn(each))))
+    return known.get(id)
+  }
+
+  #cancel(id: string): void {
+    if (this.timersSet.every((timer) => timer.id !== id)) this.cancelled.push(id)
+    cancelTimer(this.timers, id)
+  }
+
   #system(): object {
     const { children, root } = this
     const { self } = root
-    const peer = (id: NodeId) => (id === self.id ? self : standInFor(id, this.ids))
+    const peer = (id: NodeId) => (id === self.id ? self : this.#standInFor(id))
     const inModel = (id: string) => peer(id) ?? children.registered.get(id)
     // The library asks for `server` and `server4` to find the nodes of a role.
     const isLikeNode = (id: string) => peer(`${id}1`) ?? peer(id.replace(/\d+$/, '1'))
@@ -131,12 +182,10 @@ export class NodeSystem {
         ),
       scheduler: {
         schedule: (source: object, target: object, event: EventObject, delay: number, id?: string) =>
-          this.#schedule(source, target, { id: id === undefined ? undefined : String(id), event, delay }),
+          this.#schedule(source, target, timerOf(event, delay, id)),
         cancel: (source: object, id: string) => {
           const owner = source === self ? undefined : children.of(source)?.ref.$actor
-          const own = owner === undefined ? String(id) : idAmongAll(owner, String(id))
-          if (this.timersSet.every((timer) => timer.id !== own)) this.cancelled.push(own)
-          cancelTimer(this.timers, own)
+          this.#cancel(owner === undefined ? String(id) : idAmongAll(owner, String(id)))
         },
         cancelAll: (source: object) => {
           this.timers = afterTheEnd(this.timers, children.of(source)?.ref.$actor)
@@ -154,11 +203,7 @@ export class NodeSystem {
         // A microstep that throws is not reported.
         if (event.snapshot.status === 'error') children.withoutHandler.push(event.actorRef)
         const isHandled = event._transitions.some(({ target, actions }) => target !== undefined || actions.length > 0)
-        if (children.isRouting) this.handled ||= isHandled
-        else if (event.actorRef === self) this.handled ??= isHandled
-        this.transitions.push(...event._transitions)
-        countMicrostep()
-        this.#cycles.note(event.snapshot, event._transitions)
+        this.tookMicrostep(event.snapshot, event._transitions, isHandled, event.actorRef === self)
       },
       _peers: root.peers,
       _bookId: root.bookId,
@@ -252,3 +297,9 @@ export class NodeSystem {
     setTimer(this.timers, timer, -this.timersSet.length)
   }
 }
+
+const timerOf = (event: EventObject, delay: number, id: unknown): Timer => ({
+  id: id === undefined ? undefined : String(id),
+  event,
+  delay,
+})

@@ -7,9 +7,7 @@ import type { Fairness } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { keysIn } from '../../confinement/values/orders.js'
 import { everyOutcome, type Played } from '../choices/everyOutcome.js'
-import { unlessChoosing } from '../choices/outcomes.js'
 import { LocalState } from '../locals/localStateTable.js'
-import { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { beyondContext, statesText } from '../machine/snapshotKey.js'
 import type { Model } from '../model.js'
@@ -28,8 +26,6 @@ type WithFairness = { readonly options?: { readonly fairness?: Fairness } }
 const unmoved: Displacement = () => 0
 
 export class DisplacedSteps {
-  /** Cached code paths, so that most steps run only the user's guards and actions. */
-  readonly #codePaths = new CodePathCache()
   /** A coin whose odds shrink as a counter grows may be unlucky for ever with a positive probability. */
   readonly #doOddsMatter: boolean
 
@@ -45,7 +41,7 @@ export class DisplacedSteps {
   /** Runs a step. @param by shift applied to all times (or terms) before the step. Default: none */
   run(local: number, cause: Cause, by: Displacement = unmoved): Result {
     const { storage } = this.model.nodes[this.model.localStates.all[local].node]
-    // Without explicit storage, `sync()` means nothing, and a cached code path does not report it.
+    // Without explicit storage, `sync()` means nothing.
     return this.#played(local, cause, by)?.map(({ result, choices }) => {
       const own = resultOf(result, storage && result.synced)
       return this.#doOddsMatter ? [own, choices.map(({ probability }) => probability).join()] : own
@@ -58,10 +54,7 @@ export class DisplacedSteps {
   }
 
   #played(local: number, cause: Cause, by: Displacement): readonly Played<LocalStep>[] | undefined {
-    return unlessThrown(() => {
-      const step = unlessChoosing(() => this.#take(local, cause, by, true), undefined, local, cause)
-      return step ? [{ result: step, choices: [] }] : [...everyOutcome(() => this.#take(local, cause, by, false))]
-    })
+    return unlessThrown(() => [...everyOutcome(() => this.#take(local, cause, by))])
   }
 
   /** May a step on an event read a field of it that holds a time (or term)? */
@@ -70,12 +63,12 @@ export class DisplacedSteps {
     if (fields.length === 0) return this.numbers.in(event).length > 0
     let isRead = false
     const watched = watchObject(event, (key) => (isRead ||= key === undefined || fields.includes(key as string)))
-    const outcomes = unlessThrown(() => Array.from(everyOutcome(() => this.#take(local, watched, undefined, false))))
+    const outcomes = unlessThrown(() => Array.from(everyOutcome(() => this.#take(local, watched, undefined))))
     return outcomes === undefined || isRead
   }
 
-  /** @param by `undefined` to leave the values as they are @param mayFollow may the step follow a cached code path? */
-  #take(local: number, cause: Cause, by: Displacement | undefined, mayFollow: boolean): LocalStep {
+  /** @param by `undefined` to leave the values as they are */
+  #take(local: number, cause: Cause, by: Displacement | undefined): LocalStep {
     const { localStates, nodes } = this.model
     const before = localStates.all[local]
     const { context, shape, survivors, timerList } = before
@@ -97,7 +90,6 @@ export class DisplacedSteps {
     const own = rest ? { ...shape, snapshot: { ...shape.snapshot, ...moved(rest) } as AnyMachineSnapshot } : shape
     const there = new LocalState(before.node, own, moved(context), timerList, undefined)
     const fired = typeof cause === 'number' ? timers[cause] : undefined
-    if (mayFollow) return this.#codePaths.step(node, there, event, pending, fired)
     return node.stepper.step(there.snapshot as AnyMachineSnapshot, event, pending, fired)
   }
 }

@@ -6,14 +6,12 @@
 import type { EventObject } from 'xstate'
 import { orderOf } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
-import type { Hashed } from '../../confinement/values/canonical.js'
-import { hasSameFields, isRecord } from '../../confinement/values/isSame.js'
-import { hasSymbolKeys } from '../../confinement/values/orders.js'
-import { Transients } from '../../confinement/values/transients.js'
+import { strictCopyOf } from '../../confinement/values/inPlace/copies.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
-import { HashIndex, PairMemo } from '../../interning/pairMemo.js'
+import { PairMemo } from '../../interning/pairMemo.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'
 import { changeByDelivery, isCurrent } from './connectionQueue.js'
+import { PassingEnvelope } from './passing.js'
 
 /** A message from one node to another. `from` and `to` are node indices. */
 export interface Envelope {
@@ -49,14 +47,11 @@ export const nowhere = -1
 /** Gives each distinct envelope an id. */
 export class Envelopes {
   readonly all: Envelope[] = []
-  readonly transients: Transients
   /** By the event, which names its sender, and by the receiver. */
   readonly #contents = new Map<unknown, (number | undefined)[]>()
   readonly #numbers = new Map<string, number>()
-  /** Takes the place of `#contents` if steps are direct. */
-  #index: HashIndex | undefined
-  /** For each sender: its latest envelope, if steps are direct. */
-  readonly #latest: (Envelope | undefined)[] = []
+  /** Ids of passing envelopes that can be used again. */
+  readonly #released: number[] = []
 
   /**
    * @param arrives can a message from one node reach another? If not, it vanishes.
@@ -71,48 +66,38 @@ export class Envelopes {
     readonly delta: number | undefined,
     readonly peers: readonly ReadonlySet<number>[],
     readonly overlaps: (from: number, to: number) => boolean,
-  ) {
-    this.transients = new Transients(values)
-  }
-
-  /** See `LocalStates.stepDirectly`. */
-  stepDirectly(): void {
-    this.#index = new HashIndex()
-    for (const { event, to, content } of this.all) {
-      const { a, b } = this.values.of(event)
-      this.#index.idOf(a ^ to, b, content, () => false)
-    }
-  }
+  ) {}
 
   /**
    * Returns the id of the envelope with this sender, receiver and message, adding it if it is new.
    * @throws NotPlainError if the message is not a plain value
    */
   intern(from: number, to: number, message: EventObject): number {
-    if (this.#index) return this.#direct(this.#index, from, to, message)
-    const { value } = this.#received(from, message)
+    const { value } = this.values.of({ ...message, from: this.ids[from] }, `message "${message.type}"`)
     const byReceiver = getOrMake(this.#contents, value, () => [])
     return (byReceiver[to] ??= this.#add(from, to, value as EventObject, this.values.of(message).value as EventObject))
   }
 
-  #received(from: number, message: EventObject): Hashed {
-    return this.values.of({ ...message, from: this.ids[from] }, `message "${message.type}"`)
+  /** An envelope for one delivery; `undefined` if the message has to be interned. */
+  pass(from: number, to: number, message: EventObject): number | undefined {
+    // Connections and orders have rules of their own.
+    const sent = this.peers[from].size > 0 || 'from' in message || orderOf(message) ? undefined : strictCopyOf(message)
+    if (!sent) return undefined
+    const id = this.#released.pop() ?? this.all.length
+    this.all[id] = new PassingEnvelope(id, from, to, this.ids[from], sent)
+    return id
   }
 
-  /** Gives the same id as {@link intern}, but keeps the message out of the table of values. */
-  #direct(index: HashIndex, from: number, to: number, message: EventObject): number {
-    const { all, values, transients } = this
-    const isBare = !('from' in message) && !hasSymbolKeys(message)
-    const latest = this.#latest[from]
-    if (isBare && latest?.to === to && hasSameFields(message, latest.sent)) return latest.content
-    const isPlain = isBare && isRecord(message) && !Object.hasOwn(message, '__proto__')
-    const received = isPlain ? transients.adoptMessage(message, this.ids[from]) : undefined
-    const { value, a, b } = received ?? this.#received(from, message)
-    const event = value as EventObject
-    const id = index.idOf(a ^ to, b, all.length, (id) => all[id].to === to && hasSameFields(all[id].event, event))
-    if (id === all.length) this.#add(from, to, event, (received?.sent ?? values.of(message).value) as EventObject)
-    this.#latest[from] = all[id]
-    return id
+  /** Says that an envelope has left the network. */
+  release(envelope: number): void {
+    if (this.all[envelope] instanceof PassingEnvelope) this.#released.push(envelope)
+  }
+
+  /** An id by which something may be cached. */
+  lasting(envelope: number): number {
+    const known = this.all[envelope]
+    if (!(known instanceof PassingEnvelope)) return envelope
+    return (known.interned ??= this.values.unnoted(() => this.intern(known.from, known.to, known.sent)))
   }
 
   #add(from: number, to: number, event: EventObject, sent: EventObject): number {

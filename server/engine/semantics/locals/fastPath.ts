@@ -12,7 +12,6 @@ import { heedingRefusals } from '../../../../protocols/model/refusal.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { restartFor } from '../../confinement/restart.js'
 import { inAnyOrder } from '../../confinement/values/orders.js'
-import { Transients } from '../../confinement/values/transients.js'
 import { isInterruption } from '../choices/outcomes.js'
 import { beginRun, retryRun } from '../choices/tape.js'
 import {
@@ -66,19 +65,18 @@ const creditOfMiss = 1 / 8
 export class FastPath {
   /** Recording starts after `steps` steps, with an initial budget of `credit` recordings. Tests override both. */
   static start = { steps: 50, credit: 32 }
+  /** True in a simulation. */
+  sharesPaths = false
   /** Remaining budget of recordings. Each cache hit earns one more. */
   #credit = FastPath.start.credit
   /** The recorded code paths, indexed by owner, then by `LocalShape.family`, then by event type or timer. */
   readonly #forks: Map<Cause, Fork>[][] = []
-  readonly #transients: Transients
 
   constructor(
     readonly table: LocalStateTable,
     readonly runs: DoubleRuns,
     readonly maker: Maker,
-  ) {
-    this.#transients = new Transients(table.values)
-  }
+  ) {}
 
   /**
    * Replays a step of a node that is up; `undefined` if the caller must fall back to XState.
@@ -115,15 +113,11 @@ export class FastPath {
     }
   }
 
-  /**
-   * Called after a step that missed the fast path. Records its code path if the budget allows.
-   *
-   * @param known code path of the step, if the caller has it
-   */
-  learn(before: number, event: EventObject, cause: Cause, step: Step, known?: CodePath): void {
+  /** Called after a step that missed the fast path. Records its code path if the budget allows. */
+  learn(before: number, event: EventObject, cause: Cause, step: Step): void {
     this.#credit += creditOfMiss
     if (this.runs.computed < FastPath.start.steps || this.#credit < 1) return
-    if (!this.runs.repeats || !(known || this.#mayFollow(step))) return
+    if (!this.runs.repeats || !this.#mayFollow(step)) return
     const local = this.table.all[before]
     const fork = this.#fork(local, cause)
     if (fork.recordings === maxRecordings) return
@@ -131,7 +125,7 @@ export class FastPath {
     this.#credit--
     const { stepper } = this.table.nodes[local.node]
     beginRun()
-    const codePath = known ?? recordCodePath(stepper, local.snapshot as AnyMachineSnapshot, event)
+    const codePath = recordCodePath(stepper, local.snapshot as AnyMachineSnapshot, event)
     const userCalls = codePath && userCallsOf(codePath)
     if (!userCalls) return
     // Enqueued actions are not recorded. So keep the code path only if it reproduces the step.
@@ -154,8 +148,8 @@ export class FastPath {
 
   /** Index in `#forks`. A simulation may have hundreds of nodes, so those of a role share their code paths. */
   #ownerOf(node: number): number {
-    const { isDirect, nodes } = this.table
-    return isDirect && !nodes[node].storage && !nodes[node].breaksOff ? 0 : node + 1
+    const { storage, breaksOff } = this.table.nodes[node]
+    return this.sharesPaths && !storage && !breaksOff ? 0 : node + 1
   }
 
   /** Replays the first recorded code path whose guards all return what they did when it was recorded. */
@@ -192,20 +186,14 @@ export class FastPath {
     const silent = next === before && isQuiet && !timers.put.some(({ from }) => from < 0)
     if (areQuiet && silent === effects.silent) return new Step(next, effects)
     const own = { sent, observed, observations, transitions, timers, handled, silent, failure: undefined }
-    return new Step(next, table.isDirect ? own : maker.effects(own))
+    return new Step(next, maker.effects(own))
   }
 
   #localAfter(before: number, like: number, end: End): number {
     const { table } = this
     const { node, context, survivors } = table.all[before]
     const { storage } = table.nodes[node]
-    if (!storage) {
-      const isDirect = table.allowsTransients(node)
-      const isAssigned = end.context !== context
-      if (isDirect && !isAssigned && table.all[like].shape === table.all[before].shape) return before
-      const transient = isDirect && isAssigned ? this.#transients.adopt(end.context) : undefined
-      return table.withContext(like, node, transient ?? table.values.of(end.context, 'context'))
-    }
+    if (!storage) return table.withContext(like, node, table.values.of(end.context, 'context'))
     const { chart, timerList, shape } = table.all[like]
     const surviving = storage.after(survivors!, context, end.synced, end.context)
     return table.up(node, { ...chart, context: end.context } as AnyMachineSnapshot, timerList, surviving, shape.input)
@@ -213,18 +201,4 @@ export class FastPath {
 }
 
 const areEqual = (step: Step, other: Step | undefined): boolean =>
-  other?.next === step.next && (other.effects === step.effects || haveEqualEffects(step, other))
-
-/** Compares effects that need not be interned. */
-const haveEqualEffects = (one: Step, other: Step): boolean =>
-  one.handled === other.handled &&
-  one.silent === other.silent &&
-  one.observations === other.observations &&
-  one.failure === other.failure &&
-  one.timers === other.timers &&
-  haveSameItems(one.transitions, other.transitions) &&
-  haveSameItems(one.sent, other.sent) &&
-  haveSameItems(one.observed, other.observed)
-
-const haveSameItems = (one: readonly unknown[], other: readonly unknown[]): boolean =>
-  one.length === other.length && one.every((item, i) => item === other[i])
+  other?.next === step.next && other.effects === step.effects

@@ -63,8 +63,6 @@ export class IdentityChecks {
   #synced: object | undefined
   /** True if the current step is known to give the same result on copies of its objects. */
   #isCopied = false
-  /** True if the current step is direct, and starts from no objects that it could compare. */
-  #isFlat = false
   #withLasting = 0
   readonly #hasLiars: boolean
 
@@ -96,8 +94,6 @@ export class IdentityChecks {
   isSameWithCopies(before: number, event: EventObject, step: Step): boolean | undefined {
     const { node, context } = this.table.all[before]
     if (this.table.nodes[node].kind.isGenerated) return undefined
-    this.#isFlat = this.table.allowsTransients(node) && isFlat(context) && isFlat(event)
-    if (this.#isFlat) return undefined
     const identities = this.#byNode[node]
     if (!identities.mayRepeat(context, event)) return undefined
     const { copies } = identities
@@ -126,9 +122,8 @@ export class IdentityChecks {
     const userCalls = this.#userCalls
     const isCopied = this.#isCopied
     this.#userCalls = undefined
-    const hasNoObjects = this.#isFlat
-    this.#isCopied = this.#isFlat = false
-    if (hasNoObjects || !this.runs.checksIdentities) return
+    this.#isCopied = false
+    if (!this.runs.checksIdentities) return
     const { all } = this.table
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
     const { node } = all[before]

@@ -3,13 +3,10 @@
 import type { AnyMachineSnapshot } from 'xstate'
 import { getOrMake, numberIn } from '../../../common/wire/collections.js'
 import { clockStart } from '../../../common/wire/text/times.js'
-import type { Canonical, Hashed } from '../../confinement/values/canonical.js'
+import type { Canonical } from '../../confinement/values/canonical.js'
 import { canonicalAliasing } from '../../confinement/values/inPlace/aliasing.js'
-import { hasSameFields } from '../../confinement/values/isSame.js'
 import { withoutClocks } from '../../confinement/values/nodeClock.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
-import { mixPair } from '../../interning/hash.js'
-import { HashIndex } from '../../interning/pairMemo.js'
 import { aliasingIn } from '../actors/changeable.js'
 import { treeOf } from '../actors/tree.js'
 import type { Coverage } from '../coverage.js'
@@ -84,7 +81,7 @@ interface LocalShape {
   readonly snapshot: AnyMachineSnapshot | undefined
   readonly isAbsent: boolean
   /** Ids of the local states, by node and context. If the nodes are down, by node and surviving durable keys. */
-  readonly numbers: Map<Hashed, number>[]
+  readonly numbers: Map<Canonical, number>[]
   /** Index in `Node.inputs` of the machine's input, kept for restarts; 0 if the node never restarts. */
   readonly input: number
 }
@@ -110,15 +107,13 @@ export class LocalStateTable {
   /** For {@link live}: the shapes without data and timers, and the first of each node's two ids. */
   readonly #charts = new Map<string, Map<string, LocalShape>[]>()
   readonly #liveIds: number[] = []
+  /** The same shapes by the list of active states, which compiled steps share. */
+  readonly #byStates = new WeakMap<object, { readonly history: object; readonly shape: LocalShape }>()
   /** Cache of the local state after a tick, by how far the clock advances and by local state. */
   readonly #afterTick = new Map<number, number[]>()
   readonly #released: (number | undefined)[] = []
   /** Cache for {@link at}: ids of local states, by original local state and new clock time. */
   readonly #atTime: Map<number, number>[] = []
-  /** If steps are direct, it takes the place of `LocalShape.numbers` for nodes that are up. */
-  #index: HashIndex | undefined
-  /** The context of the latest local state in `#index`. */
-  #latest: Hashed | undefined
 
   constructor(
     readonly nodes: readonly Node[],
@@ -128,28 +123,6 @@ export class LocalStateTable {
     clock: Clock | undefined,
   ) {
     this.timerLists = new TimerLists(values, clock)
-  }
-
-  /** See `LocalStates.stepDirectly`. */
-  stepDirectly(): void {
-    this.#index = new HashIndex()
-    for (const [id, { node, shape, context }] of this.all.entries())
-      this.#indexed(node, shape, this.values.of(context), id)
-  }
-
-  get isDirect(): boolean {
-    return this.#index !== undefined
-  }
-
-  /** May the steps of a node see values that are not interned? Not while the origins of its objects are tracked. */
-  allowsTransients(node: number): boolean {
-    return this.isDirect && !this.values.lasting && !this.nodes[node].aliases.isComplete
-  }
-
-  /** The context of a local state, with its hashes. */
-  hashedContext(local: number): Hashed {
-    const { context } = this.all[local]
-    return this.#latest?.value === context ? this.#latest : this.values.of(context)
   }
 
   /** Id of the local state of a node that is up. @param input see {@link LocalShape.input} */
@@ -200,6 +173,14 @@ export class LocalStateTable {
   }
 
   #chartShape(node: number, snapshot: AnyMachineSnapshot, input: number): LocalShape {
+    const known = this.#byStates.get(snapshot._nodes)
+    if (known?.history === snapshot.historyValue && known.shape.input === input) return known.shape
+    const shape = this.#sharedChartShape(node, snapshot, input)
+    this.#byStates.set(snapshot._nodes, { history: snapshot.historyValue, shape })
+    return shape
+  }
+
+  #sharedChartShape(node: number, snapshot: AnyMachineSnapshot, input: number): LocalShape {
     const ofRole = (getOrMake(this.#charts, this.nodes[node].role, () => [])[input] ??= new Map())
     const key = Object.keys(snapshot.historyValue).length > 0 ? chartText(snapshot) : ordersOf(snapshot)
     return getOrMake(ofRole, key, () => {
@@ -213,7 +194,7 @@ export class LocalStateTable {
    *
    * @param local local state of a node that is up, without output and without explicitly synced storage
    */
-  withContext(local: number, node: number, context: Hashed): number {
+  withContext(local: number, node: number, context: Canonical): number {
     const { shape, timerList } = this.all[local]
     return this.#intern(node, shape, context, timerList, undefined)
   }
@@ -344,26 +325,13 @@ export class LocalStateTable {
   #intern(
     node: number,
     shape: LocalShape,
-    context: Hashed,
+    context: Canonical,
     timers: TimerList,
     survivors: readonly Canonical[] | undefined,
     named = context,
   ): number {
-    if (this.#index && shape.snapshot) {
-      const id = this.#indexed(node, shape, context, this.all.length)
-      if (id < this.all.length) return id
-      this.#latest = context
-      return this.all.push(new LocalState(node, shape, context.value as object, timers, survivors)) - 1
-    }
     shape.numbers[node] ??= new Map()
     const make = () => new LocalState(node, shape, context.value as object, timers, survivors)
     return getOrMake(shape.numbers[node], named, () => this.all.push(make()) - 1)
-  }
-
-  #indexed(node: number, shape: LocalShape, { value, a, b }: Hashed, newId: number): number {
-    return this.#index!.idOf(a ^ mixPair(node, shape.number), b, newId, (id) => {
-      const other = this.all[id]
-      return other.node === node && other.shape === shape && hasSameFields(other.context, value as object)
-    })
   }
 }

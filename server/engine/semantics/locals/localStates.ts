@@ -20,7 +20,6 @@ import { isNextToReceiver } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { inOrder } from '../environment/storage.js'
 import type { InputEntry } from '../environment/surroundings.js'
-import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
 import { ignores } from '../machine/descriptors.js'
 import { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
@@ -53,7 +52,7 @@ export class LocalStates {
   readonly table: LocalStateTable
   readonly all: readonly LocalState[]
   readonly #steps: Step[] = []
-  readonly #isRenewed: boolean
+  #isSimulation = false
   readonly #maker: StepMaker
   /**
    * Cache of deliveries: maps a local state and an envelope to the step's index in `#steps` plus 1, or {@link ignored}.
@@ -89,7 +88,6 @@ export class LocalStates {
     /** Local states of the same protocol, whose prepared machines are reused. */
     earlier?: LocalStates,
   ) {
-    this.#isRenewed = earlier !== undefined
     this.readsClocks = earlier?.readsClocks ?? false
     this.nodes = earlier ? movedTo(values, earlier.nodes) : prepareNodes(protocol, coverage, values)
     this.runs = new DoubleRuns(values, envelopes, protocol.network.order === 'fifo', earlier?.computed)
@@ -99,31 +97,10 @@ export class LocalStates {
     this.all = this.table.all
   }
 
-  /** Set in simulations, where most local states occur only once, so code paths are cached instead of steps. */
-  get codePaths(): CodePathCache | undefined {
-    return this.#maker.codePaths
-  }
-
-  set codePaths(codePaths: CodePathCache) {
-    this.#maker.codePaths = codePaths
-  }
-
-  /**
-   * Prepares for a simulation, in which most steps may never recur. Contexts, messages and effects are then not
-   * interned, though the objects inside them are. Local states and envelopes get the same ids as otherwise.
-   */
-  stepDirectly(): void {
-    this.table.stepDirectly()
-    this.envelopes.stepDirectly()
-  }
-
-  /**
-   * Once tables have been full, a direct step to a new local state is cached only when it recurs.
-   *
-   * @param locals number of local states before the step
-   */
-  #isOneOff(step: Step, locals: number): boolean {
-    return this.table.isDirect && this.#isRenewed && step.next >= locals && step === this.#maker.replayed
+  /** Call this before the first step of a simulation. */
+  simulate(): void {
+    this.isSampled = this.#isSimulation = true
+    this.#maker.simulate()
   }
 
   /** True if outcomes of choices are computed only on demand, because only single runs are followed. */
@@ -182,7 +159,7 @@ export class LocalStates {
     const before = make === this.#maker.initial ? undefined : this.all[local]
     const node = before?.node ?? local
     const { kind } = this.nodes[node]
-    if (kind.isGenerated && !kind.isReadyMade && !this.codePaths) {
+    if (kind.isGenerated && !kind.isReadyMade && !this.#isSimulation) {
       const repeat = (outcome: Step) => this.#again(node, outcome, () => make.call(this.#maker, local, cause))
       this.asyncSteps.push({ node, before, cause, step, repeat })
     }
@@ -282,12 +259,11 @@ export class LocalStates {
     if (known === ignored) return this.#maker.ignored[local] as Step
     if (known >= 0) return this.#steps[known - 1]
     const reads = clockReads()
-    const locals = this.all.length
     const step = this.#made(this.#maker.deliver, local, envelope)
     const dependsOnClock = this.dependsOnClock(reads)
     const { to, event } = this.envelopes.all[envelope]
     this.coverage.delivered(event.type, this.nodes[to].role, !step.isIgnored)
-    if (dependsOnClock || this.#isOneOff(step, locals)) return step
+    if (dependsOnClock) return step
     this.#onMessage.add(local, envelope, step === this.#maker.ignored[local] ? ignored : this.#steps.push(step))
     return step
   }
@@ -343,9 +319,8 @@ export class LocalStates {
     const known = this.#onTimers[local]?.[timer]
     if (known) return known
     const reads = clockReads()
-    const locals = this.all.length
     const step = this.#onTimer[local]?.[timer] ?? this.#made(this.#maker.fire, local, timer)
-    if (this.dependsOnClock(reads) || this.#isOneOff(step, locals)) return step
+    if (this.dependsOnClock(reads)) return step
     this.#onTimer[local] ??= []
     this.#onTimer[local][timer] = step
     return step
@@ -416,9 +391,9 @@ export class LocalStates {
     return this.table.up(node, snapshot, list, surviving, shape.input)
   }
 
-  /** Gives a node its own copy of a local state. */
-  own(local: number, isTracked: boolean): OwnedNode {
-    return new OwnedNode(this.#maker, local, isTracked)
+  /** Gives a node its own copy of a local state. @param isOwner does another node own its data? */
+  own(local: number, isTracked: boolean, isOwner: (node: number) => boolean): OwnedNode {
+    return new OwnedNode(this.#maker, local, isTracked, isOwner)
   }
 
   /** Lets a node of another table of the same protocol use this one. */

@@ -10,12 +10,22 @@ import { type OwnData, withAliasing, withCopies } from '../actors/changeable.js'
 import { unlessChoosing } from '../choices/outcomes.js'
 import type { WriteEvent } from '../environment/heldWrites.js'
 import { heldBack, isHeldWrite, nextHeld } from '../environment/midStep.js'
+import type { Envelope } from '../environment/network.js'
+import { PassingEnvelope } from '../environment/passing.js'
 import { ignores } from '../machine/descriptors.js'
 import { asMachineError } from '../machine/doubleRuns.js'
 import type { LocalStep, Owner } from '../machine/localStep.js'
-import { OwnedTimers } from '../timers/ownedTimers.js'
+import { isKeyed, OwnedTimers, withRecord } from '../timers/ownedTimers.js'
 import type { TimerList } from '../timers/timerLists.js'
-import { afterFiring, type NamedTimer, noChange, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
+import {
+  afterFiring,
+  afterTheEnd,
+  type NamedTimer,
+  noChange,
+  type Pending,
+  pendingBefore,
+  timerChange,
+} from '../timers/timers.js'
 import { isFlat, occasionOf, type Source } from './identityChecks.js'
 import type { Node } from './nodes.js'
 import type { StepMaker } from './stepMaker.js'
@@ -24,10 +34,7 @@ import { TrackedData } from './trackedData.js'
 
 /** Which writes a step holds back depends on the exact versions that tearing leaves, and a journal does not know them. */
 export const mayOwnData = ({ stepper, byzantine, storage, breaksOff }: Node): boolean =>
-  stepper.inPlace!.recordsAliases &&
-  !byzantine &&
-  !(storage?.torn && breaksOff) &&
-  stepper.generatedIds?.mode === 'fresh'
+  !byzantine && !(storage?.torn && breaksOff) && stepper.generatedIds?.mode === 'fresh'
 
 export class OwnedNode {
   /** False once it has been interned. Its data is then no longer in use. */
@@ -37,14 +44,20 @@ export class OwnedNode {
   readonly #order: OwnedTimers
   readonly #tracked: TrackedData | undefined
   #snapshot: AnyMachineSnapshot
-  #pending: readonly Pending[] = []
   #timers: TimerList
+  /** True if all timers are {@link isKeyed}. */
+  #areKeyed = true
+  #knownPending: readonly Pending[] | undefined = []
 
-  /** @param local an interned local state with an active machine that has finished its step. Its data is copied. */
+  /**
+   * @param local an interned local state with an active machine that has finished its step. Its data is copied.
+   * @param isOtherOwner does another node own its data? A message to it is not interned.
+   */
   constructor(
     public maker: StepMaker,
     local: number,
     readonly isTracked: boolean,
+    readonly isOtherOwner: (node: number) => boolean,
   ) {
     const { node, snapshot, timers, timerList, shape, survivors } = maker.all[local]
     const { inPlace, machine } = maker.nodes[node].stepper
@@ -57,6 +70,10 @@ export class OwnedNode {
     this.#snapshot = Object.assign({ ...own.snapshot }, { aliasing: undefined })
     this.#timers = timerList
     maker.values.unnoted(() => this.#keepTimers(own.timers, timerList))
+  }
+
+  get #pending(): readonly Pending[] {
+    return (this.#knownPending ??= pendingBefore(this.#timers.timers))
   }
 
   /** Has it come to hold an object whose writes cannot be tracked? Then it must take no further step. */
@@ -110,44 +127,45 @@ export class OwnedNode {
     this.maker.setClock(this.#node, this.#timers)
     const answer = unlessChoosing((_, given: EventObject) => stepper.can(this.#snapshot, given), this, before, event)
     if (answer !== undefined || !this.isTracked) return answer
-    const step = unlessChoosing(
-      (_, given: EventObject) => this.react(before, given, 'input', true),
-      this,
-      before,
-      event,
-    )
+    const step = unlessChoosing((_, given: EventObject) => this.give(before, given, true), this, before, event)
     return !step || step.handled || !step.silent
   }
 
   /**
-   * Takes the step on a message or an input.
+   * Takes the step on an input.
    *
    * @param isTrial if true, the step is undone, and tells only whether it is `handled` and `silent`
    */
-  react(before: number, event: EventObject, source: Source, isTrial = false): Step {
+  give(before: number, event: EventObject, isTrial = false): Step {
     if (ignores(this.#snapshot, event)) return new Step(before, ignoring)
-    return this.#take(before, this.#copyOf(event), source, this.#pending, isTrial)
+    return this.#take(before, this.#copyOf(event), 'input', isTrial)
+  }
+
+  /** Takes the step on a message for the machine. @param isTrial see {@link give} */
+  deliver(before: number, envelope: Envelope, isTrial = false): Step {
+    if (ignores(this.#snapshot, envelope.sent, true)) return new Step(before, ignoring)
+    const own = envelope instanceof PassingEnvelope ? envelope.event : this.#copyOf(envelope.event)
+    return this.#take(before, own, 'message', isTrial)
   }
 
   /** Takes the step of a timer. @param place its index */
   fire(before: number, place: number): Step {
     const timer = this.#timers.timers[place]
     const { event, to, outcome } = timer
-    const timers = afterFiring(this.#timers.timers, place)
-    if (to !== undefined) return this.#release(before, timers, { sent: [{ to, event }], observed: [] })
+    if (to !== undefined) return this.#release(before, place, { sent: [{ to, event }], observed: [] })
     if (isHeldWrite(timer)) {
       this.#tracked!.disk!.complete(event as WriteEvent)
-      return this.#release(before, timers, { sent: [], observed: [...(event as WriteEvent).observed] })
+      return this.#release(before, place, { sent: [], observed: [...(event as WriteEvent).observed] })
     }
     const isOwn = !outcome && !this.maker.nodes[this.#node].stepper.inPlace!.isShared(event)
-    return this.#take(before, isOwn ? event : this.#copyOf(event), place, timers, false)
+    return this.#take(before, isOwn ? event : this.#copyOf(event), place, false)
   }
 
   /** The step of a timer that the machine does not get. */
-  #release(before: number, pending: readonly Pending[], outputs: Pick<LocalStep, 'sent' | 'observed'>): Step {
+  #release(before: number, place: number, outputs: Pick<LocalStep, 'sent' | 'observed'>): Step {
     return this.maker.values.unnoted(() => {
       const { sent, observed, observations } = this.maker.outputs(this.#node, outputs)
-      const timers = this.#keepTimers(pending, this.#timers)
+      const timers = this.#keepTimers(this.#pendingFor(place), this.#timers)
       return new Step(this.shown(before), { ...nothingElse, sent, observed, observations, timers })
     })
   }
@@ -158,20 +176,57 @@ export class OwnedNode {
     return copy ?? this.maker.nodes[this.#node].stepper.inPlace!.copyOfEvent(event)
   }
 
-  #take(before: number, event: EventObject, source: Source, timers: readonly Pending[], isTrial: boolean): Step {
+  /** The timers with which a step begins. */
+  #pendingFor(source: Source): readonly Pending[] {
+    return typeof source === 'number' ? afterFiring(this.#timers.timers, source) : this.#pending
+  }
+
+  #take(before: number, event: EventObject, source: Source, isTrial: boolean): Step {
     const { maker } = this
-    const { stepper } = maker.nodes[this.#node]
+    const { stepper, breaksOff } = maker.nodes[this.#node]
+    const tracked = this.#tracked
+    // Only children, a journal and a crash between sends need to see the timers that a step leaves alone.
+    const isShort = !tracked && !breaksOff && !stepper.logics!.areUsed
     maker.setClock(this.#node, this.#timers)
     maker.runs.counts()
-    this.#tracked?.begin()
+    tracked?.begin()
     try {
-      const step = stepper.stepInPlace({ snapshot: this.#snapshot, event, timers }, this.#tracked ?? untracked)
+      const timers = isShort ? noTimers : this.#pendingFor(source)
+      const step = stepper.stepInPlace({ snapshot: this.#snapshot, event, timers }, tracked ?? untracked)
+      if (isShort) return this.#recordShort(before, step, source)
       return maker.values.unnoted(() => this.#record(before, step, isTrial))
     } catch (error) {
       // A choice interrupts a trial.
-      if (isTrial) this.#tracked!.rewind()
+      if (isTrial) tracked!.rewind()
       throw asMachineError(error, () => maker.where(this.#node, before, occasionOf(maker.all[before], event, source)))
     }
+  }
+
+  /** Records a step that has begun without timers, in a time that does not depend on their number. */
+  #recordShort(before: number, step: LocalStep, source: Source): Step {
+    const { maker } = this
+    const { snapshot, handled } = step
+    const fired = typeof source === 'number' ? source : undefined
+    const isUsual = this.#areKeyed && snapshot.status === 'active' && step.turned === 0
+    const after = isUsual ? this.#order.changed(this.#timers.timers, fired, step) : undefined
+    if (!after) {
+      const pending = withRecord([...this.#pendingFor(source)], step)
+      const timers = snapshot.status === 'active' ? pending : afterTheEnd(pending)
+      return maker.values.unnoted(() => this.#record(before, { ...step, timers }, false))
+    }
+    const { sent, observed, observations } = maker.ownedOutputs(this.#node, step, this.isOtherOwner)
+    const transitions = maker.effects.sharedList(step.transitions)
+    maker.coverage.took(transitions)
+    const timers = after.change
+    const silent = timers === noChange && sent.length + observed.length === 0 && this.#hasKeptData(step)
+    this.#snapshot = snapshot
+    if (timers !== noChange) {
+      const { clock, turned } = this.#timers
+      this.#timers = { number: -1, clock, turned, timers: after.timers, nextHeld: -1 }
+      this.#knownPending = undefined
+    }
+    const effects = { sent, observed, observations, transitions, timers, handled, silent, failure: undefined }
+    return new Step(this.shown(before), effects)
   }
 
   #record(before: number, whole: LocalStep, isTrial: boolean): Step {
@@ -179,7 +234,10 @@ export class OwnedNode {
     const { breaksOff, sendsInAnyOrder } = maker.nodes[this.#node]
     const writes = this.#tracked?.disk?.writesOf(whole)
     const step = breaksOff ? heldBack(this.#withCopiedMessages(whole), writes?.held ?? [], sendsInAnyOrder) : whole
-    const { sent, observed, observations } = maker.outputs(this.#node, step)
+    // A step that may be undone must not take ids that nobody would release.
+    const { sent, observed, observations } = isTrial
+      ? maker.outputs(this.#node, step)
+      : maker.ownedOutputs(this.#node, step, this.isOtherOwner)
     const { handled } = step
     const transitions = maker.effects.sharedList(step.transitions)
     maker.coverage.took(transitions)
@@ -201,14 +259,19 @@ export class OwnedNode {
     return { ...step, sent: step.sent.map(({ to, event }) => ({ to, event: copyOf(event) })) }
   }
 
-  /** Unless the node is tracked, any action counts as a change. */
   #isSilent(step: LocalStep): boolean {
-    const { sent, observed, timers, dropsAnswer, turned, handled, transitions } = step
+    const { sent, observed, timers, dropsAnswer, turned } = step
     if (sent.length + observed.length > 0 || dropsAnswer || turned !== 0) return false
     const isKept = ({ timer, from }: Pending) => from >= 0 && timer.forgotten === this.#pending[from].timer.forgotten
     if (timers.length !== this.#pending.length || !timers.every(isKept)) return false
-    if (!this.#tracked) return !handled && !transitions.some(acts)
+    if (!this.#tracked) return this.#hasKeptData(step)
     return this.#tracked.isUnchanged({ snapshot: this.#snapshot, timers: this.#pending }, step)
+  }
+
+  /** For a node that is not tracked. If its machine changes data in place, any action counts as a change. */
+  #hasKeptData({ snapshot, handled, transitions }: LocalStep): boolean {
+    if (!handled && !transitions.some(acts)) return true
+    return snapshot === this.#snapshot && !this.maker.nodes[this.#node].stepper.inPlace!.isOn
   }
 
   #keep(before: number, step: LocalStep): Effects['timers'] {
@@ -227,11 +290,14 @@ export class OwnedNode {
     const inOrder = this.#order.arranged(pending, this.maker.values)
     const change = timerChange(this.#pending.length, inOrder)
     const timers = inOrder.map(({ timer }) => timer as NamedTimer)
-    this.#pending = change === noChange ? inOrder : pendingBefore(timers)
+    this.#knownPending = change === noChange ? inOrder : undefined
+    this.#areKeyed = timers.every(isKeyed)
     this.#timers = { number: -1, clock, turned, timers, nextHeld: nextHeld(timers) }
     return change
   }
 }
+
+const noTimers: readonly Pending[] = []
 
 const untracked: Owner = { lasting: (context) => context, mark() {} }
 

@@ -11,6 +11,7 @@ import { workDone } from '../../../common/wire/workDone.js'
 import { rulesOf } from '../../confinement/effects/effectRules.js'
 import { type Items, itemsIn, withItems } from '../../confinement/effects/storedItems.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
+import { strictCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { clockReads } from '../../confinement/values/nodeClock.js'
 import { type CanonicalValues, NotPlainError } from '../../confinement/values/values.js'
 import { aliasingIn, withAliasing, withCopies } from '../actors/changeable.js'
@@ -32,8 +33,7 @@ import {
 import { heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { internedStorage } from '../environment/storage.js'
-import type { CodePath, End } from '../machine/codePaths/codePath.js'
-import type { CodePathCache } from '../machine/codePaths/codePathCache.js'
+import type { End } from '../machine/codePaths/codePath.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
@@ -43,7 +43,7 @@ import { isFailedResponse } from '../observers/recordedHistory.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import { FastPath } from './fastPath.js'
-import { IdentityChecks, isFlat, occasionOf, type Source } from './identityChecks.js'
+import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
 import { AllEffects, type Effects, failureOf, nothingElse, Step } from './steps.js'
@@ -64,12 +64,9 @@ const unchanged: Start = { input: 0, clock: noTimers, durable: undefined }
 export class StepMaker {
   /** For each local state, the no-op step shared by all events that it ignores. */
   readonly ignored: (Step | undefined)[] = []
-  /** Set in simulations, where the pending timers may be new in every step, so that the fast path misses. */
-  codePaths: CodePathCache | undefined
+  #isSimulation = false
   /** Set in simulations: the time that the clock of a node shows now. */
   clocks: ((node: number) => number) | undefined
-  /** The latest step of a machine, if it took the fast path. */
-  replayed: Step | undefined
   readonly all: readonly LocalState[]
   readonly nodes: readonly Node[]
   readonly values: CanonicalValues
@@ -111,6 +108,11 @@ export class StepMaker {
     })
   }
 
+  /** In a simulation, any node may crash, and there may be hundreds. */
+  simulate(): void {
+    this.#isSimulation = this.#fastPath.sharesPaths = true
+  }
+
   /** An estimate for the effects of steps, and for the steps that are cached without timers. */
   get bytes(): number {
     return 400 * this.effects.count + (this.#timeless?.bytes ?? 0)
@@ -118,10 +120,7 @@ export class StepMaker {
 
   /** Step of a node on a message. If the node is down, the message must be a `boot` or `retire` order. */
   deliver(local: number, envelope: number): Step {
-    const { event: given, to, order, isNotice } = this.envelopes.all[envelope]
-    // A context with objects may hold an equal event, and the identity checks notice only interned ones.
-    const needsInterning = this.table.isDirect && !(this.table.allowsTransients(to) && isFlat(this.all[local].context))
-    const event = needsInterning ? (this.values.of(given).value as EventObject) : given
+    const { event, order, isNotice } = this.envelopes.all[envelope]
     const step = order ? this.#obey(local, order) : this.#react(local, event, 'message')
     // A notice never waits to be handled, because it would block its connection.
     if (isNotice && step.silent) return this.#step(step.next, { ...step.effects, silent: false })
@@ -330,23 +329,16 @@ export class StepMaker {
     const where = () => this.where(node, local, occasionOf(before, event, source))
     this.setClock(node, this.#clockOf(local))
     const followed = this.#fastPath.step(local, event, cause, where)
-    this.replayed = followed
     if (followed) return followed
     forgetRuns()
-    // The cache tries one code path after another, and does not rewind the choices in between.
-    const codePaths = isOnTape() ? undefined : this.codePaths
-    let codePath: CodePath | undefined
     const step = this.#taken(node, where, () => {
       beginRun()
       const pending = typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers)
       const fired = typeof source === 'number' ? timers[source] : undefined
-      const cached = codePaths?.step(this.nodes[node], before, event, pending, fired)
-      codePath = cached?.codePath
       const { stepper } = this.nodes[node]
-      return this.#record(node, local, cached ?? stepper.step(before.snapshot!, event, pending, fired))
+      return this.#record(node, local, stepper.step(before.snapshot!, event, pending, fired))
     })
-    // If the cache has no code path for the step, the fast path need not try to record one.
-    if (codePath || !codePaths) this.#fastPath.learn(local, event, cause, step, codePath)
+    this.#fastPath.learn(local, event, cause, step)
     return step
   }
 
@@ -393,12 +385,43 @@ export class StepMaker {
     const sent = step.sent.map(({ to, event }) => this.#envelope(node, to, event))
     const observed: EventObject[] = []
     for (let i = 0; i < step.observed.length; i++) {
-      const event = step.observed[i]
-      this.coverage.hasFailures ||= isFailedResponse(event)
-      this.coverage.emitted.add(event.type)
-      observed.push(this.values.of(event, `observation "${event.type}"`).value as EventObject)
+      this.#noteObservation(step.observed[i])
+      observed.push(this.#interned(step.observed[i]))
     }
     return { sent, observed, observations: this.#observe(node, observed, sent) }
+  }
+
+  /**
+   * Like {@link outputs}, for a node that owns its data. What can be copied is not interned.
+   * @param isOwner says whether a receiver owns its data, too. Any other one needs an interned message.
+   */
+  ownedOutputs(
+    node: number,
+    step: Pick<End, 'sent' | 'observed'>,
+    isOwner: (node: number) => boolean,
+  ): Pick<Effects, 'sent' | 'observed' | 'observations'> {
+    if (this.observations) return this.values.unnoted(() => this.outputs(node, step))
+    const sent: number[] = []
+    for (const { to, event } of step.sent) {
+      const receiver = this.#nodeNumbers.get(to)!
+      const passing = isOwner(receiver) ? this.envelopes.pass(node, receiver, event) : undefined
+      sent.push(passing ?? this.values.unnoted(() => this.#envelope(node, to, event)))
+    }
+    const observed: EventObject[] = []
+    for (const event of step.observed) {
+      this.#noteObservation(event)
+      observed.push(strictCopyOf(event) ?? this.values.unnoted(() => this.#interned(event)))
+    }
+    return { sent, observed, observations: 0 }
+  }
+
+  #noteObservation(event: EventObject): void {
+    this.coverage.hasFailures ||= isFailedResponse(event)
+    this.coverage.emitted.add(event.type)
+  }
+
+  #interned(observation: EventObject): EventObject {
+    return this.values.of(observation, `observation "${observation.type}"`).value as EventObject
   }
 
   /** @throws ProtocolError for a `boot` or `retire` message if the protocol declares no `membership`, and for a forged notice */
@@ -421,9 +444,8 @@ export class StepMaker {
 
   /** The input index to store in a local state: 0 if the node never restarts, so that it does not split states. */
   #remembered(node: number, input: number): number {
-    // In simulations, every node may crash.
     const { mayCrash, isMobile } = this.nodes[node]
-    return mayCrash || isMobile || this.codePaths ? input : 0
+    return mayCrash || isMobile || this.#isSimulation ? input : 0
   }
 
   /** What a step does to the durable keys that may survive a crash. */

@@ -166,7 +166,8 @@ export class AllEffects {
     let known = this.#lists
     for (const transition of transitions) {
       const { list, longer } = known
-      known = getOrMake(longer, transition, () => ({ list: [...list, transition], longer: new Map() }))
+      if (!longer.has(transition)) longer.set(transition, { list: [...list, transition], longer: new Map() })
+      known = longer.get(transition)!
     }
     return known.list
   }

@@ -10,19 +10,30 @@ import { type Tree, treeOf } from '../actors/tree.js'
  * run. The answer is false if an active state has eventless transitions, because these may depend on the event, too,
  * and if the event may concern the node's children.
  */
-export const ignores = (snapshot: AnyMachineSnapshot, event: EventObject): boolean =>
-  !event.type.startsWith('xstate.') &&
-  !mayConcern(treeOf(snapshot), event) &&
-  snapshot._nodes.every((node: AnyStateNode) => !node.always?.length && !hasTransition(node, event)) &&
-  isWhole(snapshot._nodes)
+export const ignores = (snapshot: AnyMachineSnapshot, event: EventObject, isMessage = 'from' in event): boolean =>
+  !mayConcern(treeOf(snapshot), isMessage) && ignoresType(snapshot._nodes, event)
+
+/** By the list of active states, which snapshots share as long as the machine does not move. */
+const ignoredTypes = memoize((_active: readonly AnyStateNode[]) => new Map<string, boolean>())
+
+function ignoresType(active: readonly AnyStateNode[], event: EventObject): boolean {
+  const known = ignoredTypes(active)
+  let isIgnored = known.get(event.type)
+  if (isIgnored === undefined) {
+    const isDeaf = (node: AnyStateNode) => !node.always?.length && !hasTransition(node, event)
+    isIgnored = !event.type.startsWith('xstate.') && active.every(isDeaf) && isWhole(active)
+    known.set(event.type, isIgnored)
+  }
+  return isIgnored
+}
 
 /** Has a state a transition of its own for the event, whatever its guard says? */
 export const hasTransition = (node: AnyStateNode, { type }: EventObject): boolean =>
   descriptors(node).some((own) => matches(own, type))
 
 /** A message may be for a child, and any step may release generated names. */
-const mayConcern = (tree: Tree | undefined, event: EventObject): boolean =>
-  tree !== undefined && ('from' in event || Object.keys(tree.floors).length > 0)
+const mayConcern = (tree: Tree | undefined, isMessage: boolean): boolean =>
+  tree !== undefined && (isMessage || Object.keys(tree.floors).length > 0)
 
 /** Event descriptors of a state node's own transitions. */
 const descriptors = memoize((node: AnyStateNode): readonly string[] => [...node.transitions.keys()])

@@ -5,7 +5,7 @@
  * takes the events in its mailbox. Its children are real actors: see children.ts.
  */
 
-import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, and, type EventObject } from 'xstate'
+import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { about } from '../../../../protocols/model/errorSubject.js'
 import { isSync, type NodeId, type NodeInput } from '../../../../protocols/model/index.js'
 import { bug, countRefusals, heedingRefusals } from '../../../../protocols/model/refusal.js'
@@ -33,12 +33,14 @@ import { floorsIn, Names, withoutFloors } from '../actors/names.js'
 import { asNode, misaddressed, standIn } from '../actors/peers.js'
 import { routed } from '../actors/routing.js'
 import { stored } from '../actors/storing.js'
-import { NodeSystem, type Sending } from '../actors/system.js'
+import { type Effect, NodeSystem, type Sending } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
 import { durableAliasingIn, withoutAliasing } from '../environment/durableAliases.js'
 import type { SavePoint } from '../environment/storage.js'
 import { type NodeOptions, NodeSources } from '../ids/nodeSources.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
+import { isGuardTrue } from './chart/guards.js'
+import { type Host, type Macrosteps, macrostepsOf } from './chart/macrosteps.js'
 import { checkDelay } from './delays.js'
 import { EndlessStep, endlessReason } from './endlessStep.js'
 import { dataIn, withIdFloor } from './idFloor.js'
@@ -82,9 +84,6 @@ export interface LocalStep extends Effects {
   readonly dropsAnswer?: boolean
 }
 
-/** Parts of a step that depend on the user's functions. Its code path determines the other parts. */
-export type Retraced = Pick<LocalStep, 'sent' | 'observed' | 'timersSet' | 'timers'> & { readonly context: object }
-
 /** Whoever lets a step change its data in place. */
 export interface Owner {
   /** An object that stands for a context as it is now, although the step may go on to change it. */
@@ -119,13 +118,16 @@ export class LocalStepper {
   readonly #self: Self
   readonly #system: NodeSystem
   readonly #rules: EffectRules
+  /** Only for the nodes of a model. */
+  readonly #compiled: Macrosteps | undefined
+  readonly #host: Host
   readonly #sources: NodeSources | undefined
   /** Last complete snapshot. The machine can read it through `self`. */
   #snapshot: AnyMachineSnapshot | undefined
   /** The node's data at the start of the step. */
   #held: unknown
   /** Effects that wait for the end of the macrostep. */
-  #deferred: (() => void)[] = []
+  #deferred: (Effect | (() => void))[] = []
   /** Events that wait for the machine: from itself, or from its children. */
   #mailbox: EventObject[] = []
   /** True while only children are running. The machine then processes an event immediately. */
@@ -209,6 +211,8 @@ export class LocalStepper {
         else this.#deferred.push(() => this.#execute(action))
       },
     } as unknown as AnyActorScope
+    this.#compiled = logics && macrostepsOf(machine)
+    this.#host = { scope: this.#scope, system: this.#system, defer: this.#scope.defer as never }
   }
 
   /** Context with which the machine starts, before any entry action. */
@@ -311,7 +315,8 @@ export class LocalStepper {
     if (this.inPlace!.hasWritingGuards || this.#system.logics.listens) return undefined
     this.#reset([])
     const answer = () => {
-      if (snapshot.can(event)) return true
+      if (this.#compiled?.serves(snapshot, event) ? this.#compiled.can(snapshot, event) : snapshot.can(event))
+        return true
       const isOpen = ({ guard }: AnyTransition) => !guard || isGuardTrue(guard, snapshot, event)
       return treeOf(snapshot) || snapshot._nodes.some(({ always }) => always?.some(isOpen)) ? undefined : false
     }
@@ -406,33 +411,25 @@ export class LocalStepper {
   }
 
   /**
-   * Runs a step whose code path is known.
+   * Runs a step in order to record its code path.
    *
-   * @param work runs the user's functions, and returns the context after the step; `undefined` if the step takes
-   *   another code path
-   * @returns `undefined` if the step takes another code path, or if the machine sends an event to itself or adjusts its
-   *   clock
+   * @param work runs the user's functions, and returns the context after the step
+   * @returns false if there is none, or if the machine sends an event to itself or adjusts its clock
    * @throws Error if `work` reads the node's snapshot
    */
-  retrace(
-    event: EventObject,
-    timers: readonly Pending[],
-    work: (scope: AnyActorScope) => object | undefined,
-  ): Retraced | undefined {
+  retraces(event: EventObject, work: (scope: AnyActorScope) => object | undefined): boolean {
     const system = this.#system
-    if (this.#cannotReplay) return undefined
-    this.#reset(timers)
+    if (this.#cannotReplay) return false
+    this.#reset([])
     system.event = event
     const refusals = countRefusals()
     workDone.codePaths++
-    const context = asUserCode(() => work(this.#scope))
-    if (!context) return undefined
+    if (!asUserCode(() => work(this.#scope))) return false
     this.#runDeferred()
     checkWrites()
-    if (countRefusals() !== refusals) return undefined
+    if (countRefusals() !== refusals) return false
     system.checkOutsiders()
-    if (this.#mailbox.length > 0 || running.clockTurned !== 0 || system.logics.areUsed) return undefined
-    return { context, sent: system.sent, observed: system.observed, timersSet: system.timersSet, timers: system.timers }
+    return this.#mailbox.length === 0 && running.clockTurned === 0 && !system.logics.areUsed
   }
 
   #reset(timers: readonly Pending[]) {
@@ -478,7 +475,9 @@ export class LocalStepper {
   #take(event: EventObject): void {
     this.#system.event = event
     try {
-      this.#snapshot = this.machine.transition(this.#snapshot as never, event, this.#scope as never) as never
+      this.#snapshot = this.#compiled?.serves(this.#snapshot!, event)
+        ? this.#compiled.take(this.#host, this.#snapshot!, event)
+        : (this.machine.transition(this.#snapshot as never, event, this.#scope as never) as never)
     } catch (error) {
       this.#fail(error)
       return
@@ -585,7 +584,11 @@ export class LocalStepper {
 
   #runDeferred(): void {
     // Effects can add further effects.
-    for (let i = 0; i < this.#deferred.length; i++) this.#deferred[i]()
+    for (let i = 0; i < this.#deferred.length; i++) {
+      const effect = this.#deferred[i]
+      if (typeof effect === 'function') effect()
+      else this.#system.perform(effect)
+    }
     if (this.#deferred.length > 0) this.#deferred = []
   }
 
@@ -641,12 +644,6 @@ export class LocalStepper {
       turned: 0,
     }
   }
-}
-
-/** XState does not export its own function for this from its main module. */
-function isGuardTrue(guard: unknown, snapshot: AnyMachineSnapshot, event: EventObject): boolean {
-  const all = and([guard as never]) as unknown as { check(...args: unknown[]): boolean }
-  return all.check(snapshot, { context: snapshot.context, event }, all)
 }
 
 function refuseActor(): never {

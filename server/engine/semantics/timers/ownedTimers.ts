@@ -1,11 +1,21 @@
 /** The timers of a node that owns its data. They keep their own events, which a step may change, and are not interned. */
 import type { AnyStateMachine, EventObject } from 'xstate'
+import { bisect } from '../../../common/wire/collections.js'
 import { hasSameFields } from '../../confinement/values/isSame.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { isFlat } from '../locals/identityChecks.js'
 import { timerName } from '../machine/delays.js'
 import { placeText, sortTimers } from './timerLists.js'
-import type { NamedTimer, Pending, Timer } from './timers.js'
+import {
+  cancelTimer,
+  forgetTimer,
+  type NamedTimer,
+  noChange,
+  type Pending,
+  type PutTimer,
+  type Timer,
+  type TimerChange,
+} from './timers.js'
 
 interface OwnedTimer extends NamedTimer {
   /** The text by which it is sorted, and a copy of the flat event for which that is valid. */
@@ -13,6 +23,22 @@ interface OwnedTimer extends NamedTimer {
 }
 
 const notInterned = -1
+
+/** What a step has done to timers, if it has begun without any. */
+export interface TimerRecord {
+  /** The ids that it has cancelled before it set any timer with them. */
+  readonly cancelled?: readonly string[] | undefined
+  readonly timersSet: readonly Timer[]
+  /** Those of `timersSet` that are still pending. */
+  readonly timers: readonly Pending[]
+}
+
+/** Such timers are sorted by their ids alone, and no two have the same. */
+export const isKeyed = ({ id, forgotten, outcome }: Timer): boolean => id !== undefined && !forgotten && !outcome
+
+/** Index of the first keyed timer whose id is not less. */
+const placeFor = (timers: readonly Timer[], id: string): number =>
+  bisect(0, timers.length, (at) => timers[at].id! >= id)
 
 export class OwnedTimers {
   readonly #namesOfDelays = new Map<string, string>()
@@ -28,6 +54,37 @@ export class OwnedTimers {
       return a === b ? 0 : a < b ? -1 : 1
     })
     return all
+  }
+
+  /**
+   * Applies a step to keyed timers, without looking at those that it leaves alone.
+   *
+   * @param fired index of the timer that has caused the step
+   * @returns `undefined` if some timer would not be keyed afterwards
+   */
+  changed(
+    before: readonly NamedTimer[],
+    fired: number | undefined,
+    { cancelled = [], timersSet, timers }: TimerRecord,
+  ): { readonly timers: readonly NamedTimer[]; readonly change: TimerChange } | undefined {
+    const taken = fired === undefined ? [] : [fired]
+    for (const id of cancelled) {
+      const place = placeFor(before, id)
+      if (before[place]?.id === id && !taken.includes(place)) taken.push(place)
+    }
+    if (taken.length + timersSet.length === 0) return { timers: before, change: noChange }
+    const after = before.slice()
+    if (taken.length > 1) taken.sort((one, other) => one - other)
+    for (let at = taken.length - 1; at >= 0; at--) after.splice(taken[at], 1)
+    for (const { id } of timersSet) if (id === undefined || after[placeFor(after, id)]?.id === id) return undefined
+    const put: PutTimer[] = []
+    for (const { timer, from } of timers.length > 1 ? timers.toSorted(byId) : timers) {
+      if (!isKeyed(timer)) return undefined
+      const place = placeFor(after, timer.id!)
+      after.splice(place, 0, this.#owned(timer))
+      put.push({ place, from, delay: timer.delay })
+    }
+    return { timers: after, change: { taken, put } }
   }
 
   #owned(timer: Timer): OwnedTimer {
@@ -55,6 +112,8 @@ export class OwnedTimers {
   }
 }
 
+const byId = ({ timer: one }: Pending, { timer: other }: Pending): number => (one.id! < other.id! ? -1 : 1)
+
 /** XState forgets a timer, and a child stores its event again, in a copy whose place may differ. */
 const isOwned = ({ timer }: Pending): boolean => (timer as NamedTimer).number === notInterned && !timer.forgotten
 
@@ -64,4 +123,11 @@ function placeOf(timer: OwnedTimer, values: CanonicalValues): string {
   const place = placeText(timer, values.of(event, `timer "${event.type}"`).key)
   if (isFlat(event)) timer.sorted = { place, event: { ...event } }
   return place
+}
+
+/** The timers after a step that has begun without them. @param pending those that it would have begun with */
+export function withRecord(pending: Pending[], { cancelled = [], timersSet, timers }: TimerRecord): Pending[] {
+  for (const id of cancelled) cancelTimer(pending, id)
+  for (const { id } of timersSet) forgetTimer(pending, id)
+  return pending.concat(timers)
 }

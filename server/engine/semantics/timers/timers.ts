@@ -137,6 +137,8 @@ export function changeTimers<T>(list: T[], { taken, put }: TimerChange, set: (de
     } else list[place] = coming
     return [removed]
   }
+  if (put.length === 0 && taken.length === 1) return list.splice(taken[0], 1)
+  if (taken.length === 0 && put.length === 1) return list.splice(put[0].place, 0, set(put[0].delay))
   const moving = new Map(taken.map((place) => [place, list[place]]))
   for (const place of taken.toReversed()) list.splice(place, 1)
   const fresh = put.filter(({ from }) => from < 0).sort((a, b) => b.from - a.from)

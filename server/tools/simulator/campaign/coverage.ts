@@ -122,7 +122,9 @@ type LocalState = StepCache['model']['localStates']['all'][number]
  * local states are new.
  */
 interface KnownStep {
-  readonly step: Step
+  /** Types of the messages and of the observations. The ids of messages may be used again. */
+  readonly sent: readonly string[]
+  readonly observed: readonly string[]
   /** Numbers of the shapes. */
   readonly before: number
   readonly next: number
@@ -137,7 +139,7 @@ export class RunCoverage {
   /** The step cache to which the ids below belong. Ids change when the cache is renewed. */
   #memory: StepCache | undefined
   #steps = new Set<Step>()
-  /** By the list of transitions, which all direct steps on one code path share; without any, by the effects. */
+  /** By the list of transitions, which all owned steps that take them share; without any, by the effects. */
   #knownSteps = new Map<object, KnownStep[]>()
   #locals: boolean[] = []
   /** For each `LocalShape`: hash of a local state without its context. */
@@ -203,23 +205,28 @@ export class RunCoverage {
     counts: boolean,
   ): void {
     const { all } = memory.model.localStates
-    if (memory === this.#memory && this.#steps.has(step)) return
+    const { shape: from, isLive, up } = all[before]
+    if (!isLive && memory === this.#memory && this.#steps.has(step)) return
     this.#useMemory(memory)
     if (counts) this.#local(step.next)
-    const { shape: from, isLive, up } = all[before]
     // The shape of a live local state does not tell its timers.
     const cause = kind === ActionKind.timer && !isLive ? b : eventOf(memory, before, kind, a, b)
     const key = step.transitions.length > 0 || isLive ? step.transitions : step.effects
     const known = getOrMake(this.#knownSteps, key, () => [])
     const to = all[step.next].shape.number
-    const isSame = (other: KnownStep) =>
-      other.before === from.number &&
-      other.next === to &&
-      other.cause === cause &&
-      haveSameOutputTypes(memory, step, other.step)
-    if (up && known.some(isSame)) return
-    if (known.unshift({ step, before: from.number, next: to, cause }) > maxKnownSteps) known.pop()
-    if (counts) this.#steps.add(step)
+    if (up)
+      for (const other of known)
+        if (
+          other.before === from.number &&
+          other.next === to &&
+          other.cause === cause &&
+          hasOutputs(memory, step, other)
+        )
+          return
+    const sent = step.sent.map((envelope) => memory.model.envelopes.all[envelope].sent.type)
+    const observed = step.observed.map(({ type }) => type)
+    if (known.unshift({ sent, observed, before: from.number, next: to, cause }) > maxKnownSteps) known.pop()
+    if (counts && !isLive) this.#steps.add(step)
     this.#stepped(memory, node, step, placeOf(memory, before), eventOf(memory, before, kind, a, b))
   }
 
@@ -272,21 +279,22 @@ export class RunCoverage {
 
   #local(local: number): void {
     if (this.#locals[local] || this.#known.localStates.size >= maxLocalStates) return
-    this.#locals[local] = true
     const memory = this.#memory!
-    const { shape } = memory.model.localStates.all[local]
+    const { localStates, values } = memory.model
+    const { shape, context, isLive } = localStates.all[local]
+    this.#locals[local] = !isLive
     const place = this.#places.get(shape) ?? this.#placeHash(memory, local)
-    const { a, b } = memory.model.localStates.table.hashedContext(local)
+    const { a, b } = values.unnoted(() => values.of(context, 'context'))
     this.#add('localStates', wholeNumber(imul(place.a ^ a, 0x01000193), imul(place.b ^ b, 0x85ebca6b)))
   }
 
   /** Hash of a local state without its context. */
   #placeHash(memory: StepCache, local: number): TextHash {
-    const { node, shape, timers, up } = memory.model.localStates.all[local]
+    const { node, shape, timers, up, isLive } = memory.model.localStates.all[local]
     const { role } = memory.model.nodes[node]
     const place = textHashes(`${role}|${placeOf(memory, local)}|${timers.map(({ id }) => id).join()}|`)
     // Do not cache the hash for a node that is down: all roles share its `shape`.
-    if (up) this.#places.set(shape, place)
+    if (up && !isLive) this.#places.set(shape, place)
     return place
   }
 
@@ -295,15 +303,11 @@ export class RunCoverage {
   }
 }
 
-function haveSameOutputTypes({ model }: StepCache, { effects: one }: Step, { effects: other }: Step): boolean {
-  if (one === other) return true
-  const { all } = model.envelopes
-  return (
-    one.sent.length === other.sent.length &&
-    one.observed.length === other.observed.length &&
-    one.sent.every((envelope, i) => all[envelope].sent.type === all[other.sent[i]].sent.type) &&
-    one.observed.every(({ type }, i) => type === other.observed[i].type)
-  )
+function hasOutputs({ model }: StepCache, { effects: { sent, observed } }: Step, known: KnownStep): boolean {
+  if (sent.length !== known.sent.length || observed.length !== known.observed.length) return false
+  for (let i = 0; i < sent.length; i++) if (model.envelopes.all[sent[i]].sent.type !== known.sent[i]) return false
+  for (let i = 0; i < observed.length; i++) if (observed[i].type !== known.observed[i]) return false
+  return true
 }
 
 function numberIn(items: Item[], item: Item): number {

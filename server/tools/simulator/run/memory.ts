@@ -5,13 +5,14 @@
  */
 
 import type { EventObject } from 'xstate'
-import { asynchronous, type Protocol } from '../../../../protocols/model/index.js'
+import { asynchronous, type EnvelopeView, type Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake, numberIn } from '../../../common/wire/collections.js'
 import { traitsOf } from '../../../common/wire/propertyKinds.js'
-import { asSimulated, clockReads } from '../../../engine/confinement/index.js'
+import { asSimulated, clockReads, strictCopyOf } from '../../../engine/confinement/index.js'
 import { mix, PairMemo, TupleTree, textHashes } from '../../../engine/interning/index.js'
 import { isImplied, Judge, type StatePredicate, type StateValue } from '../../../engine/properties/index.js'
-import { CodePathCache, Model, type Step, Views } from '../../../engine/semantics/index.js'
+import { Model, PassingEnvelope, type Step, Views } from '../../../engine/semantics/index.js'
+import { Digest } from './digest.js'
 import type { Flights } from './flights.js'
 
 /** A function of the state, written by the user. */
@@ -39,8 +40,6 @@ const maxParts = 5_000_000
 const doubleRunSteps = 500
 
 export class StepCache {
-  /** Tests turn direct steps off, to compare the results. */
-  static stepsDirectly = true
   readonly model: Model
   readonly judge: Judge
   readonly views: RunViews
@@ -57,6 +56,7 @@ export class StepCache {
   readonly inputs: EventObject[] = []
   readonly inputHashes: number[] = []
   readonly #inputNumbers = new Map<string, number>()
+  readonly #digest: Digest
   readonly #onInput = new PairMemo()
   readonly #inputSteps: (Step | undefined)[] = []
   /** Time that each property has taken on the live state. It goes on counting when the tables are renewed. */
@@ -78,11 +78,10 @@ export class StepCache {
     earlier?: StepCache,
   ) {
     this.model = new Model(protocol, earlier?.model)
-    if (StepCache.stepsDirectly) this.model.localStates.stepDirectly()
+    this.model.localStates.simulate()
     this.model.values.sharesMemberLists = true
-    this.model.localStates.isSampled = true
     this.model.localStates.runs.twice = doubleRunSteps
-    this.model.localStates.codePaths = earlier?.model.localStates.codePaths ?? new CodePathCache()
+    this.#digest = new Digest(this.model.values)
     this.types = earlier?.types ?? new Map()
     this.millisecondsOf = earlier?.millisecondsOf ?? new Map()
     this.views = new RunViews(this.model)
@@ -113,14 +112,16 @@ export class StepCache {
     return new StepCache(this.protocol, this.wanted, this.bytes, this)
   }
 
-  /** Fills in {@link typeOf}, {@link bytesOf} and {@link hashOf} for an envelope. */
+  /** Fills in {@link typeOf}, {@link bytesOf} and {@link hashOf} for an envelope that enters the network. */
   register(envelope: number): void {
-    const { sent, from, to } = this.model.envelopes.all[envelope]
-    const type = numberIn(this.types, sent.type)
-    const key = this.model.envelopes.transients.sortedKeyOf(sent)
-    this.typeOf[envelope] = type
-    this.bytesOf[envelope] = this.bytes ? this.bytes(sent) : key.length
-    this.hashOf[envelope] = hashOfText(`${from}>${to} ${key}`)
+    const known = this.model.envelopes.all[envelope]
+    const isPassing = known instanceof PassingEnvelope
+    if (!isPassing && this.typeOf[envelope] !== undefined) return
+    const { sent, from, to } = known
+    this.typeOf[envelope] = this.types.get(sent.type) ?? numberIn(this.types, sent.type)
+    this.hashOf[envelope] = this.#digest.of(from, to, sent)
+    // The user's function must not change the message.
+    this.bytesOf[envelope] = this.bytes ? this.bytes(isPassing ? strictCopyOf(sent)! : sent) : this.#digest.size
   }
 
   /** Interns an input event, and returns its id. @throws NotPlainError if the event is not plain data */
@@ -168,10 +169,14 @@ export class RunViews extends Views {
   /** Network vector that stands for the messages before the step. Any other vector stands for the current messages. */
   readonly before = new Int32Array(0)
 
-  /** Equal values are one object for a property, as in a check, also after a direct step. */
+  /** Equal values are one object for a property, as in a check, also if a node owns them. */
   override shown<T>(value: T): T {
     const { values } = this.model
     return values.unnoted(() => values.of(value)).value as T
+  }
+
+  protected override envelope(envelope: number): EnvelopeView {
+    return super.envelope(this.model.envelopes.lasting(envelope))
   }
 
   protected override clockOf(local: number): number {

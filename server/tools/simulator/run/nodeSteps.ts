@@ -1,6 +1,6 @@
 /**
- * The steps of a run's nodes. They begin as in a check: cached, and with all its safeguards. A node that changes its
- * context in place, and whose steps seldom recur, then comes to own its data: see ownedNode.ts. The run is the same.
+ * The steps of a run's nodes. They begin as in a check: cached, and with all its safeguards. A node whose steps
+ * seldom recur then comes to own its data: see ownedNode.ts. The run is the same.
  */
 import type { EventObject } from 'xstate'
 import { clockReads } from '../../../engine/confinement/index.js'
@@ -30,8 +30,13 @@ const stepsPerInterning = 16
 /** Each node of a large role takes few steps, and together they give the safeguards enough to see. */
 const crowd = { nodes: 128, window: 4 }
 
+/** Counting a local state costs as much as its context, so for machines that assign it ends after this many events. */
+const maxCountedEvents = 2000
+
 interface Tally {
   readonly mayOwn: boolean
+  /** True if its machine changes its context in place. */
+  readonly isWriter: boolean
   readonly window: number
   steps: number
   /** Since the last decision. */
@@ -55,13 +60,16 @@ export class NodeSteps {
   readonly #tallies: Tally[]
   readonly #keeps: boolean
 
-  constructor(readonly run: World & { readonly choices: Choices }) {
+  constructor(readonly run: World & { readonly choices: Choices; readonly log: { readonly count: number } }) {
     const { nodes } = run.setting.protocol
     this.#keeps = run.setting.protocol.network.unhandled === 'keep'
     this.#tallies = run.memory.model.nodes.map((node) => {
       const window = (nodes[node.role].count ?? 1) > crowd.nodes ? crowd.window : NodeSteps.start.window
+      const isWriter = node.stepper.inPlace!.recordsAliases
       return {
-        mayOwn: mayOwnData(node),
+        // Guidance goes by the local states that runs reach, and an owned node's are not counted for long.
+        mayOwn: mayOwnData(node) && (isWriter || !run.setting.options.guided),
+        isWriter,
         window,
         steps: 0,
         newSteps: 0,
@@ -74,10 +82,10 @@ export class NodeSteps {
     })
   }
 
-  /** Is it certain that the node's local state is interned, whatever earlier runs have cached? */
-  isSurelyInterned(node: number): boolean {
-    const { mayOwn, steps, window } = this.#tallies[node]
-    return !mayOwn || steps < window
+  /** Does coverage count the node's local state? That must not depend on what earlier runs have cached. */
+  isCounted(node: number): boolean {
+    const { mayOwn, isWriter, steps, window } = this.#tallies[node]
+    return !mayOwn || steps < window || (!isWriter && this.run.log.count <= maxCountedEvents)
   }
 
   /** The local state of a node, from which steps can be tried without taking them. */
@@ -96,15 +104,19 @@ export class NodeSteps {
   onMessage(node: number, envelope: number): Step {
     const owned = this.#begin(node)
     if (owned && this.#isForMachine(envelope)) return this.#received(node, owned, envelope, false)
-    return this.#cached(node, (local) => this.run.memory.model.localStates.onMessage(local, envelope))
+    return this.#cached(node, (local) => this.#onMessage(local, envelope))
   }
 
   /** Like {@link onMessage}, but it tells only whether the step is `silent`, and leaves the node as it is. */
   tryMessage(node: number, envelope: number): Step {
-    const { choices, memory } = this.run
     const owned = this.#owner(node)
     if (owned?.isTracked && this.#isForMachine(envelope)) return this.#received(node, owned, envelope, true)
-    return choices.drawn(node, memory.model.localStates.onMessage(this.interned(node), envelope))
+    return this.run.choices.drawn(node, this.#onMessage(this.interned(node), envelope))
+  }
+
+  #onMessage(local: number, envelope: number): Step {
+    const { localStates, envelopes } = this.run.memory.model
+    return localStates.onMessage(local, envelopes.lasting(envelope))
   }
 
   #isForMachine(envelope: number): boolean {
@@ -113,11 +125,11 @@ export class NodeSteps {
   }
 
   #received(node: number, owned: OwnedNode, envelope: number, isTrial: boolean): Step {
-    const { localStates, envelopes, coverage, nodes } = this.run.memory.model
-    const { event } = envelopes.all[envelope]
-    const step = this.#inPlace(node, (before) => owned.react(before, event, 'message', isTrial))
-    coverage.delivered(event.type, nodes[node].role, !step.isIgnored)
-    return this.#withOtherChoices(node, step, (local) => localStates.onMessage(local, envelope))
+    const { envelopes, coverage, nodes } = this.run.memory.model
+    const message = envelopes.all[envelope]
+    const step = this.#inPlace(node, (before) => owned.deliver(before, message, isTrial))
+    coverage.delivered(message.sent.type, nodes[node].role, !step.isIgnored)
+    return this.#withOtherChoices(node, step, (local) => this.#onMessage(local, envelope))
   }
 
   /** @param place index among the timers of the node */
@@ -135,7 +147,7 @@ export class NodeSteps {
     const takes = owned && (owned.mayTakeAnyInput || this.#asked(node, owned, event))
     const tried = (local: number) => memory.onInput(local, input)
     if (takes === undefined) return this.#cached(node, tried)
-    const step = takes ? this.#inPlace(node, (before) => owned!.react(before, event, 'input')) : undefined
+    const step = takes ? this.#inPlace(node, (before) => owned!.give(before, event)) : undefined
     return step && this.#withOtherChoices(node, step, tried)
   }
 
@@ -185,6 +197,8 @@ export class NodeSteps {
     return owned?.isOwner && !owned.hasLostTrack ? owned : undefined
   }
 
+  readonly #isOwner = (node: number): boolean => this.#tallies[node].owned !== undefined
+
   /** Lets a node own its data, if it can. */
   #owning(node: number): OwnedNode | undefined {
     const tally = this.#tallies[node]
@@ -200,7 +214,7 @@ export class NodeSteps {
     if (owner?.isTracked === isTracked) return owner
     const { chart, isSending } = localStates.all[this.interned(node)]
     if (chart?.status !== 'active' || isSending) return undefined
-    const owned = localStates.own(state[node], isTracked)
+    const owned = localStates.own(state[node], isTracked, this.#isOwner)
     tally.mayTrack &&= !owned.hasLostTrack
     if (owned.hasLostTrack) return undefined
     this.hasLiveStates = true

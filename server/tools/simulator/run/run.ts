@@ -385,7 +385,7 @@ export class Run {
     this.memory.steps++
     const chooses = step.choices !== undefined
     if (chooses) this.log.noteChoices(picksOf(step))
-    this.#coverage?.stepped(this.memory, node, this.state[node], step, kind, a, b, this.steps.isSurelyInterned(node))
+    this.#coverage?.stepped(this.memory, node, this.state[node], step, kind, a, b, this.steps.isCounted(node))
     this.timers.change(node, step.timers, this.now)
     this.#moved(node, step.next)
     this.#effects(node, step)
@@ -535,15 +535,21 @@ export class Run {
   #effects(node: number, { sent, observed, failure }: Step): void {
     const { memory, setting } = this
     if (failure) this.judging.failures[node] = failure
-    if (!this.isInOvertime) setting.watchers.causalities?.observed(node, observed, this.violate)
+    const { causalities } = setting.watchers
+    if (!this.isInOvertime)
+      causalities?.observed(
+        node,
+        observed.map((event) => memory.views.shown(event)),
+        this.violate,
+      )
     if (memory.judge.judgesSteps) memory.views.put = joined(memory.views.put, sent)
     for (const event of observed) this.ledger.observed(event, node)
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])
     for (const event of observed) {
       this.meter?.observed(event, node)
       if (setting.watchers.isNeeded) {
-        const { key } = memory.model.values.of(event)
-        setting.watchers.observe(event, memory.model.nodes[node].id, key, this.now, this.violate)
+        const { value, key } = memory.model.values.unnoted(() => memory.model.values.of(event))
+        setting.watchers.observe(value as EventObject, memory.model.nodes[node].id, key, this.now, this.violate)
         setting.watchers.watchPending(this)
       }
       if (event.type === 'respond') this.workloads.clients.get(node)?.released()

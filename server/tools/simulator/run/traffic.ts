@@ -103,7 +103,7 @@ export class Traffic {
   send(envelope: number): void {
     const { flights, links } = this
     const { memory, meter, now, isInPrefix } = this.run
-    if (memory.typeOf[envelope] === undefined) memory.register(envelope)
+    memory.register(envelope)
     const { from, to } = memory.model.envelopes.all[envelope]
     if (memory.model.envelopes.entering(envelope) === nowhere) return
     const bytes = memory.bytesOf[envelope]
@@ -156,7 +156,7 @@ export class Traffic {
   /** Sends the notice of a broken connection. It takes the latency of its link, but none of the link's faults. */
   #notify(notice: number): void {
     const { memory, meter, now } = this.run
-    if (memory.typeOf[notice] === undefined) memory.register(notice)
+    memory.register(notice)
     const { from, to } = memory.model.envelopes.all[notice]
     const slot = this.flights.add(notice, to, now)
     meter?.messages?.sent(memory.typeOf[notice], 0, from, to)
@@ -171,7 +171,7 @@ export class Traffic {
   #replace(slot: number): void {
     const { memory } = this.run
     const notice = memory.model.envelopes.replaced(this.flights.envelope[slot])
-    if (memory.typeOf[notice] === undefined) memory.register(notice)
+    memory.register(notice)
     this.flights.envelope[slot] = notice
     if (this.#latency[memory.model.envelopes.all[notice].from].unit() < 0.5) this.flights.version[slot]++
   }
@@ -286,7 +286,10 @@ export class Traffic {
     run.log.note(ActionKind.lose, run.now, flights.to[slot], run.memory.hashOf[envelope])
     // If one of two copies is lost, the other one is an ordinary message, and nothing is recorded.
     if (otherCopy !== noCopy) flights.otherCopy[otherCopy] = noCopy
-    else this.#record('lose', envelope)
+    else {
+      this.#record('lose', envelope)
+      run.memory.model.envelopes.release(envelope)
+    }
   }
 
   #removeLost(slot: number): void {
@@ -349,7 +352,7 @@ export class Traffic {
       const { from, to, sent } = old.model.envelopes.all[envelope]
       const number = fresh.model.envelopes.intern(from, to, sent)
       flights.envelope[slot] = number
-      if (fresh.typeOf[number] === undefined) fresh.register(number)
+      fresh.register(number)
     }
   }
 
@@ -511,6 +514,7 @@ export class Traffic {
     if (memory.judge.judgesSteps && otherCopy === noCopy) memory.views.taken = joined(memory.views.taken, [envelope])
     run.ledger.delivering(slot, arrival)
     run.apply(to, step, kind, envelope, 0)
+    if (otherCopy === noCopy) memory.model.envelopes.release(envelope)
   }
 
   /** Removes a message from the network, and retries the next one on its FIFO link if that was blocked behind it. */

@@ -5,7 +5,8 @@ import { isBytes, isPlainObject, untrapped } from '../../../code/objects.js'
 import { changeableWith, hasItems, isObject, partsOf } from '../identity/parts.js'
 import { changeable, fieldsOf } from '../instances/classes.js'
 import { isActor, isCollection } from '../instances/opaque.js'
-import { copyOfKeys, keysIn, watchedLike } from '../orders.js'
+import { unchangedMembers } from '../memberLists.js'
+import { copyOfKeys, hasSymbolKeys, keysIn, watchedLike } from '../orders.js'
 import { lend } from './traps.js'
 
 /**
@@ -109,6 +110,42 @@ function copyPart(owner: object, key: string | number): boolean {
   const parts = owner as Record<string | number, unknown>
   const part = parts[key]
   return typeof part !== 'object' || part === null || (parts[key] = plainCopyOf(part)) !== undefined
+}
+
+/**
+ * Like {@link plainCopyOf}, for a value that has not been interned yet.
+ * @returns `undefined` for all that interning might refuse, or treat specially
+ */
+export function strictCopyOf<T extends object>(value: T, depth = 0): T | undefined {
+  if (depth > maxStrictDepth || isOpaque(value)) return undefined
+  const isList = Array.isArray(value)
+  if (isList ? unchangedMembers(value) : Object.getPrototypeOf(value) !== Object.prototype || hasSymbolKeys(value))
+    return undefined
+  if (isList) {
+    const items: unknown[] = []
+    for (let at = 0; at < value.length; at++) {
+      const item = strictPartOf(value[at], depth)
+      if (item === notStrict || (item === undefined && !(at in value))) return undefined
+      items.push(item)
+    }
+    return items as T
+  }
+  const fields: Record<string, unknown> = {}
+  for (const key in value) {
+    const part = strictPartOf(value[key], depth)
+    if (part === notStrict || key === '__proto__') return undefined
+    fields[key] = part
+  }
+  return fields as T
+}
+
+/** It also ends the copy of a value that contains itself. */
+const maxStrictDepth = 8
+const notStrict = Symbol('not strict')
+
+function strictPartOf(part: unknown, depth: number): unknown {
+  if (typeof part === 'object') return part === null ? null : (strictCopyOf(part, depth + 1) ?? notStrict)
+  return typeof part === 'function' || typeof part === 'symbol' ? notStrict : part
 }
 
 /** A deep copy that preserves aliasing. @param isKept which objects are not copied? */

@@ -11,9 +11,8 @@ import { defer, unwind } from '../../../../../protocols/model/cleanups.js'
 import { memoize } from '../../../code/syntax.js'
 import { stateNodes, transitionsOf } from '../../../confinement/effects/stateNodes.js'
 import type { Sending } from '../../actors/system.js'
-import type { Pending } from '../../timers/timers.js'
 import { checkDelay } from '../delays.js'
-import type { LocalStepper, Retraced } from '../localStep.js'
+import type { LocalStepper } from '../localStep.js'
 import { adaptToVersion } from '../olderXState.js'
 
 /** Result of replaying a step's guard and action calls: the new context, and the step's effects. */
@@ -154,7 +153,7 @@ class CodePathRecorder {
         passed = machine.microstep(before, event, scope as never)
         return passed.at(-1)?.context as object
       }
-      if (!stepper.retrace(event, [], run)) return undefined
+      if (!stepper.retraces(event, run)) return undefined
       // XState repeats an eventless transition until nothing changes. If `enqueueActions` changed nothing here, it
       // still might with another context, so discard the code path.
       const mayGoOn = passed.at(-1) === passed.at(-2) && this.#codePath.some((step) => typeOf(step) === enqueuing)
@@ -234,7 +233,7 @@ export function contextAlong(
   context: object,
   event: EventObject,
 ): object | undefined {
-  const after = new Replayer(scope, context, event, kinds.timeless).along(userCalls)
+  const after = new Replayer(scope, context, event).along(userCalls)
   return after && after !== context && Object.getOwnPropertySymbols(after).length > 0 ? undefined : after
 }
 
@@ -270,28 +269,6 @@ export function follow(
   }
 }
 
-/**
- * Like {@link follow}, but the step may set and cancel timers.
- *
- * @param context context before the step. The active states must be those in which the code path begins.
- * @param timers timers that are pending before the step
- * @returns `undefined` if the step takes another code path, or if its result is uncertain
- */
-export function retrace(
-  stepper: LocalStepper,
-  codePath: CodePath,
-  context: object,
-  event: EventObject,
-  timers: readonly Pending[],
-): Retraced | undefined {
-  try {
-    return stepper.retrace(event, timers, (scope) => new Replayer(scope, context, event, kinds.timed).along(codePath))
-  } catch {
-    // The caller then runs the step with XState, which reports the error.
-    return undefined
-  }
-}
-
 class Replayer {
   /** If it is defined, actions on timers are described here, and not run. */
   timers: string | undefined
@@ -300,7 +277,6 @@ class Replayer {
     readonly scope: AnyActorScope,
     public context: object,
     readonly event: EventObject,
-    readonly known: ReadonlySet<string>,
   ) {}
 
   /** @returns the context after the code path; `undefined` if a guard's value or the enqueued timers differ */
@@ -331,7 +307,7 @@ class Replayer {
       return
     }
     if (action.type === 'xstate.sendTo' && this.#send(action as unknown as SendTo, args)) return
-    if (!this.known.has(action.type)) {
+    if (!kinds.timeless.has(action.type)) {
       const text = this.timers !== undefined && timerText({ action, snapshot })
       if (!text) throw new Error('An action of another kind.')
       this.timers += text
@@ -340,7 +316,7 @@ class Replayer {
     // Only `enqueueActions` reads the context of the snapshot, because its `check` evaluates guards.
     const now = action.type === enqueuing ? { ...snapshot, context } : snapshot
     const resolved = action.resolve(scope, now, args, undefined, action, extra)
-    if (snapshot && (action.type === 'xstate.raise' || action.type === 'xstate.sendTo')) {
+    if (snapshot && action.type === 'xstate.sendTo') {
       checkDelay(snapshot.machine, resolved[1] as never)
     }
     action.execute?.(scope, resolved[1])
