@@ -36,16 +36,13 @@ export const stalling = (): never =>
   new Proxy(() => {}, { get: (_, key) => (typeof key === 'symbol' ? undefined : stalling()), apply: stalling }) as never
 
 /** Runs the user's code. @throws the first refusal that arises in it, whatever that code has done about it */
-export function heedingRefusals<T>(work: () => T): T {
+export function heedingRefusals<T, A = undefined>(work: (argument: A) => T, argument?: A): T {
   const outer = noted.first
   noted.first = undefined
   noted.depth++
-  const level = defer(() => {
-    noted.first = outer
-    noted.depth--
-  })
+  const level = defer(outer ? () => stopHeeding(outer) : stopHeeding)
   try {
-    const result = work()
+    const result = work(argument as A)
     if (noted.first) throw noted.first
     return result
   } catch (error) {
@@ -53,6 +50,11 @@ export function heedingRefusals<T>(work: () => T): T {
   } finally {
     unwind(level)
   }
+}
+
+function stopHeeding(outer?: Error): void {
+  noted.first = outer
+  noted.depth--
 }
 
 export const isMarkedRefusal = (error: unknown): boolean => error instanceof Error && mark in error

@@ -6,6 +6,7 @@
 import type { ActionArgs, EventObject, MachineContext, ParameterizedObject } from 'xstate'
 import { hiddenField } from '../hiddenField.js'
 import { refusal } from '../refusal.js'
+import { isLight } from './letters.js'
 
 /** Parameters of an action, if it has any. */
 export type Params = ParameterizedObject['params'] | undefined
@@ -51,6 +52,7 @@ const origin = Symbol.for('protocol-notebook.origin')
 
 /** Tags an action with the call that created it, and returns the action. */
 export function madeBy<A extends object>(creator: string, action: A, message?: unknown): A {
+  if (isLight(action)) return action
   // Only the engine has the runtime.
   if (Reflect.get(globalThis, runtimeOfEngine)?.isInUserCode()) {
     const advice = 'A handler reaches another node by calling a service, and a method only by its result.'
@@ -67,6 +69,7 @@ const given = hiddenField<Given>()
 
 /** Records all that the functions in an action have from the author, so that no check has to read their closures. */
 export function closingOver<A extends object>(values: Given, action: A): A {
+  if (isLight(action)) return action
   const { to, event, collect } = action as Record<string, object | undefined>
   for (const code of [to, event, collect]) if (code) given.set(code, values)
   return action

@@ -3,9 +3,10 @@
  * does what XState would make of the action. Inside `enqueueActions`, a compiled step gets little more than the letter,
  * because building one of XState's actions costs more than the rest of a step.
  */
-import type { EventObject } from 'xstate'
+import type { ActionArgs, EventObject, MachineContext } from 'xstate'
 import { hiddenField } from '../hiddenField.js'
-import type { Args } from './action.js'
+
+type Args = ActionArgs<MachineContext, EventObject, EventObject>
 
 /** Takes what a step sends and emits. */
 export interface Outbox {
@@ -27,14 +28,25 @@ interface LightAction {
 
 // These are hidden, because a check treats the variables that a function captures as part of the protocol.
 const letters = hiddenField<Letter>()
-const isCollecting = hiddenField<boolean>()
 
-/** Says whether a compiled step is inside the function of an `enqueueActions`. */
-export const setCollecting = (isOn: boolean): void => isCollecting.set(isCollecting, isOn)
+class Switch {
+  #isOn = false
+
+  get isOn(): boolean {
+    return this.#isOn
+  }
+
+  turn(isOn: boolean): void {
+    this.#isOn = isOn
+  }
+}
+
+/** On while a compiled step is inside the function of an `enqueueActions`. */
+export const collecting = new Switch()
 
 /** An action with a letter. @param make builds the action that XState runs */
 export function withLetter(letter: Letter, make: () => object): object {
-  if (isCollecting.get(isCollecting)) {
+  if (collecting.isOn) {
     const light = (() => {}) as LightAction
     light.resolve = resolveLight
     light.letter = letter
@@ -51,6 +63,9 @@ function resolveLight(_scope: unknown, snapshot: unknown, _args: unknown, _param
   return [snapshot, undefined, [light.make()]] as const
 }
 
+/** Such an action has no functions of XState, and no statechart shows it. */
+export const isLight = (action: object): boolean => (action as LightAction).resolve === resolveLight
+
 /** `undefined` for any other action, and for a copy, whose functions may have been replaced. */
-export const letterOf = (action: { readonly resolve?: unknown }): Letter | undefined =>
-  action.resolve === resolveLight ? (action as LightAction).letter : letters.get(action)
+export const letterOf = (action: object): Letter | undefined =>
+  isLight(action) ? (action as LightAction).letter : letters.get(action)

@@ -82,16 +82,16 @@ export interface RespondOptions<C extends MachineContext, X extends EventObject,
 
 function observing<C extends MachineContext, X extends EventObject, P extends Params, E extends EventObject>(
   type: 'invoke' | 'respond',
-  key: 'operation' | 'result',
   value: unknown,
   { process, failed }: RespondOptions<C, X, E>,
 ): KitAction<C, X, P, E> {
-  const observation = (args: Args) => ({
-    type,
-    [key]: evaluated(value, args),
-    ...(process !== undefined && { process: evaluated<unknown>(process, args) }),
-    ...(Boolean(evaluated<unknown>(failed, args)) && { failed: true }),
-  })
+  const observation = (args: Args) => {
+    const given = evaluated(value, args)
+    const event: AnyEventObject = type === 'invoke' ? { type, operation: given } : { type, result: given }
+    if (process !== undefined) event.process = evaluated<unknown>(process, args)
+    if (evaluated<unknown>(failed, args)) event.failed = true
+    return event
+  }
   const action = withLetter(
     (outbox, args) => outbox.emit(observation(args)),
     () => closingOver({ value, process, failed }, emit(observation)),
@@ -117,7 +117,7 @@ export const invoke = <
 >(
   operation: Expression<C, X, E, Plain>,
   of: OfProcess<C, X, E> = {},
-): KitAction<C, X, P, E> => observing('invoke', 'operation', operation, of)
+): KitAction<C, X, P, E> => observing('invoke', operation, of)
 
 /**
  * An action that records the response to the last operation that the process invoked, for `linearizable(spec)` and the
@@ -136,4 +136,4 @@ export const respond = <
 >(
   result?: Expression<C, X, E, Plain>,
   of: RespondOptions<C, X, E> = {},
-): KitAction<C, X, P, E> => observing('respond', 'result', result, of)
+): KitAction<C, X, P, E> => observing('respond', result, of)

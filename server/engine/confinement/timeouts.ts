@@ -36,11 +36,11 @@ let runner: { readonly context: Context; readonly script: Script } | undefined
 export const hasTimeout = (): boolean => isTimed
 
 /** Marks a step of a machine or the evaluation of a predicate, for {@link TimedOut.isStuck}. */
-export function asUserCode<T>(work: () => T): T {
-  if (!isTimed || calledAt > 0) return work()
+export function asUserCode<T, A = undefined>(work: (argument: A) => T, argument?: A): T {
+  if (!isTimed || calledAt > 0) return work(argument as A)
   calledAt = now()
   try {
-    return work()
+    return work(argument as A)
   } finally {
     calledAt = 0
   }

@@ -60,6 +60,8 @@ export class Coverage {
   readonly #delivered = new Map<string, boolean>()
   /** Types of the delivered messages, by the role of the receiver. */
   readonly #received = new Map<string, Set<string>>()
+  /** By type of message: a role that has handled it, so that there is nothing more to note. */
+  readonly #latestHandlers = new Map<string, string>()
   readonly #occurred = new Set<string>()
 
   /** Copy of a machine that records the evaluations of its named guards. */
@@ -170,6 +172,8 @@ export class Coverage {
   }
 
   delivered(type: string, role: string, handled: boolean): void {
+    if (this.#latestHandlers.get(type) === role) return
+    if (handled) this.#latestHandlers.set(type, role)
     // A service needs this method only if a connection can hold something.
     const isOptional = type === 'disconnected' && kindOf(this.#machines.get(role)!).isGenerated
     this.#delivered.set(type, handled || isOptional || (this.#delivered.get(type) ?? false))

@@ -31,7 +31,7 @@ export { knows } from './actors/routing.js'
 export { actorsBeyondBound, actorsOf, treeOf } from './actors/tree.js'
 export { firstOutcome, hasTooManyOutcomes } from './choices/everyOutcome.js'
 export { indexIn, outcomeIn, withOutcome } from './choices/operands.js'
-export { outcomeOf, outcomesOf, pickedAtOnce, picksOf } from './choices/outcomes.js'
+export { outcomeOf, outcomesOf, PickingAtOnce, picksOf } from './choices/outcomes.js'
 export {
   anyNumber,
   following,
@@ -108,6 +108,7 @@ export { distinctRandom, generateId } from './ids/formats.js'
 export { callCarriersOf, idModeOf, withCallCarriers, withIds } from './ids/modes.js'
 export { Linearizations, unexplained } from './linearizability/linearizations.js'
 export { type Recorded, Sequential } from './linearizability/sequential.js'
+export { isFlat } from './locals/identityChecks.js'
 export type { AsyncStep } from './locals/localStates.js'
 export { haveMadeIds, type Node, skippedWarnings } from './locals/nodes.js'
 export { mayOwnData, type OwnedNode } from './locals/ownedNode.js'

@@ -23,6 +23,8 @@ export interface CellCost {
   /** Only if the call returns the report of a simulation. */
   readonly events?: number
   readonly latency?: number
+  /** Of the first run. */
+  readonly hash?: string
 }
 
 const cellOf = ({ model, names, call, warmUp }: Work, folder: string, costFile: string): string => `
@@ -31,13 +33,14 @@ import { simulate } from 'protocol-notebook'
 import { ${names} } from ${JSON.stringify(relative(folder, join(builds[0], `${model}.protocol.md`)))}
 ${warmUp ? `await ${warmUp}` : ''}
 const before = process.cpuUsage()
-const { statistics, metrics } = await ${call}
+const { statistics, metrics, runs } = await ${call}
 const { user, system } = process.cpuUsage(before)
 writeFileSync(${JSON.stringify(costFile)}, JSON.stringify({
   seconds: (user + system) / 1e6,
   peakBytes: 1024 * process.resourceUsage().maxRSS,
   events: statistics?.events,
   latency: metrics?.['latency mean']?.mean,
+  hash: runs?.[0]?.hash,
 }))
 `
 

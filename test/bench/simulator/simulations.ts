@@ -1,4 +1,5 @@
 /** The part `simulations`: what an event costs, how costs grow, and the time of published results. */
+import assert from 'node:assert/strict'
 import type { RatioGoals } from '../checks/against.js'
 import { builds, isSelected } from '../checks/arguments.js'
 import { printHeader, printRow } from '../checks/table.js'
@@ -20,12 +21,11 @@ const gossip = (nodes: number): Work => ({
   call: `simulate(gossip(${nodes}), load(30_000))`,
 })
 
-const ticketsMs = 120_000
-const tickets: Work = {
+const tickets = (seconds: number): Work => ({
   model: 'test/models/speed/tickets',
   names: 'busy, load',
-  call: `simulate(busy, { ...load(${ticketsMs}), only: ['answered'] })`,
-}
+  call: `simulate(busy, { ...load(${1000 * seconds}), only: ['answered'] })`,
+})
 
 type Cost = Pick<CellCost, 'seconds' | 'events'>
 
@@ -43,29 +43,38 @@ function tenTimes(small: Work, large: Work, must: number): string[] {
   return [own, `a tenth: ${other}`, `times the time: ${atMost(after.seconds / before.seconds, { must, aim: 10 })}`]
 }
 
+function againstSimPy(seconds: number, goals: RatioGoals): string[] {
+  const [own, peer] = [cellCost(tickets(seconds)), ticketsInSimPy(1000 * seconds)]
+  const text = (cost: Cost & Pick<CellCost, 'latency'>) => `${costText(cost)}, latency ${cost.latency?.toFixed(1)} ms`
+  if (!peer) return [text(own), '`python3` cannot import `simpy`', '']
+  return [text(own), `${peer.version}: ${text(peer)}`, `times the time: ${atMost(own.seconds / peer.seconds, goals)}`]
+}
+
+/** @param goals for the ratio of the speeds, against release 0.7.0 */
+function againstOtherBuild(work: Work, own: CellCost, goals: Partial<RatioGoals> | undefined): string[] {
+  if (!builds[1]) return ['', '']
+  const other = cellCost(work, builds[1])
+  assert.equal(own.hash, other.hash, 'the builds simulate different runs')
+  return [`${builds[1]}: ${costText(other)}`, `times as fast: ${atLeast(other.seconds / own.seconds, goals)}`]
+}
+
 const rows: Record<string, () => string[]> = {
   'raft-load'() {
     const own = cellCost(raftLoad(60))
-    if (!builds[1]) return [costText(own), '', '']
-    const other = cellCost(raftLoad(2), builds[1])
-    const ratio = atLeast(microsPerEvent(other) / microsPerEvent(own), { must: 30, aim: 100 })
-    return [costText(own), `${builds[1]}, for 2 s: ${costText(other)}`, `times as fast: ${ratio}`]
+    return [costText(own), ...againstOtherBuild(raftLoad(60), own, { must: 2.5, aim: 5 })]
   },
   'ten-times-duration': () => tenTimes(raftLoad(12), raftLoad(120), 12),
   'ten-times-nodes': () => tenTimes(gossip(500), gossip(5000), 15),
-  guide() {
-    const [own, peer] = [cellCost(tickets), ticketsInSimPy(ticketsMs)]
-    const text = (cost: Cost & Pick<CellCost, 'latency'>) => `${costText(cost)}, latency ${cost.latency?.toFixed(1)} ms`
-    if (!peer) return [text(own), '`python3` cannot import `simpy`', '']
-    const ratio = atMost(own.seconds / peer.seconds, { must: 3, aim: 1 })
-    return [text(own), `${peer.version}: ${text(peer)}`, `times the time: ${ratio}`]
-  },
+  'guide-long': () => againstSimPy(1200, { must: 1, aim: 0.4 }),
+  'guide-short': () => againstSimPy(120, { must: 4, aim: 2 }),
 }
 
 interface LargeRow {
   readonly work: Work
   /** In Y. */
   readonly goals?: Partial<RatioGoals>
+  /** See {@link againstOtherBuild}. */
+  readonly speedUp?: RatioGoals
   readonly maxGigabytes?: number
 }
 
@@ -76,11 +85,12 @@ const paper = (notebook: string, name: string, args: string): Work => ({
 })
 
 const goals = { must: 2, aim: 0.3 }
+const speedUp = { must: 1.5, aim: 4 }
 const largeRows: Record<string, LargeRow> = {
-  'paper-backoff': { work: paper('backoff-and-jitter', 'contend', '[100], 100'), goals },
-  'paper-election': { work: paper('raft-election-times', 'elect', '[1, 2]'), goals },
-  'paper-retry-storm': { work: paper('metastable-retries', 'serve', '[280], 60_000, true'), goals },
-  'paper-multi-paxos': { work: paper('multi-paxos-leader', 'saturate', '9'), goals },
+  'paper-backoff': { work: paper('backoff-and-jitter', 'contend', '[100], 100'), goals, speedUp },
+  'paper-election': { work: paper('raft-election-times', 'elect', '[1, 2]'), goals, speedUp },
+  'paper-retry-storm': { work: paper('metastable-retries', 'serve', '[280], 60_000, true'), goals, speedUp },
+  'paper-multi-paxos': { work: paper('multi-paxos-leader', 'saturate', '9'), goals, speedUp: { must: 1.8, aim: 5 } },
   'paper-two-choices': { work: paper('two-choices', 'balance', '2, [0.9], 10_000_000') },
   'gossip-10000': { work: gossip(10_000), goals: { must: 2 }, maxGigabytes: 1 },
 }
@@ -96,10 +106,12 @@ printSmallSteps()
 if (large.length > 0) {
   const y = yardstick()
   if (!y) console.log('Install spin and gcc to measure Y. Without it, the goals cannot be judged.')
-  printHeader('Simulations at the size of a paper.', ['work', 'cost', 'in Y', 'peak memory in GB'])
-  for (const [name, { work, goals, maxGigabytes }] of large) {
+  const columns = ['work', 'cost', 'in Y', 'peak memory in GB', 'against', 'ratio']
+  printHeader('Simulations at the size of a paper.', columns)
+  for (const [name, { work, goals, speedUp, maxGigabytes }] of large) {
     const cost = cellCost(work)
     const memory = atMost(cost.peakBytes / 1e9, maxGigabytes ? { must: maxGigabytes } : {})
-    printRow([`\`${name}\``, costText(cost), y ? atMost(cost.seconds / y, goals) : '', memory])
+    const inY = y ? atMost(cost.seconds / y, goals) : ''
+    printRow([`\`${name}\``, costText(cost), inY, memory, ...againstOtherBuild(work, cost, speedUp)])
   }
 }

@@ -23,7 +23,7 @@ const rows: Record<string, Work> = {
   'raft-heartbeats': { kind: 'raft', nodes: 5, duration: 4 * 3_600_000 },
 }
 
-/** For the ratio of the speeds, against release 0.6.0. */
+/** For the ratio of the speeds, against release 0.7.0. */
 const goalsOf = ({ kind }: Work): Partial<RatioGoals> => (kind === 'raft' ? { must: 1 } : { must: 1.5, aim: 4 })
 
 function measured(build: string, { kind, nodes, duration }: Work): Speed {

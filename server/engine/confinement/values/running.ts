@@ -72,7 +72,7 @@ export function during<K extends keyof RunningStep, T>(field: K, value: RunningS
 /** Marks the start of a new run of a machine's guards and actions. */
 export function nextRun(): void {
   running.run++
-  running.actions = []
+  if (running.actions.length > 0) running.actions = []
   running.fixedDraws = 0
 }
 

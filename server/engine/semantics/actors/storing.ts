@@ -19,9 +19,9 @@ import { type ActorState, type ChartState, isStoredRef, type StoredChildren, typ
 export interface WithRefs {
   readonly snapshot: AnyMachineSnapshot
   readonly timers: readonly Pending[]
-  readonly timersSet: Timer[]
+  readonly timersSet: readonly Timer[]
   readonly sent: readonly { readonly event: EventObject }[]
-  readonly observed: EventObject[]
+  readonly observed: readonly EventObject[]
   readonly synced: object | undefined
   readonly savePoints?: readonly SavePoint[] | undefined
 }

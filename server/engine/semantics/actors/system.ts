@@ -96,15 +96,15 @@ export class NodeSystem {
     this.parent = logics.parent === undefined ? undefined : Object.freeze({ ...standIn(logics.parent), send })
   }
 
-  /** Begins a step. @param timers timers that are pending before it */
+  /** Begins a step. A list that is still empty serves again. @param timers those that are pending before it */
   reset(timers: readonly Pending[]): void {
     this.event = undefined
-    this.sent = []
-    this.observed = []
-    this.timersSet = []
-    this.cancelled = []
-    this.timers = timers.slice()
-    this.transitions = []
+    if (this.sent.length > 0) this.sent = []
+    if (this.observed.length > 0) this.observed = []
+    if (this.timersSet.length > 0) this.timersSet = []
+    if (this.cancelled.length > 0) this.cancelled = []
+    if (this.timers.length + timers.length > 0) this.timers = timers.slice()
+    if (this.transitions.length > 0) this.transitions = []
     this.handled = undefined
     this.#cycles.reset()
     this.children.clear()
@@ -132,7 +132,7 @@ export class NodeSystem {
 
   perform(effect: Effect): void {
     const { self } = this.root
-    if (effect.kind === 'send') this.#relay(self, this.#standInFor(effect.to)!, effect.event)
+    if (effect.kind === 'send') this.#post(effect)
     else if (effect.kind === 'emit') this.observed.push(effect.event)
     else if (effect.kind === 'cancel') this.#cancel(String(effect.id))
     else this.#schedule(self, self, timerOf(effect.event, effect.delay, effect.id))
@@ -145,6 +145,11 @@ export class NodeSystem {
     for (const transition of transitions) this.transitions.push(transition)
     countMicrostep()
     this.#cycles.note(snapshot, transitions)
+  }
+
+  #post({ to, event }: Sending): void {
+    if (this.children.all.length > 0) this.#relay(this.root.self, this.#standInFor(to)!, event)
+    else if (!this.root.isLate(event)) this.#send(to, event)
   }
 
   #standInFor(id: NodeId): object | undefined {

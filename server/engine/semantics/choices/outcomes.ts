@@ -124,11 +124,33 @@ class StepOutcomes implements Outcomes {
   }
 }
 
-/** Runs a step that cannot run twice, and lets `picker` make its choices. `silent` then speaks of this outcome alone. */
-export function pickedAtOnce(make: () => Step, picker: Picker): Step {
-  const tape = new Tape(picker)
-  const result = tape.play(make)
-  return tape.choices.length > 0 ? stepOf({ result, choices: tape.choices }, result.silent) : result
+/** Runs steps that cannot run twice, and lets a picker make their choices. `silent` then speaks of one outcome alone. */
+export class PickingAtOnce {
+  /** It serves all steps until one of them chooses. */
+  #tape: Tape
+  #outer: Chooser | undefined
+  readonly #restore = (): void => {
+    running.chooser = this.#outer
+  }
+
+  constructor(readonly picker: Picker) {
+    this.#tape = new Tape(picker)
+  }
+
+  take(make: (before: number) => Step, before: number): Step {
+    if (this.#tape.choices.length > 0) this.#tape = new Tape(this.picker)
+    const tape = this.#tape
+    tape.reopen()
+    this.#outer = running.chooser
+    running.chooser = tape
+    const level = defer(this.#restore)
+    try {
+      const result = make(before)
+      return tape.choices.length > 0 ? stepOf({ result, choices: tape.choices }, result.silent) : result
+    } finally {
+      unwind(level)
+    }
+  }
 }
 
 /** One step for each outcome if the step calls `choose()` or `toss()`; otherwise just the step itself. */

@@ -1,6 +1,7 @@
 /** Messages between nodes that own their data. They seldom recur, so they are copied and not interned. */
 import type { EventObject } from 'xstate'
 import { plainCopyOf, strictCopyOf } from '../../confinement/values/inPlace/copies.js'
+import { isFlat } from '../locals/identityChecks.js'
 import type { Envelope } from './network.js'
 
 /** Its id is used again after `Envelopes.release`, so nothing may be cached by that. */
@@ -24,7 +25,10 @@ export class PassingEnvelope implements Envelope {
 
   /** A new copy each time, which the reader may change. */
   get event(): EventObject {
-    const event: EventObject & { from?: string } = plainCopyOf(this.sent) ?? strictCopyOf(this.sent)!
+    const { sent } = this
+    const event: EventObject & { from?: string } = isFlat(sent)
+      ? Object.assign({}, sent)
+      : (plainCopyOf(sent) ?? strictCopyOf(sent)!)
     event.from = this.sender
     return event
   }

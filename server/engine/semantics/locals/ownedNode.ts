@@ -81,6 +81,12 @@ export class OwnedNode {
     return this.#tracked?.isComplete === false
   }
 
+  /** Does it take the short path? Only children, a journal and a crash between sends need to see untouched timers. */
+  get isShort(): boolean {
+    const { stepper, breaksOff } = this.maker.nodes[this.#node]
+    return this.isOwner && !this.#tracked && !breaksOff && !stepper.logics!.areUsed
+  }
+
   /** A local state that shows the node as it is now. @param before the one that has shown it so far */
   shown(before: number): number {
     return this.maker.table.live(this.#node, this.#snapshot, this.#timers, this.#input, before)
@@ -182,11 +188,9 @@ export class OwnedNode {
   }
 
   #take(before: number, event: EventObject, source: Source, isTrial: boolean): Step {
-    const { maker } = this
-    const { stepper, breaksOff } = maker.nodes[this.#node]
+    const { maker, isShort } = this
+    const { stepper } = maker.nodes[this.#node]
     const tracked = this.#tracked
-    // Only children, a journal and a crash between sends need to see the timers that a step leaves alone.
-    const isShort = !tracked && !breaksOff && !stepper.logics!.areUsed
     maker.setClock(this.#node, this.#timers)
     maker.runs.counts()
     tracked?.begin()
@@ -215,8 +219,7 @@ export class OwnedNode {
       return maker.values.unnoted(() => this.#record(before, { ...step, timers }, false))
     }
     const { sent, observed, observations } = maker.ownedOutputs(this.#node, step, this.isOtherOwner)
-    const transitions = maker.effects.sharedList(step.transitions)
-    maker.coverage.took(transitions)
+    const transitions = maker.effects.sharedList(step.transitions, maker.coverage)
     const timers = after.change
     const silent = timers === noChange && sent.length + observed.length === 0 && this.#hasKeptData(step)
     this.#snapshot = snapshot
@@ -239,8 +242,7 @@ export class OwnedNode {
       ? maker.outputs(this.#node, step)
       : maker.ownedOutputs(this.#node, step, this.isOtherOwner)
     const { handled } = step
-    const transitions = maker.effects.sharedList(step.transitions)
-    maker.coverage.took(transitions)
+    const transitions = maker.effects.sharedList(step.transitions, maker.coverage)
     const silent = !writes?.hasEffect && this.#isSilent(step)
     if (this.#tracked && (silent || isTrial)) {
       this.#tracked.rewind()

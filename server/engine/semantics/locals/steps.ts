@@ -161,13 +161,19 @@ export class AllEffects {
     return this.#known.size
   }
 
-  /** One list for all equal lists of transitions. */
-  sharedList(transitions: readonly AnyTransition[]): readonly AnyTransition[] {
+  /** One list for all equal lists of transitions. @param coverage is told of those that are new */
+  sharedList(
+    transitions: readonly AnyTransition[],
+    coverage: { took(transitions: readonly AnyTransition[]): void },
+  ): readonly AnyTransition[] {
     let known = this.#lists
     for (const transition of transitions) {
-      const { list, longer } = known
-      if (!longer.has(transition)) longer.set(transition, { list: [...list, transition], longer: new Map() })
-      known = longer.get(transition)!
+      let next = known.longer.get(transition)
+      if (!next) {
+        known.longer.set(transition, (next = { list: [...known.list, transition], longer: new Map() }))
+        coverage.took(next.list)
+      }
+      known = next
     }
     return known.list
   }

@@ -49,12 +49,12 @@ import { type Action, runAction } from './runAction.js'
 
 /** Effects of a local step, apart from the new snapshot. All lists are in order. */
 export interface Effects {
-  readonly sent: Sending[]
-  readonly observed: EventObject[]
-  readonly timersSet: Timer[]
+  readonly sent: readonly Sending[]
+  readonly observed: readonly EventObject[]
+  readonly timersSet: readonly Timer[]
   /** Timers that are pending after the step. */
   readonly timers: readonly Pending[]
-  readonly transitions: AnyTransition[]
+  readonly transitions: readonly AnyTransition[]
   /**
    * True if a transition was enabled for the event itself. As in XState's `can`, a transition without target and
    * actions does not count.
@@ -133,6 +133,8 @@ export class LocalStepper {
   /** True while only children are running. The machine then processes an event immediately. */
   #isIdle = false
   #owner: Owner | undefined
+  /** The timer whose event the step takes, if any. */
+  #fired: Timer | undefined
   #synced: object | undefined
   #savePoints: SavePoint[] | undefined
   /** Has any step synced explicit storage more than once? */
@@ -326,11 +328,15 @@ export class LocalStepper {
 
   #heedingStep(given: StepInput, fired: Timer | undefined): LocalStep {
     try {
-      return asUserCode(() => heedingRefusals(() => this.#step(given, fired)))
+      this.#fired = fired
+      return asUserCode(this.#heeding, given)
     } catch (error) {
       return this.#hung(error, () => given.snapshot, given.timers)
     }
   }
+
+  readonly #heeding = (given: StepInput): LocalStep => heedingRefusals(this.#stepping, given)
+  readonly #stepping = (given: StepInput): LocalStep => this.#step(given, this.#fired)
 
   #step(given: StepInput, fired: Timer | undefined): LocalStep {
     workDone.xstateRuns++
@@ -560,12 +566,12 @@ export class LocalStepper {
     const [synced, savePoints, turned] = [this.#synced, this.#savePoints, running.clockTurned]
     const step: LocalStep = {
       snapshot,
-      sent,
-      observed,
-      timersSet,
-      cancelled,
-      timers,
-      transitions,
+      sent: kept(sent),
+      observed: kept(observed),
+      timersSet: kept(timersSet),
+      cancelled: kept(cancelled),
+      timers: kept(timers),
+      transitions: kept(transitions),
       handled,
       synced,
       savePoints,
@@ -636,7 +642,7 @@ export class LocalStepper {
       sent: [],
       observed: [],
       timersSet: [],
-      timers: afterTheEnd(this.#system.timers),
+      timers: kept(afterTheEnd(this.#system.timers)),
       transitions,
       handled: true,
       synced: undefined,
@@ -645,6 +651,11 @@ export class LocalStepper {
     }
   }
 }
+
+const none: readonly never[] = []
+
+/** The next step may fill an empty list of the system. */
+const kept = <T>(list: readonly T[]): readonly T[] => (list.length > 0 ? list : none)
 
 function refuseActor(): never {
   throw new ImpureError(`it spawns an actor. ${onlyNodes}`)

@@ -67,6 +67,7 @@ export class OwnedTimers {
     fired: number | undefined,
     { cancelled = [], timersSet, timers }: TimerRecord,
   ): { readonly timers: readonly NamedTimer[]; readonly change: TimerChange } | undefined {
+    if (fired === undefined && cancelled.length + timersSet.length === 0) return { timers: before, change: noChange }
     const taken = fired === undefined ? [] : [fired]
     for (const id of cancelled) {
       const place = placeFor(before, id)

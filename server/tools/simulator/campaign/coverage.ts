@@ -1,6 +1,6 @@
 /** Coverage of all runs together. Runs are added in their order. */
 
-import { getOrMake, sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/wire/collections.js'
 import type { CoverageReport, Covered } from '../../../common/wire/simulation/campaign.js'
 import { branchText } from '../../../common/wire/text/transitions.js'
 import { stateText } from '../../../common/wire/text/values.js'
@@ -212,7 +212,8 @@ export class RunCoverage {
     // The shape of a live local state does not tell its timers.
     const cause = kind === ActionKind.timer && !isLive ? b : eventOf(memory, before, kind, a, b)
     const key = step.transitions.length > 0 || isLive ? step.transitions : step.effects
-    const known = getOrMake(this.#knownSteps, key, () => [])
+    let known = this.#knownSteps.get(key)
+    if (!known) this.#knownSteps.set(key, (known = []))
     const to = all[step.next].shape.number
     if (up)
       for (const other of known)

@@ -6,7 +6,7 @@ import {
   anyNumber,
   isShownNumber,
   type Picker,
-  pickedAtOnce,
+  PickingAtOnce,
   type Step,
   shownOption,
 } from '../../../engine/semantics/index.js'
@@ -20,6 +20,9 @@ export class Choices {
   wanted: readonly JsonValue[] | undefined
   /** Each node's random stream, created lazily because most machines never choose. */
   readonly #streams: Random[] = []
+  readonly #atOnce = new PickingAtOnce((...choice) => this.#picker(this.#node, this.wanted)(...choice))
+  /** The node whose step is being drawn at once. */
+  #node = 0
 
   /** @param atStart as {@link wanted}, for the first step of each node */
   constructor(
@@ -33,8 +36,9 @@ export class Choices {
   }
 
   /** Takes a step that cannot be tried first, and draws its choices as they come. */
-  drawnAtOnce(node: number, take: () => Step): Step {
-    return pickedAtOnce(take, (...choice) => this.#picker(node, this.wanted)(...choice))
+  drawnAtOnce(node: number, take: (before: number) => Step, before: number): Step {
+    this.#node = node
+    return this.#atOnce.take(take, before)
   }
 
   /** Draws the choices of a node's first step. */

@@ -34,6 +34,7 @@ interface Claim {
 
 /** A deadline in a run. */
 interface Waiting extends Claim {
+  isOpen: boolean
   /** Start of the current wait; `undefined` if there is none. */
   since: number | undefined
   /** The value that must not change; `undefined` until the deadline is reached. */
@@ -54,8 +55,8 @@ export class Deadlines {
   /** Conditions of the deadlines. They come first in {@link StepCache.conditions}. */
   readonly conditions: Condition[] = []
   readonly claims: Claim[] = []
-  /** Progress of each deadline that is not decided yet. */
-  #open = new Set<Waiting>()
+  /** Progress of each deadline. */
+  #waiting: readonly Waiting[] = []
   #isInOvertime = false
 
   constructor(protocol: Protocol, { deadlines = {}, liveness }: SimulationOptions) {
@@ -77,11 +78,18 @@ export class Deadlines {
     }
   }
 
+  /** Must some condition last? Then a judgement depends on its time. */
+  get mustAnyLast(): boolean {
+    return this.claims.some(mustLast)
+  }
+
   /** Starts the deadlines of a new run. */
   start(run: Moments): void {
     this.#isInOvertime = false
-    this.#open = new Set(this.claims.map((claim) => ({ ...claim, since: undefined })))
-    for (const waiting of this.#open) {
+    this.#waiting = this.claims.map(({ name, time, until, whenever, mode }) => {
+      return { name, time, until, whenever, mode, since: undefined, isOpen: true }
+    })
+    for (const waiting of this.#waiting) {
       const { mode, time } = waiting
       if (mustLast(waiting)) run.later(time, () => this.#check(waiting, run))
       else if (mode !== 'each') this.#wait(waiting, run)
@@ -91,20 +99,21 @@ export class Deadlines {
   /** From now on, only the waits that have begun are judged. */
   startOvertime(): void {
     this.#isInOvertime = true
-    this.#open = new Set([...this.#open].filter(isWaiting))
+    this.#close((each) => !isWaiting(each))
   }
 
   /** Is some deadline still to come? */
   get isWaiting(): boolean {
-    for (const each of this.#open) if (isWaiting(each) && Number.isFinite(each.time)) return true
+    for (const each of this.#waiting) if (each.isOpen && isWaiting(each) && Number.isFinite(each.time)) return true
     return false
   }
 
   /** Checks the deadlines in a state. @param holds value of a condition in the state; 0 or false if it does not hold */
   judge(run: Moments, holds: (condition: number) => boolean | number): void {
     this.#holds = holds
-    for (const waiting of this.#open) {
-      const { mode, until, whenever, time } = waiting
+    for (const waiting of this.#waiting) {
+      const { mode, until, whenever, time, isOpen } = waiting
+      if (!isOpen) continue
       const is = holds(until)
       if (mode === 'for ever') {
         if (!is && run.now >= time) this.#fail(waiting, run)
@@ -114,7 +123,7 @@ export class Deadlines {
         else waiting.kept = is
       } else if (is) {
         waiting.since = undefined
-        if (mode === 'once' || this.#isInOvertime) this.#open.delete(waiting)
+        if (mode === 'once' || this.#isInOvertime) waiting.isOpen = false
       } else if (waiting.since === undefined && (mode === 'again' || (whenever !== undefined && holds(whenever)))) {
         this.#wait(waiting, run)
       }
@@ -126,22 +135,26 @@ export class Deadlines {
    * open, because overtime can only refute it.
    */
   openAt(end: number): string[] {
-    return [...this.#open]
-      .filter((each) => (mustLast(each) ? each.time > end : isWaiting(each)))
+    return this.#waiting
+      .filter((each) => each.isOpen && (mustLast(each) ? each.time > end : isWaiting(each)))
       .map(({ name }) => name)
   }
 
   #holds: (condition: number) => boolean | number = () => true
 
+  #close(which: (each: Waiting) => boolean): void {
+    for (const each of this.#waiting) if (which(each)) each.isOpen = false
+  }
+
   #wait(waiting: Waiting, run: Moments): void {
     const since = (waiting.since = run.now)
     run.later(run.now + waiting.time, () => {
-      if (waiting.since === since && this.#open.has(waiting)) this.#fail(waiting, run)
+      if (waiting.since === since && waiting.isOpen) this.#fail(waiting, run)
     })
   }
 
   #check(waiting: Waiting, run: Moments): void {
-    if (!this.#open.has(waiting) || run.now < waiting.time) return
+    if (!waiting.isOpen || run.now < waiting.time) return
     waiting.isDue = true
     const value = this.#holds(waiting.until)
     if (!value) this.#fail(waiting, run)
@@ -152,7 +165,7 @@ export class Deadlines {
   #fail(waiting: Waiting, run: Moments): void {
     const { name, mode, time: limit, kept, since = 0 } = waiting
     // The first instance of a `forEach` that misses its deadline decides the property.
-    for (const each of this.#open) if (each.name === name) this.#open.delete(each)
+    this.#close((each) => each.name === name)
     const time = (micros: number) => moment(toMillis(micros))
     const text = {
       'for ever': `It had to stay true from ${time(limit)} on, but it was false.`,

@@ -66,6 +66,8 @@ export class Judging {
   #newConfigurations = 0
   readonly #judges: boolean
   readonly #hasConditions: boolean
+  /** False if something goes by the time or the number of judgements. */
+  readonly #mayRest: boolean
   /** See `Left`. Only if steps are judged. */
   readonly #left = new Map<number, number>()
   readonly #triggers: ((condition: number, holds: boolean) => void)[] = []
@@ -73,7 +75,8 @@ export class Judging {
   #unavailableSince: number | undefined
 
   constructor(readonly run: JudgedWorld) {
-    const { memory } = run
+    const { memory, setting } = run
+    this.#mayRest = setting.triggers.size === 0 && !setting.deadlines.mustAnyLast
     this.#judges = Object.keys(memory.protocol.properties).length > 0
     this.#hasConditions = memory.conditions.length > 0
   }
@@ -130,6 +133,7 @@ export class Judging {
   begin(isAfterPrefix = false): void {
     const { state, memory } = this.run
     this.#left.clear()
+    this.#live?.forget()
     this.#judgeImplied()
     if (!this.#judges) return
     this.#configuration = memory.configurations.intern(state)
@@ -149,6 +153,7 @@ export class Judging {
    */
   judge(kind: number, a: number, b: number, chooses = false): void {
     const { memory, state } = this.run
+    if (this.#isSettled()) return
     if (this.#judges) {
       const { judge, views } = memory
       const live = this.#liveState
@@ -172,6 +177,14 @@ export class Judging {
     this.#judgeImplied()
     this.judgeConditions()
     this.#hasMoved = false
+  }
+
+  /** Would a judgement be the same as the last one, because no function has read anything that has changed since? */
+  #isSettled(): boolean {
+    if (!this.#live || !this.#mayRest || this.#live.takeNews()) return false
+    const { memory, setting } = this.run
+    const isDone = this.fulfilled.size === setting.eventually.size
+    return isDone && !memory.judge.judgesSteps && this.failures.length === 0 && this.#judgesStates
   }
 
   /** Evaluates the conditions in the current state. */

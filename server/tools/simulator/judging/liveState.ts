@@ -61,21 +61,21 @@ export class LiveState {
   readonly #readers = new Map<Judged, Reader>()
   readonly #reading: Reading
   /** A function may sort these lists, so each call gets its own. */
-  readonly #roles = new Map<string, object[]>()
-  readonly #rolesBefore = new Map<string, object[]>()
+  #roles: object[][] = []
+  #rolesBefore: object[][] = []
 
   constructor(
     readonly run: World,
     readonly trust: Map<string, Trust>,
   ) {
     const { model, views } = run.memory
-    const reading: Reading = { run, views: new Views(model), reader: undefined }
+    const reading: Reading = { run, views: new Views(model), charts: [], reader: undefined, hasNews: true }
     this.#reading = reading
     this.#nodes = model.nodes.map(({ id, byzantine }, node) => new LiveNode(id, byzantine, node, reading))
     const byRole = new Map<string, LiveNode[]>()
     for (const [node, { role }] of model.nodes.entries()) getOrMake(byRole, role, () => []).push(this.#nodes[node])
     const mayHold = model.nodes.some(({ breaksOff }) => breaksOff)
-    const viewOf = (locals: () => Int32Array, network: Int32Array, nodesOf: (role: string) => object[]) => {
+    const viewOf = (locals: () => Int32Array, network: Int32Array, nodesOf: (role: string, at: number) => object[]) => {
       const view = {
         get stabilised() {
           return run.state[model.nodes.length] === 1
@@ -87,8 +87,8 @@ export class LiveState {
       }
       // As in a check, the only lists among the values of a state are its roles.
       Object.defineProperty(view, 'messages', { enumerable: false })
-      for (const role of byRole.keys())
-        Object.defineProperty(view, role, { get: () => nodesOf(role), enumerable: true })
+      for (const [at, role] of [...byRole.keys()].entries())
+        Object.defineProperty(view, role, { get: () => nodesOf(role, at), enumerable: true })
       return view
     }
     const listBefore = (role: string) => {
@@ -100,18 +100,18 @@ export class LiveState {
     this.#view = viewOf(
       () => run.state,
       currentMessages,
-      (role) => getOrMake(this.#roles, role, () => byRole.get(role)!.slice()),
+      (role, at) => (this.#roles[at] ??= byRole.get(role)!.slice()),
     )
     this.#viewBefore = viewOf(
       () => stateBefore(run.state, this.#left),
       views.before,
-      (role) => getOrMake(this.#rolesBefore, role, () => listBefore(role)),
+      (role, at) => (this.#rolesBefore[at] ??= listBefore(role)),
     )
   }
 
   /** For one call of a function. */
   get view(): object {
-    this.#roles.clear()
+    this.#roles = []
     return this.#view
   }
 
@@ -126,6 +126,14 @@ export class LiveState {
   /** Lets all functions run again. */
   forget(): void {
     for (const reader of this.#readers.values()) reader.isStale = true
+    this.#reading.hasNews = true
+  }
+
+  /** Could a function that has run have another value than at the last call? */
+  takeNews(): boolean {
+    const { hasNews } = this.#reading
+    this.#reading.hasNews = false
+    return hasNews
   }
 
   valueOf(judged: Judged): Outcome {
@@ -134,6 +142,7 @@ export class LiveState {
     if (reader.isStale) {
       const start = this.#startOfRun(reader.trust)
       reader.value = this.#evaluate(judged, reader)
+      this.#reading.hasNews ||= reader.isStale
       this.#addTime(judged, start)
     }
     return reader.value!
@@ -145,7 +154,7 @@ export class LiveState {
     const trust = this.#trustIn(rule)
     const start = this.#startOfRun(trust)
     this.#left = left
-    this.#rolesBefore.clear()
+    this.#rolesBefore = []
     const isAllowed = trust.needsInterning ? undefined : rule.allowsIn(this.#viewBefore, this.view, action)
     let exact = isAllowed
     if (isComparisonDue(trust) || !exact) {
@@ -197,8 +206,12 @@ interface Reading {
   readonly run: World
   /** They intern nothing. */
   readonly views: Views
+  /** By `LocalShape.timeless`: a view whose active states are right, but perhaps not its data. */
+  readonly charts: InnerNodeView[]
   /** The function that is running. */
   reader: Reader | undefined
+  /** See {@link LiveState.takeNews}. */
+  hasNews: boolean
 }
 
 /** Messages and clocks change without a step of a node. */
@@ -209,6 +222,31 @@ function noteVolatile({ reader }: Reading): void {
 /** The facts of a node's view that its active states determine, and the others. */
 const ofChart = ['up', 'present', 'value', 'status', 'matches', 'hasTag'] as const
 const ofData = ['error', 'children', 'tree', 'hasExcess'] as const
+
+/** The functions that have read one kind of facts of a node since they last changed. */
+class Readers {
+  readonly #all: Reader[] = []
+  /** Only if a search of the list would take long. */
+  #members: Set<Reader> | undefined
+
+  add(reader: Reader): void {
+    const all = this.#all
+    if (all.length >= maxSearched) this.#members ??= new Set(all)
+    if (this.#members ? this.#members.has(reader) : all.includes(reader)) return
+    all.push(reader)
+    this.#members?.add(reader)
+  }
+
+  /** @returns whether there was any */
+  invalidate(): boolean {
+    if (this.#all.length === 0) return false
+    while (this.#all.length > 0) this.#all.pop()!.isStale = true
+    this.#members = undefined
+    return true
+  }
+}
+
+const maxSearched = 16
 
 class LiveNode {
   /** They are own properties, as those of a plain view, so that a spread has them. */
@@ -221,9 +259,8 @@ class LiveNode {
   ])
   readonly #node: number
   readonly #reading: Reading
-  readonly #ofChart = new Set<Reader>()
-  readonly #ofData = new Set<Reader>()
-  #known: InnerNodeView | undefined
+  readonly #ofChart = new Readers()
+  readonly #ofData = new Readers()
 
   constructor(
     readonly id: string,
@@ -237,10 +274,12 @@ class LiveNode {
   }
 
   changed(hasNewChart: boolean): void {
-    invalidate(this.#ofData)
-    if (!hasNewChart) return
-    invalidate(this.#ofChart)
-    this.#known = undefined
+    this.#invalidate(this.#ofData)
+    if (hasNewChart) this.#invalidate(this.#ofChart)
+  }
+
+  #invalidate(readers: Readers): void {
+    if (readers.invalidate()) this.#reading.hasNews = true
   }
 
   get #current(): InnerNodeView {
@@ -249,9 +288,10 @@ class LiveNode {
   }
 
   get #chart(): InnerNodeView {
-    const { reader } = this.#reading
+    const { reader, run, charts } = this.#reading
     if (reader) this.#ofChart.add(reader)
-    return (this.#known ??= this.#current)
+    const { timeless } = run.memory.model.localStates.all[run.state[this.#node]].shape
+    return timeless < 0 ? this.#current : (charts[timeless] ??= this.#current)
   }
 
   get #context(): object {
@@ -280,10 +320,4 @@ function fact(read: (node: LiveNode) => unknown): PropertyDescriptor {
       return read(this)
     },
   }
-}
-
-function invalidate(readers: Set<Reader>): void {
-  if (readers.size === 0) return
-  for (const reader of readers) reader.isStale = true
-  readers.clear()
 }

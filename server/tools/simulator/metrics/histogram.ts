@@ -11,6 +11,7 @@ const bucketsPerOctave = 128
 /** Values up to 2 to this power share one bucket. Values from 2 to the power of `highest` on share another one. */
 const lowest = -10
 const highest = 40
+const [lowestValue, highestValue] = [2 ** lowest, 2 ** highest]
 const buckets = (highest - lowest) * bucketsPerOctave + 1
 
 /** Number of buckets in a row of a heat map, and number of rows. */
@@ -281,8 +282,8 @@ function valueAt(filled: readonly FilledBucket[], rank: number): number {
 
 /** Index of a value's bucket. Bucket 0 has the values up to 2 to the power of `lowest`. */
 function bucketOf(value: number): number {
-  if (value <= 2 ** lowest) return 0
-  if (value >= 2 ** highest) return buckets - 1
+  if (value <= lowestValue) return 0
+  if (value >= highestValue) return buckets - 1
   double[0] = value
   const high = words[upper]
   // The exponent and the first seven binary digits of the fraction, in one number.
@@ -295,7 +296,7 @@ const rowOf = (bucket: number): number => Math.ceil(bucket / coarseness)
 const rowEnd = (row: number): number => (row < 0 ? 0 : upperEnd(row * coarseness))
 
 function upperEnd(bucket: number): number {
-  if (bucket === 0) return 2 ** lowest
+  if (bucket === 0) return lowestValue
   const at = bucket - 1
   return 2 ** (lowest + Math.floor(at / bucketsPerOctave)) * (1 + ((at % bucketsPerOctave) + 1) / bucketsPerOctave)
 }

@@ -198,7 +198,7 @@ export class Ledger {
     const awaited = open.has(latest!) && (!mayOverlap || open.size === 1) ? latest : undefined
     if (awaited && (open.size === 1 || this.#stopsWaitingFor(awaited))) {
       // A client that leaves its waiting state waits for no earlier operation.
-      for (const operation of open) if (operation !== awaited) this.#close(operation)
+      if (open.size > 1) for (const operation of open) if (operation !== awaited) this.#close(operation)
       return awaited
     }
     if (this.#cause && open.has(this.#cause)) return this.#cause

@@ -16,6 +16,8 @@ export interface Effect {
 
 export class Effects {
   readonly all = new Map<Subject, Effect>()
+  /** Those of inputs, by role and type, because their subjects take long to build. */
+  readonly #ofInputs = new Map<string, Map<string, Effect>>()
 
   of(subject: Subject): Effect {
     return getOrMake(this.all, subject, () => ({ due: 0, hits: 0, runs: 0 }))
@@ -23,8 +25,15 @@ export class Effects {
 
   /** Counts one occasion in a single run. */
   note(subject: Subject, hasEffect = true): void {
-    const hit = this.due(subject)
-    if (hasEffect) hit()
+    count(this.of(subject), hasEffect)
+  }
+
+  noteInput(type: string, role: string): void {
+    const ofRole = getOrMake(this.#ofInputs, role, () => new Map())
+    count(
+      getOrMake(ofRole, type, () => this.of(`input ${type} of ${role}`)),
+      true,
+    )
   }
 
   /** Counts an occasion whose effect may come later. @returns a function to call then, once or more */
@@ -47,4 +56,11 @@ export class Effects {
       sum.runs += runs
     }
   }
+}
+
+function count(effect: Effect, hasEffect: boolean): void {
+  effect.due++
+  if (!hasEffect) return
+  effect.hits++
+  effect.runs = 1
 }

@@ -29,10 +29,15 @@ interface Wait {
   isRefused?: true
 }
 
+interface Due {
+  readonly load: Load
+  readonly request: PreparedRequest
+}
+
 export class Client {
-  readonly #waits = new Set<Wait>()
+  #waits: readonly Wait[] = []
   /** Requests that are due while the machine is busy with another workload, the oldest first. */
-  readonly #due = new Map<Load, PreparedRequest>()
+  #due: readonly Due[] = []
   #longestWait = 0
   lastWait = 0
 
@@ -45,14 +50,14 @@ export class Client {
     const time = Math.max(this.run.now, load.from) + Math.max(1, load.think())
     if (time > load.until) return
     this.run.laterIfRunning(time, () => {
-      this.#due.set(load, load.request())
+      this.#due = [...this.#due, { load, request: load.request() }]
       this.#askDue()
     })
   }
 
   /** The node has responded or shed a request. That ends a wait which has no operation for the ledger to follow. */
   released(): void {
-    const waits = [...this.#waits].filter(({ ticket, isRefused }) => isRefused || (ticket.isTaken && !ticket.operation))
+    const waits = this.#waits.filter(({ ticket, isRefused }) => isRefused || (ticket.isTaken && !ticket.operation))
     if (waits.length > 0) this.#end(waits.find(({ isRefused }) => isRefused) ?? waits[0])
   }
 
@@ -66,12 +71,12 @@ export class Client {
       else if (wait.machine === 'busy') this.#giveUp(wait)
       else wait.machine = 'ready'
     }
-    if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
+    if (this.#due.length > 0) run.later(run.now, () => this.#askDue())
   }
 
   /** Has a request without a timeout blocked a tenth of its workload's time, far longer than usual, and in no queue? */
   isStalled(queued: ReadonlySet<Ticket | undefined>, usualWait: number): boolean {
-    return [...this.#waits].some(({ load: { from, until, patience }, ticket }) => {
+    return this.#waits.some(({ load: { from, until, patience }, ticket }) => {
       if (patience !== undefined || !ticket.isTaken || queued.has(ticket)) return false
       // Without any operation or answer, the workload has only started its nodes.
       if (!ticket.operation && usualWait === 0) return false
@@ -83,10 +88,11 @@ export class Client {
 
   #askDue(): void {
     const { run, node } = this
-    for (const [load, request] of this.#due) {
-      const others = [...this.#waits].filter(({ isRefused }) => !isRefused)
-      if (others.some(({ ticket }) => !ticket.isTaken || !run.takes(node, request.event))) continue
-      this.#due.delete(load)
+    for (const due of this.#due) {
+      const { load, request } = due
+      const blocks = ({ ticket, isRefused }: Wait) => !isRefused && !(ticket.isTaken && run.takes(node, request.event))
+      if (this.#waits.some(blocks)) continue
+      this.#due = this.#due.filter((other) => other !== due)
       if (run.now <= load.until) this.#ask(load, request)
     }
   }
@@ -96,26 +102,27 @@ export class Client {
     const ticket = run.ledger.offer((outcome) => {
       if (outcome !== 'refused') return this.#end(wait)
       wait.isRefused = true
-      if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
+      if (this.#due.length > 0) run.later(run.now, () => this.#askDue())
       run.later(run.now + retryMicros, () => this.#end(wait))
     })
     const wait: Wait = { load, event, ticket }
-    this.#waits.add(wait)
+    this.#waits = [...this.#waits, wait]
     give(ticket)
     if (load.patience !== undefined && !wait.isRefused) run.later(run.now + load.patience, () => this.#giveUp(wait))
   }
 
   #giveUp(wait: Wait): void {
-    if (this.#waits.has(wait)) this.run.ledger.giveUp(wait.ticket)
+    if (this.#waits.includes(wait)) this.run.ledger.giveUp(wait.ticket)
     this.#end(wait)
   }
 
   #end(wait: Wait): void {
     const { run } = this
-    if (!this.#waits.delete(wait)) return
+    if (!this.#waits.includes(wait)) return
+    this.#waits = this.#waits.filter((other) => other !== wait)
     this.lastWait = run.now - wait.ticket.arrival
     this.#longestWait = Math.max(this.#longestWait, this.lastWait)
     this.think(wait.load)
-    if (this.#due.size > 0) run.later(run.now, () => this.#askDue())
+    if (this.#due.length > 0) run.later(run.now, () => this.#askDue())
   }
 }

@@ -8,7 +8,7 @@ import type { CanonicalValues } from '../../../engine/confinement/index.js'
 import { imul, mix } from '../../../engine/interning/index.js'
 
 const codeOf = (letter: string): number => letter.charCodeAt(0)
-const [quote, backslash, comma, colon] = [...'"\\,:'].map(codeOf)
+const [quote, backslash, comma, colon, arrow, space, zero] = [...'"\\,:> 0'].map(codeOf)
 const [openList, closeList, openObject, closeObject] = [...'[]{}'].map(codeOf)
 const [firstPrintable, firstSurrogate] = [0x20, 0xd800]
 
@@ -20,25 +20,36 @@ export class Digest {
 
   constructor(readonly values: CanonicalValues) {}
 
-  /** The hash of `${from}>${to} ${sortedKey}`. @param message canonical, or a result of `strictCopyOf` */
-  of(from: number, to: number, message: EventObject): number {
+  /** The hash of `${from}>${to} ${sortedKey}`. @param isCopy is it a result of `strictCopyOf`? If not, it is canonical. */
+  of(from: number, to: number, message: EventObject, isCopy: boolean): number {
     this.#hash = 0x811c9dc5 | 0
-    this.#text(`${from}`)
-    this.#text('>')
-    this.#text(`${to}`)
-    this.#text(' ')
+    this.#digits(from)
+    this.#letter(arrow)
+    this.#digits(to)
+    this.#letter(space)
     this.size = 0
-    this.#value(message)
+    if (isCopy) this.#fields(message as never)
+    else this.#value(message)
     return mix(this.#hash)
   }
 
   #value(value: unknown): void {
     if (typeof value === 'string') this.#string(value)
-    else if (typeof value === 'number' && !Object.is(value, -0)) this.#text(`${value}`)
+    else if (typeof value === 'number' && !Object.is(value, -0)) this.#number(value)
     else if (typeof value !== 'object' || value === null || isOpaque(value)) this.#other(value)
     else if (Array.isArray(value)) this.#list(value)
     else if (Object.getPrototypeOf(value) === Object.prototype) this.#fields(value as Record<string, unknown>)
     else this.#other(value)
+  }
+
+  #number(value: number): void {
+    if (value >= 0 && (value | 0) === value) this.#digits(value)
+    else this.#text(`${value}`)
+  }
+
+  #digits(whole: number): void {
+    if (whole >= 10) this.#digits((whole / 10) | 0)
+    this.#letter(zero + (whole % 10))
   }
 
   #other(value: unknown): void {

@@ -14,42 +14,62 @@ const isBefore = (a: Entry, b: Entry): boolean => a.time < b.time || (a.time ===
 export class EventQueue {
   readonly #heap: Entry[] = []
   #count = 0
+  /** True if the root has been taken out. Most events cause another one soon after, which then has a short way. */
+  #hasGap = false
 
   /** Time of the next event; Infinity if the queue is empty. */
   get next(): number {
+    if (this.#hasGap) this.#closeGap()
     return this.#heap.length > 0 ? this.#heap[0].time : Number.POSITIVE_INFINITY
   }
 
   get size(): number {
-    return this.#heap.length
+    return this.#heap.length - Number(this.#hasGap)
   }
 
   push(time: number, happen: () => void): void {
-    const heap = this.#heap
-    let at = heap.length
-    // Sift up. A parent with an equal time was added earlier, so it stays above the new event.
-    while (at > 0) {
-      const above = (at - 1) >> 1
-      if (heap[above].time <= time) break
-      heap[at] = heap[above]
-      at = above
-    }
-    heap[at] = { time, order: this.#count++, happen }
+    const entry = { time, order: this.#count++, happen }
+    if (this.#hasGap) this.#sink(entry)
+    else this.#lift(entry)
   }
 
   /** Takes the next event out. The queue must not be empty. */
   pop(): Entry {
+    if (this.#hasGap) this.#closeGap()
+    this.#hasGap = true
+    return this.#heap[0]
+  }
+
+  #closeGap(): void {
+    const last = this.#heap.pop()!
+    this.#hasGap = false
+    if (this.#heap.length > 0) this.#sink(last)
+  }
+
+  /** Puts an entry in the place of the root. */
+  #sink(entry: Entry): void {
     const heap = this.#heap
-    const first = heap[0]
-    const last = heap.pop()!
     let at = 0
     for (let child = 1; child < heap.length; child = 2 * at + 1) {
       if (child + 1 < heap.length && isBefore(heap[child + 1], heap[child])) child++
-      if (isBefore(last, heap[child])) break
+      if (isBefore(entry, heap[child])) break
       heap[at] = heap[child]
       at = child
     }
-    if (last !== first) heap[at] = last
-    return first
+    heap[at] = entry
+    this.#hasGap = false
+  }
+
+  /** Adds the latest entry. A parent with an equal time was added earlier, so it stays above. */
+  #lift(entry: Entry): void {
+    const heap = this.#heap
+    let at = heap.length
+    while (at > 0) {
+      const above = (at - 1) >> 1
+      if (heap[above].time <= entry.time) break
+      heap[at] = heap[above]
+      at = above
+    }
+    heap[at] = entry
   }
 }

@@ -1,7 +1,5 @@
 /** Messages in flight and inputs that wait at a node, in slots that are reused. */
 
-import { getOrMake } from '../../../common/wire/collections.js'
-
 /** Value of `otherCopy` for a slot without a second copy. */
 export const noCopy = -1
 
@@ -83,19 +81,19 @@ export class Flights {
 
 export class Lanes {
   /** For each link: slots of its messages, in the order of sending. */
-  readonly #byLink = new Map<number, number[]>()
+  readonly #byLink: (number[] | undefined)[] = []
   readonly #bySlot: (number[] | undefined)[] = []
 
   /** @param link unique id of the pair of sender and receiver */
   add(slot: number, link: number): void {
-    const lane = getOrMake(this.#byLink, link, () => [])
+    const lane = (this.#byLink[link] ??= [])
     lane.push(slot)
     this.#bySlot[slot] = lane
   }
 
   /** Slots of the messages of a link, oldest first. */
   of(link: number): readonly number[] {
-    return this.#byLink.get(link) ?? []
+    return this.#byLink[link] ?? []
   }
 
   /** Is an earlier message of the same link still in flight? */

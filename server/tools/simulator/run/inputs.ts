@@ -44,6 +44,8 @@ interface Occurrence {
   readonly order: readonly number[]
 }
 
+const isUnblocked = ({ blocked, isAllowed }: Source): boolean => blocked.length > 0 && isAllowed()
+
 export class Inputs {
   readonly #sources: Source[] = []
 
@@ -119,7 +121,7 @@ export class Inputs {
 
   /** Called between any two events, so that no state in which a `when` holds is missed. @returns whether one held */
   giveUnblocked(): boolean {
-    const source = this.#sources.find(({ blocked, isAllowed }) => blocked.length > 0 && isAllowed())
+    const source = this.#sources.find(isUnblocked)
     if (source) this.#give(source, source.blocked.shift()!)
     return source !== undefined
   }

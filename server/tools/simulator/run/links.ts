@@ -63,6 +63,8 @@ export class Links {
   readonly #nodes: number
   /** Do the messages of a link stay in order? */
   readonly #isFifo: boolean
+  /** Has any link had a cut or a toxic? */
+  #wasDisturbed = false
 
   constructor(readonly setting: Setting) {
     const { names, options, protocol } = setting
@@ -97,6 +99,7 @@ export class Links {
   duplicates(from: number, to: number, now: number, random: Random): boolean {
     const kind = this.#kindAt(from, to, now)
     if (kind.duplication > 0 && random.unit() < kind.duplication) return true
+    if (!this.#wasDisturbed) return false
     const poisons = this.#states.get(from * this.#nodes + to)?.poisons
     const isCopied = ({ toxic }: ActiveToxic) =>
       toxic.type === 'duplication' && hits(toxic, random) && random.unit() < toxic.probability
@@ -105,7 +108,7 @@ export class Links {
 
   /** Decides whether a message that has reached the end of its link passes, waits or is lost. */
   passage(from: number, to: number, now: number): Passage {
-    if (this.#states.size === 0) return 'open'
+    if (!this.#wasDisturbed) return 'open'
     const state = this.#states.get(from * this.#nodes + to)
     if (!state) return 'open'
     for (const since of state.cuts.values()) if (now >= since) return 'wait'
@@ -120,6 +123,7 @@ export class Links {
 
   /** @param links pairs of sender and receiver */
   cut(id: string, links: readonly (readonly [number, number])[], now: number): void {
+    this.#wasDisturbed = true
     for (const [from, to] of links) {
       const state = this.#state(from, to)
       const slow = state.poisons.find(({ toxic }) => toxic.type === 'slowClose')?.toxic
@@ -136,6 +140,7 @@ export class Links {
       first: latency && samplerOf(latency.latency),
       second: latency?.jitter === undefined ? undefined : samplerOf(latency.jitter),
     }
+    this.#wasDisturbed = true
     for (const [from, to] of links) this.#state(from, to).poisons.push(poison)
   }
 

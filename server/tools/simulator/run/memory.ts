@@ -11,7 +11,7 @@ import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import { asSimulated, clockReads, strictCopyOf } from '../../../engine/confinement/index.js'
 import { mix, PairMemo, TupleTree, textHashes } from '../../../engine/interning/index.js'
 import { isImplied, Judge, type StatePredicate, type StateValue } from '../../../engine/properties/index.js'
-import { Model, PassingEnvelope, type Step, Views } from '../../../engine/semantics/index.js'
+import { isFlat, Model, PassingEnvelope, type Step, Views } from '../../../engine/semantics/index.js'
 import { Digest } from './digest.js'
 import type { Flights } from './flights.js'
 
@@ -56,6 +56,7 @@ export class StepCache {
   readonly inputs: EventObject[] = []
   readonly inputHashes: number[] = []
   readonly #inputNumbers = new Map<string, number>()
+  #latest: { readonly event: EventObject; readonly entries: Entries; readonly input: number } | undefined
   readonly #digest: Digest
   readonly #onInput = new PairMemo()
   readonly #inputSteps: (Step | undefined)[] = []
@@ -119,18 +120,22 @@ export class StepCache {
     if (!isPassing && this.typeOf[envelope] !== undefined) return
     const { sent, from, to } = known
     this.typeOf[envelope] = this.types.get(sent.type) ?? numberIn(this.types, sent.type)
-    this.hashOf[envelope] = this.#digest.of(from, to, sent)
+    this.hashOf[envelope] = this.#digest.of(from, to, sent, isPassing)
     // The user's function must not change the message.
     this.bytesOf[envelope] = this.bytes ? this.bytes(isPassing ? strictCopyOf(sent)! : sent) : this.#digest.size
   }
 
   /** Interns an input event, and returns its id. @throws NotPlainError if the event is not plain data */
   input(event: EventObject): number {
+    // A workload often sends one object again and again, but its author may change that.
+    if (event === this.#latest?.event && hasSameEntries(event, this.#latest.entries)) return this.#latest.input
     const canonical = this.model.values.of(event, `input "${event.type}"`)
-    return getOrMake(this.#inputNumbers, canonical.name, () => {
+    const input = getOrMake(this.#inputNumbers, canonical.name, () => {
       this.inputHashes.push(hashOfText(canonical.sortedKey))
       return this.inputs.push(canonical.value as EventObject) - 1
     })
+    this.#latest = isFlat(event) ? { event, entries: Object.entries(event), input } : undefined
+    return input
   }
 
   /**
@@ -146,6 +151,17 @@ export class StepCache {
     this.#onInput.add(local, input, this.#inputSteps.push(step) - 1)
     return step
   }
+}
+
+type Entries = readonly (readonly [string, unknown])[]
+
+function hasSameEntries(object: object, entries: Entries): boolean {
+  let at = 0
+  for (const key in object) {
+    if (key !== entries[at]?.[0] || !Object.is(object[key as never], entries[at][1])) return false
+    at++
+  }
+  return at === entries.length
 }
 
 /** FNV-1a hash with a final mixing step. */

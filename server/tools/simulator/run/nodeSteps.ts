@@ -175,6 +175,10 @@ export class NodeSteps {
   #begin(node: number): OwnedNode | undefined {
     const tally = this.#tallies[node]
     if (!tally.mayOwn) return undefined
+    if (tally.owned?.isShort && (tally.steps + 1 < tally.nextSafeguard || tally.steps + 1 >= safeguards.last)) {
+      tally.steps++
+      return tally.owned
+    }
     const { memory, isInPrefix } = this.run
     const { localStates } = memory.model
     const { window } = tally
@@ -235,7 +239,7 @@ export class NodeSteps {
   #inPlace(node: number, take: (before: number) => Step): Step {
     const { choices, memory, state } = this.run
     const reads = clockReads()
-    const step = choices.drawnAtOnce(node, () => take(state[node]))
+    const step = choices.drawnAtOnce(node, take, state[node])
     memory.model.localStates.dependsOnClock(reads)
     return step
   }

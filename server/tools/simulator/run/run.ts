@@ -72,6 +72,9 @@ const maxOvertimeEvents = (events: number): number => 1_000_000 + 10 * events
 /** Number of events between yields to the event loop. It is small, so that a run of slow steps can be stopped in time. */
 export const eventsPerYield = 32
 
+/** Number of events between two looks at the size of the step cache. */
+const eventsPerLook = 8
+
 export class Run {
   now = 0
   ended: 'duration' | 'violation' | 'nothing left' | 'goal' | 'cancelled' | undefined
@@ -110,6 +113,7 @@ export class Run {
   readonly #queue = new EventQueue()
   /** Number of the queue's events that only overtime can bring. */
   #forOvertime = 0
+  #events = 0
   readonly timers: Timers
   readonly start: Start
   /** The steps of `from` with which this run begins. */
@@ -229,7 +233,7 @@ export class Run {
       this.now = Math.max(this.now, next)
       workDone.simulatedEvents++
       queue.pop().happen()
-      if (this.memory.isFull) this.#renew()
+      if (++this.#events % eventsPerLook === 0 && this.memory.isFull) this.#renew()
     }
     return this.ended !== undefined
   }
@@ -297,7 +301,7 @@ export class Run {
     const step = this.steps.onInput(node, input)
     if (!step || (step.silent && !step.handled)) return this.#refused(ticket)
     this.meter?.count(Counter.inputs)
-    this.effects.note(`input ${this.memory.inputs[input].type} of ${this.memory.model.nodes[node].role}`)
+    this.effects.noteInput(this.memory.inputs[input].type, this.memory.model.nodes[node].role)
     this.#inputsLeft.spend(node, this.memory.inputs[input])
     this.log.note(ActionKind.input, this.now, node, this.memory.inputHashes[input])
     const { asked } = this

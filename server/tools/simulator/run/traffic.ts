@@ -521,7 +521,7 @@ export class Traffic {
   #remove(slot: number): void {
     this.flights.remove(slot)
     if (!this.#lanes) return
-    this.#handled.delete(slot)
+    if (this.#handled.size > 0) this.#handled.delete(slot)
     const next = this.#lanes.remove(slot, this.flights.envelope[slot] >= 0 && this.sockets?.overlaps(slot))
     if (next === undefined || !this.#parked[this.flights.to[next]].delete(next)) return
     this.#schedule(this.arrive, this.run.now, next)

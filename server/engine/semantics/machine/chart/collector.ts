@@ -1,7 +1,7 @@
 /** Runs the function of an `enqueueActions`. XState makes a new `enqueue` with all its methods for each call. */
 import { type AnyMachineSnapshot, assign, cancel, enqueueActions, raise } from 'xstate'
 import type { Args } from '../../../../../protocols/model/actions/action.js'
-import { setCollecting } from '../../../../../protocols/model/actions/letters.js'
+import { collecting } from '../../../../../protocols/model/actions/letters.js'
 import { defer, unwind } from '../../../../../protocols/model/cleanups.js'
 import { isGuardTrue } from './guards.js'
 
@@ -22,7 +22,7 @@ collectedByXState(({ enqueue }) => {
 })
 Object.assign(creators, { assign, cancel, raise })
 
-const stopCollecting = (): void => setCollecting(false)
+const stopCollecting = (): void => collecting.turn(false)
 
 /** One serves all calls at the same depth of nesting. */
 export class Collector {
@@ -39,7 +39,7 @@ export class Collector {
     const actions = (this.#actions = [])
     const check = (guard: unknown) => isGuardTrue(guard, snapshot, event)
     const level = defer(stopCollecting)
-    setCollecting(true)
+    collecting.turn(true)
     try {
       collect({ context: snapshot.context, event, enqueue: this.#enqueue, check, self, system }, params)
     } finally {

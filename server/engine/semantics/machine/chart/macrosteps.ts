@@ -138,7 +138,9 @@ export class Macrosteps implements Asker, Outbox {
     const chart = this.#chart!
     this.#snapshot = snapshot
     this.#event = event
-    this.#configuration = chart.configurationOf(snapshot)
+    const latest = this.#configuration?.snapshot
+    if (latest?._nodes !== snapshot._nodes || latest.historyValue !== snapshot.historyValue)
+      this.#configuration = chart.configurationOf(snapshot)
     return chart.on(this.#configuration, event.type, this)
   }
 
@@ -174,20 +176,20 @@ export class Macrosteps implements Asker, Outbox {
   }
 
   #runResolvable(action: Action, args: Args, params: unknown): void {
-    const { noted } = action.resolve!
-    const resolve = noted ? noted.resolve : action.resolve
-    const letter = noted ? undefined : letterOf(action)
-    if (letter) letter(this, args, params)
-    else if (resolve === assigning && args.context) {
-      if (noted) running.actions.push(noted.name)
-      this.#assign(action, args, params)
-    } else if (resolve === enqueuing) this.#enqueue(action.collect, args, params)
+    const { resolve } = action
+    if (resolve === enqueuing) this.#enqueue(action.collect, args, params)
     else if (resolve === raising) this.#raise(action, args, params)
     else if (resolve === cancelling) this.#host.defer({ kind: 'cancel', id: evaluated(action.sendId, args, params) })
-    else this.#runBuiltin(action, args, params)
+    else if ((resolve!.noted?.resolve ?? resolve) === assigning && args.context) this.#assign(action, args, params)
+    else {
+      const letter = letterOf(action)
+      if (letter) letter(this, args, params)
+      else this.#runBuiltin(action, args, params)
+    }
   }
 
-  #assign({ assignment }: Action, { context, event, self, system }: Args, params: unknown): void {
+  #assign({ assignment, resolve }: Action, { context, event, self, system }: Args, params: unknown): void {
+    if (resolve!.noted) running.actions.push(resolve!.noted.name)
     const args = { context, event, spawn: this.#spawn, self, system }
     let update: Record<string, unknown> = {}
     if (typeof assignment === 'function') update = assignment(args, params) as typeof update
