@@ -20,6 +20,16 @@ export function unwind(level: number): void {
   }
 }
 
+/** Like {@link unwind}, but the caller runs its own cleanup, which is faster. @returns whether it has to */
+export function withdraw(level: number): boolean {
+  if (cleanups.length !== level + 1) {
+    unwind(level)
+    return false
+  }
+  cleanups.pop()
+  return true
+}
+
 /** Runs `work`, and then `cleanup`, however the work ends. */
 export function withCleanup<T>(work: () => T, cleanup: () => void): T {
   const level = defer(cleanup)

@@ -1,4 +1,4 @@
-import { defer, unwind } from './cleanups.js'
+import { defer, withdraw } from './cleanups.js'
 import { about } from './errorSubject.js'
 
 /**
@@ -36,24 +36,42 @@ export const stalling = (): never =>
   new Proxy(() => {}, { get: (_, key) => (typeof key === 'symbol' ? undefined : stalling()), apply: stalling }) as never
 
 /** Runs the user's code. @throws the first refusal that arises in it, whatever that code has done about it */
-export function heedingRefusals<T, A = undefined>(work: (argument: A) => T, argument?: A): T {
-  const outer = noted.first
-  noted.first = undefined
-  noted.depth++
-  const level = defer(outer ? () => stopHeeding(outer) : stopHeeding)
+export function heedingRefusals<T>(work: () => T): T {
+  const level = startHeeding()
   try {
-    const result = work(argument as A)
-    if (noted.first) throw noted.first
-    return result
+    return unlessRefused(work())
   } catch (error) {
-    throw noted.first ?? error
+    throw firstRefusal() ?? error
   } finally {
-    unwind(level)
+    endHeeding(level)
   }
 }
 
-function stopHeeding(outer?: Error): void {
-  noted.first = outer
+// The parts of `heedingRefusals`, for the steps of machines, which are too many for a closure each.
+
+/** The refusals that were noted when the calls began. */
+const outerRefusals: (Error | undefined)[] = []
+
+export function startHeeding(): number {
+  outerRefusals.push(noted.first)
+  noted.first = undefined
+  noted.depth++
+  return defer(stopHeeding)
+}
+
+export function unlessRefused<T>(result: T): T {
+  if (noted.first) throw noted.first
+  return result
+}
+
+export const firstRefusal = (): Error | undefined => noted.first
+
+export function endHeeding(level: number): void {
+  if (withdraw(level)) stopHeeding()
+}
+
+function stopHeeding(): void {
+  noted.first = outerRefusals.pop()
   noted.depth--
 }
 

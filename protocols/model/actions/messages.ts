@@ -199,12 +199,26 @@ export function reply<
     const action = enqueuedReply(message as never, when)
     return madeBy('reply', closingOver({ message, when }, action), message) as Reply<C, X, P, E>
   }
-  const answer = (args: Args): Sent => {
-    const sent = evaluated(message as Expression<MachineContext, EventObject, EventObject, Sent>, args)
-    const { $call } = args.event as { $call?: number }
-    return $call === undefined ? sent : { ...sent, $answers: $call }
-  }
-  return madeBy('reply', closingOver({ message }, sending(senderOf, answer)), message) as Reply<C, X, P, E>
+  return madeBy('reply', replying(message as never), message) as Reply<C, X, P, E>
+}
+
+const replying = (message: Untied<Sent>): object =>
+  withLetter(
+    (outbox, args) => {
+      const sent = { ...answerTo(args, message) }
+      outbox.send(senderOf(args), sent)
+    },
+    () =>
+      closingOver(
+        { message },
+        sendAction(senderOf, (args: Args) => answerTo(args, message)),
+      ),
+  )
+
+function answerTo(args: Args, message: Untied<Sent>): Sent {
+  const sent = evaluated(message, args)
+  const { $call } = args.event as { $call?: number }
+  return $call === undefined ? sent : { ...sent, $answers: $call }
 }
 
 function senderOf({ event }: { event: { type: string; from?: NodeId } }): NodeId {

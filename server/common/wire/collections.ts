@@ -11,6 +11,13 @@ export function getOrMake<K, V>(
   return value
 }
 
+/** Appends an item, but replaces an empty list. V8 would make room for 17 items, and most lists keep one. */
+export function withLast<T>(list: T[], item: T): T[] {
+  if (list.length === 0) return [item]
+  list.push(item)
+  return list
+}
+
 /** The number of a key. A new key gets the next one, from 0. */
 export function numberIn<K>(numbers: Map<K, number>, key: K): number {
   let number = numbers.get(key)

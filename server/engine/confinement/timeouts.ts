@@ -36,15 +36,18 @@ let runner: { readonly context: Context; readonly script: Script } | undefined
 export const hasTimeout = (): boolean => isTimed
 
 /** Marks a step of a machine or the evaluation of a predicate, for {@link TimedOut.isStuck}. */
-export function asUserCode<T, A = undefined>(work: (argument: A) => T, argument?: A): T {
-  if (!isTimed || calledAt > 0) return work(argument as A)
+export function asUserCode<T>(work: () => T): T {
+  if (!timesUserCode()) return work()
   calledAt = now()
   try {
-    return work(argument as A)
+    return work()
   } finally {
     calledAt = 0
   }
 }
+
+/** If not, {@link asUserCode} only calls its function. */
+export const timesUserCode = (): boolean => isTimed && calledAt === 0
 
 /** Keeps overdue work out of the inspector. An error is the last resort, because the work could catch it. */
 function awaitTermination(deadline: number): void {

@@ -6,6 +6,7 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { type NodeId, orderOf } from '../../../../protocols/model/index.js'
 import { bug } from '../../../../protocols/model/refusal.js'
+import { withLast } from '../../../common/wire/collections.js'
 import { memoize } from '../../code/syntax.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import type { Substitutions } from '../../confinement/substitutions.js'
@@ -24,6 +25,8 @@ import { idAmongAll } from './relays.js'
 export interface Sending {
   readonly to: NodeId
   readonly event: EventObject
+  /** True if the event is a plain object that nobody else has. Its parts may be shared. */
+  readonly isOwn?: boolean
 }
 
 /** What a compiled step does when its macrostep is over. A send goes to another node. */
@@ -99,12 +102,12 @@ export class NodeSystem {
   /** Begins a step. A list that is still empty serves again. @param timers those that are pending before it */
   reset(timers: readonly Pending[]): void {
     this.event = undefined
-    if (this.sent.length > 0) this.sent = []
+    this.sent = empty
     if (this.observed.length > 0) this.observed = []
     if (this.timersSet.length > 0) this.timersSet = []
     if (this.cancelled.length > 0) this.cancelled = []
     if (this.timers.length + timers.length > 0) this.timers = timers.slice()
-    if (this.transitions.length > 0) this.transitions = []
+    this.transitions = empty
     this.handled = undefined
     this.#cycles.reset()
     this.children.clear()
@@ -142,14 +145,14 @@ export class NodeSystem {
   tookMicrostep(snapshot: AnyMachineSnapshot, transitions: readonly AnyTransition[], isHandled: boolean, isOwn = true) {
     if (this.children.isRouting) this.handled ||= isHandled
     else if (isOwn) this.handled ??= isHandled
-    for (const transition of transitions) this.transitions.push(transition)
+    for (let at = 0; at < transitions.length; at++) this.transitions = withLast(this.transitions, transitions[at])
     countMicrostep()
     this.#cycles.note(snapshot, transitions)
   }
 
   #post({ to, event }: Sending): void {
     if (this.children.all.length > 0) this.#relay(this.root.self, this.#standInFor(to)!, event)
-    else if (!this.root.isLate(event)) this.#send(to, event)
+    else if (!this.root.isLate(event)) this.#send(to, event, true)
   }
 
   #standInFor(id: NodeId): object | undefined {
@@ -262,8 +265,8 @@ export class NodeSystem {
     else root.self.send(event)
   }
 
-  #send(to: NodeId, event: EventObject): void {
-    this.sent.push({ to, event: this.#outgoing(event) })
+  #send(to: NodeId, event: EventObject, isOwn = false): void {
+    this.sent = withLast(this.sent, { to, event: this.#outgoing(event), isOwn })
   }
 
   /** Prepares a message for the network. Drops `from` if the library set it to a child's `systemId`, not a node id. */
@@ -302,6 +305,9 @@ export class NodeSystem {
     setTimer(this.timers, timer, -this.timersSet.length)
   }
 }
+
+/** Only for lists that grow by {@link withLast}. */
+const empty: never[] = []
 
 const timerOf = (event: EventObject, delay: number, id: unknown): Timer => ({
   id: id === undefined ? undefined : String(id),

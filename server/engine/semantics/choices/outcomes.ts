@@ -4,7 +4,7 @@
  * outcome.
  */
 
-import { defer, unwind } from '../../../../protocols/model/cleanups.js'
+import { defer, unwind, withdraw } from '../../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { invariant } from '../../../common/wire/invariant.js'
@@ -137,19 +137,23 @@ export class PickingAtOnce {
     this.#tape = new Tape(picker)
   }
 
-  take(make: (before: number) => Step, before: number): Step {
+  /** Call this before a step. @returns the argument for {@link end}, which must follow however the step ends */
+  begin(): number {
     if (this.#tape.choices.length > 0) this.#tape = new Tape(this.picker)
-    const tape = this.#tape
-    tape.reopen()
+    this.#tape.reopen()
     this.#outer = running.chooser
-    running.chooser = tape
-    const level = defer(this.#restore)
-    try {
-      const result = make(before)
-      return tape.choices.length > 0 ? stepOf({ result, choices: tape.choices }, result.silent) : result
-    } finally {
-      unwind(level)
-    }
+    running.chooser = this.#tape
+    return defer(this.#restore)
+  }
+
+  /** The step with the choices that it has made. */
+  picked(result: Step): Step {
+    const { choices } = this.#tape
+    return choices.length > 0 ? stepOf({ result, choices }, result.silent) : result
+  }
+
+  end(level: number): void {
+    if (withdraw(level)) running.chooser = this.#outer
   }
 }
 

@@ -11,7 +11,7 @@ import type { CanonicalValues } from '../../confinement/values/values.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'
 import { changeByDelivery, isCurrent } from './connectionQueue.js'
-import { PassingEnvelope } from './passing.js'
+import { hasOnlyScalars, PassingEnvelope } from './passing.js'
 
 /** A message from one node to another. `from` and `to` are node indices. */
 export interface Envelope {
@@ -79,12 +79,14 @@ export class Envelopes {
   }
 
   /** An envelope for one delivery; `undefined` if the message has to be interned. */
-  pass(from: number, to: number, message: EventObject): number | undefined {
+  pass(from: number, to: number, message: EventObject, isOwn = false): number | undefined {
     // Connections and orders have rules of their own.
-    const sent = this.peers[from].size > 0 || 'from' in message || orderOf(message) ? undefined : strictCopyOf(message)
+    if (this.peers[from].size > 0 || 'from' in message || orderOf(message)) return undefined
+    const isFlat = isOwn && hasOnlyScalars(message)
+    const sent = isFlat ? message : strictCopyOf(message)
     if (!sent) return undefined
     const id = this.#released.pop() ?? this.all.length
-    this.all[id] = new PassingEnvelope(id, from, to, this.ids[from], sent)
+    this.all[id] = new PassingEnvelope(id, from, to, this.ids[from], sent, isFlat)
     return id
   }
 

@@ -1,7 +1,6 @@
 /** Messages between nodes that own their data. They seldom recur, so they are copied and not interned. */
 import type { EventObject } from 'xstate'
 import { plainCopyOf, strictCopyOf } from '../../confinement/values/inPlace/copies.js'
-import { isFlat } from '../locals/identityChecks.js'
 import type { Envelope } from './network.js'
 
 /** Its id is used again after `Envelopes.release`, so nothing may be cached by that. */
@@ -14,22 +13,34 @@ export class PassingEnvelope implements Envelope {
   /** Id of the equal interned envelope, once somebody has needed it. */
   interned: number | undefined = undefined
 
-  /** @param sent a result of `strictCopyOf`, which nobody changes. It has no `from`. */
+  /**
+   * @param sent plain data, which nobody changes. It has no `from`.
+   * @param isFlat true if it is known to have {@link hasOnlyScalars only scalars}
+   */
   constructor(
     readonly content: number,
     readonly from: number,
     readonly to: number,
     readonly sender: string,
     readonly sent: EventObject,
+    readonly isFlat: boolean,
   ) {}
 
   /** A new copy each time, which the reader may change. */
   get event(): EventObject {
     const { sent } = this
-    const event: EventObject & { from?: string } = isFlat(sent)
+    const event: EventObject & { from?: string } = this.isFlat
       ? Object.assign({}, sent)
       : (plainCopyOf(sent) ?? strictCopyOf(sent)!)
     event.from = this.sender
     return event
   }
+}
+
+export function hasOnlyScalars(message: object): boolean {
+  for (const key in message) {
+    const kind = typeof message[key as never]
+    if ((kind !== 'string' && kind !== 'number' && kind !== 'boolean') || key === '__proto__') return false
+  }
+  return true
 }

@@ -5,6 +5,7 @@
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { ProtocolError } from '../../../../protocols/model/index.js'
+import { withLast } from '../../../common/wire/collections.js'
 import { number } from '../../../common/wire/text/amounts.js'
 import { clockStart, isTime } from '../../../common/wire/text/times.js'
 import { workDone } from '../../../common/wire/workDone.js'
@@ -401,18 +402,24 @@ export class StepMaker {
     isOwner: (node: number) => boolean,
   ): Pick<Effects, 'sent' | 'observed' | 'observations'> {
     if (this.observations) return this.values.unnoted(() => this.outputs(node, step))
-    const sent: number[] = []
-    for (const { to, event } of step.sent) {
+    let sent: number[] = []
+    for (let at = 0; at < step.sent.length; at++) {
+      const { to, event, isOwn } = step.sent[at]
       const receiver = this.#nodeNumbers.get(to)!
-      const passing = isOwner(receiver) ? this.envelopes.pass(node, receiver, event) : undefined
-      sent.push(passing ?? this.values.unnoted(() => this.#envelope(node, to, event)))
+      const passing = isOwner(receiver) ? this.envelopes.pass(node, receiver, event, isOwn) : undefined
+      sent = withLast(sent, passing ?? this.#unnotedEnvelope(node, to, event))
     }
-    const observed: EventObject[] = []
-    for (const event of step.observed) {
-      this.#noteObservation(event)
-      observed.push(strictCopyOf(event) ?? this.values.unnoted(() => this.#interned(event)))
-    }
+    const observed = step.observed.length > 0 ? step.observed.map((event) => this.#ownedObservation(event)) : none
     return { sent, observed, observations: 0 }
+  }
+
+  #unnotedEnvelope(from: number, receiver: string, event: EventObject): number {
+    return this.values.unnoted(() => this.#envelope(from, receiver, event))
+  }
+
+  #ownedObservation(event: EventObject): EventObject {
+    this.#noteObservation(event)
+    return strictCopyOf(event) ?? this.values.unnoted(() => this.#interned(event))
   }
 
   #noteObservation(event: EventObject): void {

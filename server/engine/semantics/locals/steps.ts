@@ -167,7 +167,8 @@ export class AllEffects {
     coverage: { took(transitions: readonly AnyTransition[]): void },
   ): readonly AnyTransition[] {
     let known = this.#lists
-    for (const transition of transitions) {
+    for (let at = 0; at < transitions.length; at++) {
+      const transition = transitions[at]
       let next = known.longer.get(transition)
       if (!next) {
         known.longer.set(transition, (next = { list: [...known.list, transition], longer: new Map() }))

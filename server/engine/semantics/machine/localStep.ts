@@ -8,7 +8,16 @@
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { about } from '../../../../protocols/model/errorSubject.js'
 import { isSync, type NodeId, type NodeInput } from '../../../../protocols/model/index.js'
-import { bug, countRefusals, heedingRefusals } from '../../../../protocols/model/refusal.js'
+import {
+  bug,
+  countRefusals,
+  endHeeding,
+  firstRefusal,
+  heedingRefusals,
+  startHeeding,
+  unlessRefused,
+} from '../../../../protocols/model/refusal.js'
+import { withLast } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { clockStart } from '../../../common/wire/text/times.js'
 import { workDone } from '../../../common/wire/workDone.js'
@@ -17,7 +26,7 @@ import { noteIfLate } from '../../confinement/effects/lateEvents.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { itemsIn, withoutItems } from '../../confinement/effects/storedItems.js'
 import { Substitutions } from '../../confinement/substitutions.js'
-import { asUserCode } from '../../confinement/timeouts.js'
+import { asUserCode, timesUserCode } from '../../confinement/timeouts.js'
 import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { type InPlace, lendBytes } from '../../confinement/values/inPlace/inPlace.js'
 import { checkWrites, takeWrite } from '../../confinement/values/inPlace/traps.js'
@@ -133,8 +142,6 @@ export class LocalStepper {
   /** True while only children are running. The machine then processes an event immediately. */
   #isIdle = false
   #owner: Owner | undefined
-  /** The timer whose event the step takes, if any. */
-  #fired: Timer | undefined
   #synced: object | undefined
   #savePoints: SavePoint[] | undefined
   /** Has any step synced explicit storage more than once? */
@@ -198,7 +205,9 @@ export class LocalStepper {
       id: node.id,
       sessionId: node.id,
       logger() {},
-      defer: (effect: () => void) => this.#deferred.push(effect),
+      defer: (effect: () => void) => {
+        this.#deferred = withLast(this.#deferred, effect)
+      },
       emit: (event: EventObject) => this.#system.observed.push(event),
       system: self.system,
       stopChild: (child: LiveActor) => {
@@ -328,15 +337,22 @@ export class LocalStepper {
 
   #heedingStep(given: StepInput, fired: Timer | undefined): LocalStep {
     try {
-      this.#fired = fired
-      return asUserCode(this.#heeding, given)
+      return timesUserCode() ? asUserCode(() => this.#heeding(given, fired)) : this.#heeding(given, fired)
     } catch (error) {
       return this.#hung(error, () => given.snapshot, given.timers)
     }
   }
 
-  readonly #heeding = (given: StepInput): LocalStep => heedingRefusals(this.#stepping, given)
-  readonly #stepping = (given: StepInput): LocalStep => this.#step(given, this.#fired)
+  #heeding(given: StepInput, fired: Timer | undefined): LocalStep {
+    const level = startHeeding()
+    try {
+      return unlessRefused(this.#step(given, fired))
+    } catch (error) {
+      throw firstRefusal() ?? error
+    } finally {
+      endHeeding(level)
+    }
+  }
 
   #step(given: StepInput, fired: Timer | undefined): LocalStep {
     workDone.xstateRuns++
@@ -566,12 +582,12 @@ export class LocalStepper {
     const [synced, savePoints, turned] = [this.#synced, this.#savePoints, running.clockTurned]
     const step: LocalStep = {
       snapshot,
-      sent: kept(sent),
+      sent,
       observed: kept(observed),
       timersSet: kept(timersSet),
       cancelled: kept(cancelled),
       timers: kept(timers),
-      transitions: kept(transitions),
+      transitions,
       handled,
       synced,
       savePoints,

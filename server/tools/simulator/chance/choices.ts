@@ -35,10 +35,10 @@ export class Choices {
     return step.outcomes === undefined ? step : step.outcomes.picked(this.#picker(node, this.wanted))
   }
 
-  /** Takes a step that cannot be tried first, and draws its choices as they come. */
-  drawnAtOnce(node: number, take: (before: number) => Step, before: number): Step {
+  /** For a step that cannot be tried first: draws its choices as they come. */
+  atOnce(node: number): PickingAtOnce {
     this.#node = node
-    return this.#atOnce.take(take, before)
+    return this.#atOnce
   }
 
   /** Draws the choices of a node's first step. */

@@ -20,7 +20,7 @@ export class Digest {
 
   constructor(readonly values: CanonicalValues) {}
 
-  /** The hash of `${from}>${to} ${sortedKey}`. @param isCopy is it a result of `strictCopyOf`? If not, it is canonical. */
+  /** The hash of `${from}>${to} ${sortedKey}`. @param isCopy is it that of a `PassingEnvelope`? If not, it is canonical. */
   of(from: number, to: number, message: EventObject, isCopy: boolean): number {
     this.#hash = 0x811c9dc5 | 0
     this.#digits(from)

@@ -5,6 +5,7 @@
 import type { EventObject } from 'xstate'
 import { clockReads } from '../../../engine/confinement/index.js'
 import {
+  type Envelope,
   keepsVersions,
   mayMindProxies,
   mayOwnData,
@@ -127,15 +128,15 @@ export class NodeSteps {
   #received(node: number, owned: OwnedNode, envelope: number, isTrial: boolean): Step {
     const { envelopes, coverage, nodes } = this.run.memory.model
     const message = envelopes.all[envelope]
-    const step = this.#inPlace(node, (before) => owned.deliver(before, message, isTrial))
+    const step = this.#inPlace(node, owned, message, isTrial ? 'trial' : 'message')
     coverage.delivered(message.sent.type, nodes[node].role, !step.isIgnored)
-    return this.#withOtherChoices(node, step, (local) => this.#onMessage(local, envelope))
+    return mayHaveEffect(step) ? this.#withOtherChoices(node, step, (local) => this.#onMessage(local, envelope)) : step
   }
 
   /** @param place index among the timers of the node */
   onTimer(node: number, place: number): Step {
     const owned = this.#begin(node)
-    if (owned) return this.#inPlace(node, (before) => owned.fire(before, place))
+    if (owned) return this.#inPlace(node, owned, place, 'timer')
     return this.#cached(node, (local) => this.run.memory.model.localStates.onTimer(local, place))
   }
 
@@ -147,8 +148,8 @@ export class NodeSteps {
     const takes = owned && (owned.mayTakeAnyInput || this.#asked(node, owned, event))
     const tried = (local: number) => memory.onInput(local, input)
     if (takes === undefined) return this.#cached(node, tried)
-    const step = takes ? this.#inPlace(node, (before) => owned!.give(before, event)) : undefined
-    return step && this.#withOtherChoices(node, step, tried)
+    const step = takes ? this.#inPlace(node, owned!, event, 'input') : undefined
+    return step && mayHaveEffect(step) ? this.#withOtherChoices(node, step, tried) : step
   }
 
   /** Would an input have an effect? */
@@ -236,17 +237,28 @@ export class NodeSteps {
     return step as T
   }
 
-  #inPlace(node: number, take: (before: number) => Step): Step {
+  #inPlace(
+    node: number,
+    owned: OwnedNode,
+    cause: Envelope | EventObject | number,
+    kind: 'message' | 'trial' | 'input' | 'timer',
+  ): Step {
     const { choices, memory, state } = this.run
     const reads = clockReads()
-    const step = choices.drawnAtOnce(node, take, state[node])
-    memory.model.localStates.dependsOnClock(reads)
-    return step
+    const picking = choices.atOnce(node)
+    const level = picking.begin()
+    try {
+      if (kind === 'timer') return picking.picked(owned.fire(state[node], cause as number))
+      if (kind === 'input') return picking.picked(owned.give(state[node], cause as EventObject))
+      return picking.picked(owned.deliver(state[node], cause as Envelope, kind === 'trial'))
+    } finally {
+      picking.end(level)
+      memory.model.localStates.dependsOnClock(reads)
+    }
   }
 
-  /** A step that has changed nothing is not `silent` if another choice would have had an effect. */
   #withOtherChoices(node: number, step: Step, tried: (local: number) => Step | undefined): Step {
-    return step.silent && step.choices ? outcomeOf(tried(this.interned(node))!, pickerOf(picksOf(step))) : step
+    return outcomeOf(tried(this.interned(node))!, pickerOf(picksOf(step)))
   }
 
   #asked(node: number, owned: OwnedNode, event: EventObject): boolean | undefined {
@@ -256,3 +268,6 @@ export class NodeSteps {
     return takes
   }
 }
+
+/** A step that has changed nothing is not `silent` if another choice would have had an effect. */
+const mayHaveEffect = (step: Step): boolean => step.silent && step.choices !== undefined

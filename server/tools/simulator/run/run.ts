@@ -335,7 +335,7 @@ export class Run {
       this.#fire(node, nextHeld)
     }
     this.ledger.endStep(node)
-    this.workloads.clients.get(node)?.moved()
+    this.workloads.clients[node]?.moved()
     this.inputs.moved(node)
   }
 
@@ -358,7 +358,7 @@ export class Run {
     this.ledger.crashed(node)
     this.#coverage?.crashed(this.memory, node, this.state[node], local)
     this.#moved(node, local)
-    this.workloads.clients.get(node)?.moved()
+    this.workloads.clients[node]?.moved()
   }
 
   /** Applies a change of the links: messages that wait try to arrive again. */
@@ -547,17 +547,21 @@ export class Run {
         this.violate,
       )
     if (memory.judge.judgesSteps) memory.views.put = joined(memory.views.put, sent)
-    for (const event of observed) this.ledger.observed(event, node)
+    for (let i = 0; i < observed.length; i++) this.ledger.observed(observed[i], node)
     for (let i = 0; i < sent.length; i++) this.traffic.send(sent[i])
-    for (const event of observed) {
-      this.meter?.observed(event, node)
-      if (setting.watchers.isNeeded) {
-        const { value, key } = memory.model.values.unnoted(() => memory.model.values.of(event))
-        setting.watchers.observe(value as EventObject, memory.model.nodes[node].id, key, this.now, this.violate)
-        setting.watchers.watchPending(this)
-      }
-      if (event.type === 'respond') this.workloads.clients.get(node)?.released()
+    for (let i = 0; i < observed.length; i++) this.#observe(node, observed[i])
+  }
+
+  #observe(node: number, event: EventObject): void {
+    const { model } = this.memory
+    const { watchers } = this.setting
+    this.meter?.observed(event, node)
+    if (watchers.isNeeded) {
+      const { value, key } = model.values.unnoted(() => model.values.of(event))
+      watchers.observe(value as EventObject, model.nodes[node].id, key, this.now, this.violate)
+      watchers.watchPending(this)
     }
+    if (event.type === 'respond') this.workloads.clients[node]?.released()
   }
 
   /** Delay of a timer on its node's clock, in microseconds. @param delay as XState reports it */
@@ -579,7 +583,8 @@ export class Run {
     if (local === before) return
     this.state[node] = local
     this.judging.moved(node, before)
-    this.#stateNames?.entered(node, local)
+    const { all } = this.memory.model.localStates
+    if (all[before].shape.number !== all[local].shape.number) this.#stateNames?.entered(node, local)
   }
 
   /** Replaces the step cache with an empty one. Local states and messages get new ids. */

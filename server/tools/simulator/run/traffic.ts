@@ -29,7 +29,7 @@ export interface ConnectedWorld extends SocketWorld {
   readonly meter: Meter | undefined
   readonly ledger: Ledger
   readonly film: Film | undefined
-  readonly workloads: { readonly clients: ReadonlyMap<number, { released(): void }> }
+  readonly workloads: { readonly clients: readonly ({ released(): void } | undefined)[] }
   /** Applies a step to its node and the network, and judges the result. */
   apply(node: number, step: Step, kind: number, a: number, b: number): void
   isAbsent(node: number): boolean
@@ -412,7 +412,7 @@ export class Traffic {
     run.meter?.queues?.turnedAway(to)
     if (envelope < 0) {
       this.#dropInput(slot)
-      run.workloads.clients.get(to)?.released()
+      run.workloads.clients[to]?.released()
       return
     }
     this.lose(slot)

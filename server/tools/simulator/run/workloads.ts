@@ -28,7 +28,8 @@ export class Workloads {
   /** Number of requests of all workloads. */
   #count = 0
   /** By node. */
-  readonly clients = new Map<number, Client>()
+  readonly clients: (Client | undefined)[] = []
+  readonly #clientsInOrder: Client[] = []
 
   constructor(readonly run: ServedWorld) {}
 
@@ -46,9 +47,9 @@ export class Workloads {
     const { effects, memory, ledger, traffic } = this.run
     const queued = new Set(traffic.queued.map((slot) => ledger.requestBehind(slot)))
     // A queue inside a machine or on a link shows only in the waits of the other clients.
-    const usualWait = Math.max(...[...this.clients.values()].map(({ lastWait }) => lastWait))
-    for (const [node, client] of this.clients)
-      if (client.isStalled(queued, usualWait)) effects.note(`stalled client ${memory.model.nodes[node].id}`)
+    const usualWait = Math.max(...this.#clientsInOrder.map(({ lastWait }) => lastWait))
+    for (const client of this.#clientsInOrder)
+      if (client.isStalled(queued, usualWait)) effects.note(`stalled client ${memory.model.nodes[client.node].id}`)
   }
 
   #open(workload: OpenWorkload, place: number, random: Random): void {
@@ -87,12 +88,12 @@ export class Workloads {
     const until = toMicros(workload.until ?? Number.POSITIVE_INFINITY)
     const patience = workload.patience === undefined ? undefined : toMicros(workload.patience)
     for (const node of all.slice(0, workload.clients)) {
-      const known = this.clients.get(node)
+      const known = this.clients[node]
       // Each loop has its own random numbers, so that its requests do not change the others.
       const own = run.random(`client ${run.memory.model.nodes[node].id}${known ? ` ${place}` : ''}`)
       const request = this.#requests(workload, place, own)
       const client = known ?? new Client(run, node)
-      this.clients.set(node, client)
+      if (!known) this.#clientsInOrder.push((this.clients[node] = client))
       client.think({ from, until, patience, think: () => toMicros(think(own)), request: () => request(node) })
     }
   }

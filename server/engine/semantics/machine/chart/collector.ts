@@ -2,7 +2,7 @@
 import { type AnyMachineSnapshot, assign, cancel, enqueueActions, raise } from 'xstate'
 import type { Args } from '../../../../../protocols/model/actions/action.js'
 import { collecting } from '../../../../../protocols/model/actions/letters.js'
-import { defer, unwind } from '../../../../../protocols/model/cleanups.js'
+import { defer, withdraw } from '../../../../../protocols/model/cleanups.js'
 import { isGuardTrue } from './guards.js'
 
 export type Collect = (args: object, params: unknown) => void
@@ -43,7 +43,7 @@ export class Collector {
     try {
       collect({ context: snapshot.context, event, enqueue: this.#enqueue, check, self, system }, params)
     } finally {
-      unwind(level)
+      if (withdraw(level)) stopCollecting()
     }
     return actions
   }
