@@ -24,6 +24,9 @@ interface Sampling {
 /** `initially` may reject nearly all combinations. */
 const maxDraws = 100_000
 
+/** The runs of a simulation after which the first steps are computed again. */
+const recomputed = { first: 4, every: 64 }
+
 const productOf = (counts: readonly number[]): number => counts.reduce((product, count) => product * count, 1)
 
 export class Starts {
@@ -50,6 +53,7 @@ export class Starts {
   /** Cache of each node's first step, for each combination of its input and its initial clock time. */
   readonly #steps: (Step | undefined)[][]
   #possible: readonly number[] | undefined
+  #runs = 0
 
   /** @param clock `undefined` in an asynchronous model */
   constructor(
@@ -92,14 +96,16 @@ export class Starts {
 
   /** First step of each node. @param inputs each node's digit, from {@link inputs} */
   steps(inputs: readonly number[]): Step[] {
-    const { areSeveral } = this
+    const { isSampled, runs } = this.localStates
+    // With only one way to start, recomputing the step exposes a machine with hidden state. A simulation does that for
+    // some of its runs. A search for bugs, which starts many runs, leaves it to the search beside it.
+    const isDue = !isSampled || ++this.#runs <= recomputed.first || this.#runs % recomputed.every === 0
+    const forgets = isDue && !this.areSeveral && runs.checksIdentities
     return inputs.map((input, node) => {
       const step = this.#step(node, input % this.#settings[node])
-      // With only one way to start, do not cache the step: recomputing it exposes a machine with hidden state.
-      // A search for bugs, which starts many runs, leaves that to the search beside it.
-      if (!areSeveral && this.localStates.runs.checksIdentities) this.#steps[node][0] = undefined
+      if (forgets) this.#steps[node][0] = undefined
       if (!step.outcomes) return step
-      return this.localStates.isSampled ? step.outcomes.picked(this.pickerOf(node)) : this.outcome(node, input)!
+      return isSampled ? step.outcomes.picked(this.pickerOf(node)) : this.outcome(node, input)!
     })
   }
 
