@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { asOneCheck } from '../../../server/engine/code/perCheck.js'
 import { test } from '../../effort.js'
 import { type LawName, laws, tryLaw } from '../laws/laws.js'
-import { changers, families, statecharts } from '../twin/seeds.js'
+import { changers, compiled, families, statecharts } from '../twin/seeds.js'
 
 const durationMs = 60_000
 const first = Number(process.env.PROTOCOL_NOTEBOOK_SUBJECT)
@@ -18,7 +18,7 @@ test('the laws and the twin hold for a minute of fresh seeds', async (context) =
     const { broken } = await tryLaw(name, seed, { drawn: 2 })
     assert.ok(!broken, `${broken}\nTo repeat this: npm run fuzz -- --only laws --law ${name} --seed ${seed}`)
     await asOneCheck(async () => {
-      for (const twin of [statecharts, families, changers]) {
+      for (const twin of [statecharts, families, changers, compiled.statecharts]) {
         const difference = twin.differs(seed)
         assert.ok(!difference, difference && twin.told(seed, difference))
       }

@@ -3,16 +3,12 @@ import type { EventObject } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { ForgottenOrders, restartFor } from '../../../server/engine/confinement/index.js'
 import type { Model } from '../../../server/engine/semantics/index.js'
-import { FastPath } from '../../../server/engine/semantics/locals/fastPath.js'
 import type { Happening } from './case.js'
 import { type Agreed, attempt, type Difference, Found, Holding, isSameFault } from './holding.js'
 import { Living, type Moment } from './judge.js'
 import { modelOf, protocolOf, Searched, Stepped, settingOf, simulated } from './ours.js'
 import { same } from './same.js'
 import { machineOf } from './words.js'
-
-// The runs are too short to get as far as a check that follows code paths.
-FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
 
 /** A machine, its input and its events. */
 export interface Run {

@@ -1,10 +1,11 @@
-/** The judge: a machine as a real actor of XState with a simulated clock. No code of the product takes part. */
+/** The judge: a machine as a real actor of XState with a simulated clock. No code of the engines takes part. */
 import {
   type AnyActor,
   type AnyStateMachine,
   createActor,
   type EventObject,
   fromTransition,
+  type InspectionEvent,
   SimulatedClock,
 } from 'xstate'
 
@@ -76,7 +77,28 @@ class Clock extends SimulatedClock {
   }
 }
 
-/** A machine `m1` with a peer `p1` that only receives events. */
+/** Older versions of XState ignore `maxIterations`, and would never end. @param actor any actor of the system */
+export function limitMicrosteps(actor: AnyActor, machine: AnyStateMachine): void {
+  if ('options' in (machine as object)) return
+  const limit = machine.config.options?.maxIterations ?? Number.POSITIVE_INFINITY
+  const taken = new Map<unknown, number>()
+  const system = actor.system as unknown as { _sendInspectionEvent(event: InspectionEvent): void }
+  const inspect = system._sendInspectionEvent
+  system._sendInspectionEvent = (event) => {
+    inspect(event)
+    if (event.type === '@xstate.snapshot') taken.delete(event.actorRef)
+    if (event.type !== '@xstate.microstep') return
+    taken.set(event.actorRef, (taken.get(event.actorRef) ?? 0) + 1)
+    if (taken.get(event.actorRef)! > limit) throw new Error('Infinite loop detected')
+  }
+}
+
+/** The oldest XState has no `on('*')`. */
+export function onEmitted(actor: AnyActor, listener: (event: EventObject) => void): void {
+  ;(actor as unknown as { _actorScope: { emit: unknown } })._actorScope.emit = listener
+}
+
+/** A machine `m1` with peers `p1` and `p2` that only receive events. */
 export class Living {
   readonly #clock = new Clock()
   readonly #actor: AnyActor
@@ -86,12 +108,16 @@ export class Living {
   #fault: Fault | Endless | undefined
 
   constructor(machine: AnyStateMachine, input: unknown) {
-    const listener = fromTransition((_: undefined, event: EventObject) => {
-      // In a machine that was made smaller, an event may have lost its type.
-      if (!String(event.type).startsWith('xstate.')) this.#sent.push({ to: 'p1', event })
-      return undefined
-    }, undefined)
-    const peer = createActor(listener, { clock: this.#clock, systemId: 'p1' })
+    const listener = (to: string) =>
+      // The library names the sender, which a network would do later.
+      fromTransition((_: undefined, { from, ...event }: EventObject & { from?: string }) => {
+        // In a machine that was made smaller, an event may have lost its type.
+        if (!String(event.type).startsWith('xstate.')) this.#sent.push({ to, event })
+        return undefined
+      }, undefined)
+    const peer = createActor(listener('p1'), { clock: this.#clock, systemId: 'p1' })
+    createActor(listener('p2'), { parent: peer, systemId: 'p2' }).start()
+    limitMicrosteps(peer, machine)
     const { scheduler } = (peer as AnyActor).system as unknown as {
       scheduler: { schedule(source: AnyActor, target: AnyActor, event: EventObject, delay: number, id?: string): void }
     }
@@ -101,8 +127,13 @@ export class Living {
       schedule(source, target, event, delay, id)
     }
     peer.start()
-    this.#actor = createActor(machine, { parent: peer, systemId: 'm1', input: input as never } as object) as AnyActor
-    this.#actor.on('*', (event: EventObject) => this.#emitted.push(event))
+    this.#actor = createActor(machine, {
+      parent: peer,
+      id: 'm1',
+      systemId: 'm1',
+      input: input as never,
+    } as object) as AnyActor
+    onEmitted(this.#actor, (event) => this.#emitted.push(event))
     this.#actor.subscribe({
       next: () => {
         if (++this.#steps <= mostSteps) return

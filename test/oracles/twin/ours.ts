@@ -16,13 +16,13 @@ import type { Moment, Pending } from './judge.js'
 /** Parts that the protocols of all machines share. */
 const listening = protocol({
   name: 'twin',
-  nodes: { m: { machine: createMachine({}) }, p: { machine: createMachine({}) } },
+  nodes: { m: { machine: createMachine({}) }, p: { machine: createMachine({}), count: 2 } },
   // A message to a node whose machine does not run disappears.
   faults: { byzantine: { nodes: ['p'], messages: [] } },
 })
 
 /**
- * A protocol with the machine as `m1`, and a `p1` that only receives events.
+ * A protocol with the machine as `m1`, and with `p1` and `p2`, which only receive events.
  *
  * @param inputs events that may happen at any time in a search
  */

@@ -40,14 +40,25 @@ export function randomCase(seed: number): Case {
   return kind < 10 ? quietRegions(chance) : new Maker(new Dice(chance), kind >= 90).case()
 }
 
+/** A machine that also uses the library and changes its context in place, with a long script. */
+export function randomBusyCase(seed: number): Case {
+  const chance = new Random(seed, 'busy twin')
+  const kind = chance.below(100)
+  return kind < 5 ? quietRegions(chance) : new Maker(new Dice(chance), kind >= 95, true).case()
+}
+
 class Maker {
   #names = 0
   #states: readonly Skeleton[] = []
 
-  /** @param usesHelpers may its actions call libraries, and code that is not strict? */
+  /**
+   * @param usesHelpers may its actions call libraries, and code that is not strict?
+   * @param isBusy see {@link randomBusyCase}
+   */
   constructor(
     readonly dice: Dice,
     readonly usesHelpers: boolean,
+    readonly isBusy = false,
   ) {}
 
   case(): Case {
@@ -55,10 +66,14 @@ class Maker {
     this.#states = all(root).slice(1)
     const { type, initial, states, ...rest } = this.#state(root) as Record<string, unknown>
     const output = this.dice.is(40) ? { output: call('result') } : {}
+    const [least, most] = this.isBusy ? [8, 16] : [1, 4]
     return {
       machine: { ...(type ? { type } : { initial }), ...rest, ...output, states },
       input: this.dice.is(30) ? this.dice.one(values) : undefined,
-      script: this.dice.some(1, 4, () => ({ after: this.dice.one([0, 0, 1, 1, 2, 4]), event: this.#event(outside) })),
+      script: this.dice.some(least, most, () => ({
+        after: this.dice.one([0, 0, 1, 1, 2, 4]),
+        event: this.#event(outside),
+      })),
     }
   }
 
@@ -92,7 +107,7 @@ class Maker {
       ...(kind === 'compound' && { initial: this.#initial(children) }),
       ...around,
       ...optional(70, 'on', () =>
-        Object.fromEntries(this.dice.some(1, 2, () => [this.#descriptor(), this.#transitions()])),
+        Object.fromEntries(this.dice.some(1, this.isBusy ? 5 : 2, () => [this.#descriptor(), this.#transitions()])),
       ),
       ...optional(35, 'after', () =>
         Object.fromEntries(this.dice.some(1, 2, () => [this.#delay(), this.#transitions()])),
@@ -151,7 +166,36 @@ class Maker {
       const [word, names] = this.dice.is(60) ? ['write', writers] : ['copy', copiers]
       return call(word, this.dice.one(Object.keys(names)))
     }
+    if (this.isBusy && this.dice.is(45)) return this.#busyAction()
     return this.dice.one(Maker.#kindsOfActions)(this)
+  }
+
+  #busyAction(): unknown {
+    const { dice } = this
+    const message = () => (dice.is(40) ? call('counted', 'm') : this.#event(outside))
+    // Under `inside`, an action is made while the step runs.
+    const library = (word: string, ...args: unknown[]) =>
+      dice.is(50) ? call('inside', word, ...args) : call(word, ...args)
+    const receivers = () => dice.one<unknown>(['p', 'p2', ['p2', 'm', 'p1'], call('somePeer')])
+    return dice.one<() => unknown>([
+      () => library('post', dice.one<unknown>(['p1', 'p2', call('somePeer')]), message()),
+      () => library('post', 'm1', this.#event(inside)),
+      // Without a sender, the plain reply fails.
+      () => (dice.is(25) ? library('reply', message()) : library('reply', message(), { when: call('hasSender') })),
+      () =>
+        library(
+          'broadcast',
+          dice.is(50) ? call('addressed') : message(),
+          ...dice.some(0, 1, () => ({ to: receivers() })),
+        ),
+      () => library(dice.one(['invoke', 'respond']), message(), ...dice.some(0, 1, () => ({ process: 'x' }))),
+      () => ({ type: dice.one(['posted', 'pushed', 'queued']), params: dice.is(50) ? call('byCount') : { least: 1 } }),
+      () => call(dice.one(['bump', 'bumpPlainly'])),
+      () => call('enqueued', 'raise', this.#event(inside)),
+      () => call('enqueued', 'raise', this.#event(later), ...this.#options(100)),
+      () => dice.one([call('enqueued', 'cancel', dice.one(ids)), call('enqueued', 'emit', message())]),
+      () => call('enqueued', 'assign', { count: dice.one<unknown>([0, 1, call('nextCount')]) }),
+    ])()
   }
 
   static readonly #kindsOfActions: readonly ((maker: Maker) => unknown)[] = [

@@ -1,18 +1,20 @@
 /**
  * Tries many random machines: `node out/test/oracles/twin/run.js --machines 1000000 --seed 1 --jobs 2`. With `--actors`, they
- * invoke and spawn, and with `--in-place`, they change their context in place.
+ * invoke and spawn, and with `--in-place`, they change their context in place. With `--compiled`, the
+ * compiled chart takes their steps.
  * If the run is stopped, its last line gives the seed to continue with. The exit code is 1 if there
  * was a difference.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { parseArgs } from 'node:util'
-import { changers, families, statecharts } from './seeds.js'
+import { changers, compiled, families, statecharts } from './seeds.js'
 
 /** Seeds that a job tries at a time. */
 interface Portion {
   readonly from: number
   readonly to: number
   readonly kind: keyof typeof kinds
+  readonly isCompiled: boolean
   /** Should the job find a small machine that shows the difference? */
   readonly tell: boolean
 }
@@ -29,7 +31,7 @@ const mostTold = 10
  * Nearly all objects of a machine are garbage after it. With room for some hundred machines, a garbage collection
  * copies little.
  */
-const execArgv = ['--max-semi-space-size=64']
+const execArgv = [...process.execArgv, '--max-semi-space-size=64']
 /** Time between two lines of progress, in seconds. */
 const interval = 5
 
@@ -37,7 +39,7 @@ if (process.send) process.on('message', (portion: Portion) => process.send?.(tri
 else await runAll()
 
 function tried(portion: Portion): Tried {
-  const trials = kinds[portion.kind]
+  const trials = (portion.isCompiled ? compiled : kinds)[portion.kind]
   const differences: string[] = []
   for (let seed = portion.from; seed < portion.to; seed++) {
     try {
@@ -56,7 +58,12 @@ async function runAll(): Promise<void> {
   const option = (value: string) => ({ type: 'string', default: value }) as const
   const options = { machines: option('10000'), seed: option('1'), jobs: option('1') }
   const { values } = parseArgs({
-    options: { ...options, actors: { type: 'boolean' }, 'in-place': { type: 'boolean' } },
+    options: {
+      ...options,
+      compiled: { type: 'boolean' },
+      actors: { type: 'boolean' },
+      'in-place': { type: 'boolean' },
+    },
   })
   const [machines, first, jobs] = [values.machines, values.seed, values.jobs].map((value) => {
     if (/^[1-9]\d*$/.test(value)) return Number(value)
@@ -87,6 +94,7 @@ async function runAll(): Promise<void> {
           from: next,
           to: Math.min(next + portionSize, end),
           kind: values.actors ? 'families' : values['in-place'] ? 'changers' : 'statecharts',
+          isCompiled: values.compiled === true,
           tell: found < mostTold,
         }
         next = portion.to

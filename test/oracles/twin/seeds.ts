@@ -3,17 +3,20 @@
  */
 
 import assert from 'node:assert/strict'
-import { chunk } from 'es-toolkit'
+import { chunk, mapValues } from 'es-toolkit'
+import { getOrMake } from '../../../server/common/wire/collections.js'
 import { asOneCheck } from '../../../server/engine/code/perCheck.js'
+import type { Minimums } from '../../seeded.js'
 import { shrinksFailures } from '../shrinking.js'
 import { compareFamily } from './actors/compare.js'
-import { randomFamily } from './actors/randomFamily.js'
+import { type Family, randomFamily } from './actors/randomFamily.js'
 import type { Case } from './case.js'
 import { compare } from './compare.js'
 import type { Difference } from './holding.js'
-import { randomInPlaceCase, runOf } from './inPlaceMachine.js'
-import { randomCase } from './randomMachine.js'
+import { type InPlaceCase, randomInPlaceCase, runOf } from './inPlaceMachine.js'
+import { randomBusyCase, randomCase } from './randomMachine.js'
 import { smallest } from './smaller.js'
+import { byChart, byXState } from './stepping.js'
 import { made, textOf } from './term.js'
 import * as words from './words.js'
 
@@ -65,15 +68,80 @@ class Trials<Term extends object> {
  */
 const ways = ['search', 'step', 'simulation', 'step', 'search', 'step', 'simulation', 'search in any order'] as const
 
-export const statecharts = new Trials(randomCase, (seed, term) =>
-  compare(made(term, words) as Case, ways[seed % ways.length]),
-)
+type Comparison<Term> = (seed: number, term: Term) => Difference | undefined
 
-/** Machines that change their context in place. */
-export const changers = new Trials(randomInPlaceCase, (seed, term) => {
+/** Trials in which the compiled chart takes each step that it can. */
+class CompiledTrials<Term extends object> extends Trials<Term> {
+  /** For each feature of `byChart`, the seeds whose compiled steps have shown it. */
+  readonly #seedsWith: Map<string, Set<number>>
+
+  constructor(draw: (seed: number) => Term, differenceOf: Comparison<Term>) {
+    const seedsWith = new Map<string, Set<number>>()
+    super(draw, (seed, term) =>
+      byChart(
+        () => differenceOf(seed, term),
+        (feature) => getOrMake(seedsWith, feature, () => new Set()).add(seed),
+      ),
+    )
+    this.#seedsWith = seedsWith
+  }
+
+  /**
+   * @param shares for some features, the least share of the machines whose compiled steps must show it
+   * @returns the number of machines with each feature
+   */
+  async assertCompiledAlike(seeds: readonly number[], shares: Minimums): Promise<Record<string, number>> {
+    this.#seedsWith.clear()
+    await this.assertAlike(seeds)
+    const counts = Object.fromEntries([...this.#seedsWith].map(([feature, { size }]) => [feature, size]))
+    assert.equal(counts['code path'], undefined, 'The fast path has hidden steps.')
+    for (const [feature, share] of Object.entries(shares))
+      assert.ok(counts[feature] >= share * seeds.length, `Too few have "${feature}": ${JSON.stringify(counts)}`)
+    return counts
+  }
+}
+
+const ofStatechart: Comparison<Case> = (seed, term) => compare(made(term, words) as Case, ways[seed % ways.length])
+
+const ofChanger: Comparison<InPlaceCase> = (seed, term) => {
   const run = runOf(seed, term)
   return compare(run, 'step') ?? compare(run, 'simulation') ?? compare(run, seed % 2 ? 'search' : 'search in any order')
-})
+}
+
+const ofFamily: Comparison<Family> = (seed, term) => compareFamily(term, seed % 16 ? 'step' : 'search')
+
+const uncompiled = <Term extends object>(draw: (seed: number) => Term, differenceOf: Comparison<Term>) =>
+  new Trials(draw, (seed, term) => byXState(() => differenceOf(seed, term)))
+
+export const statecharts = uncompiled(randomCase, ofStatechart)
+
+/** Machines that change their context in place. */
+export const changers = uncompiled(randomInPlaceCase, ofChanger)
 
 /** Machines with actors. */
-export const families = new Trials(randomFamily, (seed, term) => compareFamily(term, seed % 16 ? 'step' : 'search'))
+export const families = uncompiled(randomFamily, ofFamily)
+
+/** A state that invokes or has an output would leave its machine to XState. */
+function compilable(state: object): object {
+  const { invoke: _, output: __, states, ...rest } = state as { invoke?: unknown; output?: unknown; states?: object }
+  return states ? { ...rest, states: mapValues(states as Record<string, object>, compilable) } : rest
+}
+
+export const compiled = {
+  statecharts: new CompiledTrials(
+    (seed) => {
+      const { machine, ...rest } = randomBusyCase(seed)
+      return { machine: compilable(machine), ...rest } as Case
+    },
+    // Only a long run comes back to the microsteps that the chart has stored.
+    (seed, term) => {
+      const [run, way] = [made(term, words) as Case, ways[seed % ways.length]]
+      return compare(run, 'step') ?? (way === 'step' ? undefined : compare(run, way))
+    },
+  ),
+  changers: new CompiledTrials(randomInPlaceCase, ofChanger),
+  families: new CompiledTrials((seed) => {
+    const family = randomFamily(seed)
+    return { ...family, machines: family.machines.map((each, at) => (at ? each : compilable(each))) } as Family
+  }, ofFamily),
+}

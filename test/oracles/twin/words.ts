@@ -3,10 +3,12 @@
  * machine records in its context the actions that ran, with their events, and the order of its collections.
  */
 import { type AnyStateMachine, assign, type EventObject, enqueueActions, sendTo, setup } from 'xstate'
+import { broadcast, invoke, send as post, reply, respond } from '../../../protocols/model/index.js'
 import { textOf } from './term.js'
 import { copiers, type Form, newForm, writers } from './writers.js'
 
 export { and, cancel, emit, not, or, raise, stateIn } from 'xstate'
+export { broadcast, invoke, post, reply, respond }
 
 interface Context {
   readonly log: readonly unknown[]
@@ -112,6 +114,33 @@ export const perhaps = (guard: unknown, ...actions: unknown[]) =>
     if (check(guard as never)) for (const action of actions) enqueue(action as never)
   })
 
+const library = { broadcast, invoke, post, reply, respond }
+
+/** Makes an action of the library while a step runs. */
+export const inside = (word: keyof typeof library, ...args: unknown[]) =>
+  enqueueActions(({ enqueue }) => enqueue((library[word] as (...args: unknown[]) => never)(...args)))
+
+/** Calls a method of `enqueue`. */
+export const enqueued = (method: 'raise' | 'cancel' | 'emit' | 'assign', ...args: unknown[]) =>
+  enqueueActions(({ enqueue }) => (enqueue[method] as (...args: unknown[]) => void)(...args))
+
+interface Changeable {
+  readonly context: { count: number; log: unknown[] }
+}
+
+/** These change the context in place. */
+export const bumpPlainly = ({ context }: Changeable) => {
+  context.log.push(context.count++)
+}
+export const bump = enqueueActions((({ context }: Changeable) => {
+  context.log.push(++context.count)
+}) as never)
+
+export const nextCount = ({ context: { count } }: Args) => count + 1
+export const somePeer = ({ context: { count } }: Args) => (count % 2 ? 'p1' : 'p2')
+export const hasSender = ({ event }: Args) => 'from' in event
+export const addressed = ({ context: { count }, to }: Args & { to: string }) => ({ type: 'all', count, to })
+
 /** An event with the machine's count. */
 export const counted = (type: string) => (args: Args) => ({ type, count: args.context.count })
 
@@ -123,7 +152,7 @@ export const byCount = ({ context: { count } }: Args) => ({ least: count })
 export const result = ({ context: { count, log }, event }: Args) => ({ count, length: log.length, event })
 
 export const startWith = ({ input }: { input: unknown }) => ({
-  ...{ log: [], count: 0, queue: new Set(), table: new Map(), bag: {} },
+  ...{ log: [], count: 0, queue: new Set(), table: new Map(), bag: {}, peers: ['p2', 'p1'] },
   input,
 })
 
@@ -134,6 +163,11 @@ const kit = setup({
   actions: {
     told: changing(({ context, event }) => ({ log: logged({ context, event }, 'told') })) as never,
     least: assign(((args: Args, { least }: { least: number }) => ({ log: logged(args, `least ${least}`) })) as never),
+    posted: post('p1', (_, params) => ({ type: 'posted', params })) as never,
+    pushed: (({ context }: Changeable, { least }: { least: number }) => {
+      context.log.push(least)
+    }) as never,
+    queued: enqueueActions(({ enqueue }, params) => enqueue({ type: 'least', params } as never)) as never,
   },
   guards: {
     atLeast: ({ context }, { least }: { least: number }) => (context as Context).count >= least,

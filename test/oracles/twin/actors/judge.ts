@@ -15,6 +15,7 @@ import {
   fromTransition,
   type Observer,
 } from 'xstate'
+import { limitMicrosteps, onEmitted } from '../judge.js'
 import type { Facts, Possible, Scene } from './portrait.js'
 import type { Family } from './randomFamily.js'
 
@@ -113,8 +114,9 @@ export class Judge {
     system._sendInspectionEvent = ({ type, actorRef }) => {
       if (type === '@xstate.actor') this.#made.push(actorRef)
     }
+    limitMicrosteps(this.#peer, machine)
     system._register = (sessionId, actor) => {
-      actor.on('*', (event: EventObject) => this.observed.push(event))
+      onEmitted(actor, (event) => this.observed.push(event))
       _register(sessionId, actor)
     }
     this.#root = createActor(machine, { parent: this.#peer, id: 'm1', systemId: 'm1' } as object) as AnyActor
