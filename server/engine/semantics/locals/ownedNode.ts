@@ -13,7 +13,7 @@ import { heldBack, isHeldWrite, nextHeld } from '../environment/midStep.js'
 import type { Envelope } from '../environment/network.js'
 import { PassingEnvelope } from '../environment/passing.js'
 import { ignores } from '../machine/descriptors.js'
-import { asMachineError } from '../machine/doubleRuns.js'
+import { asMachineError, interningOwned } from '../machine/doubleRuns.js'
 import type { LocalStep, Owner } from '../machine/localStep.js'
 import { isKeyed, OwnedTimers, withRecord } from '../timers/ownedTimers.js'
 import type { TimerList } from '../timers/timerLists.js'
@@ -94,6 +94,10 @@ export class OwnedNode {
 
   /** Ends the ownership. @returns the local state that the same steps on copies would have led to */
   intern(): number {
+    return interningOwned(this.maker.nodes[this.#node], () => this.#intern())
+  }
+
+  #intern(): number {
     const { nodes, values, table } = this.maker
     this.isOwner = false
     return values.unnoted(() => {
@@ -251,7 +255,7 @@ export class OwnedNode {
     writes?.commit()
     const failure = step.snapshot.status === 'error' ? failureOf(step, maker.all[before]) : undefined
     const timers = this.#keep(before, step)
-    const next = step.snapshot.status === 'active' ? this.shown(before) : this.intern()
+    const next = step.snapshot.status === 'active' ? this.shown(before) : this.#intern()
     return new Step(next, { sent, observed, observations, transitions, timers, handled, silent, failure })
   }
 

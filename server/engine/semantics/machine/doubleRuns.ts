@@ -13,12 +13,22 @@ import { findingConstants } from '../../confinement/values/instances/opaque.js'
 import { inAnyOrder } from '../../confinement/values/orders.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import type { Envelopes } from '../environment/network.js'
+import type { Node } from '../locals/nodes.js'
 import type { Step } from '../locals/steps.js'
 import { MachineError, NondeterminismError, origin, type StepPlace } from './machineError.js'
 
 /** What a check reports for an error that has aborted a step. */
 export const asMachineError = (error: unknown, where: () => StepPlace): unknown =>
   error instanceof ProtocolError || restartFor(error, 'order') ? error : new MachineError(where(), origin(error))
+
+/** Interns data that a node owns. No step has looked at it, so the one that has stored a wrong value is not known. */
+export function interningOwned<T>({ id, role }: Node, intern: () => T): T {
+  try {
+    return intern()
+  } catch (error) {
+    throw asMachineError(error, () => ({ text: `${id} in an earlier step`, role }))
+  }
+}
 
 export class DoubleRuns {
   /**

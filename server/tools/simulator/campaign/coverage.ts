@@ -7,7 +7,14 @@ import { stateText } from '../../../common/wire/text/values.js'
 import { kindOf } from '../../../engine/code/nodeKind.js'
 import { type AnyStateNode, stateNodes, transitionsOf } from '../../../engine/confinement/index.js'
 import { imul, mix, NumberSet, textHashes } from '../../../engine/interning/index.js'
-import { ActionKind, isAboutNode, type Node, type Step, transitionId } from '../../../engine/semantics/index.js'
+import {
+  ActionKind,
+  interningOwned,
+  isAboutNode,
+  type Node,
+  type Step,
+  transitionId,
+} from '../../../engine/semantics/index.js'
 import type { StepCache } from '../run/memory.js'
 
 const kinds = ['states', 'transitions', 'steps', 'localStates'] as const
@@ -281,11 +288,11 @@ export class RunCoverage {
   #local(local: number): void {
     if (this.#locals[local] || this.#known.localStates.size >= maxLocalStates) return
     const memory = this.#memory!
-    const { localStates, values } = memory.model
-    const { shape, context, isLive } = localStates.all[local]
+    const { localStates, nodes, values } = memory.model
+    const { node, shape, context, isLive } = localStates.all[local]
     this.#locals[local] = !isLive
     const place = this.#places.get(shape) ?? this.#placeHash(memory, local)
-    const { a, b } = values.unnoted(() => values.of(context, 'context'))
+    const { a, b } = interningOwned(nodes[node], () => values.unnoted(() => values.of(context, 'context')))
     this.#add('localStates', wholeNumber(imul(place.a ^ a, 0x01000193), imul(place.b ^ b, 0x85ebca6b)))
   }
 
