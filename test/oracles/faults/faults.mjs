@@ -10,7 +10,7 @@
  * @property {string} test its test that has to fail, by a wrong verdict and not by a changed count: part of the title
  */
 import { chance } from './planted/chance.mjs'
-import { directSteps } from './planted/directSteps.mjs'
+import { compiledSteps } from './planted/compiledSteps.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
@@ -27,7 +27,7 @@ import { weather } from './planted/weather.mjs'
 
 const areas = {
   chance,
-  directSteps,
+  compiledSteps,
   ownedContexts,
   forEach,
   handlers,

@@ -77,9 +77,11 @@ class Clock extends SimulatedClock {
   }
 }
 
+export const isOlder = (machine: object): boolean => !('options' in machine)
+
 /** Older versions of XState ignore `maxIterations`, and would never end. @param actor any actor of the system */
 export function limitMicrosteps(actor: AnyActor, machine: AnyStateMachine): void {
-  if ('options' in (machine as object)) return
+  if (!isOlder(machine)) return
   const limit = machine.config.options?.maxIterations ?? Number.POSITIVE_INFINITY
   const taken = new Map<unknown, number>()
   const system = actor.system as unknown as { _sendInspectionEvent(event: InspectionEvent): void }

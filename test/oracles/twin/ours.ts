@@ -190,9 +190,12 @@ export function simulated(
 ): { readonly moments: readonly Moment[]; readonly error: unknown } {
   let run: RecordingRun | undefined
   try {
-    run = new RecordingRun(setting, 1, false)
-    while (run.moments.length < count && !run.advance(1));
-    return { moments: run.moments, error: undefined }
+    // As in a simulation, which also replaces `structuredClone`.
+    return pure(() => {
+      run = new RecordingRun(setting, 1, false)
+      while (run.moments.length < count && !run.advance(1));
+      return { moments: run.moments, error: undefined }
+    })
   } catch (error) {
     return { moments: run?.moments ?? [], error }
   }

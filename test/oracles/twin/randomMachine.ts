@@ -69,7 +69,7 @@ class Maker {
     const [least, most] = this.isBusy ? [8, 16] : [1, 4]
     return {
       machine: { ...(type ? { type } : { initial }), ...rest, ...output, states },
-      input: this.dice.is(30) ? this.dice.one(values) : undefined,
+      input: this.dice.is(30) ? this.#value() : undefined,
       script: this.dice.some(least, most, () => ({
         after: this.dice.one([0, 0, 1, 1, 2, 4]),
         event: this.#event(outside),
@@ -204,10 +204,10 @@ class Maker {
     () => call('negate'),
     () => call('serve'),
     (maker) => call('add', maker.dice.one([1, 1, 2, -1])),
-    (maker) => call('join', maker.dice.one(values)),
-    (maker) => call('enter', maker.dice.one(simple), maker.dice.one(values)),
+    (maker) => call('join', maker.#value()),
+    (maker) => call('enter', maker.dice.one(simple), maker.#value()),
     (maker) => call('strike', maker.dice.one(simple)),
-    (maker) => call('put', maker.dice.one(keys), maker.dice.one(values)),
+    (maker) => call('put', maker.dice.one(keys), maker.#value()),
     (maker) => call('emit', maker.dice.is(30) ? call('counted', 'e') : maker.#event(['e', 'f'])),
     (maker) => call('raise', maker.dice.is(20) ? call('counted', 'r') : maker.#event(inside)),
     (maker) => call('send', maker.#event(inside)),
@@ -237,12 +237,18 @@ class Maker {
     ])()
   }
 
+  /** As in a source text, each place has an object of its own. A machine that writes in place could tell. */
+  #value(): unknown {
+    const value = this.dice.one(values)
+    return this.isBusy ? structuredClone(value) : value
+  }
+
   #delay(): string | number {
     return this.dice.one([0, 100, 100, 200, 300, 'short', 'growing'])
   }
 
   #event(types: readonly string[]): Happening['event'] {
-    return { type: this.dice.one(types), ...(this.dice.is(30) && { v: this.dice.one(values) }) }
+    return { type: this.dice.one(types), ...(this.dice.is(30) && { v: this.#value() }) }
   }
 }
 

@@ -15,7 +15,7 @@ import {
   fromTransition,
   type Observer,
 } from 'xstate'
-import { limitMicrosteps, onEmitted } from '../judge.js'
+import { isOlder, limitMicrosteps, onEmitted } from '../judge.js'
 import type { Facts, Possible, Scene } from './portrait.js'
 import type { Family } from './randomFamily.js'
 
@@ -155,10 +155,11 @@ export class Judge {
     this.#possible()[place].happen()
   }
 
-  /** The scene since the last call; `undefined` if the step may never end. */
+  /** The scene since the last call; `undefined` if the step may never end, or has left no state to compare. */
   scene(): Scene | undefined {
-    const loops = this.#made.splice(0).some((actor) => String(actor.getSnapshot()?.error).includes('Infinite loop'))
-    if (loops || this.#events > mostEvents) return undefined
+    const made = this.#made.splice(0)
+    const loops = made.some((actor) => String(actor.getSnapshot()?.error).includes('Infinite loop'))
+    if (loops || made.some(hasNoState) || this.#events > mostEvents) return undefined
     const scene = { root: this.#root, sent: this.#sent, observed: this.observed, possible: this.#possible() }
     this.#events = 0
     this.#sent = []
@@ -170,6 +171,12 @@ export class Judge {
   #possible(): Move[] {
     return [...this.#moves].filter(({ owner, to = owner }) => to === 'p1' || isRunning(to as object))
   }
+}
+
+/** In older versions of XState, a machine that fails at its start has no state. The product gives it the initial one. */
+function hasNoState(actor: AnyActor): boolean {
+  const snapshot = actor.getSnapshot()
+  return 'root' in actor.logic && isOlder(actor.logic) && snapshot?.status === 'error' && !('value' in snapshot)
 }
 
 const isRunning = (actor: object) => (actor as { _processingStatus: number })._processingStatus === 1
