@@ -8,6 +8,8 @@ export interface LiveActor {
   id: string
   sessionId: string
   systemId: string | undefined
+  /** Takes the place of `systemId` in older versions of XState. */
+  readonly _systemId?: string
   logic: object
   readonly src: unknown
   readonly options: { readonly id?: string; readonly input?: unknown }

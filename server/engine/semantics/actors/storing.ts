@@ -172,7 +172,7 @@ const childrenOf = ({ children }: AnyMachineSnapshot, store: Store): StoredChild
 
 function stateOf({ registered }: Children, child: Child, store: Store): ActorState {
   const { actor, logic, parent, ref, bound, syncsSnapshot, call, mayStillSend } = child
-  const { _snapshot: snapshot, systemId } = actor
+  const { _snapshot: snapshot, systemId = actor._systemId } = actor
   const phase = phaseOf(child)
   // A machine that fails at its start may have no states.
   const chart = logic.kind === 'machine' && snapshot._nodes ? chartOf(child, store) : undefined

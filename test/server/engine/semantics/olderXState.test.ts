@@ -63,6 +63,35 @@ test('a machine that a package has built with another major version is refused',
   }
 })
 
+test('a child keeps its systemId after the step that has started it', async () => {
+  const machine = createMachine({
+    initial: 'alone',
+    invoke: { src: createMachine({}), systemId: 'helper' },
+    states: {
+      alone: {
+        on: {
+          look: {
+            actions: enqueueActions(
+              ({ system, enqueue }) => void (system.get('helper') && enqueue.raise({ type: 'found' })),
+            ),
+          },
+          found: 'helped',
+        },
+      },
+      helped: {},
+    },
+  })
+  const { properties } = await check(
+    protocol({
+      name: 'helper',
+      nodes: { node: { machine } },
+      inputs: { node: [{ event: { type: 'look' }, max: 1 }] },
+      properties: ({ reachable }) => ({ helped: reachable(({ node: [one] }) => one.matches('helped')) }),
+    }),
+  )
+  assert.equal(properties.helped.verdict, 'holds')
+})
+
 test('an endless macrostep is a violation', async () => {
   const machine = createMachine({
     options: { maxIterations: 50 },
