@@ -21,7 +21,7 @@ export class Digest {
   constructor(readonly values: CanonicalValues) {}
 
   /** The hash of `${from}>${to} ${sortedKey}`. @param isCopy is it that of a `PassingEnvelope`? If not, it is canonical. */
-  of(from: number, to: number, message: EventObject, isCopy: boolean): number {
+  of(from: number, to: number, message: EventObject, isCopy = false): number {
     this.#hash = 0x811c9dc5 | 0
     this.#digits(from)
     this.#letter(arrow)

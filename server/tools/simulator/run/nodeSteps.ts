@@ -22,8 +22,15 @@ import type { World } from './world.js'
 /** A node is owned if more than this share of its latest steps were new. Each costs many times as much as an owned one. */
 const newShare = 1 / 8
 
-/** Steps whose number has grown by this factor run as in a check, up to the last one. That costs little in all. */
-const safeguards = { factor: 4, last: 10_000 }
+/** A step whose number has grown by the factor runs as in a check, up to the last one. That costs little in all. */
+interface Safeguards {
+  readonly factor: number
+  readonly last: number
+}
+
+/** Each costs as much as a context, which may be huge if it is changed in place, and a crowd has many. */
+const fewSafeguards: Safeguards = { factor: 4, last: 10_000 }
+const manySafeguards: Safeguards = { factor: 1.25, last: Number.POSITIVE_INFINITY }
 
 /** A node that has to be interned more often than in every nth step is not worth owning. */
 const stepsPerInterning = 16
@@ -39,6 +46,7 @@ interface Tally {
   /** True if its machine changes its context in place. */
   readonly isWriter: boolean
   readonly window: number
+  readonly safeguards: Safeguards
   steps: number
   /** Since the last decision. */
   newSteps: number
@@ -65,17 +73,19 @@ export class NodeSteps {
     const { nodes } = run.setting.protocol
     this.#keeps = run.setting.protocol.network.unhandled === 'keep'
     this.#tallies = run.memory.model.nodes.map((node) => {
-      const window = (nodes[node.role].count ?? 1) > crowd.nodes ? crowd.window : NodeSteps.start.window
+      const isCrowd = (nodes[node.role].count ?? 1) > crowd.nodes
+      const window = isCrowd ? crowd.window : NodeSteps.start.window
       const isWriter = node.stepper.inPlace!.recordsAliases
       return {
         // Guidance goes by the local states that runs reach, and an owned node's are not counted for long.
         mayOwn: mayOwnData(node) && (isWriter || !run.setting.options.guided),
         isWriter,
         window,
+        safeguards: isWriter || isCrowd ? fewSafeguards : manySafeguards,
         steps: 0,
         newSteps: 0,
         internings: 0,
-        nextSafeguard: safeguards.factor * window,
+        nextSafeguard: fewSafeguards.factor * window,
         isWorthOwning: false,
         mayTrack: true,
         owned: undefined,
@@ -176,7 +186,7 @@ export class NodeSteps {
   #begin(node: number): OwnedNode | undefined {
     const tally = this.#tallies[node]
     if (!tally.mayOwn) return undefined
-    if (tally.owned?.isShort && (tally.steps + 1 < tally.nextSafeguard || tally.steps + 1 >= safeguards.last)) {
+    if (tally.owned?.isShort && tally.steps + 1 < tally.nextSafeguard) {
       tally.steps++
       return tally.owned
     }
@@ -188,8 +198,10 @@ export class NodeSteps {
       tally.newSteps = 0
     }
     if (!tally.isWorthOwning || isInPrefix || tally.internings > 8 + tally.steps / stepsPerInterning) return undefined
-    if (tally.steps >= tally.nextSafeguard && tally.steps < safeguards.last) {
-      tally.nextSafeguard = safeguards.factor * tally.steps
+    if (tally.steps >= tally.nextSafeguard) {
+      const { factor, last } = tally.safeguards
+      tally.nextSafeguard = factor * tally.steps < last ? Math.ceil(factor * tally.steps) : Number.POSITIVE_INFINITY
+      if (tally.steps >= last) return this.#owning(node)
       localStates.runs.twice = Math.max(localStates.runs.twice, localStates.computed + 1)
       return undefined
     }

@@ -44,7 +44,7 @@ for (const kind of ['context', 'messages', 'timers'] as const)
 
 test('passing messages and owned timers outlast a renewal of the tables', async (context) => {
   let asked = 0
-  context.mock.getter(StepCache.prototype, 'isFull', () => ++asked % 97 === 0)
+  context.mock.getter(StepCache.prototype, 'isFull', () => ++asked % 13 === 0)
   const { renewals, passingMessages } = await compared(ringOf(xstate, library, 5, 'timers'), { duration: 600 })
   assert.ok(renewals > 5 && passingMessages > 500, `${renewals} renewals, ${passingMessages} messages`)
 })
@@ -89,12 +89,9 @@ const notPlain: Record<string, [late: () => unknown, refusal: RegExp]> = {
   'a symbol as a key': [() => ({ [Symbol.iterator]: 1 }), /^node\d.* has a symbol as a key/],
 }
 
-/** Long enough for a node's step 2,048, which runs as in a check. */
-const untilSafeguard = { duration: 8000 }
-
-async function assertRefused(model: library.Protocol, expected: RegExp): Promise<void> {
+async function assertRefused(model: library.Protocol, expected: RegExp, duration: number): Promise<void> {
   for (const when of ['never', 'soon'] as const)
-    assert.match((await owning(when, () => outcomeOf(model, untilSafeguard))).refusal ?? 'no refusal', expected)
+    assert.match((await owning(when, () => outcomeOf(model, { duration }))).refusal ?? 'no refusal', expected)
 }
 
 for (const place of ['context', 'message'] as const) {
@@ -108,6 +105,7 @@ for (const place of ['context', 'message'] as const) {
     assertRefused(
       pairWith(place, () => hidden.next().value),
       /the same step gave two different results/,
+      2000,
     ))
 }
 
@@ -123,6 +121,7 @@ for (const [name, [late, expected]] of Object.entries(notPlain)) {
       await assertRefused(
         pairWith('context', ({ context }) => context.count > from && late()),
         expected,
+        from === 600 ? 2000 : 8000,
       )
   })
 }
