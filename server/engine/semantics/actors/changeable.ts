@@ -5,6 +5,7 @@ import type { Substitutions } from '../../confinement/substitutions.js'
 import type { Aliasing } from '../../confinement/values/inPlace/aliasing.js'
 import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import { Likenesses } from '../../confinement/values/inPlace/likenesses.js'
+import { withContext } from '../machine/snapshots.js'
 import type { Pending, Timer } from '../timers/timers.js'
 import { isOutcomeEvent, isRelay } from './relays.js'
 import { type ActorState, actorsOf, isStoredRef, treeOf } from './tree.js'
@@ -62,7 +63,7 @@ export function withCopies(inPlace: InPlace, { snapshot, event, timers }: StepIn
     from,
   })
   return {
-    snapshot: { ...snapshot, context, ...(tree && { tree: { ...tree, actors } }) } as AnyMachineSnapshot,
+    snapshot: withContext(snapshot, context, { aliasing, tree: tree && { ...tree, actors } }),
     event: firing.length > 0 ? events[0] : inPlace.copyOfEvent(event),
     timers: mayHaveAliases ? timers.map(withEvent) : timers,
   }
@@ -103,5 +104,6 @@ export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): A
     // Each timer has its own copy of an event that the machine declares.
     return top === '$timers' && ('type' in object || !inPlace.constants.has(object)) ? 'separate' : 'fixed'
   })
-  return aliasing || aliasingIn(snapshot) ? Object.assign({ ...snapshot }, { aliasing }) : snapshot
+  if (!aliasing && !aliasingIn(snapshot)) return snapshot
+  return withContext(snapshot, snapshot.context, { aliasing, tree: treeOf(snapshot) })
 }

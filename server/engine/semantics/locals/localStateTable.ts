@@ -11,6 +11,7 @@ import { aliasingIn } from '../actors/changeable.js'
 import { treeOf } from '../actors/tree.js'
 import type { Coverage } from '../coverage.js'
 import { chartText, snapshotKey, withoutData } from '../machine/snapshotKey.js'
+import { withContext } from '../machine/snapshots.js'
 import type { Clock, Left } from '../timers/clock.js'
 import { type ClockFace, noTimers, type TimerList, TimerLists } from '../timers/timerLists.js'
 import type { NamedTimer } from '../timers/timers.js'
@@ -66,7 +67,7 @@ export class LocalState {
 
   /** The snapshot, built on each access. `undefined` while the node is down. */
   get snapshot(): AnyMachineSnapshot | undefined {
-    return this.chart && ({ ...this.chart, context: this.context } as AnyMachineSnapshot)
+    return this.chart && withContext(this.chart, this.context)
   }
 }
 

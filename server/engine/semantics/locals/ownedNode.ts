@@ -7,6 +7,7 @@
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import { plainCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { type OwnData, withAliasing, withCopies } from '../actors/changeable.js'
+import { treeOf } from '../actors/tree.js'
 import { unlessChoosing } from '../choices/outcomes.js'
 import type { WriteEvent } from '../environment/heldWrites.js'
 import { heldBack, isHeldWrite, nextHeld } from '../environment/midStep.js'
@@ -15,6 +16,7 @@ import { PassingEnvelope } from '../environment/passing.js'
 import { ignores } from '../machine/descriptors.js'
 import { asMachineError, interningOwned } from '../machine/doubleRuns.js'
 import type { LocalStep, Owner } from '../machine/localStep.js'
+import { withContext } from '../machine/snapshots.js'
 import { isKeyed, OwnedTimers, withRecord } from '../timers/ownedTimers.js'
 import type { TimerList } from '../timers/timerLists.js'
 import {
@@ -67,7 +69,7 @@ export class OwnedNode {
     this.#order = new OwnedTimers(machine)
     this.#tracked = isTracked ? new TrackedData(maker.nodes[node], maker.values.trapsWrites) : undefined
     const own = this.#tracked?.first(copies, survivors) ?? copies
-    this.#snapshot = Object.assign({ ...own.snapshot }, { aliasing: undefined })
+    this.#snapshot = withContext(own.snapshot, own.snapshot.context, { tree: treeOf(own.snapshot) })
     this.#timers = timerList
     maker.values.unnoted(() => this.#keepTimers(own.timers, timerList))
   }

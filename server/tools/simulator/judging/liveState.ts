@@ -38,6 +38,8 @@ interface Reader {
   readonly trust: Trust
   value: Outcome | undefined
   isStale: boolean
+  /** Values of the runs that have read nothing but the active states of one node, by `LocalShape.timeless`. */
+  known: { readonly node: LiveNode; readonly values: (Outcome | undefined)[] } | undefined
 }
 
 const currentMessages = new Int32Array(0)
@@ -69,7 +71,7 @@ export class LiveState {
     readonly trust: Map<string, Trust>,
   ) {
     const { model, views } = run.memory
-    const reading: Reading = { run, views: new Views(model), charts: [], reader: undefined, hasNews: true }
+    const reading: Reading = { run, views: new Views(model), charts: [], reader: undefined, only: undefined, hasNews: true }
     this.#reading = reading
     this.#nodes = model.nodes.map(({ id, byzantine }, node) => new LiveNode(id, byzantine, node, reading))
     const byRole = new Map<string, LiveNode[]>()
@@ -125,7 +127,10 @@ export class LiveState {
 
   /** Lets all functions run again. */
   forget(): void {
-    for (const reader of this.#readers.values()) reader.isStale = true
+    for (const reader of this.#readers.values()) {
+      reader.isStale = true
+      reader.known = undefined
+    }
     this.#reading.hasNews = true
   }
 
@@ -137,9 +142,8 @@ export class LiveState {
   }
 
   valueOf(judged: Judged): Outcome {
-    let reader = this.#readers.get(judged)
-    if (!reader) this.#readers.set(judged, (reader = { trust: this.#trustIn(judged), value: undefined, isStale: true }))
-    if (reader.isStale) {
+    const reader = this.#readers.get(judged) ?? this.#newReader(judged)
+    if (reader.isStale && !reader.known?.node.recalls(reader)) {
       const start = this.#startOfRun(reader.trust)
       reader.value = this.#evaluate(judged, reader)
       this.#reading.hasNews ||= reader.isStale
@@ -166,6 +170,12 @@ export class LiveState {
     return exact
   }
 
+  #newReader(judged: Judged): Reader {
+    const reader = { trust: this.#trustIn(judged), value: undefined, isStale: true, known: undefined }
+    this.#readers.set(judged, reader)
+    return reader
+  }
+
   #trustIn({ name }: Judged | StepRule): Trust {
     return getOrMake(this.trust, name, () => ({ runs: 0, changes: 0, nextComparison: 1, needsInterning: false }))
   }
@@ -184,12 +194,17 @@ export class LiveState {
     const { trust } = reader
     if (trust.needsInterning) return judged.computedAt(this.run.state, currentMessages)
     reader.isStale = false
-    this.#reading.reader = reader
+    const reading = this.#reading
+    reading.reader = reader
+    reading.only = undefined as Reading['only']
     const value = judged.computedIn(this.view)
-    this.#reading.reader = undefined
+    reading.reader = undefined
     const isEarlyChange = reader.value !== undefined && value !== reader.value && trust.changes++ < comparisons.changes
     const isDue = isComparisonDue(trust)
-    if (!isDue && !isEarlyChange) return value
+    if (!isDue && !isEarlyChange) {
+      reading.only?.remember(reader, value)
+      return value
+    }
     const exact = judged.computedAt(this.run.state, currentMessages)
     if (exact !== value) reader.isStale = trust.needsInterning = true
     return exact
@@ -210,13 +225,16 @@ interface Reading {
   readonly charts: InnerNodeView[]
   /** The function that is running. */
   reader: Reader | undefined
+  /** The node of which it has read the active states; `null` if it has read more. */
+  only: LiveNode | null | undefined
   /** See {@link LiveState.takeNews}. */
   hasNews: boolean
 }
 
 /** Messages and clocks change without a step of a node. */
-function noteVolatile({ reader }: Reading): void {
-  if (reader) reader.isStale = true
+function noteVolatile(reading: Reading): void {
+  reading.only = null
+  if (reading.reader) reading.reader.isStale = true
 }
 
 /** The facts of a node's view that its active states determine, and the others. */
@@ -282,27 +300,52 @@ class LiveNode {
     if (readers.invalidate()) this.#reading.hasNews = true
   }
 
+  /** Notes the value of a function that has read nothing but this node's active states. */
+  remember(reader: Reader, value: Outcome): void {
+    if (reader.known?.node !== this) reader.known = { node: this, values: [] }
+    if (this.#timeless >= 0) reader.known.values[this.#timeless] = value
+  }
+
+  /** Gives a function the value that it has had with the same active states. @returns false if there is none */
+  recalls(reader: Reader): boolean {
+    const value = this.#timeless < 0 || reader.trust.needsInterning ? undefined : reader.known!.values[this.#timeless]
+    if (value === undefined) return false
+    reader.value = value
+    reader.isStale = false
+    this.#ofChart.add(reader)
+    return true
+  }
+
+  /** -1 if the node is down. */
+  get #timeless(): number {
+    const { memory, state } = this.#reading.run
+    return memory.model.localStates.all[state[this.#node]].shape.timeless
+  }
+
   get #current(): InnerNodeView {
     const { views, run } = this.#reading
     return views.node(run.state[this.#node])
   }
 
   get #chart(): InnerNodeView {
-    const { reader, run, charts } = this.#reading
+    const { reader, charts, only } = this.#reading
     if (reader) this.#ofChart.add(reader)
-    const { timeless } = run.memory.model.localStates.all[run.state[this.#node]].shape
+    this.#reading.only = only === undefined || only === this ? this : null
+    const timeless = this.#timeless
     return timeless < 0 ? this.#current : (charts[timeless] ??= this.#current)
   }
 
   get #context(): object {
     const { reader, run } = this.#reading
     if (reader) this.#ofData.add(reader)
+    this.#reading.only = null
     return run.memory.model.localStates.all[run.state[this.#node]].context
   }
 
   get #data(): InnerNodeView {
     const { reader } = this.#reading
     if (reader) this.#ofData.add(reader)
+    this.#reading.only = null
     return this.#current
   }
 

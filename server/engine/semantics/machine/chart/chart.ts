@@ -14,6 +14,7 @@ import {
   stateNodes,
   transitionsOf,
 } from '../../../confinement/effects/stateNodes.js'
+import { withData } from '../snapshots.js'
 
 /** The active states and the history of a machine. */
 export interface Configuration {
@@ -208,23 +209,3 @@ export class Chart {
     })
   }
 }
-
-/** A snapshot with XState's fields in XState's order, so that V8 gives both kinds one hidden class. */
-export const withData = (like: AnyMachineSnapshot, context: object, children: object): AnyMachineSnapshot =>
-  ({
-    status: like.status,
-    output: like.output,
-    error: like.error,
-    machine: like.machine,
-    context,
-    _nodes: like._nodes,
-    value: like.value,
-    tags: like.tags,
-    children,
-    historyValue: like.historyValue,
-    matches: like.matches,
-    hasTag: like.hasTag,
-    can: like.can,
-    getMeta: like.getMeta,
-    toJSON: like.toJSON,
-  }) as AnyMachineSnapshot
