@@ -12,9 +12,9 @@ const nothing = {
   expansions: 0,
   /** Local steps that were computed, without their repetitions. */
   localSteps: 0,
-  /** Starts and steps that XState has taken, with repetitions. */
+  /** Starts and steps that XState or a compiled chart has taken, with repetitions. */
   xstateRuns: 0,
-  /** Code paths that were tried in place of XState. */
+  /** Code paths that were tried in place of those. */
   codePaths: 0,
   /** Runs of the function of a handler. */
   replays: 0,

@@ -11,12 +11,14 @@ import type { CanonicalValues } from '../../confinement/values/values.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'
 import { changeByDelivery, isCurrent } from './connectionQueue.js'
-import { hasOnlyScalars, PassingEnvelope } from './passing.js'
+import { isReadyToPass, PassingEnvelope } from './passing.js'
 
 /** A message from one node to another. `from` and `to` are node indices. */
 export interface Envelope {
   readonly from: number
   readonly to: number
+  /** That of the message. It is read often, and messages have many hidden classes. */
+  readonly type: string
   /** The message as its receiver sees it, with `from`. */
   readonly event: EventObject
   /** The message as it was sent. */
@@ -81,9 +83,9 @@ export class Envelopes {
   /** An envelope for one delivery; `undefined` if the message has to be interned. */
   pass(from: number, to: number, message: EventObject, isOwn = false): number | undefined {
     // Connections and orders have rules of their own.
-    if (this.peers[from].size > 0 || 'from' in message || orderOf(message)) return undefined
-    const isFlat = isOwn && hasOnlyScalars(message)
-    const sent = isFlat ? message : strictCopyOf(message)
+    if (this.peers[from].size > 0 || orderOf(message)) return undefined
+    const isFlat = isOwn && isReadyToPass(message)
+    const sent = isFlat ? message : 'from' in message ? undefined : strictCopyOf(message)
     if (!sent) return undefined
     const id = this.#released.pop() ?? this.all.length
     this.all[id] = new PassingEnvelope(id, from, to, this.ids[from], sent, isFlat)
@@ -107,7 +109,7 @@ export class Envelopes {
     const isNotice = sent.type === 'disconnected' && this.peers[from].has(to)
     const isReplaced = isNotice && 'replaced' in sent
     const order = orderOf(sent)
-    this.all.push({ from, to, event, sent, order, isNotice, isReplaced, content, left: undefined, arrived: false })
+    this.all.push({ from, to, type: sent.type, event, sent, order, isNotice, isReplaced, content, left: undefined, arrived: false })
     return content
   }
 

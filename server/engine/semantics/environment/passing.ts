@@ -5,6 +5,7 @@ import type { Envelope } from './network.js'
 
 /** Its id is used again after `Envelopes.release`, so nothing may be cached by that. */
 export class PassingEnvelope implements Envelope {
+  readonly type: string
   readonly order = undefined
   readonly isNotice = false
   readonly isReplaced = false
@@ -15,7 +16,7 @@ export class PassingEnvelope implements Envelope {
 
   /**
    * @param sent plain data, which nobody changes. It has no `from`.
-   * @param isFlat true if it is known to have {@link hasOnlyScalars only scalars}
+   * @param isFlat true if it is known to have no nested object
    */
   constructor(
     readonly content: number,
@@ -24,23 +25,32 @@ export class PassingEnvelope implements Envelope {
     readonly sender: string,
     readonly sent: EventObject,
     readonly isFlat: boolean,
-  ) {}
+  ) {
+    this.type = sent.type
+  }
 
   /** A new copy each time, which the reader may change. */
   get event(): EventObject {
     const { sent } = this
     const event: EventObject & { from?: string } = this.isFlat
-      ? Object.assign({}, sent)
+      ? flatCopyOf(sent)
       : (plainCopyOf(sent) ?? strictCopyOf(sent)!)
     event.from = this.sender
     return event
   }
 }
 
-export function hasOnlyScalars(message: object): boolean {
+/** Has a message only texts, numbers and truth values, and no sender? */
+export function isReadyToPass(message: object): boolean {
   for (const key in message) {
     const kind = typeof message[key as never]
-    if ((kind !== 'string' && kind !== 'number' && kind !== 'boolean') || key === '__proto__') return false
+    if ((kind !== 'string' && kind !== 'number' && kind !== 'boolean') || key === 'from' || key === '__proto__') return false
   }
   return true
+}
+
+function flatCopyOf(message: EventObject): EventObject {
+  const copy = {} as EventObject
+  for (const key in message) copy[key as 'type'] = message[key as 'type']
+  return copy
 }

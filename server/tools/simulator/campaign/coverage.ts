@@ -231,7 +231,7 @@ export class RunCoverage {
           hasOutputs(memory, step, other)
         )
           return
-    const sent = step.sent.map((envelope) => memory.model.envelopes.all[envelope].sent.type)
+    const sent = step.sent.map((envelope) => memory.model.envelopes.all[envelope].type)
     const observed = step.observed.map(({ type }) => type)
     if (known.unshift({ sent, observed, before: from.number, next: to, cause }) > maxKnownSteps) known.pop()
     if (counts && !isLive) this.#steps.add(step)
@@ -260,7 +260,7 @@ export class RunCoverage {
     }
     for (const state of memory.model.localStates.all[next].chart?._nodes ?? []) this.#entered(state)
     const { envelopes } = memory.model
-    const types = [...new Set(Array.from(sent, (each) => envelopes.all[each].sent.type))].sort()
+    const types = [...new Set(Array.from(sent, (each) => envelopes.all[each].type))].sort()
     const observedTypes = [...new Set(observed.map(({ type }) => type))].sort()
     this.#add(
       'steps',
@@ -313,7 +313,7 @@ export class RunCoverage {
 
 function hasOutputs({ model }: StepCache, { effects: { sent, observed } }: Step, known: KnownStep): boolean {
   if (sent.length !== known.sent.length || observed.length !== known.observed.length) return false
-  for (let i = 0; i < sent.length; i++) if (model.envelopes.all[sent[i]].sent.type !== known.sent[i]) return false
+  for (let i = 0; i < sent.length; i++) if (model.envelopes.all[sent[i]].type !== known.sent[i]) return false
   for (let i = 0; i < observed.length; i++) if (observed[i].type !== known.observed[i]) return false
   return true
 }
@@ -333,7 +333,7 @@ function eventOf(memory: StepCache, before: number, kind: number, a: number, b: 
   const { model } = memory
   if (kind === ActionKind.timer) return `timer ${model.localStates.all[before].timers[b].name}`
   if (kind === ActionKind.input) return memory.inputs[b].type
-  return isAboutNode(kind) ? 'restart' : model.envelopes.all[a].sent.type
+  return isAboutNode(kind) ? 'restart' : model.envelopes.all[a].type
 }
 
 type TextHash = ReturnType<typeof textHashes>

@@ -118,8 +118,8 @@ export class StepCache {
     const known = this.model.envelopes.all[envelope]
     const isPassing = known instanceof PassingEnvelope
     if (!isPassing && this.typeOf[envelope] !== undefined) return
-    const { sent, from, to } = known
-    this.typeOf[envelope] = this.types.get(sent.type) ?? numberIn(this.types, sent.type)
+    const { type, sent, from, to } = known
+    this.typeOf[envelope] = this.types.get(type) ?? numberIn(this.types, type)
     this.hashOf[envelope] = this.#digest.of(from, to, sent, isPassing)
     // The user's function must not change the message.
     this.bytesOf[envelope] = this.bytes ? this.bytes(isPassing ? strictCopyOf(sent)! : sent) : this.#digest.size

@@ -41,6 +41,9 @@ const crowd = { nodes: 128, window: 4 }
 /** Counting a local state costs as much as its context, so for machines that assign it ends after this many events. */
 const maxCountedEvents = 2000
 
+/** A run with owned nodes is repeated for its pictures. For machines that assign, that only pays after this many events. */
+const maxPicturedEvents = 10_000
+
 interface Tally {
   readonly mayOwn: boolean
   /** True if its machine changes its context in place. */
@@ -139,7 +142,7 @@ export class NodeSteps {
     const { envelopes, coverage, nodes } = this.run.memory.model
     const message = envelopes.all[envelope]
     const step = this.#inPlace(node, owned, message, isTrial ? 'trial' : 'message')
-    coverage.delivered(message.sent.type, nodes[node].role, !step.isIgnored)
+    coverage.delivered(message.type, nodes[node].role, !step.isIgnored)
     return mayHaveEffect(step) ? this.#withOtherChoices(node, step, (local) => this.#onMessage(local, envelope)) : step
   }
 
@@ -198,6 +201,7 @@ export class NodeSteps {
       tally.newSteps = 0
     }
     if (!tally.isWorthOwning || isInPrefix || tally.internings > 8 + tally.steps / stepsPerInterning) return undefined
+    if (!tally.isWriter && memory.protocol.picture && this.run.log.count <= maxPicturedEvents) return undefined
     if (tally.steps >= tally.nextSafeguard) {
       const { factor, last } = tally.safeguards
       tally.nextSafeguard = factor * tally.steps < last ? Math.ceil(factor * tally.steps) : Number.POSITIVE_INFINITY

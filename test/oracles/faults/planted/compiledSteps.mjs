@@ -66,8 +66,8 @@ export const compiledSteps = {
   },
   duplicateSharesItsEvent: {
     file: 'server/engine/semantics/environment/passing.ts',
-    replace: 'plainCopyOf(this.sent) ?? strictCopyOf(this.sent)!',
-    by: '{ ...this.sent }',
+    replace: 'plainCopyOf(sent) ?? strictCopyOf(sent)!',
+    by: '{ ...sent }',
     ...simulated('with duplicates and losses'),
   },
   releasedBeforeItsDuplicate: {
