@@ -1,6 +1,6 @@
 /** The process of a kernel. It receives cells from its parent, and ends together with it. */
 import { setFlagsFromString } from 'node:v8'
-import { after, once } from 'es-toolkit'
+import { once } from 'es-toolkit'
 import { simulationFlag } from '../../../common/threads/editorFlag.js'
 import { idleMs, releaseMemory, whenIdle } from '../../../common/threads/idleMemory.js'
 import { storeCode } from '../../../common/threads/storeCode.js'
@@ -19,9 +19,7 @@ import { startWatchdog } from './watchdog.js'
 /** Messages after which a kernel may have nothing to do. */
 const endsOfWork: readonly FromKernel['type'][] = ['ended', 'idle']
 
-/** Reports of progress after which simulations count as long. */
-const longSimulation = 3
-
+/** For a simulation that lasts until it reports its progress. */
 function tuneForSimulations(): void {
   // A code cache is only valid for the flags with which a kernel starts.
   storeCode()
@@ -32,7 +30,7 @@ export function startKernel(): void {
   const { folder, parent, memoryLimitBytes, lingers } = JSON.parse(process.argv[2] ?? '{}') as KernelStart
   const tellWatchdog = startWatchdog(parent, memoryLimitBytes, () => endFor('memory'))
   const releaseIn = whenIdle(() => server.isBusy || releaseMemory())
-  const onSimulating = after(longSimulation, once(tuneForSimulations))
+  const onSimulating = once(tuneForSimulations)
   mapStackTraces()
   let lastSent = Promise.resolve()
   let hasProgress = false
