@@ -1,10 +1,9 @@
 /** Messages between nodes that own their data. They seldom recur, so they are copied and not interned. */
 import type { EventObject } from 'xstate'
 import { plainCopyOf, strictCopyOf } from '../../confinement/values/inPlace/copies.js'
-import type { Envelope } from './network.js'
 
-/** Its id is used again after `Envelopes.release`, so nothing may be cached by that. */
-export class PassingEnvelope implements Envelope {
+/** An `Envelope`. Its id is used again after `Envelopes.release`, so nothing may be cached by that. */
+export class PassingEnvelope {
   readonly type: string
   readonly order = undefined
   readonly isNotice = false
@@ -44,7 +43,8 @@ export class PassingEnvelope implements Envelope {
 export function isReadyToPass(message: object): boolean {
   for (const key in message) {
     const kind = typeof message[key as never]
-    if ((kind !== 'string' && kind !== 'number' && kind !== 'boolean') || key === 'from' || key === '__proto__') return false
+    if ((kind !== 'string' && kind !== 'number' && kind !== 'boolean') || key === 'from' || key === '__proto__')
+      return false
   }
   return true
 }

@@ -1,10 +1,11 @@
 /** The process of a kernel. It receives cells from its parent, and ends together with it. */
 import { setFlagsFromString } from 'node:v8'
-import { once } from 'es-toolkit'
+import { after, once } from 'es-toolkit'
 import { simulationFlag } from '../../../common/threads/editorFlag.js'
 import { idleMs, releaseMemory, whenIdle } from '../../../common/threads/idleMemory.js'
 import { storeCode } from '../../../common/threads/storeCode.js'
 import { isSimulating } from '../../../common/wire/progress.js'
+import type { SimulationProgress } from '../../../common/wire/simulation/simulation.js'
 import { watchTemporaryFiles } from '../../../engine/checker/index.js'
 import { lacksGlobal, reasonOf } from '../modules/failedModule.js'
 import { isTopLevel } from '../modules/topLevelActors.js'
@@ -19,7 +20,14 @@ import { startWatchdog } from './watchdog.js'
 /** Messages after which a kernel may have nothing to do. */
 const endsOfWork: readonly FromKernel['type'][] = ['ended', 'idle']
 
-/** For a simulation that lasts until it reports its progress. */
+/** Reports of progress after which simulations count as long. */
+const longSimulation = 3
+
+/** One counts as long at once if it has done less than this share of its work by the time that it reports. */
+const earlyShare = 1 / 50
+
+const shareDone = ({ run, runs, time, duration }: SimulationProgress): number => (run - 1 + time / duration) / runs
+
 function tuneForSimulations(): void {
   // A code cache is only valid for the flags with which a kernel starts.
   storeCode()
@@ -30,7 +38,8 @@ export function startKernel(): void {
   const { folder, parent, memoryLimitBytes, lingers } = JSON.parse(process.argv[2] ?? '{}') as KernelStart
   const tellWatchdog = startWatchdog(parent, memoryLimitBytes, () => endFor('memory'))
   const releaseIn = whenIdle(() => server.isBusy || releaseMemory())
-  const onSimulating = once(tuneForSimulations)
+  const tune = once(tuneForSimulations)
+  const onSimulating = after(longSimulation, tune)
   mapStackTraces()
   let lastSent = Promise.resolve()
   let hasProgress = false
@@ -42,7 +51,10 @@ export function startKernel(): void {
     hasReported ||= message.type === 'output' && 'report' in message.output
     // The report has left, and V8 has compiled an engine. After this message, the kernel may be killed.
     if (hasReported && message.type === 'ended') storeCode()
-    if (message.type === 'progress' && isSimulating(message.progress)) onSimulating()
+    if (message.type === 'progress' && isSimulating(message.progress)) {
+      if (shareDone(message.progress) < earlyShare) tune()
+      else onSimulating()
+    }
     tellWatchdog(message)
     if (lingers && endsOfWork.includes(message.type)) releaseIn(idleMs.afterRun)
     if (process.connected)
