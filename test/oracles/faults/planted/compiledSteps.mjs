@@ -70,6 +70,18 @@ export const compiledSteps = {
     by: '{ ...sent }',
     ...simulated('with duplicates and losses'),
   },
+  oneNodeStandsForTwo: {
+    file: 'server/tools/simulator/judging/liveState.ts',
+    replace: 'only === undefined || only === this ? this : null',
+    by: 'only === null ? null : this',
+    ...simulated('the states of two nodes'),
+  },
+  changeIsNoNews: {
+    file: 'server/tools/simulator/judging/liveState.ts',
+    replace: 'if (readers.invalidate()) this.#reading.hasNews = true',
+    by: 'readers.invalidate()',
+    ...simulated('the states of one node'),
+  },
   releasedBeforeItsDuplicate: {
     file: 'server/tools/simulator/run/traffic.ts',
     replace: 'if (otherCopy === noCopy) memory.model.envelopes.release(envelope)',

@@ -43,8 +43,8 @@ export const ownedContexts = {
   },
   liveValueIsTrusted: {
     file: 'server/tools/simulator/judging/liveState.ts',
-    replace: 'if (!isDue && !isEarlyChange) return value',
-    by: 'return value',
+    replace: 'if (!isDue && !isEarlyChange) {',
+    by: '{',
     trap,
     test: 'equal objects are one object for a property, although a node has its own copy',
   },

@@ -237,3 +237,56 @@ for (const [name, [more, options, judgement]] of Object.entries(networks))
     assert.ok(report && passingMessages > 100, refusal ?? `${passingMessages} messages`)
     assert.equal(report.properties.claim?.judgement, judgement)
   })
+
+/** Two nodes that pass a token, and change sides with each step. After 1,500 steps, they are late. */
+function flipping(invariant: (nodes: library.NodeView<xstate.AnyStateMachine>[]) => boolean): library.Protocol {
+  const pass = send(({ self }) => (self.id === 'node1' ? 'node2' : 'node1'), { type: 'token' })
+  const count = assign({ count: ({ context }) => context.count + 1 })
+  const machine = createMachine({
+    context: { count: 0 },
+    entry: pass,
+    type: 'parallel',
+    states: {
+      side: {
+        initial: 'left',
+        states: {
+          left: { on: { token: { target: 'right', actions: [count, pass] } } },
+          right: { on: { token: { target: 'left', actions: [count, pass] } } },
+        },
+      },
+      age: {
+        initial: 'early',
+        states: { early: { always: { guard: ({ context }) => context.count > 1500, target: 'late' } }, late: {} },
+      },
+    },
+  } as never)
+  return protocol({
+    name: 'Flipping',
+    nodes: { node: { machine, count: 2 } },
+    properties: ({ always }) => ({ invariant: always(({ node }) => invariant(node as never)) }),
+  }) as library.Protocol
+}
+
+const lateViolations: Record<string, Parameters<typeof flipping>[0]> = {
+  'the states of one node': ([one]) => !one.matches({ age: 'late' }),
+  'a context, too': ([one]) => one.matches({ side: 'left' }) || one.context.count < 1000,
+  'the states of two nodes': ([one, other]) => {
+    const isLate = one.matches({ age: 'late' })
+    return other.matches({ age: 'late' }) === other.matches({ age: 'early' }) || !isLate
+  },
+}
+
+for (const [name, invariant] of Object.entries(lateViolations))
+  test(`a property that reads ${name} is violated in the first state in which it is false`, async () => {
+    const violation = async (when: 'never' | 'soon', judged: typeof invariant) => {
+      const { report } = await owning(when, () => outcomeOf(flipping(judged), { duration: 10_000 }))
+      return report!.runs[0].violations[0]?.at
+    }
+    // A function that asks a guard runs after every event.
+    const expected = await violation(
+      'never',
+      (nodes) => nodes.every((node) => node.can({ type: 'token' })) && invariant(nodes),
+    )
+    assert.ok(expected > 0)
+    assert.equal(await violation('soon', invariant), expected)
+  })
