@@ -238,12 +238,12 @@ for (const [name, [more, options, judgement]] of Object.entries(networks))
     assert.equal(report.properties.claim?.judgement, judgement)
   })
 
-/** Two nodes that pass a token, and change sides with each step. After 1,500 steps, they are late. */
+/** Two nodes that pass a token, and change sides with each step. After 1,500 steps, the first one is late. */
 function flipping(invariant: (nodes: library.NodeView<xstate.AnyStateMachine>[]) => boolean): library.Protocol {
   const pass = send(({ self }) => (self.id === 'node1' ? 'node2' : 'node1'), { type: 'token' })
   const count = assign({ count: ({ context }) => context.count + 1 })
   const machine = createMachine({
-    context: { count: 0 },
+    context: ({ input }) => ({ count: 0, limit: input.id === 'node1' ? 1500 : 3000 }),
     entry: pass,
     type: 'parallel',
     states: {
@@ -256,7 +256,10 @@ function flipping(invariant: (nodes: library.NodeView<xstate.AnyStateMachine>[])
       },
       age: {
         initial: 'early',
-        states: { early: { always: { guard: ({ context }) => context.count > 1500, target: 'late' } }, late: {} },
+        states: {
+          early: { always: { guard: ({ context }) => context.count > context.limit, target: 'late' } },
+          late: {},
+        },
       },
     },
   } as never)
