@@ -109,7 +109,19 @@ export class Envelopes {
     const isNotice = sent.type === 'disconnected' && this.peers[from].has(to)
     const isReplaced = isNotice && 'replaced' in sent
     const order = orderOf(sent)
-    this.all.push({ from, to, type: sent.type, event, sent, order, isNotice, isReplaced, content, left: undefined, arrived: false })
+    this.all.push({
+      from,
+      to,
+      type: sent.type,
+      event,
+      sent,
+      order,
+      isNotice,
+      isReplaced,
+      content,
+      left: undefined,
+      arrived: false,
+    })
     return content
   }
 

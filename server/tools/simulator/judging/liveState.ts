@@ -71,7 +71,14 @@ export class LiveState {
     readonly trust: Map<string, Trust>,
   ) {
     const { model, views } = run.memory
-    const reading: Reading = { run, views: new Views(model), charts: [], reader: undefined, only: undefined, hasNews: true }
+    const reading: Reading = {
+      run,
+      views: new Views(model),
+      charts: [],
+      reader: undefined,
+      only: undefined,
+      hasNews: true,
+    }
     this.#reading = reading
     this.#nodes = model.nodes.map(({ id, byzantine }, node) => new LiveNode(id, byzantine, node, reading))
     const byRole = new Map<string, LiveNode[]>()
