@@ -86,6 +86,12 @@ module.exports = {
       to: { path: folder('server/features'), pathNot: folder('server/features/$1') },
     },
     {
+      name: 'strategies-know-no-other',
+      severity: 'error',
+      from: { path: folder('server/strategies/([^/]+)') },
+      to: { path: folder('server/strategies/[^/]+'), pathNot: folder('server/strategies/$1') },
+    },
+    {
       name: 'checks-need-no-feature',
       severity: 'error',
       from: { path: folder('server/(engine|tools|strategies|audits)') },

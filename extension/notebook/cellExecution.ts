@@ -1,6 +1,6 @@
 /** One run of a cell, with its outputs in VS Code. */
 import { l10n, type NotebookCell, type NotebookCellExecution, NotebookCellOutput, NotebookCellOutputItem } from 'vscode'
-import { earlyKey } from '../../server/common/wire/blocks/early.js'
+import { earlyKey, suspicionKey } from '../../server/common/wire/blocks/early.js'
 import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
 import { type CellOutput, type OutputKind, outputKinds } from '../../server/common/wire/output.js'
 import { type EarlyOutput, isSimulating, type Progress } from '../../server/common/wire/progress.js'
@@ -14,10 +14,11 @@ const endsProgress = ({ type }: CellOutput): boolean =>
   // Errors replace it too: VS Code fails to render an error that is added beside a live view that is then removed.
   type === 'error' || (type in outputKinds && outputKinds[type as OutputKind].isResult)
 
-const keysOf = ({ protocol, verdicts }: EarlyOutput): string =>
-  Object.entries(verdicts)
-    .map(([name, found]) => earlyKey(protocol, name, found))
-    .join()
+const keysOf = ({ protocol, verdicts, suspicions = [] }: EarlyOutput): string =>
+  [
+    ...Object.entries(verdicts).map(([name, found]) => earlyKey(protocol, name, found)),
+    ...suspicions.map((trace) => suspicionKey(protocol, trace)),
+  ].join()
 
 const failedCells = new WeakMap<NotebookCell, string>()
 
@@ -103,11 +104,11 @@ export class CellExecution {
 
   /** Renders again only for a new verdict, because the user may be stepping through a counterexample. */
   #showVerdicts(progress: CheckProgress): true {
-    const { protocol, verdicts = {} } = progress
+    const { protocol, verdicts = {}, suspicions } = progress
     const known = this.#early
     if (known && known.protocol !== protocol) return true
     const [cell, status] = [this.cell.document.uri.toString(), statusText(progress)]
-    this.#early = { type: 'early', version: 1, cell, protocol, verdicts, status }
+    this.#early = { type: 'early', version: 1, cell, protocol, verdicts, ...(suspicions && { suspicions }), status }
     this.#isLive = false
     if (!known || keysOf(known) !== keysOf(this.#early)) this.#setProgress(earlyItems(this.#early))
     else this.sendToViewers({ type: 'status', cell, status })

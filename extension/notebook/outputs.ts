@@ -3,7 +3,7 @@
  * text for all other programs.
  */
 import { type NotebookCellOutput, NotebookCellOutputItem, type NotebookDocument } from 'vscode'
-import { earlyHeading } from '../../server/common/wire/blocks/early.js'
+import { earlyHeading, suspicionHeading } from '../../server/common/wire/blocks/early.js'
 import { type PrintedText, printedMime } from '../../server/common/wire/editor/resultAge.js'
 import { type CellOutput, liveMime, outputKinds } from '../../server/common/wire/output.js'
 import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
@@ -43,8 +43,11 @@ export function liveItems(cell: string, progress: SimulationProgress): NotebookC
 
 /** Output items of a running check that has some verdicts. */
 export function earlyItems(output: EarlyOutput): NotebookCellOutputItem[] {
-  const { protocol, verdicts, status } = output
-  const lines = Object.entries(verdicts).map(([name, found]) => earlyHeading(protocol, name, found).text)
+  const { protocol, verdicts, suspicions = [], status } = output
+  const lines = [
+    ...Object.entries(verdicts).map(([name, found]) => earlyHeading(protocol, name, found).text),
+    ...suspicions.map((trace) => suspicionHeading(protocol, trace).text),
+  ]
   return [NotebookCellOutputItem.json(output, liveMime), NotebookCellOutputItem.text([status, ...lines].join('\n'))]
 }
 

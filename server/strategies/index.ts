@@ -16,9 +16,9 @@ import type { ExtensionLoader } from '../engine/search/index.js'
 import { drawStarts, hunt, mishaps } from './hunts/strategy.js'
 import { deadMessages, macroSteps } from './macroSteps/strategy.js'
 import { ignoreMessageBound } from './messageSets/ignoreMessageBound.js'
+import { proofs } from './messageSets/proofs/strategy.js'
 import { links, messageSets, noteMessageBound } from './messageSets/strategy.js'
 import { partialOrder } from './partialOrder/strategy.js'
-import { proofs } from './proofs/strategy.js'
 import { chooseReductions, dropReduction, verifyReductions } from './reductions.js'
 import { rising } from './rising/strategy.js'
 import { noteRefusal, sayWhy } from './sayWhy.js'
@@ -27,7 +27,7 @@ import { allowAnySendOrder } from './symmetry/sendOrder.js'
 import { symmetry } from './symmetry/strategy.js'
 import { variants } from './variants/strategy.js'
 
-/** In the order of their turns. */
+/** `shares.ts` says whose turn it is. */
 export const strategies = {
   messageSets,
   links,

@@ -14,7 +14,7 @@ import { mergeVerdicts, noteReductions, shownByRun } from '../engine/checker/att
 import { restartFor, TimedOut } from '../engine/confinement/index.js'
 import { propertiesOf } from '../engine/properties/index.js'
 import { type CheckOptions, ReductionRefused, type Reductions, type Search, severalOf } from '../engine/search/index.js'
-import { renamingsOf } from './symmetry/candidates.js'
+import { renamingsOf } from '../engine/search/symmetry/candidates.js'
 
 /** State limits of trial searches: with partial-order reduction (`ordered`), and with symmetry (`probe`). */
 const maxTrialStates = { ordered: 10_000, probe: 500 }

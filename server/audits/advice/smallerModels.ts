@@ -8,7 +8,7 @@ import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import { baseName, type Hint } from '../../common/wire/hints.js'
 import { keyText } from '../../common/wire/text/source.js'
-import type { LongWalks } from '../../engine/search/growth/longWalks.js'
+import type { Rises } from '../../engine/search/index.js'
 import type { Model } from '../../engine/semantics/index.js'
 import { type Condition, ValueBounds } from './valueBounds.js'
 
@@ -36,17 +36,29 @@ export const noSleeps: Change = {
   cuts: true,
 }
 
+/** What random runs have seen grow, and the model in whose tables they have left their steps. */
+export interface Surveyed extends Pick<Rises, 'growing' | 'copies'> {
+  readonly model: Model | undefined
+}
+
+/** A bound on the others also bounds the copies. */
+export function withoutCopies({ copies }: Surveyed, growing: readonly Growing[]): readonly Growing[] {
+  const others = growing.filter(({ of }) => !copies.includes(of))
+  return others.some(({ unit }) => unit === 'value') ? others : growing
+}
+
 /** Those that keep most of the question come first. */
 export function changesFor(
   declared: Protocol,
-  walks: LongWalks,
+  surveyed: Surveyed,
   growing: readonly Growing[],
   hints: readonly Hint[],
 ): Series[] {
-  const { model } = walks
+  const { model, copies } = surveyed
+  if (!model) return []
   const pilesUp = growing.some(({ unit }) => unit === 'messages')
-  const own = new ValueBounds(walks, walks.withoutCopies(growing))
-  const all = new ValueBounds(walks, growing)
+  const own = new ValueBounds(model, copies, withoutCopies(surveyed, growing))
+  const all = new ValueBounds(model, copies, growing)
   const rising = (bounds: ValueBounds, ...more: Condition[]): Series =>
     (bounds.size === 0 ? [0] : bounds.differAtStart ? [0, ...risesToTry] : risesToTry).flatMap((rises) =>
       withinOf(declared, [...bounds.conditions(rises), ...more]),

@@ -1,4 +1,4 @@
-/** After a limit, long walks name what grows, and short checks try smaller models. No `holds` rests on them. */
+/** After a limit, random runs name what grows, and short checks try smaller models. No `holds` rests on them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
@@ -8,26 +8,29 @@ import type { CheckReport } from '../../common/wire/report.js'
 import { neverTaken } from '../../common/wire/text/transitions.js'
 import { type Attempt, only, type Proposal, type Proposals, type Rule } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
-import { isHarmless, walk } from '../../engine/checker/attempts/extraSearches.js'
-import { isFound } from '../../engine/checker/attempts/scheduler/standing.js'
+import { isHarmless } from '../../engine/checker/attempts/extraSearches.js'
+import { isFound } from '../../engine/checker/attempts/scheduler/survey.js'
+import { Surveying } from '../../engine/checker/attempts/scheduler/surveying.js'
 import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
 import { isLimitOfSize } from '../../engine/checker/limits.js'
 import { now } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
-import type { LongWalks } from '../../engine/search/growth/longWalks.js'
 import { graceAfter, prepared, type Search, workOf } from '../../engine/search/index.js'
 import { withGrowth } from './nextSteps.js'
-import { changesFor, type Series } from './smallerModels.js'
+import { changesFor, type Series, type Surveyed, withoutCopies } from './smallerModels.js'
 import { acceptsRuns, withRunOf } from './trialRuns.js'
 
-/** A walk or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
-const portions = { min: 1, minOfWalk: 4, max: 32, share: 1 / 16 }
-/** A search with a limit on time takes the walks once it has used this much of it. */
-const walksAfter = { seconds: 1, share: 0.2 }
-/** If they show growth, the trials then get this share of the time. */
+/** The survey or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
+const portions = { min: 1, minOfSurvey: 4, max: 32, share: 1 / 16 }
+/** A search with a limit on time takes the survey once it has used this much of it. */
+const surveyAfter = { seconds: 1, share: 0.2 }
+/** If it shows growth, the trials then get this share of the time. */
 const shareOfTrials = 0.2
 /** A series of rising bounds may do the work of this many trials. */
 const trialsPerSeries = 4
+
+/** The survey ends once a value has risen so often. */
+const enoughRecords = 100
 
 export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
@@ -36,10 +39,10 @@ export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   if (attempt.isSpeculative || isSample || from || baselineOf(attempt.declared.properties)) return undefined
   const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
   const trials = new Trials(attempt)
-  // The grace may be too short for walks and trials.
+  // The grace may be too short for the survey and trials.
   function* anticipateIfDue(search: Search): Proposals<void> {
     if (scheduler.mayGiveUp) return
-    if (seconds && seconds - secondsLeft()! > Math.max(walksAfter.seconds, walksAfter.share * seconds))
+    if (seconds && seconds - secondsLeft()! > Math.max(surveyAfter.seconds, surveyAfter.share * seconds))
       yield* trials.anticipate(search, shareOfTrials * seconds, deadline!)
   }
   scheduler.afterTurn = anticipateIfDue
@@ -62,21 +65,21 @@ class Trials {
   readonly #tried = new Map<string, Hint>()
   /** By property, the trial whose counterexample is a run of the declared protocol, too. */
   readonly #violations = new Map<string, CheckReport>()
-  #walks: LongWalks | undefined
+  #surveyed: Surveyed | undefined
 
   constructor(readonly attempt: Attempt) {}
 
-  /** Walks and tries once, while the search pauses. */
+  /** Surveys and tries once, while the search pauses. */
   *anticipate(search: Search, seconds: number, latest: number): Proposals<void> {
-    if (this.#walks) return
+    if (this.#surveyed) return
     const { declared, protocol, thresholds } = this.attempt
     const maxWork = portions.max * thresholds.portion
-    this.#walks = yield* walk(this.attempt, maxWork, 'seekGrowth')
-    const { growing } = this.#walks
+    this.#surveyed = yield* this.#survey(maxWork)
+    const { growing } = this.#surveyed
     if (growing.length === 0) return
     const deadline = Math.min(latest, now() + 1000 * seconds)
     const open = declaredNames(protocol).filter((name) => !isFound(search, name))
-    for (const series of changesFor(declared, this.#walks, growing, []))
+    for (const series of changesFor(declared, this.#surveyed, growing, []))
       yield* this.#try(series, open, { maxWork, deadline })
   }
 
@@ -88,25 +91,38 @@ class Trials {
     const loops = hints.some(({ kind }) => kind === 'loop' || kind === 'ids')
     // After so few states, a higher limit is the thing to try.
     const isTiny = !report.growing && !loops && report.statistics.distinct < attempt.thresholds.first
-    if (!limit || isTiny || open.length === 0 || (this.#isOver(deadline) && !this.#walks)) return report
+    if (!limit || isTiny || open.length === 0 || (this.#isOver(deadline) && !this.#surveyed)) return report
     const maxWork = this.#workAfter(report)
-    const walkWork = Math.max(maxWork, portions.minOfWalk * attempt.thresholds.portion)
-    const walks = this.#walks ?? (yield* walk(attempt, walkWork, 'seekGrowth'))
-    const growing = joined(report.growing, walks.growing)
+    const surveyWork = Math.max(maxWork, portions.minOfSurvey * attempt.thresholds.portion)
+    const surveyed = this.#surveyed ?? (yield* this.#survey(surveyWork))
+    const growing = joined(report.growing, surveyed.growing)
     const isLarge = loops || growing.length > 0 || report.statistics.distinct > attempt.thresholds.few
-    for (const series of isLarge ? changesFor(attempt.declared, walks, growing, hints) : [])
+    for (const series of isLarge ? changesFor(attempt.declared, surveyed, growing, hints) : [])
       yield* this.#try(series, open, { maxWork, deadline })
     const properties = { ...report.properties }
     for (const [name, hint] of this.#tried)
       if (open.includes(name) && !this.#violations.has(name))
         properties[name] = { ...properties[name], hints: [...(properties[name].hints ?? []), hint] }
-    const [first, ...others] = walks.withoutCopies(growing)
+    const [first, ...others] = withoutCopies(surveyed, growing)
     let advised: CheckReport = { ...report, properties }
     for (const [name, trial] of this.#violations) if (open.includes(name)) advised = withRunOf(advised, trial, name)
     // The advice about the limits of a search is of no use once its properties are decided.
     if (open.every((name) => this.#violations.has(name)))
       return { ...advised, limits: [], estimate: undefined, large: undefined, growing: undefined }
     return first ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) }) : advised
+  }
+
+  /** Its runs take general steps, so that the advice can read their contexts and timers in the tables. */
+  *#survey(maxWork: number): Proposals<Surveyed> {
+    const surveying = new Surveying(this.attempt.protocol, false)
+    yield* surveying.probe((surveyor) => surveyor.seekPile())
+    for (const { portion } = this.attempt.thresholds; surveying.work < maxWork && !surveying.isDone; ) {
+      const { work, rises } = surveying
+      yield* surveying.probe((surveyor) => surveyor.run(portion))
+      if (surveying.work === work || rises.records > enoughRecords) break
+    }
+    const { rises, surveyor } = surveying
+    return { ...rises, growing: [...rises.growing, ...(surveyor?.pile ? [surveyor.pile] : [])], model: surveyor?.model }
   }
 
   #workAfter({ statistics, limits }: CheckReport): number {
@@ -173,15 +189,15 @@ class Trials {
 }
 
 /** What the search has found comes first, because it may have a proof and a place. */
-function joined(found: Growing | undefined, walked: readonly Growing[]): readonly Growing[] {
-  if (!found) return walked
-  const same = walked.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))
+function joined(found: Growing | undefined, surveyed: readonly Growing[]): readonly Growing[] {
+  if (!found) return surveyed
+  const same = surveyed.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))
   const { others, ...first } = found
   return [
     { ...same, ...first },
     ...joined(
       others?.[0],
-      walked.filter((each) => each !== same),
+      surveyed.filter((each) => each !== same),
     ),
   ]
 }

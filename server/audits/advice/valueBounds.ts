@@ -2,8 +2,9 @@
 import { groupBy } from '../../common/wire/collections.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import { quotedText } from '../../common/wire/text/source.js'
-import type { LongWalks } from '../../engine/search/growth/longWalks.js'
+import { pure } from '../../engine/confinement/index.js'
 import { eachEntry, stepsOf, valuesAt } from '../../engine/search/growth/sites.js'
+import { type Model, Successors } from '../../engine/semantics/index.js'
 
 /** A part of a `within`. Its code is `member` followed by `test`. */
 export interface Condition {
@@ -15,8 +16,11 @@ export interface Condition {
 export class ValueBounds {
   readonly #sites: readonly Site[]
 
-  constructor(walks: LongWalks, growing: readonly Growing[]) {
-    this.#sites = growing.flatMap((each) => siteOf(walks, each) ?? [])
+  /** @param copies see `Rises.copies` */
+  constructor(model: Model, copies: readonly string[], growing: readonly Growing[]) {
+    const start = new Successors(model)
+    if (growing.length > 0) pure(() => start.initialise())
+    this.#sites = growing.flatMap((each) => siteOf(model, start.configuration, copies, each) ?? [])
   }
 
   get size(): number {
@@ -56,7 +60,12 @@ interface Site {
 const isIdentifier = (name: string): boolean => /^[a-z_$][\w$]*$/i.test(name)
 
 /** @returns `undefined` if no condition can be written for it */
-function siteOf({ model, start, copies }: LongWalks, { of, site, unit }: Growing): Site | undefined {
+function siteOf(
+  model: Model,
+  start: Int32Array,
+  copies: readonly string[],
+  { of, site, unit }: Growing,
+): Site | undefined {
   if (!site?.path || unit === 'age' || !isIdentifier(site.role)) return undefined
   const { role } = site
   const steps = stepsOf(site.path)
@@ -85,7 +94,7 @@ function siteOf({ model, start, copies }: LongWalks, { of, site, unit }: Growing
     const member = isIdentifier(steps[at]) ? `${lacks ? '' : '.'}${steps[at]}` : `[${quotedText(steps[at])}]`
     return testFrom(at + 1, `${holder}${lacks ? '?.' : ''}${member}`, isOptional || lacks, limit)
   }
-  const family = unit !== 'value' ? of : copies.has(of) ? undefined : steps.findLast(isIdentifier)
+  const family = unit !== 'value' ? of : copies.includes(of) ? undefined : steps.findLast(isIdentifier)
   const differsAtStart = initial.some((size) => size < first)
   return { role, family, first, by, differsAtStart, testUpTo: (limit) => testFrom(0, 'context', false, limit) }
 }

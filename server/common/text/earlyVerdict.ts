@@ -1,6 +1,7 @@
 /** A verdict of a check that is still running, as text. */
-import { counterexampleOf, earlyHeading } from '../wire/blocks/early.js'
+import { counterexampleOf, earlyHeading, suspicionHeading } from '../wire/blocks/early.js'
 import type { PropertyReport } from '../wire/report.js'
+import type { Trace } from '../wire/trace/trace.js'
 import { draw } from './blocks.js'
 import { indentedRun, reasonText } from './briefReport.js'
 import { traceLinesOf } from './report.js'
@@ -15,6 +16,14 @@ export function earlyText(
 ): string {
   const trace = counterexampleOf(property)
   const reason = property.verdict === 'violated' && property.text ? wrap(reasonText(property), layout.width, '  ') : []
-  const run = !trace ? [] : layout.verbose === false ? indentedRun(trace, layout) : ['', ...traceLinesOf(trace, layout)]
+  const run = trace ? runLines(trace, layout) : []
   return [...draw([earlyHeading(protocol, name, property)], layout), ...reason, ...run].join('\n')
 }
+
+export function suspicionText(protocol: string, trace: Trace & { readonly warning: string }, layout: Layout): string {
+  const heading = draw([suspicionHeading(protocol, trace)], layout)
+  return [...heading, ...wrap(trace.warning, layout.width, '  '), ...runLines(trace, layout)].join('\n')
+}
+
+const runLines = (trace: Trace, layout: Layout): string[] =>
+  layout.verbose === false ? indentedRun(trace, layout) : ['', ...traceLinesOf(trace, layout)]

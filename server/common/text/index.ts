@@ -1,7 +1,7 @@
 /** Reports, traces and cards as text, for terminals and for viewers that do not have the renderer. */
 export { cardText } from './card.js'
 export { columnsOf, cut } from './columns.js'
-export { earlyText } from './earlyVerdict.js'
+export { earlyText, suspicionText } from './earlyVerdict.js'
 export { frontierText } from './frontier.js'
 export { plotsText } from './plot.js'
 export { reportText } from './report.js'

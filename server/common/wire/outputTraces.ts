@@ -76,12 +76,12 @@ export const tracedMimes: readonly string[] = (Object.keys(tracesOf) as OutputKi
 /** Returns the traces of a report in the order in which it shows them. */
 export const tracesOfReport = (report: Reported): ReportedTrace[] => tracesOf[report.type](report as never)
 
-/** The counterexamples that a running check shows. */
-export const tracesOfEarly = ({ protocol, verdicts }: EarlyOutput): ReportedTrace[] =>
-  Object.entries(verdicts).flatMap(([property, found]) => {
-    const trace = counterexampleOf(found)
-    return trace ? [{ report: reportOfTrace(protocol, trace), property, trace }] : []
-  })
+/** The counterexamples that a running check shows, and its runs that may be stuck. */
+export const tracesOfEarly = ({ protocol, verdicts, suspicions = [] }: EarlyOutput): ReportedTrace[] =>
+  [
+    ...Object.entries(verdicts).map(([property, found]) => [property, counterexampleOf(found)] as const),
+    ...suspicions.map((trace) => [trace.property!, trace] as const),
+  ].flatMap(([property, trace]) => (trace ? [{ report: reportOfTrace(protocol, trace), property, trace }] : []))
 
 function reportedTrace(
   of: CheckReport | DoubtReport | FrontierReport | SimulationReport,

@@ -35,6 +35,7 @@ export interface EarlyOutput {
   readonly cell: string
   readonly protocol: string
   readonly verdicts: NonNullable<CheckProgress['verdicts']>
+  readonly suspicions?: CheckProgress['suspicions']
   /** Sentences about the other properties. */
   readonly status: string
 }

@@ -400,6 +400,8 @@ export interface CheckProgress {
    * later report, and the check's report may have a shorter one. Only that report says whether a `holds` tests anything.
    */
   readonly verdicts?: { readonly [name: string]: PropertyReport }
+  /** The runs that may be stuck, of the properties that are still open. They come together with `verdicts`. */
+  readonly suspicions?: CheckReport['suspicions']
   /** What is known so far about the properties that are still open. */
   readonly established?: Established
   /** What ends the check unless it finishes first, once it has run for two seconds. Empty if nothing does. */

@@ -29,6 +29,22 @@ export type Dues = readonly number[]
 /** Time left of a timer that is never due by itself. */
 export const never = 2 ** 31 - 1
 
+/** A **wait** lets time pass until the next timer is due. */
+export const waitLimits = {
+  /** Enough for the first effects of a disturbance. */
+  few: 6,
+  /** Enough for a timeout that a machine counts in ticks. */
+  many: 200,
+  /** No timer is awaited for longer. */
+  most: 5000,
+} as const
+
+/** A run is long once it has lasted this many times as long as any of its timers. */
+export const severalTimes = 3
+
+/** Messages that answer each other for ever must not stop time. So a moment after this many steps counts as quiet. */
+export const maxBurst = ({ nodes }: Model): number => 50 + 4 * nodes.length ** 2
+
 /** Gives equal lists of integers one id. The empty list has 0. */
 export class Lists {
   readonly #table = new SequenceTable()
@@ -149,13 +165,24 @@ export class Agenda {
   }
 
   #lasts(delay: number, node: number): number {
-    if (delay === anyTime) return never
-    const { protocol, clock } = this.model
-    const range =
-      delay < firstRange ? delay : (computedDistribution(delay) ?? Object.values(protocol.delays)[delay - firstRange])
-    const { least, most } = spanOf(range)!
-    const lasts = typeof range === 'number' ? range : least + (most - least) * this.spread(node)
-    const unit = clock?.tick ?? 1
-    return Math.min(never - 1, Math.max(0, unit * Math.round(lasts / unit)))
+    return delay === anyTime ? never : Math.min(never - 1, durationOf(this.model, delay, node, this.spread))
   }
+}
+
+/**
+ * The milliseconds after which a timer is due in good weather.
+ *
+ * @param delay as XState reports it
+ * @param spread see {@link Agenda}
+ */
+export function durationOf(model: Model, delay: number, node: number, spread: (node: number) => number): number {
+  if (delay === anyTime) return delay
+  const { protocol, clock } = model
+  const range =
+    delay < firstRange ? delay : (computedDistribution(delay) ?? Object.values(protocol.delays)[delay - firstRange])
+  const unit = clock?.tick ?? 1
+  const rounded = (milliseconds: number) => Math.max(0, unit * Math.round(milliseconds / unit))
+  if (typeof range === 'number') return rounded(range)
+  const { least, most } = spanOf(range)!
+  return rounded(least + (most - least) * spread(node))
 }

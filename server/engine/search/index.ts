@@ -18,7 +18,7 @@ export { judgesSuccessors } from './core/coreJudging.js'
 export { isOutOfMemory } from './core/coreMemory.js'
 export { CoreStore } from './core/coreStore.js'
 export { recordsOfSearch } from './growth/growth.js'
-export { LongWalks } from './growth/longWalks.js'
+export { doValuesRise, type Rises, unknownRises } from './growth/rises.js'
 export {
   assertPrepared,
   assertPreparedFor,
@@ -78,6 +78,7 @@ export {
   severalOf,
 } from './reductions/refusal.js'
 export { SearchRunner } from './runner.js'
+export type { Surveyor } from './runs/surveyor.js'
 export type { Search, SearchResult } from './search.js'
 export { shorterLists } from './shorterLists.js'
 export { networkGrows, networksPerConfiguration, nodeWithDeadLetters } from './signs.js'
@@ -85,3 +86,6 @@ export { stepFactsOf } from './stepFacts.js'
 export { collectGarbage, TableStore } from './storage/tableStore.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from './storage/temporaryFiles.js'
 export { actionBetween, envelopesIn, isOneOf, pairIn, pairOf, pathTo } from './vectorPairs.js'
+
+/** A short check takes no random runs, so their code is loaded on demand. */
+export const loadSurveyor = (): Promise<typeof import('./runs/surveyor.js')> => import('./runs/surveyor.js')

@@ -98,8 +98,6 @@ export type ViolatingLoop = Pick<StuckPath, 'property' | 'instance' | 'loop'>
 export interface Stalls {
   /** If so, its model also has local states that no run reaches. */
   readonly hasGoals: boolean
-  /** Is it confirming or shrinking a violation? */
-  readonly isConcluding: boolean
   readonly violations: ReadonlyMap<string, StuckPath>
   readonly suspicions: ReadonlyMap<string, Suspicion>
 }
@@ -218,10 +216,8 @@ export interface Schedule {
   readonly debts?: ReadonlyMap<string, DebtsAtCuts>
   /** Memory that it needs beside the store. */
   readonly ownBytes?: number
-  /** The last state of the latest long run of a hunt. */
-  readonly endOfLongRun?: number | undefined
-  /** Is it still taking the one run in good weather with which it begins? */
-  readonly isInFirstRun?: boolean
+  /** Is it shrinking or confirming a run? */
+  readonly isConcluding?: boolean
   /** In a search for proofs: the only properties that are known to have no finding, each with the reasons. */
   readonly proved?: ReadonlyMap<string, ProofReport>
   /** In a search for proofs: the budgets that no step draws on, as values of `slot`. */

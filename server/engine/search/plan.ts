@@ -218,8 +218,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     (symmetry && has.when) ||
     (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
   // Good weather knows messages by their contents.
-  const needsRealStates =
-    options.isSystematic || (options.takesTurns && has.liveness && model.protocol.growing?.apart === undefined)
+  const needsRealStates = options.isSystematic || (order === 'hunt' && model.protocol.growing?.apart === undefined)
   return {
     order,
     jumps,

@@ -2,6 +2,7 @@
  * Random numbers from a seed, equal on every computer (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public
  * domain).
  */
+import { sumOf } from '../../common/wire/collections.js'
 import { imul, mix } from '../interning/index.js'
 
 export class Random {
@@ -44,6 +45,22 @@ export class Random {
   unit(): number {
     const high = this.#next() >>> 5
     return (high * 67108864 + (this.#next() >>> 6)) / 9007199254740992
+  }
+
+  /** Returns `true` with a probability. */
+  draw(probability: number): boolean {
+    return probability > 0 && this.#next() < probability * 2 ** 32
+  }
+
+  oneOf<T>(values: readonly T[]): T {
+    return values[this.below(values.length)]
+  }
+
+  /** Returns the index of a weight, each with a probability in proportion to it. */
+  weighted(weights: readonly number[]): number {
+    let left = (this.#next() / 2 ** 32) * sumOf(weights, Number)
+    for (let at = 0; at < weights.length; at++) if ((left -= weights[at]) < 0) return at
+    return 0
   }
 
   /** Returns the numbers from 0 to `count` - 1 in random order. */

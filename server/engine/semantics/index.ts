@@ -40,7 +40,7 @@ export {
   numbersIn,
   withNumbersOf,
 } from './choices/randomNumbers.js'
-export { type Picker, pickerOf } from './choices/tape.js'
+export { type Choice, type Picker, pickerOf } from './choices/tape.js'
 export { UnknownAccess } from './consistency/accesses.js'
 export { Agreements, finalStates, isResultIn } from './consistency/agreements.js'
 export { Histories, tooManyOrders } from './consistency/histories.js'
@@ -177,5 +177,5 @@ export { anyTime, computedDistribution, computedRange } from './timers/randomDel
 export { withLooseTies } from './timers/ties.js'
 export { budgetedTimers } from './timers/timerBudgets.js'
 export { areRivals, changeTimers, isFailure, isOwed, noChange, type TimerChange } from './timers/timers.js'
-export { clockTimes, driftOf } from './timers/ways.js'
+export { clockTimes, driftOf, type Way } from './timers/ways.js'
 export { type InnerNodeView, Views } from './view.js'

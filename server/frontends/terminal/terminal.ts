@@ -9,12 +9,13 @@ import {
   type Layout,
   plain,
   simulationText,
+  suspicionText,
   textOfReport,
   widest,
   wrap,
 } from '../../common/text/index.js'
 import { present } from '../../common/wire/blocks/block.js'
-import { counterexampleOf, earlyKey } from '../../common/wire/blocks/early.js'
+import { counterexampleOf, earlyKey, suspicionKey } from '../../common/wire/blocks/early.js'
 import { estimateText, growthText } from '../../common/wire/estimate.js'
 import { mainPartText } from '../../common/wire/largeParts.js'
 import { type CellOutput, isNotice, type OutputKind, type Reports } from '../../common/wire/output.js'
@@ -157,12 +158,17 @@ export class Terminal {
   }
 
   /** Prints the verdicts that a running check has newly found. @param place `file:line` of the cell */
-  earlyVerdicts(place: string, { protocol, verdicts = {} }: CheckProgress): void {
+  earlyVerdicts(place: string, { protocol, verdicts = {}, suspicions = [] }: CheckProgress): void {
     const news = Object.entries(verdicts).filter(([name, found]) => !this.#early.has(earlyKey(protocol, name, found)))
-    if (news.length === 0) return
+    const warnings = suspicions.filter((trace) => !this.#early.has(suspicionKey(protocol, trace)))
+    if (news.length + warnings.length === 0) return
+    for (const trace of warnings) this.#early.set(suspicionKey(protocol, trace), { protocol, trace: undefined })
     for (const [name, found] of news)
       this.#early.set(earlyKey(protocol, name, found), { protocol, trace: counterexampleOf(found) })
-    const texts = news.map(([name, found]) => earlyText(protocol, name, found, this.#layout()))
+    const texts = [
+      ...news.map(([name, found]) => earlyText(protocol, name, found, this.#layout())),
+      ...warnings.map((trace) => suspicionText(protocol, trace, this.#layout())),
+    ]
     this.#print(this.#out, `${this.#style.dim(`${place}: the check is still running`)}\n${texts.join('\n\n')}\n\n`)
   }
 

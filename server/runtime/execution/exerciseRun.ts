@@ -46,6 +46,6 @@ export class ExerciseRun {
 /** The early verdicts of a running check would be shown as failures, so an exercise waits for the report. */
 export function withoutEarlyVerdicts(progress: Progress): Progress {
   if (!('verdicts' in progress)) return progress
-  const { verdicts: _, ...rest } = progress
+  const { verdicts: _, suspicions: __, ...rest } = progress
   return rest
 }

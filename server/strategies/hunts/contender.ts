@@ -2,21 +2,19 @@
 
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
-import { getOrMake, sumOf } from '../../common/wire/collections.js'
+import { sumOf } from '../../common/wire/collections.js'
 import type { Established } from '../../common/wire/established.js'
-import type { Growing } from '../../common/wire/estimate.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import type { Attempt, Proposals } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
-import { isDistributed } from '../../engine/checker/attempts/scheduler/standing.js'
-import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
+import type { Contender, Known, LastTurns, Stage } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { isDistributed } from '../../engine/checker/attempts/scheduler/survey.js'
 import { waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { type Incident, restartFor } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
-import { incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
-import { conditionsIn, mayHaveLimit } from '../rising/limits.js'
-import { isRise, Leg, type LegPlan } from './leg.js'
-import { stages } from './shared.js'
+import { mayHaveLimit } from '../../engine/search/growth/limits.js'
+import { doValuesRise, incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
+import { Leg, type LegPlan } from './leg.js'
 import { LegsAhead } from './threads/legsAhead.js'
 
 const notes = [
@@ -26,14 +24,12 @@ const notes = [
 ]
 
 export class Hunts implements Contender {
-  growing: Growing | undefined
   /** A hunt ends at its first violation or witness. Then the next one looks for the other properties. */
   readonly turns: Leg[] = []
   /** The attempt's protocol, if it had to be prepared for more incidents. */
   #protocol: Protocol | undefined
   #hasFailed = false
   readonly #ahead: LegsAhead | undefined
-  readonly #mayLimit = new Map<string, boolean>()
 
   /** @param countsMishaps does it search all runs with few mishaps, in place of random ones? */
   constructor(
@@ -41,10 +37,6 @@ export class Hunts implements Contender {
     readonly countsMishaps = false,
   ) {
     if (attempt.pool && !countsMishaps) this.#ahead = new LegsAhead(attempt, attempt.pool as LegsAhead['pool'])
-  }
-
-  get valuesRise(): boolean {
-    return isRise(this.growing)
   }
 
   get established(): Established[] {
@@ -55,11 +47,10 @@ export class Hunts implements Contender {
     return this.established.some(({ mishaps }) => mishaps !== undefined) ? notes : []
   }
 
-  get scouting(): Scouting {
-    const [last, mishaps] = [this.turns.at(-1), this.established.at(-1)?.mishaps]
-    if (!last || last.search?.schedule.isInFirstRun) return { work: 0, progress: stages.firstRun }
-    if (last.search?.schedule.stuck?.isConcluding) return { work: 0, progress: stages.concluding }
-    return { work: 0, progress: mishaps === undefined ? stages.goodWeather : stages.oneMishap + mishaps }
+  get stage(): Stage | undefined {
+    const mishaps = this.established.at(-1)?.mishaps
+    if (this.turns.at(-1)?.isConcluding) return 'concluding'
+    return mishaps === undefined ? 'goodWeather' : mishaps === 0 ? 'oneMishap' : undefined
   }
 
   get suspicions(): NonNullable<CheckReport['suspicions']> {
@@ -74,31 +65,17 @@ export class Hunts implements Contender {
     return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
   }
 
-  mayLimit({ site, unit }: Growing): boolean {
-    const key = site?.path.split(/\W/).findLast(Boolean)
-    if (unit !== 'value' || !key) return true
-    return getOrMake(this.#mayLimit, key, () =>
-      conditionsIn(this.attempt.protocol, [key]).some(({ isRelative, isPlain }) => !isRelative && !isPlain),
-    )
-  }
-
   scopeIn(): readonly string[] {
     const isOver = this.turns.some((hunt) => hunt.report && !hasRun(hunt.report) && !hunt.isSpent)
     return isOver || this.#hasFailed ? [] : huntableIn(this.attempt.protocol)
   }
 
-  *takeTurn({ isOpen, isEndless }: Known): Proposals<void> {
-    const leg = waitingIn(this.turns, () => this.#begin(this.#nextPlan(isOpen)))
-    yield* leg.takeTurn(!this.valuesRise)
-    if (!this.valuesRise) this.growing = leg.growing ?? this.growing
+  *takeTurn({ isOpen, survey }: Known): Proposals<void> {
+    yield* waitingIn(this.turns, () => this.#begin(this.#nextPlan(isOpen))).takeTurn()
     // Elsewhere the search of all states has a better use for the processors.
-    const isWorthThreads =
-      (isEndless || this.valuesRise) && sumOf(this.turns, ({ work }) => work) > this.attempt.thresholds.leg / 4
+    const isEndless = survey && (doValuesRise(survey) || survey.network === 'piling')
+    const isWorthThreads = isEndless && sumOf(this.turns, ({ work }) => work) > this.attempt.thresholds.leg / 4
     if (this.#ahead && isWorthThreads) yield* this.#ahead.prepare(this.#nextPlan(isOpen))
-  }
-
-  outgrows(steps: number): boolean {
-    return this.valuesRise && this.turns.at(-1)!.outgrows(steps)
   }
 
   /** A search that has met its limit on states or memory leaves an `unknown`, which needs a scope. */
@@ -136,6 +113,7 @@ export class Hunts implements Contender {
     return {
       protocol: this.#protocol ?? protocol,
       names: this.scopeIn().filter(isOpen),
+      suspected: [...new Set(this.suspicions.map(({ property }) => property!))],
       seed: (options.seed ?? 1) + this.turns.length,
       countsMishaps: this.countsMishaps,
     }

@@ -1,6 +1,6 @@
 import type { Extension } from '../../engine/search/assemble.js'
+import { shorterRun } from '../../engine/search/contentRuns/shorterRun.js'
 import { Hunt } from './hunt/hunt.js'
-import { shorterRun } from './hunt/shorterRun.js'
 import { MishapSearch } from './mishaps/mishapSearch.js'
 
 export const hunts: Extension = {

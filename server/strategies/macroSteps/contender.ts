@@ -5,15 +5,16 @@ import type { CheckReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
-import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
-import type { Contender, Known } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
+import type { Contender, Known, Stage } from '../../engine/checker/attempts/scheduler/strategy.js'
+import type { Survey } from '../../engine/checker/attempts/scheduler/survey.js'
 import { isOwnFailure, Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
-import { defaultMemory, isOfPathsIn, ReductionRefused, severalOf } from '../../engine/search/index.js'
+import { defaultMemory, isOfPathsIn, ReductionRefused, type Search, severalOf } from '../../engine/search/index.js'
+import { obstacleToPaths } from '../../engine/search/reductions/dropping.js'
+import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
 import { inputsOf, type Model } from '../../engine/semantics/index.js'
-import { renamingsOf, symmetryCandidates } from '../symmetry/candidates.js'
-import { withVerdictsOf } from '../variants/verdicts.js'
-import { fitsMacroSteps, obstacleToDeadLetters, obstacleToPaths } from './scope.js'
+import { fitsMacroSteps, obstacleToDeadLetters, wishedFrom } from './scope.js'
 import { MacroStepsRefused, MacroTask } from './task.js'
 
 /** The sets of roles whose nodes may be interchangeable, the best first. The last is empty. */
@@ -52,6 +53,7 @@ export class MacroSteps implements Contender {
   /** The properties that macro steps may still decide; `undefined` before the search has paused. */
   #scope: readonly string[] | undefined
   /** Is the search of all states known to have no end? Then any saving pays. */
+  #isAsked = false
   #isOnlyHope = false
 
   constructor(
@@ -68,14 +70,18 @@ export class MacroSteps implements Contender {
     return statistics.complete && limits.length === 0 ? properties : shownByRun(this.#report)
   }
 
-  scopeIn(standing: Standing): readonly string[] {
-    const { model } = standing.search
+  get stage(): Stage | undefined {
+    if (this.concern === 'deadLetters') return 'onlyDeadLetters'
+    return this.#isAsked ? 'asked' : undefined
+  }
+
+  scopeIn({ model }: Search, { states, hasDeadLetters }: Survey): readonly string[] {
+    this.#isAsked = states > (wishedFrom(this.attempt) ?? Number.POSITIVE_INFINITY)
     this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
       this.#admits(model, name, property) ? name : [],
     )
     const scope = this.#report ? [] : this.#scope
-    this.#isOnlyHope ||=
-      this.concern === 'liveness' && scope.some((name) => isOfPathsIn(model, name)) && standing.hasDeadLetters
+    this.#isOnlyHope ||= this.concern === 'liveness' && scope.some((name) => isOfPathsIn(model, name)) && hasDeadLetters
     return scope
   }
 

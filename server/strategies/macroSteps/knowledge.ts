@@ -1,6 +1,6 @@
 import type { ShownRun } from '../../engine/search/parts.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import type { Model } from '../../engine/semantics/index.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import { DeadMessages } from './deadMessages.js'
 import { EagerSteps } from './eagerSteps.js'
 import { LazySteps } from './lazySteps.js'

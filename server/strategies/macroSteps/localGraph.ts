@@ -1,8 +1,8 @@
 /** What the steps of single nodes have shown so far. Each entry has the round in which it was learnt. */
 import { PairMemo } from '../../engine/interning/index.js'
+import type { Permutation } from '../../engine/search/symmetry/symmetricNodes.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import type { Model } from '../../engine/semantics/index.js'
-import type { Permutation } from '../symmetry/symmetricNodes.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 
 /** Instead of a round: all that is known by now. */
 export const everything = Number.POSITIVE_INFINITY

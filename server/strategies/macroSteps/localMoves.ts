@@ -4,6 +4,7 @@ import { getOrMake } from '../../common/wire/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
 import { NumberedTexts } from '../../engine/search/reductions/numbered.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import {
   ActionKind,
   type CodedAction,
@@ -16,7 +17,6 @@ import {
   Successors,
   slot,
 } from '../../engine/semantics/index.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import type { LocalGraph } from './localGraph.js'
 import { MacroStepsRefused } from './task.js'
 

@@ -3,9 +3,12 @@
  * same value in all of them. This runs each predicate once for each abstract state, to see what it reads.
  */
 import { getOrMake } from '../../common/wire/collections.js'
+import { readsOnlyByName } from '../../engine/code/readsByName.js'
 import { runOnProxies } from '../../engine/confinement/index.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { NumberedPairs } from '../../engine/search/reductions/numbered.js'
+import { truthOf } from '../../engine/search/symmetry/symmetricPredicate.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import {
   contextIdentity,
   type InnerNodeView,
@@ -17,9 +20,6 @@ import {
   wholeNode,
   withNodes,
 } from '../../engine/semantics/index.js'
-import { readsOnlyByName } from '../proofs/goals/readsByName.js'
-import { truthOf } from '../symmetry/symmetricPredicate.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import type { Key, Projections } from './projections.js'
 import { MacroStepsRefused } from './task.js'
 

@@ -1,7 +1,10 @@
 /** Which protocols and properties a search in macro steps can decide, whatever the machines do. */
-import type { Fairness, Protocol } from '../../../protocols/model/index.js'
-import { fairnessFor, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
-import { callCarriersOf, prefixOf } from '../../engine/semantics/index.js'
+
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { Attempt } from '../../engine/checker/attempts/attempt.js'
+import type { KnownProperty } from '../../engine/properties/index.js'
+import { areCrashesFinal, obstacleToDropping } from '../../engine/search/reductions/dropping.js'
+import { prefixOf } from '../../engine/semantics/index.js'
 
 /** A step must concern one node, and no step of another node may forbid it. @returns the reason, as a clause */
 export function obstacleToMacroSteps(protocol: Protocol): string | undefined {
@@ -11,29 +14,11 @@ export function obstacleToMacroSteps(protocol: Protocol): string | undefined {
   return obstacleToDropping(protocol) ?? (prefixOf(protocol) && '`from` is set')
 }
 
-const areCrashesFinal = (protocol: Protocol): boolean =>
-  !protocol.membership && protocol.faults.crash?.restart === false
-
 /** Do a timing, `capacity` or `from` rule out macro steps, but leave a search that drops the messages to crashed nodes? */
 export const dropsOnlyDeadLetters = (protocol: Protocol): boolean =>
   areCrashesFinal(protocol) &&
   obstacleToMacroSteps(protocol) !== undefined &&
   obstacleToDropping(protocol) === undefined
-
-/** May a search with counters ignore dead letters, as far as the declaration tells? A `step` property sees their loss. */
-export const mayIgnoreDeadLetters = (protocol: Protocol): boolean =>
-  areCrashesFinal(protocol) &&
-  obstacleToDropping({ ...protocol, growing: undefined }) === undefined &&
-  propertiesOf(protocol).every(([, property]) => property.decidedBy !== 'step' && !obstacleToPaths(protocol, property))
-
-/** Why even a message that is never delivered may matter. The queue of a node that is down rejects nothing. */
-function obstacleToDropping(protocol: Protocol): string | undefined {
-  if (protocol.growing) return '`growing` rewrites all nodes after each step'
-  if (protocol.network.connections) return 'whether a connection loses a message depends on both of its ends'
-  if (protocol.faults.byzantine) return 'what a Byzantine node may send depends on the messages in flight'
-  if (callCarriersOf(protocol)) return 'the numbers of calls are reused, and which are free depends on every node'
-  return undefined
-}
 
 /** Can a finite run decide the property by what nodes show and emit? A monitor must not be able to pend, either. */
 export const fitsMacroSteps = ({ decidedBy, judges }: KnownProperty): boolean =>
@@ -46,17 +31,9 @@ export function obstacleToDeadLetters({ network, faults }: Protocol, { judges }:
   return judges === 'steps' && mayBeLost ? 'a `step` property sees the loss of a message to a crashed node' : undefined
 }
 
-/** Why dead messages cannot be dropped for a liveness property, as a clause. */
-export function obstacleToPaths(protocol: Protocol, property: KnownProperty): string | undefined {
-  const { kind, demand } = property
-  if (demand === 'possible') return kind === 'alwaysPossible' ? undefined : `\`${kind}\` asks for all states`
-  const levels = levelsOf(fairnessFor(protocol, property).deliveries)
-  if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
-    return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
-  if (protocol.faults.crash?.midStep && levels.includes('strong'))
-    return 'with `midStep`, strong fairness owes an ignored message before it is sent'
-  return undefined
+/** Number of states from which the author wants a reduction like macro steps; `undefined` without such a wish. */
+export function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {
+  if (reductions === 'auto') return thresholds.some
+  const isDropped = askedFor?.partialOrder && !(typeof reductions === 'object' && reductions.partialOrder)
+  return isDropped ? thresholds.few : undefined
 }
-
-const levelsOf = (deliveries: Fairness['deliveries'] = 'weak') =>
-  typeof deliveries === 'object' ? Object.values(deliveries).map((level) => level ?? 'weak') : [deliveries]

@@ -7,6 +7,7 @@ import {
   ifCoreFits,
   type LoadedPlan,
 } from '../../engine/search/assemble.js'
+import { shorterRun } from '../../engine/search/contentRuns/shorterRun.js'
 import { CoreExpander } from '../../engine/search/core/coreExpander.js'
 import { CoreJudging } from '../../engine/search/core/coreJudging.js'
 import { CoreStore } from '../../engine/search/core/coreStore.js'
@@ -15,10 +16,9 @@ import { livenessIn, type Plan, type SearchOptions } from '../../engine/search/p
 import { Levels } from '../../engine/search/schedules/levels.js'
 import { Search } from '../../engine/search/search.js'
 import { TableStore } from '../../engine/search/storage/tableStore.js'
+import { CoreSymmetry } from '../../engine/search/symmetry/coreSymmetry.js'
+import { symmetryOf } from '../../engine/search/symmetry/symmetry.js'
 import { type Model, RoleViews, Successors } from '../../engine/semantics/index.js'
-import { shorterRun } from '../hunts/hunt/shorterRun.js'
-import { CoreSymmetry } from '../symmetry/coreSymmetry.js'
-import { symmetryOf } from '../symmetry/search.js'
 import { Knowledge } from './knowledge.js'
 import { mattersToPaths } from './localMoves.js'
 import { MacroLists } from './macroLists.js'

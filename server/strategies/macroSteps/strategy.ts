@@ -1,19 +1,12 @@
-import { type Attempt, ofRunning, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { ofRunning, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { dropPremise } from '../../engine/checker/attempts/rules/beginAgain.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/rules/beyondBound.js'
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { obstacleInOptions } from '../../engine/search/index.js'
-import { dropsOnlyDeadLetters, obstacleToMacroSteps } from './scope.js'
+import { dropsOnlyDeadLetters, obstacleToMacroSteps, wishedFrom } from './scope.js'
 import { MacroTask } from './task.js'
-
-/** Number of states from which the author wants a reduction like macro steps; `undefined` without such a wish. */
-function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {
-  if (reductions === 'auto') return thresholds.some
-  const isDropped = askedFor?.partialOrder && !(typeof reductions === 'object' && reductions.partialOrder)
-  return isDropped ? thresholds.few : undefined
-}
 
 /** Which run a search in macro steps finds depends on its threads. So it is repeated in one, as far as its last finding. */
 const repeatInOneThread: Rule = ({ protocol, options: { threads, memory, reductions } }, secondsLeft) => ({
@@ -46,15 +39,6 @@ export const macroSteps: Strategy<'macroSteps'> = {
     return obstacle !== undefined
   },
   from: (attempt) => wishedFrom(attempt) ?? attempt.thresholds.many,
-  prospect(standing, { since, coversAll, leader, valuesRise }) {
-    const isDue = since !== undefined || wishedFrom(standing.attempt) || standing.isLarge || standing.multiplies
-    // They seldom make a growing network finite.
-    if (leader || !isDue) return 'none'
-    if (valuesRise) return 'fair'
-    // The first turn is a short one, because message sets may be waiting for the next pause.
-    return !coversAll ? 'even' : since ? 'best' : 'good'
-  },
-  leads: (_, { coversAll, valuesRise }) => coversAll && !valuesRise,
   gives: 'all',
   begin: async (attempt) => new (await import('./contender.js')).MacroSteps(attempt, 'safety'),
   joins: 'reduced',
@@ -80,15 +64,6 @@ export const deadMessages: Strategy = {
       : macroSteps.isRuledOut(attempt),
   from: (attempt) =>
     attempt.protocol.faults.crash?.restart === false ? attempt.thresholds.first : macroSteps.from(attempt),
-  prospect(standing, field) {
-    const { attempt, size } = standing
-    // Then the search of all states has no end, and this one may have.
-    if (standing.hasDeadLetters) return field.valuesRise ? 'fair' : 'good'
-    // Its scout costs as much as a million states, in which an early pass over paths may well end the check.
-    const isTooEarly = (standing.search.schedule.work ?? size) <= (wishedFrom(attempt) ?? 6 * attempt.thresholds.many)
-    return isTooEarly || dropsOnlyDeadLetters(attempt.protocol) ? 'none' : macroSteps.prospect(standing, field)
-  },
-  leads: macroSteps.leads,
   gives: 'all',
   async begin(attempt) {
     const { MacroSteps } = await import('./contender.js')

@@ -7,8 +7,8 @@ import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/
 import type { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
 import { pure } from '../../engine/confinement/index.js'
 import { defaultMemory, optionForAllStates } from '../../engine/search/index.js'
-import { noteBeyondProofs } from '../proofs/scope.js'
 import { CoveringAttempt, shareWithoutBound } from './coveringAttempt.js'
+import { noteBeyondProofs } from './proofs/scope.js'
 import { noteForBoth, scopeOf, scopeOfBoth } from './scope.js'
 import { SetTask } from './task.js'
 

@@ -9,7 +9,7 @@ import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.
 import { TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { MessageBound, type SearchOptions, workOf } from '../../engine/search/index.js'
-import { BoundFailure } from '../proofs/work.js'
+import { BoundFailure } from './proofs/work.js'
 import { noteForBoth } from './scope.js'
 import type { CoveringTask } from './task.js'
 

@@ -1,8 +1,8 @@
 import { getOrMake } from '../../common/wire/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
+import type { Permutation } from '../../engine/search/symmetry/symmetricNodes.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import type { VectorPair, Vectors } from '../../engine/semantics/index.js'
-import type { Permutation } from '../symmetry/symmetricNodes.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import { active, type MessageBits } from './messageBits.js'
 import { has, include, lowest, Rows } from './rows.js'
 

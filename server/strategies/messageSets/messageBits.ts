@@ -1,8 +1,8 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import { grown, PairMemo } from '../../engine/interning/index.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import { type Model, nowhere } from '../../engine/semantics/index.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import type { NodeMoves } from './nodeMoves.js'
 import { lowest } from './rows.js'
 

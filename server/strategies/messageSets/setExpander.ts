@@ -5,6 +5,7 @@ import type { Finding } from '../../engine/properties/index.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
 import type { Expander, ShownRun } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import { envelopesIn } from '../../engine/search/vectorPairs.js'
 import {
   ActionKind,
@@ -13,7 +14,6 @@ import {
   type StateVectors,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import { Edges, SetSymmetry } from './edges.js'
 import { LiveMessages } from './liveMessages.js'
 import { active, emptySet, MessageBits, nothing } from './messageBits.js'

@@ -3,7 +3,7 @@ import { appendTo } from '../../common/wire/collections.js'
 import type { Rule } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import { dropPremise } from '../../engine/checker/attempts/rules/beginAgain.js'
-import { headStartOf, type Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { alsoHoldsText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { isImplied, propertiesOf } from '../../engine/properties/index.js'
@@ -21,18 +21,6 @@ export const messageSets: Strategy<'messageSets'> = {
   },
   // They may still follow a search of all states that the author insists on.
   from: ({ options, thresholds }) => (optionForAllStates(options) ? Number.POSITIVE_INFINITY : thresholds.first),
-  prospect(standing, { since, coversAll, valuesRise }) {
-    if (valuesRise) return 'fair'
-    // Without a bound, the hunt first has to look for a value that rises.
-    if (standing.isNetworkEndless) return standing.isBounded ? 'best' : since ? 'good' : 'slight'
-    // If the states are finite, `complete` asks for all of them.
-    if (standing.attempt.options.complete) return 'none'
-    if (coversAll && standing.differsMostlyInMessages) return 'best'
-    // A bound on messages often leaves few states. Then the sets wait until all of them are visited.
-    return since !== undefined || (standing.isLong && standing.networkGrows) ? 'fair' : 'none'
-  },
-  leads: ({ isNetworkEndless }) => isNetworkEndless,
-  leadsAlone: true,
   gives: 'all',
   begin: async (attempt) => new (await import('./contender.js')).MessageSets(attempt),
   joins: 'anyMessages',
@@ -58,24 +46,6 @@ export const links: Strategy<'links'> = {
     return obstacle !== undefined
   },
   from: messageSets.from,
-  prospect(standing, { since, work, progress, leader, valuesRise }) {
-    const { attempt, isBounded, seeksPaths } = standing
-    const isFifo = attempt.protocol.network.order === 'fifo'
-    if (leader && !seeksPaths) return 'none'
-    if (!standing.isNetworkEndless) {
-      const mayHelp = !attempt.options.complete && (isFifo || seeksPaths) && standing.isLong && standing.networkGrows
-      return mayHelp ? 'fair' : 'none'
-    }
-    if (valuesRise) return 'slight'
-    const isLong = work > 4 * headStartOf(standing)
-    // Most suspects are real violations, so the other searches have the first try.
-    if (progress === 0) return standing.work < 5 * attempt.thresholds.portion ? 'none' : isLong ? 'fair' : 'even'
-    // Without a bound, the hunt first has to look for a value that rises.
-    if (!isBounded && !since) return 'slight'
-    return isLong ? 'even' : 'good'
-  },
-  leads: ({ isNetworkEndless }, { progress, valuesRise }) => isNetworkEndless && progress > 0 && !valuesRise,
-  leadsAlone: true,
   gives: 'all',
   begin: async (attempt) => new (await import('./links/contender.js')).Links(attempt),
   joins: 'anyMessages',

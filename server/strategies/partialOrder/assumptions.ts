@@ -8,6 +8,7 @@ import { getOrMake, groupBy } from '../../common/wire/collections.js'
 import { runOnProxies } from '../../engine/confinement/index.js'
 import type { Finding } from '../../engine/properties/index.js'
 import { NumberedPairs } from '../../engine/search/reductions/numbered.js'
+import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import {
   ActionKind,
   type InnerNodeView,
@@ -18,7 +19,6 @@ import {
   Views,
   watchNode,
 } from '../../engine/semantics/index.js'
-import type { Symmetry } from '../symmetry/symmetry.js'
 import { type AmpleSet, AmpleSets, type Visibility } from './ampleSets.js'
 import type { LocalActions } from './localActions.js'
 import { type PersistentSet, PersistentSets, UsedLinks } from './persistentSets.js'

@@ -3,19 +3,22 @@
  * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { Growing } from '../../common/wire/estimate.js'
+import { sumOf } from '../../common/wire/collections.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
-import { isHarmless } from '../../engine/checker/attempts/extraSearches.js'
 import { isUnknownIn, mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { isFound, type Standing, sizeAfter } from '../../engine/checker/attempts/scheduler/standing.js'
-import type { Contender, Known, LastTurns, Scouting } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
+import type { Contender, Known, LastTurns, Stage } from '../../engine/checker/attempts/scheduler/strategy.js'
+import { growthOf, isFound, statesAfter } from '../../engine/checker/attempts/scheduler/survey.js'
+import { Surveying } from '../../engine/checker/attempts/scheduler/surveying.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
+import { mayHaveLimit } from '../../engine/search/growth/limits.js'
+import { hasCounters } from '../../engine/search/growth/numbersByKey.js'
 import {
   defaultMemory,
   incidentsOf,
@@ -27,12 +30,9 @@ import {
   unprepared,
   workOf,
 } from '../../engine/search/index.js'
-import { type Counters, Model } from '../../engine/semantics/index.js'
-import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../variants/verdicts.js'
-import { Climb, hasCounters } from './climb.js'
+import type { Counters } from '../../engine/semantics/index.js'
 import { Guesses } from './guesses.js'
 import { GrowingRefused } from './invariance.js'
-import { mayHaveLimit } from './limits.js'
 
 /** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */
 const farApart = 8
@@ -40,12 +40,12 @@ const farApart = 8
 /** A search that gets large within so many levels is far from its widest one. */
 const nearLevels = 4
 
+/** The work for which it looks for counters after the search has ended. */
+const lastSurvey = 100_000
+
 export class Rising implements Contender {
   readonly turns: Turns[] = []
-  #climb: Climb | undefined
   #guesses: Guesses | undefined
-  /** The work of climbs that have ended. */
-  #climbed = 0
   #hasEnded = false
   /** Has the search shown a sign of rising counters? */
   #hasSign = false
@@ -55,23 +55,28 @@ export class Rising implements Contender {
   readonly #refused = new Set<string>()
   readonly #checked: Checked[] = []
 
-  constructor(readonly attempt: Attempt) {}
+  /** @param surveying that of the check, until this leaves the bound */
+  constructor(
+    readonly attempt: Attempt,
+    private surveying: Surveying,
+  ) {}
 
-  get valuesRise(): boolean {
-    return this.#checked.length > 0 || (this.#guesses !== undefined && !this.#hasEnded)
+  get stage(): Stage | undefined {
+    if (!this.#counters) return undefined
+    return this.#explodes ? 'exploding' : 'searching'
   }
 
-  get scouting(): Scouting {
-    const searches = this.#guesses || this.attempt.protocol.growing
-    const progress = this.#explodes ? 0 : searches ? Number.POSITIVE_INFINITY : (this.#climb?.rises ?? 0)
-    return { work: this.#climbed + (this.#climb?.work ?? 0), progress }
+  get #counters(): Guesses['counters'] | undefined {
+    const { growing } = this.attempt.protocol
+    return this.#guesses?.counters ?? (growing ? { keys: growing.keys, hasZero: false } : this.surveying.rises.counters)
   }
 
   /** Do its levels multiply so fast that it gets neither to an end nor as deep as a loop? */
   get #explodes(): boolean {
     const { few, large } = this.attempt.thresholds
     const search = this.turns.at(-1)?.search
-    return search !== undefined && search.states.size > few && sizeAfter(search, nearLevels) > large
+    const size = search && { states: search.states.size, growth: growthOf(search) }
+    return size !== undefined && size.states > few && statesAfter(size, nearLevels) > large
   }
 
   get verdicts(): CheckReport['properties'] {
@@ -83,7 +88,7 @@ export class Rising implements Contender {
     return Boolean(trace?.raised ?? trace?.trap) && mayHaveLimit(this.attempt.protocol, keys)
   }
 
-  scopeIn({ search }: Standing): readonly string[] {
+  scopeIn(search: Search): readonly string[] {
     const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
     const names = this.#scope
     if (!names.some(awaitsPaths)) return []
@@ -91,10 +96,10 @@ export class Rising implements Contender {
     return this.#hasSign ? names : []
   }
 
-  *takeTurn({ isOpen, rising = [] }: Known): Proposals<void> {
-    const { growing } = this.attempt.protocol
-    if (growing) this.#guesses ??= new Guesses(this.attempt.protocol, { keys: growing.keys, hasZero: false })
-    if (!this.#guesses) return yield* this.#climbOn(rising)
+  *takeTurn({ isOpen }: Known): Proposals<void> {
+    const counters = this.#counters
+    if (!counters) return yield* this.surveying.takeTurn(this.attempt)
+    this.#guesses ??= new Guesses(this.attempt.protocol, counters)
     const turns = waitingIn(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
     yield* turns.give()
     if (!turns.report) return
@@ -117,8 +122,10 @@ export class Rising implements Contender {
       if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#leaveBound()
       else if (!isCutBy('apart')) return undefined
     } else if (!this.#hasSign) return undefined
-    const share = this.scouting.work + 25 * thresholds.portion + 2 * workOf(statistics)
-    const isGettingOn = () => this.#guesses !== undefined || this.#hasProspect()
+    const share = sumOf(this.turns, ({ work }) => work) + 25 * thresholds.portion + 2 * workOf(statistics)
+    const maxSurveyed = this.surveying.work + lastSurvey
+    const isGettingOn = () =>
+      this.#counters !== undefined || (!this.surveying.isDone && this.surveying.work < maxSurveyed)
     return { share, isOpen, hasRun: () => false, isWanted: () => isWanted() && isGettingOn() }
   }
 
@@ -138,36 +145,16 @@ export class Rising implements Contender {
     return this.#hasEnded ? [] : awaitedNames(this.attempt.protocol).filter((name) => !this.#refused.has(name))
   }
 
-  /** After the search, a climb goes on only as long as each rise has taken little work. */
-  #hasProspect(): boolean {
-    return !this.#climb || this.#climb.work < 2 * this.#climb.rises * this.attempt.thresholds.portion
-  }
-
   #leaveBound(): void {
-    this.#climbed = this.scouting.work
-    this.#climb = undefined
+    const { protocol, declared } = this.attempt
     this.#hasEnded = false
     this.#isBeyondBound = true
+    this.surveying = new Surveying(prepared(this.#protocolFor([]), declared, incidentsOf(protocol)))
   }
 
   #protocolFor(names: readonly string[]): Protocol {
     const protocol = only(unprepared(this.attempt.protocol), names)
     return this.#isBeyondBound ? { ...protocol, within: undefined } : protocol
-  }
-
-  *#climbOn(rising: readonly Growing[]): Proposals<void> {
-    const { protocol, declared, thresholds } = this.attempt
-    const walked = prepared(this.#protocolFor([]), declared, incidentsOf(protocol))
-    try {
-      const climb = (this.#climb ??= pure(() => new Climb(new Model(walked))))
-      climb.learn(rising)
-      yield { probe: { bytes: 0, isSpeculative: true, run: () => climb.run(thresholds.portion) } }
-      if (climb.found) this.#guesses = new Guesses(protocol, climb.found)
-    } catch (error) {
-      // The walks may get further than the check needs to.
-      if (!isHarmless(error)) throw error
-      this.#hasEnded = true
-    }
   }
 
   #begin(names: readonly string[]): Turns {

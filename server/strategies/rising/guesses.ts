@@ -1,8 +1,8 @@
 /** The settings of `growing` that a check tries for counters which it has seen rising, one after the other. */
 import type { Protocol } from '../../../protocols/model/index.js'
+import type { RisingCounters } from '../../engine/search/growth/rises.js'
+import { mayIgnoreDeadLetters } from '../../engine/search/reductions/dropping.js'
 import type { Counters } from '../../engine/semantics/index.js'
-import { mayIgnoreDeadLetters } from '../macroSteps/scope.js'
-import type { RisingCounters } from './climb.js'
 import type { GrowingRefused } from './invariance.js'
 
 /** Gaps from this width on count as one. It doubles whenever a narrower one has left something open. */
@@ -17,8 +17,9 @@ export class Guesses {
 
   constructor(
     readonly protocol: Protocol,
-    { keys, hasZero }: RisingCounters,
+    readonly counters: RisingCounters,
   ) {
+    const { keys, hasZero } = counters
     this.#keys = keys
     this.#ignoresDeadLetters = mayIgnoreDeadLetters(protocol)
     const zeros = hasZero ? [true, false] : [false]

@@ -3,6 +3,7 @@ import { listed } from '../../common/wire/text/amounts.js'
 import { eventText, stateText } from '../../common/wire/text/values.js'
 import { clockReads, Restart, Speculation, TimedOut } from '../../engine/confinement/index.js'
 import { PairMemo } from '../../engine/interning/index.js'
+import { largestByKey } from '../../engine/search/growth/numbersByKey.js'
 import {
   beyondContext,
   type Cause,
@@ -17,7 +18,6 @@ import {
   statesText,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { largestByKey } from './numbersByKey.js'
 import { Occasions } from './occasions.js'
 import { OtherNumbers } from './otherNumbers.js'
 import { dependenceOnAge, type Trial } from './shortHorizon.js'

@@ -1,12 +1,12 @@
 /** Takes a loop of a search with `growing` again and again, with the counters that it really has. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/wire/errors.js'
+import { roundsToTake } from '../../engine/search/growth/limits.js'
+import { Goals } from '../../engine/search/liveness/pendingGoals.js'
 import type { LoopStep, ViolatingLoop } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
 import { actorOf, copyInto, copyOf, isSameState, Successors, type VectorPair } from '../../engine/semantics/index.js'
-import { Goals } from '../hunts/mishaps/goals.js'
-import { roundsToTake } from './limits.js'
 
 /** Yields often. @returns the round in which the steps change or meet the goal; `undefined` if the loop lasts */
 export function* lastRoundOf(

@@ -9,10 +9,10 @@ import { Breakpoints } from '../../engine/code/inspector.js'
 import { rangeIn } from '../../engine/code/scripts.js'
 import { type AnyNode, writtenText } from '../../engine/code/syntax.js'
 import { Slices } from '../../engine/confinement/index.js'
+import { conditionsIn, functionsIn } from '../../engine/search/growth/limits.js'
 import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
 import { DisplacedSteps, Views } from '../../engine/semantics/index.js'
-import { conditionsIn, functionsIn } from './limits.js'
 import { Occasions } from './occasions.js'
 
 /** @param search a complete one, with `growing` @returns a clause such as "`token === limit` was never true" */

@@ -8,8 +8,8 @@ import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/
 import type { Contender, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns, waitingIn } from '../../engine/checker/attempts/scheduler/turns.js'
 import { defaultMemory, workOf } from '../../engine/search/index.js'
+import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
 import { ofRoom } from '../reductions.js'
-import { renamingsOf, symmetryCandidates } from './candidates.js'
 
 export class Symmetry implements Contender {
   /** Sets of roles that may be symmetric and have not been refused, the most promising first. */

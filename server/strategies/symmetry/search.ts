@@ -1,10 +1,7 @@
 import type { Extension } from '../../engine/search/assemble.js'
-import type { Plan } from '../../engine/search/plan.js'
-import type { Successors } from '../../engine/semantics/index.js'
-import { CoreSymmetry } from './coreSymmetry.js'
-import { DirectSymmetry } from './directSymmetry.js'
-import { SymmetricNodes } from './symmetricNodes.js'
-import { Symmetry } from './symmetry.js'
+import { CoreSymmetry } from '../../engine/search/symmetry/coreSymmetry.js'
+import { DirectSymmetry } from '../../engine/search/symmetry/directSymmetry.js'
+import { symmetryOf } from '../../engine/search/symmetry/symmetry.js'
 
 export const symmetry: Extension = {
   extend(successors, plan) {
@@ -15,7 +12,3 @@ export const symmetry: Extension = {
     }
   },
 }
-
-/** @throws ReductionRefused if the symmetry is clearly unsound */
-export const symmetryOf = (successors: Successors, plan: Partial<Plan>): Symmetry | undefined =>
-  plan.symmetry && new Symmetry(new SymmetricNodes(successors.model, plan.symmetry), successors)

@@ -8,8 +8,8 @@ import { listed } from '../../common/wire/text/amounts.js'
 import { catchProtocolError, only, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { mayReorderSends, ReductionRefused } from '../../engine/search/index.js'
+import { SendOrderMatters } from '../../engine/search/symmetry/refusal.js'
 import { midStepOf, withMidStep } from '../../engine/semantics/index.js'
-import { SendOrderMatters } from './refusal.js'
 
 export const allowAnySendOrder: Rule = ({ protocol, options }) => ({
   *onError(error) {

@@ -10,9 +10,6 @@ export const symmetry: Strategy<'sendOrder' | 'symmetryGain'> = {
     return !isFree || severalOf(protocol).length === 0 || whyNone(protocol, options) !== undefined
   },
   from: ({ options, thresholds }) => (options.seconds === undefined ? thresholds.large : thresholds.some),
-  // No reduction makes an endless model finite, and macro steps use symmetry themselves.
-  prospect: ({ isLarge, isLate }, { leader, valuesRise }) =>
-    !leader && !valuesRise && (isLarge || isLate) ? 'fair' : 'none',
   gives: 'all',
   begin: async (attempt) => new (await import('./contender.js')).Symmetry(attempt),
   joins: 'reduced',

@@ -5,16 +5,21 @@ import type { CheckReport } from '../../common/wire/report.js'
 import { type Attempt, only, type Proposal, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
-import type { Standing } from '../../engine/checker/attempts/scheduler/standing.js'
+import {
+  type Checked,
+  inPlaceOfSearch,
+  isFinal,
+  verdictsOf,
+  withVerdictsOf,
+} from '../../engine/checker/attempts/otherChecks.js'
 import type { Contender, Known, LastTurns } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
 import { withoutText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
-import { defaultMemory, prepared, unprepared, workOf } from '../../engine/search/index.js'
+import { defaultMemory, prepared, type Search, unprepared, workOf } from '../../engine/search/index.js'
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
 import { loosened, type Variant, variantsOf } from './variants.js'
-import { type Checked, inPlaceOfSearch, isFinal, verdictsOf, withVerdictsOf } from './verdicts.js'
 
 /** The check of a variant, once it has begun. */
 interface Begun extends Variant {
@@ -37,7 +42,7 @@ export class Variants implements Contender {
     return Object.fromEntries(this.#checked.flatMap(finalOf))
   }
 
-  scopeIn({ search }: Standing): readonly string[] {
+  scopeIn(search: Search): readonly string[] {
     return this.#scopeOf(search.model)
   }
 

@@ -1,4 +1,4 @@
-import { headStartOf, type Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
+import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { incidentsOf, obstacleInOptions, unprepared } from '../../engine/search/index.js'
 import { mayHaveVariants } from './variants.js'
 
@@ -11,14 +11,6 @@ export const variants: Strategy = {
     return Boolean(turns || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
   },
   from: ({ thresholds }) => thresholds.few,
-  prospect(standing, { valuesRise }) {
-    const { search, work, isLarge, isLate } = standing
-    // A set cannot grow for ever.
-    if (!valuesRise && search.model.mailboxes.discipline !== 'set' && standing.isNetworkEndless) return 'even'
-    if (isLate || isLarge) return 'fair'
-    // The search may well end by itself. If it is short, the variants do not begin.
-    return work > 4 * headStartOf(standing) ? 'slight' : 'none'
-  },
   gives: 'holds',
   begin: async (attempt) => new (await import('./contender.js')).Variants(attempt),
   joins: 'variants',

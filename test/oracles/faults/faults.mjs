@@ -18,6 +18,7 @@ import { liveRuns } from './planted/liveRuns.mjs'
 import { oracles } from './planted/oracles.mjs'
 import { ownedContexts } from './planted/ownedContexts.mjs'
 import { proofs } from './planted/proofs.mjs'
+import { randomRuns } from './planted/randomRuns.mjs'
 import { reductions } from './planted/reductions.mjs'
 import { retries } from './planted/retries.mjs'
 import { semantics } from './planted/semantics.mjs'
@@ -35,6 +36,7 @@ const areas = {
   liveRuns,
   oracles,
   proofs,
+  randomRuns,
   reductions,
   retries,
   semantics,

@@ -23,7 +23,7 @@ import { assertNothingHidden, checked, type Law, unlessRefused } from './support
 import { aimedAt, loopFinders, watched } from './support/probes.js'
 
 /** The members of a hunt take turns of 10,000. */
-const work = { mishaps: 4000, storms: 14_000 }
+const work = { mishaps: 4000, runs: 14_000 }
 /** While terms rise, every step is new and costs more. With less work, no search gets to a loop. */
 const workForRisingTerms = 40_000
 const maxSearches = 3
@@ -131,7 +131,7 @@ export const goodWeather: Law = {
     )
     const plain = await checked(protocol, { reductions: 'none', only: names, from, states: 250 })
     if (!plain) return undefined
-    const search = choice % 2 ? 'mishaps' : 'storms'
+    const search = choice % 2 ? 'mishaps' : 'runs'
     const allowed = spec.isElection && spec.data.holds === 'term' ? workForRisingTerms : work[search]
     const traces: Trace[] = []
     // A search ends at its first violation. Then the next one looks for the other properties.

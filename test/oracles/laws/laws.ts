@@ -22,6 +22,7 @@ import { moreBehaviour } from './moreBehaviour.js'
 import { neutralOptions, timeLimited } from './neutralOptions.js'
 import { handlerSpec, storeSpec, variedBy, withHandlers, withSyncs } from './random/drawProtocols.js'
 import { silentWays } from './random/writes.js'
+import { randomRuns } from './randomRuns.js'
 import { regressionCells } from './regressionCells.js'
 import { remembered } from './remembered.js'
 import { retries } from './retries.js'
@@ -55,6 +56,7 @@ export const laws = {
   drawnStarts: { law: drawnStarts, perSeed: 4 },
   retries: { law: retries, perSeed: 15 },
   regressionCells: { law: regressionCells, perSeed: 20 },
+  randomRuns: { law: randomRuns, perSeed: 25 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

@@ -3,6 +3,7 @@ import { traitsOf } from '../propertyKinds.js'
 import type { PropertyReport } from '../report.js'
 import { expectationText, listed } from '../text/headline.js'
 import { l10n } from '../text/l10n.js'
+import type { Trace } from '../trace/trace.js'
 import type { Heading } from './block.js'
 
 /** A `holds` has no check mark yet, because only the report knows whether it has tested anything. */
@@ -28,3 +29,13 @@ export const counterexampleOf = ({ verdict, trace }: PropertyReport): PropertyRe
 /** Changes whenever there is more to show of a verdict. */
 export const earlyKey = (protocol: string, name: string, property: PropertyReport): string =>
   JSON.stringify([protocol, name, counterexampleOf(property) !== undefined])
+
+export const suspicionHeading = (protocol: string, { property }: Trace): Heading => ({
+  type: 'heading',
+  tone: 'open',
+  text: l10n.t('{0} may be stuck', listed([property!])),
+  notes: [protocol],
+})
+
+export const suspicionKey = (protocol: string, { property }: Trace): string =>
+  JSON.stringify([protocol, property, 'stuck'])

@@ -61,8 +61,8 @@ export const ofRunning = ['seconds', 'threads', 'signal', 'progress'] as const
 export interface Allowance {
   readonly isStopped: boolean
   readonly workLeft: number
-  /** Set by the scheduler of the attempt: are its states endless, with no strategy that could finish? */
-  isHopeless?: () => boolean
+  /** Set by the scheduler of the attempt: may its search, or one of its strategies, still come to an end? */
+  mayFinish?: () => boolean
   /** Counts work, and waits while none is left. @param search the one that has done it, unless that is a nested one */
   spend(work: number, search?: Search): Proposals<void>
 }

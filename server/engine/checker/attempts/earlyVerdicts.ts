@@ -41,6 +41,7 @@ interface Sighting {
 export class EarlyVerdicts {
   readonly #started = now()
   readonly #verdicts: Record<string, PropertyReport> = {}
+  #suspicions: Scheduler['suspicions'] = []
   #sightings = new Map<string, Sighting>()
   #main: MainSearch | undefined
   #hasWorked = false
@@ -52,10 +53,14 @@ export class EarlyVerdicts {
   ) {}
 
   /** Empty while the check is short: its report will come soon enough. */
-  get progress(): Pick<CheckProgress, 'verdicts'> {
-    if (!this.#isLong || Object.keys(this.#verdicts).length === 0) return {}
+  get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
+    const suspicions = this.#suspicions.filter(({ property }) => !this.#verdicts[property!])
+    if (!this.#isLong || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
     const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlySteps
-    return { verdicts: mapValues(this.#verdicts, (found) => (isShort(found) ? found : omit(found, ['trace']))) }
+    return {
+      verdicts: mapValues(this.#verdicts, (found) => (isShort(found) ? found : omit(found, ['trace']))),
+      ...(suspicions.length > 0 && { suspicions }),
+    }
   }
 
   get #isLong(): boolean {
@@ -79,6 +84,7 @@ export class EarlyVerdicts {
     const work = workOf(search.countsNow())
     this.#hasWorked ||= work + scheduler.work >= minPortions * attempt.thresholds.portion
     if (!areRunsFinal(attempt, search)) return
+    this.#suspicions = scheduler.suspicions.filter(({ steps }) => steps.length <= maxEarlySteps)
     this.#add({ ...scheduler.finalVerdicts, ...paths.violations })
     for (const { property } of search.findings) {
       const sighting = this.#sightings.get(property) ?? { work, levels: search.levelEnds.length }

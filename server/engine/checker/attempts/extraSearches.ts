@@ -1,8 +1,7 @@
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/wire/report.js'
-import { pure, restartFor } from '../../confinement/index.js'
-import { LongWalks, prepared, type SearchOptions } from '../../search/index.js'
-import { Model } from '../../semantics/index.js'
+import { restartFor } from '../../confinement/index.js'
+import { prepared, type SearchOptions } from '../../search/index.js'
 import { type Attempt, catchProtocolError, type Proposals, propose, unlessTimedOut } from './attempt.js'
 import { noEvidence } from './evidence.js'
 
@@ -22,22 +21,6 @@ export function* checkVariant(
   const proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol) } as const
   const found = yield* catchProtocolError(unlessTimedOut(propose(proposal)))
   return found instanceof ProtocolError ? undefined : found
-}
-
-/** Portions of work for the walk that looks for a ceiling of the rising values. */
-export const ceilingPortions = 250
-
-export type Aim = 'seekRetries' | 'seekGrowth' | 'seekCeiling'
-
-/** Takes long walks as a probe. They have their own model, because the numbers in the search's depend on its threads. */
-export function* walk({ protocol }: Attempt, maxWork: number, aim: Aim): Proposals<LongWalks> {
-  const walks = pure(() => new LongWalks(new Model(protocol), maxWork))
-  try {
-    yield { probe: { bytes: 0, isSpeculative: true, run: () => walks[aim]() }, hasGrace: true }
-  } catch (error) {
-    if (!isHarmless(error)) throw error
-  }
-  return walks
 }
 
 export const isHarmless = (error: unknown): boolean =>

@@ -3,6 +3,7 @@
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { purposes, searches, strategies } from '../../../strategies/index.js'
+import { sharesOf } from '../../../strategies/shares.js'
 import {
   type ForgottenOrders,
   inTask,
@@ -74,7 +75,7 @@ class OpenAttempt {
   hasProposed = false
   /** Is its search running, or waiting for its turn? */
   isSearching = false
-  #isEndless = false
+  #isOverdue = false
   /** One for the whole check. */
   readonly speculation: Speculation
 
@@ -85,7 +86,7 @@ class OpenAttempt {
     const secondsLeft = () => this.secondsLeft
     const timeoutMs = needsTimeout(attempt) ? uncalibratedTimeoutMs : undefined
     this.speculation = proposer?.speculation ?? new Speculation(secondsLeft, timeoutMs)
-    const scheduler = new Scheduler(strategies, attempt, secondsLeft, () => this.isOverdue, this.isMain)
+    const scheduler = new Scheduler({ strategies, sharesOf }, attempt, secondsLeft, () => this.isOverdue, this.isMain)
     this.scheduler = scheduler
     const follow = (rule: Purpose['rules'][number] | undefined): FollowUp | FollowUp[] => {
       if (typeof rule !== 'string') return rule?.(attempt, secondsLeft, scheduler) ?? []
@@ -113,8 +114,8 @@ class OpenAttempt {
   get isOverdue(): boolean {
     if (!this.isMain) return this.proposer!.isOverdue
     if (!this.isSearching || this.#checkSeconds < this.attempt.thresholds.endlessSeconds) return false
-    this.#isEndless ||= this.scheduler.seemsEndless
-    return this.#isEndless
+    this.#isOverdue ||= this.scheduler.isOutgrown
+    return this.#isOverdue
   }
 
   get #checkSeconds(): number {
@@ -271,8 +272,9 @@ export class AttemptLoop {
       return hunters(options, (own) =>
         new AttemptLoop({ warnings }).run({ ...attempt, purpose: 'ownThread', options: own }),
       )
-    // Good weather fills a collection in few orders, so ignoring them would cost more than it saves.
-    const forgotten = options.isSystematic ? undefined : forgottenOf(protocol, premises.ignoredOrders)
+    // The searches for bugs merge few states, so ignoring orders would cost more than it saves.
+    const seeksBugs = options.order === 'hunt' && options.takesTurns
+    const forgotten = seeksBugs ? undefined : forgottenOf(protocol, premises.ignoredOrders)
     const { started, followUps } = open
     if (cluster) {
       const report = await cluster.run({ ...attempt, options }, forgotten, started, warnings)

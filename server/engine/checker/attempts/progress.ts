@@ -28,7 +28,7 @@ const strongestFirst: readonly SearchKind[] = [
 export class JointProgress {
   /** What the check knows apart from the counts. */
   answer: Pick<CheckProgress, 'established' | 'growing'> = {}
-  early: { readonly progress: Pick<CheckProgress, 'verdicts'> } | undefined
+  early: { readonly progress: Pick<CheckProgress, 'verdicts' | 'suspicions'> } | undefined
   /** The searches that are running or waiting for their turn, each with its latest report. */
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, which stay when all searches have ended. */

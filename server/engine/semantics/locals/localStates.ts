@@ -236,8 +236,8 @@ export class LocalStates {
 
   /** Steps of timers that an asynchronous search has taken, each with the local state before it. */
   *firings(): Iterable<{ readonly local: number; readonly timer: LocalState['timers'][number]; readonly step: Step }> {
-    for (const [local, steps = []] of this.#onTimers.entries()) {
-      for (const [index, fired] of steps.entries()) {
+    for (const local of this.all.keys()) {
+      for (const [index, fired] of (this.#onTimers[local] ?? this.#onTimer[local] ?? []).entries()) {
         for (const step of fired?.outcomes?.steps ?? [fired])
           if (step?.taken) yield { local, timer: this.all[local].timers[index], step }
       }

@@ -1,6 +1,6 @@
 import { sumOf } from '../../../common/wire/collections.js'
 import type { HuntMilestone, HuntReport } from '../../../common/wire/hunt.js'
-import { coveredText } from '../../../common/wire/hunt.js'
+import { coveredText, sumOfEvents } from '../../../common/wire/hunt.js'
 import { grown } from '../../../engine/interning/index.js'
 import { type Finding, propertiesOf, propertyOf, type StatePredicate } from '../../../engine/properties/index.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
@@ -13,21 +13,15 @@ import type { Search } from '../../../engine/search/search.js'
 import { ActionKind, actorOf, copyOf, type Step, type VectorPair } from '../../../engine/semantics/index.js'
 import { Moments } from '../mishaps/moments.js'
 import { StuckRuns } from '../mishaps/stuckRuns.js'
-import type { HuntContext, Member, Next } from './member.js'
+import { type HuntContext, look, type Member, type Next } from './member.js'
 import { Discoveries, Novelty } from './novelty.js'
 import { PartialRounds } from './partialRounds.js'
 import { Persuasion } from './persuasion.js'
+import { RandomRuns } from './randomRuns.js'
 import { Rounds } from './rounds.js'
-import { stormsOf } from './storms.js'
-import { swarmOf } from './swarm/swarm.js'
 
 /** Length of one member's turn, in units of {@link Hunt.#work}. */
 const turn = 10_000
-/** Cost of a successor that is neither stored nor judged, in units of {@link Hunt.#work}. */
-const look = 0.25
-
-/** Number of steps after which most bounded values have stopped rising. */
-const longRun = 250
 
 /** Member with its current run. */
 interface Hunter {
@@ -46,9 +40,9 @@ interface Hunter {
 export class Hunt implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
-  endOfLongRun: number | undefined
   /** `undefined` with a reduction, because good weather needs the states as they are. */
   readonly stuck: StuckRuns | undefined
+  readonly #runs: RandomRuns | undefined
   readonly #discoveries: Discoveries
   readonly #hunters: readonly Hunter[]
   readonly #milestones: Milestones
@@ -58,8 +52,8 @@ export class Hunt implements Schedule {
   #depths: Int32Array<ArrayBuffer>
   #deepest = 0
   #hunter: Hunter
-  /** Value of {@link #work} at which the current member's turn ends. The first lasts for one long walk. */
-  #turnEnd = 4 * turn
+  /** Value of {@link #work} at which the current member's turn ends. The first is that of the random runs. */
+  #turnEnd = 24 * turn
   /** Number of situations and step effects known before the current turn; see {@link Discoveries}. */
   #known = 0
   /** Number of steps that machines have taken before the current turn. */
@@ -71,6 +65,7 @@ export class Hunt implements Schedule {
   #from = 0
   /** Limit on the number of steps to a state. */
   readonly #maxSteps: number
+  /** Of all members but the random runs. */
   readonly #events = { crashes: 0, timeouts: 0 }
   #steps = 0
   #looks = 0
@@ -102,13 +97,11 @@ export class Hunt implements Schedule {
         this.#from = state
         expander.load(state)
       },
-      depthOf: (state) => this.#depths[state],
       admit: (kind, a, b, step) => this.#admit(kind, a, b, step),
       charge: (looks = 1) => {
         this.#looks += looks
       },
       length: walkLength(limits),
-      seeksDeadlocks: propertiesOf(model.protocol).some(([, { decidedBy }]) => decidedBy === 'deadlock'),
     }
     this.#maxSteps = (limits.depth ?? Number.POSITIVE_INFINITY) - 1
     for (let state = 0; state < search.states.size; state++) {
@@ -116,15 +109,13 @@ export class Hunt implements Schedule {
       this.#discoveries.meet(this.search.successors.configuration, undefined)
     }
     const stuck = search.reducers.length === 0 ? new StuckRuns(new Moments(hunt)) : undefined
-    const storms = stuck && (stuck.hasGoals || takesTurns) ? stormsOf(hunt, stuck) : []
-    const needsOnlyStorms =
-      takesTurns && storms.length > 0 && propertiesOf(model.protocol).every(([, { decidedBy }]) => decidedBy === 'path')
+    const runs = stuck ? [(this.#runs = new RandomRuns(hunt, stuck, seed, milestones))] : []
+    const needsOnlyRuns =
+      takesTurns && stuck?.hasGoals && propertiesOf(model.protocol).every(([, { decidedBy }]) => decidedBy === 'path')
     // A reduction would rename or shift the states between the steps of a plan.
     const liars = model.lies.length > 0 && search.reducers.length === 0 ? [new Persuasion(hunt)] : []
-    const others = needsOnlyStorms
-      ? []
-      : [...swarmOf(hunt), new Rounds(hunt), new PartialRounds(hunt), new Novelty(hunt), ...liars]
-    const members = [...others, ...storms]
+    const others = needsOnlyRuns ? [] : [new Rounds(hunt), new PartialRounds(hunt), new Novelty(hunt), ...liars]
+    const members = [...runs, ...others]
     this.stuck = stuck
     this.#hunters = members.map((member) => ({ member, state: -1, runs: 0, steps: 0, found: 0 }))
     this.#shares = new Shares(this.#hunters.map(({ member }) => member.weight))
@@ -152,7 +143,7 @@ export class Hunt implements Schedule {
   }
 
   get scope(): Schedule['scope'] {
-    return { randomRuns: this.#covered.runs, inRandomRuns: { ...this.#events } }
+    return { randomRuns: this.#covered.runs, inRandomRuns: this.#covered.inRuns! }
   }
 
   unknownText(isGoal: boolean): string {
@@ -160,19 +151,32 @@ export class Hunt implements Schedule {
   }
 
   get #covered(): HuntReport {
-    const members = this.#hunters.map(({ member: { name }, runs, steps, found }) => ({ name, runs, steps, found }))
+    const members = this.#hunters.map(({ member, runs, steps, found }) => ({
+      name: member.name,
+      runs,
+      steps: member === this.#runs ? this.#runs.events.steps : steps,
+      found,
+    }))
     const milestones = this.#milestones.report
     return {
       seed: this.seed,
       threads: 1,
       runs: sumOf(members, ({ runs }) => runs),
-      inRuns: { ...this.#events },
+      inRuns: sumOfEvents([this.#events, ...(this.#runs ? [this.#runs.events] : [])]),
       steps: sumOf(members, ({ steps }) => steps),
       members,
       ...(milestones.length > 0 && { milestones }),
       news: this.#news.tenths(this.#discoveries.size),
       ...(this.#foundBy && { foundBy: { member: this.#foundBy, seed: this.seed } }),
     }
+  }
+
+  get isConcluding(): boolean {
+    return Boolean(this.#runs?.isConcluding || this.stuck?.isConcluding)
+  }
+
+  get ownBytes(): number {
+    return this.#runs?.bytes ?? 0
   }
 
   get isMidway(): boolean {
@@ -186,7 +190,10 @@ export class Hunt implements Schedule {
       if (!this.isMidway) this.#beginStep()
       const { visits } = search.model.values
       this.#hunter.member.expand(this.#hunter.state)
-      const isTooLarge = search.model.values.visits > visits + maxValuesPerStep && !this.stuck?.isConcluding
+      const isTooLarge =
+        search.model.values.visits > visits + maxValuesPerStep &&
+        !this.isConcluding &&
+        this.#hunter.member !== this.#runs
       if (isTooLarge && this.stuck) this.stuck.moments.isMidway = false
       if (!this.isMidway) this.#endStep()
       if (isTooLarge) this.#hunter.state = -1
@@ -194,7 +201,7 @@ export class Hunt implements Schedule {
   }
 
   #beginStep(): void {
-    if (this.#work >= this.#turnEnd && !this.stuck?.isConcluding) this.#changeTurns()
+    if (this.#work >= this.#turnEnd && !this.isConcluding) this.#changeTurns()
     const hunter = this.#hunter
     if (hunter.state < 0) {
       hunter.state = hunter.member.begin()
@@ -212,9 +219,10 @@ export class Hunt implements Schedule {
     const hunter = this.#hunter
     this.#lookAtFindings()
     hunter.state = hunter.member.next(this.#next)
-    if (hunter.state < 0 && this.#depths[this.#from] >= longRun) this.endOfLongRun = this.#from
     // Long runs would be slow to make use of a new milestone.
     if (this.#milestones.passed > this.#passedBefore) for (const each of this.#hunters) each.state = -1
+    // Only the other members can tell that no state is left.
+    if (hunter.member === this.#runs) return
     this.#stepsWithoutNew = this.search.states.size > this.#statesBefore ? 0 : this.#stepsWithoutNew + 1
     if (this.#stepsWithoutNew >= maxStepsWithoutNew(this.search.states.size)) this.search.stopped = true
   }
@@ -251,7 +259,8 @@ export class Hunt implements Schedule {
     this.#hunter.found += known - this.#known
     this.#shares.learn(
       this.#hunters.indexOf(this.#hunter),
-      Math.min(1, (newStepWork * (computed - this.#computed)) / turn),
+      // Random runs store nothing, so all their steps count as new.
+      this.#hunter.member === this.#runs ? 1 : Math.min(1, (newStepWork * (computed - this.#computed)) / turn),
     )
     this.#computed = computed
     this.#news.note(known)

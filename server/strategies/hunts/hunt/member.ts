@@ -3,6 +3,9 @@ import type { Candidate } from '../../../engine/search/schedules/walks.js'
 import { ActionKind, kindsWith, type Model, type Step } from '../../../engine/semantics/index.js'
 import type { Host } from '../mishaps/moments.js'
 
+/** Cost of a successor that is neither stored nor judged, if that of any other is 1. */
+export const look = 0.25
+
 /** One search strategy of a hunt. A run of a member is a sequence of states that it expands. */
 export interface Member {
   readonly name: string
@@ -29,12 +32,8 @@ export interface HuntContext extends Host {
   charge(looks?: number): void
   /** Draws the first state of a run: an initial state, or one at a milestone. */
   start(): number
-  /** Number of steps in which the hunt first got to a state. */
-  depthOf(state: number): number
   /** Largest number of steps in a run. */
   readonly length: number
-  /** Does a property judge the states in which nothing can happen? */
-  readonly seeksDeadlocks: boolean
 }
 
 /** An action that is possible in the loaded state. */

@@ -18,12 +18,13 @@ import {
   type VectorPair,
 } from '../../../engine/semantics/index.js'
 import { equalLies } from '../mishaps/disturbances.js'
+import { GroupWalk } from './groupWalk.js'
 import type { HuntContext, Member, Next } from './member.js'
-import { drawRates, oneOf } from './swarm/rates.js'
-import { Walk } from './swarm/walk.js'
 
 /** Each run draws how often it turns to each node, how many lies it then tries, and its share of ordinary steps. */
 const draws = { moves: [4, 6, 12], trials: [10, 10, 20, 40], ordinary: [0, 0, 0.3, 0.6, 0.8] }
+
+const minTimeouts = 2
 
 /** Steps that were tried out. Their states are neither stored nor judged. */
 interface Trial {
@@ -37,7 +38,8 @@ export class Persuasion implements Member {
   readonly name = 'lies with an effect'
   readonly weight = 16
   readonly #receivers: readonly number[]
-  #run!: { readonly walk: Walk; readonly trials: number; readonly ordinary: number; moves: number }
+  readonly #walk: GroupWalk
+  #run!: { readonly trials: number; readonly ordinary: number; moves: number }
   #planned: CodedAction[] = []
   #state = 0
   /** By node: the envelope that it has last sent or received. */
@@ -45,17 +47,18 @@ export class Persuasion implements Member {
 
   constructor(readonly hunt: HuntContext) {
     this.#receivers = [...new Set(hunt.model.lies.map(({ to }) => to))]
+    this.#walk = new GroupWalk(hunt)
   }
 
   begin(): number {
     const { hunt } = this
     const { random, model, expander } = hunt
-    this.#state = hunt.start()
+    this.#walk.regroup(({ length }) => length)
+    this.#state = this.#walk.begin(minTimeouts)
     this.#run = {
-      walk: new Walk(hunt, drawRates(random), hunt.length, hunt.depthOf(this.#state)),
-      trials: oneOf(random, draws.trials),
-      ordinary: oneOf(random, draws.ordinary),
-      moves: oneOf(random, draws.moves) * this.#receivers.length,
+      trials: random.oneOf(draws.trials),
+      ordinary: random.oneOf(draws.ordinary),
+      moves: random.oneOf(draws.moves) * this.#receivers.length,
     }
     this.#planned = []
     this.#latest = []
@@ -68,11 +71,12 @@ export class Persuasion implements Member {
     const { hunt } = this
     if (this.#planned.length === 0) {
       if (hunt.random.unit() < this.#run.ordinary) {
-        this.#run.walk.step(state)
+        this.#walk.load(state)
+        if (!this.#walk.deliver()) this.#walk.beginRound(({ kind }) => kind !== ActionKind.byzantine)
         return
       }
       this.#run.moves--
-      this.#planned = [...this.#plan(pairOf(hunt.expander.search, state), oneOf(hunt.random, this.#receivers))]
+      this.#planned = [...this.#plan(pairOf(hunt.expander.search, state), hunt.random.oneOf(this.#receivers))]
     }
     const action = this.#planned.shift()
     if (!action) return
@@ -157,7 +161,7 @@ export class Persuasion implements Member {
       const hasReaction = acts && action.kind !== ActionKind.byzantine
       found.push({ actions: [...before.actions, action], end, hasReaction })
     })
-    return found[0] && oneOf(random, found)
+    return found[0] && random.oneOf(found)
   }
 
   /** Visits each outcome of an action of the loaded state, while the vectors hold its successor. */

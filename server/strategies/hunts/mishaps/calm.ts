@@ -4,16 +4,18 @@
  * moment, and a node that has to restart crashes again at once.
  */
 import { chainTo, getOrMake } from '../../../common/wire/collections.js'
-import { contentOf, held, Lists } from '../../../engine/search/agenda.js'
+import { contentOf, held, Lists, waitLimits } from '../../../engine/search/agenda.js'
+import { isOvergrown, sizeOf } from '../../../engine/search/growth/sites.js'
+import { fairActionsOf, type Goal, mustLast } from '../../../engine/search/liveness/goals.js'
+import type { Luck } from '../../../engine/search/luck.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
-import { ActionKind } from '../../../engine/semantics/index.js'
-import { type Goal, mustLast } from './goals.js'
+import { ActionKind, isSameState, type VectorPair } from '../../../engine/semantics/index.js'
 import { goodStep, wait } from './goodWeather.js'
 import { Loops } from './loops.js'
-import { type Luck, type Moment, type Moments, type Trail, type Wanted, withoutDelays } from './moments.js'
+import { type Moment, type Moments, type Trail, type Wanted, withoutDelays } from './moments.js'
 import { Piles, withoutStranded } from './piles.js'
-import { Stretch, waitLimits } from './stretch.js'
+import { Stretch } from './stretch.js'
 
 /** A run that misses a goal for ever. The steps after `stem` repeat; without any, the run has come to rest. */
 export interface StuckRun {
@@ -52,6 +54,9 @@ interface Weather {
 /** A loop may pass this many quiet moments that are equal but for numbers, as with a rotating leader. */
 const maxPeriod = 7
 
+/** The contexts are measured at every nth quiet moment. */
+const measuredEvery = 2
+
 export class Calms {
   readonly loops: Loops
   readonly #keys = new Lists()
@@ -77,6 +82,7 @@ export class Calms {
     const whole = new Stretch(moments.agenda)
     /** Since the goal was last pending. */
     let right: Stretch | undefined
+    let firstSize: number | undefined
     try {
       for (let count = 0; count < (waits ?? waitLimits.most) && !whole.isLong(waitLimits.many); count++) {
         if (!moment || moment.trail.length >= (length ?? Number.POSITIVE_INFINITY)) return 'harmless'
@@ -94,6 +100,11 @@ export class Calms {
         right = isPending ? undefined : (right ?? new Stretch(moments.agenda))
         right?.pass(moment)
         if (right?.isOver(waitLimits.few, 1)) return 'harmless'
+        const size = count % measuredEvery === 0 ? this.#largestIn(live) : 0
+        if (isOvergrown(size, (firstSize ??= size))) {
+          const isSuspect = isPending && whole.isLong(waitLimits.few)
+          return { milliseconds: isSuspect ? whole.milliseconds : undefined }
+        }
         if (isPending) {
           const { configuration, network } = loops.withoutNumbers(
             new Piles(moments.model, [live], []).removedFrom(live),
@@ -126,6 +137,21 @@ export class Calms {
     return !rising || (yield* this.loops.lasts(goal, this.#roundOf(stem, end), rising.keys))
   }
 
+  /** The same endless run, with a loop that begins as early as it can. A calm only tries quiet moments. Yields often. */
+  *earliest(goal: Goal, stuck: StuckRun): Generator<void, StuckRun> {
+    const shapeAt = ({ state }: Trail) => this.loops.withoutNumbers(pairOf(this.moments.search, state))
+    let { stem, end } = stuck
+    while (stem.before && end !== stuck.stem && isSameState(shapeAt(stem.before), shapeAt(end.before!)))
+      [stem, end] = [stem.before, end.before!]
+    return (stem !== stuck.stem && (yield* this.#prove(goal, stem, end))) || stuck
+  }
+
+  /** The number of values in the largest context. */
+  #largestIn({ configuration }: VectorPair): number {
+    const { nodes, localStates } = this.moments.model
+    return Math.max(...nodes.map((_, node) => sizeOf(localStates.all[configuration[node]].context)))
+  }
+
   *#prove(goal: Goal, stem: Trail, end: Trail): Generator<void, StuckRun | undefined> {
     const recurrence = yield* this.loops.prove(goal, this.#roundOf(stem, end))
     return recurrence && { stem, end, recurrence }
@@ -154,7 +180,7 @@ export class Calms {
     const waited = wait(moments, quiet)
     const pending = moments.goals.afterWaiting(quiet.pending, pairOf(moments.search, quiet.trail.state))
     let moment = waited ? yield* this.#settle(waited, weather) : { ...quiet, pending }
-    for (const wanted of getOrMake(this.#owed, goal.labels, () => this.#owedTo(goal))) {
+    for (const wanted of getOrMake(this.#owed, goal.labels, () => fairActionsOf(moments.model, goal))) {
       if (!moment) return undefined
       const taken = this.#take(moment, wanted, weather)
       if (!taken) continue
@@ -183,21 +209,5 @@ export class Calms {
       if (!next || next.length === 0) return next ? undefined : moment
       moment = next[luck.pick(next.length)]
     }
-  }
-
-  /** The actions beside deliveries and timers that are fair. */
-  #owedTo({ labels }: Goal): Wanted[] {
-    const { nodes, inputs, protocol, partitions } = this.moments.model
-    const { stabilise, heal, restart, join, input } = ActionKind
-    const all: Wanted[] = [
-      ...(protocol.timing.kind === 'partially synchronous' ? [{ kind: stabilise }] : []),
-      ...(partitions.length > 0 ? [{ kind: heal }] : []),
-      ...nodes.flatMap(({ role }, a) => [
-        { kind: restart, a },
-        { kind: join, a },
-        ...inputs.flatMap((each, b) => (each.role === role ? { kind: input, a, b } : [])),
-      ]),
-    ]
-    return all.filter(({ kind, a = 0, b = 0 }) => labels.ofOther(kind, a, b).length > 0)
   }
 }

@@ -3,7 +3,7 @@
  * oldest message. If neither is left, the moment is **quiet**, and time passes until the next timer is due.
  */
 
-import { contentOf, isHeld, never } from '../../../engine/search/agenda.js'
+import { contentOf, isHeld, maxBurst, never } from '../../../engine/search/agenda.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, areRivals, isFailure, type Model, slot, type VectorPair } from '../../../engine/semantics/index.js'
 import type { Moment, Moments, Wanted } from './moments.js'
@@ -18,9 +18,6 @@ export interface GoodStep {
   /** One for each outcome that stays inside the bound. */
   readonly next: readonly Moment[]
 }
-
-/** Messages that answer each other for ever must not stop time. So a moment after this many steps counts as quiet. */
-const maxBurst = ({ nodes }: Model): number => 50 + 4 * nodes.length ** 2
 
 /** See {@link Moment.cut}. */
 export const separates = (cut: number, from: number, to: number): boolean =>

@@ -1,11 +1,10 @@
 /** Searches all runs with 0, 1, 2 ... mishaps of some kinds, each up to a horizon. */
 import type { Horizon, MishapCounts } from '../../../common/wire/established.js'
-import { isHeld, Lists, never } from '../../../engine/search/agenda.js'
+import { isHeld, Lists, never, waitLimits } from '../../../engine/search/agenda.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { type Disturbance, type DisturbanceKind, disturbancesOf } from './disturbances.js'
 import { goodStep, wait } from './goodWeather.js'
 import type { Moment, Moments, Trail } from './moments.js'
-import { waitLimits } from './stretch.js'
 import type { StuckRuns } from './stuckRuns.js'
 
 /** Each further mishap multiplies the runs. So two searches with fewer kinds get further than the one with all. */

@@ -5,7 +5,9 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
+import { roundsToTake } from '../../../engine/search/growth/limits.js'
 import { Level } from '../../../engine/search/liveness/fairGraph.js'
+import type { Goal } from '../../../engine/search/liveness/goals.js'
 import { Obligations } from '../../../engine/search/liveness/obligations.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { newStepWork } from '../../../engine/search/schedules/slices.js'
@@ -25,8 +27,6 @@ import {
   type VectorPair,
   Views,
 } from '../../../engine/semantics/index.js'
-import { roundsToTake } from '../../rising/limits.js'
-import type { Goal } from './goals.js'
 import type { Moments } from './moments.js'
 import { Piles } from './piles.js'
 import { type Constants, Rise } from './rise.js'

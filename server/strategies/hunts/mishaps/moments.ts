@@ -2,6 +2,9 @@
 
 import { Agenda, contentOf, type Dues, held, type Queue, released } from '../../../engine/search/agenda.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
+import { owedAt } from '../../../engine/search/liveness/goals.js'
+import { Goals, type Pending } from '../../../engine/search/liveness/pendingGoals.js'
+import { evenLuck, type Luck } from '../../../engine/search/luck.js'
 import type { Search } from '../../../engine/search/search.js'
 import {
   ActionKind,
@@ -15,7 +18,6 @@ import {
   type SuccessorSink,
   type VectorPair,
 } from '../../../engine/semantics/index.js'
-import { Goals, type Pending } from './goals.js'
 
 /** A run, as its last step and the run before that. In an initial state, `a` is one of `Successors.starts`. */
 export interface Trail extends CodedAction {
@@ -50,20 +52,6 @@ export interface Host {
   /** Stores and judges the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
   admit(kind: number, a: number, b: number, step: Step | undefined): boolean
 }
-
-/** Decides what is left to chance. */
-export interface Luck {
-  /** Where in its range a node's next random delay lies, from 0 to 1. */
-  spread(node: number): number
-  /** The outcome of a choice, for a search that follows only one. */
-  pick(outcomes: number): number
-}
-
-/** Spreads random delays evenly over the nodes, so that they cause no ties. */
-export const evenLuck = ({ nodes }: Model): Luck => ({
-  spread: (node) => (node + 1) / (nodes.length + 1),
-  pick: () => 0,
-})
 
 /** Some actions of one kind. `a` and `b` are as for `SuccessorSink.wants`, so `b` has no outcome. */
 export interface Wanted {
@@ -103,7 +91,12 @@ export class Moments {
     const dues = this.model.prefixRuns
       ? agenda.duesIn(successors)
       : steps.reduce((all, step, node) => agenda.duesAfter(all, node, step), none)
-    const pending = goals.after(goals.owedAt(start), successors, search.states.configuration(state), () => successors)
+    const pending = goals.after(
+      owedAt(this.model, goals.all, start),
+      successors,
+      search.states.configuration(state),
+      () => successors,
+    )
     const trail = { kind: -1, a: start, b: 0, state, before: undefined, step: undefined, length: 0 }
     const queue = agenda.reconciled(sent, successors, true)
     return { trail, queue, dues, now: 0, pending, cut: 0, burst: 0, inputs: 0 }

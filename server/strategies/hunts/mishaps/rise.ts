@@ -1,5 +1,6 @@
 /** Extrapolates the counters of a loop. Each node, mailbox and observer has its own rates, because counters drift apart. */
 
+import { visitNumbers } from '../../../engine/search/growth/numbersByKey.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import {
   beyondContext,
@@ -10,7 +11,6 @@ import {
   type MovedParts,
   type VectorPair,
 } from '../../../engine/semantics/index.js'
-import { visitNumbers } from '../../rising/numbersByKey.js'
 
 /** A component of a state that may hold numbers. */
 interface Component {

@@ -1,19 +1,6 @@
 /** How long good weather has to last. The model's timers decide that: heartbeats would use up any fixed number of waits. */
-import type { Agenda } from '../../../engine/search/agenda.js'
+import { type Agenda, severalTimes, waitLimits } from '../../../engine/search/agenda.js'
 import type { Moment } from './moments.js'
-
-/** A **wait** lets time pass until the next timer is due. */
-export const waitLimits = {
-  /** Enough for the first effects of a disturbance. */
-  few: 6,
-  /** Enough for a timeout that a machine counts in ticks. */
-  many: 200,
-  /** No timer is awaited for longer. */
-  most: 5000,
-} as const
-
-/** A run is long once it has lasted this many times as long as any of its timers. */
-const severalTimes = 3
 
 /** Measures a stretch of good weather against the timers that are pending in it. */
 export class Stretch {

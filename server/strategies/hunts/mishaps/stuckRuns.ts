@@ -1,15 +1,16 @@
 /** Looks for a system that is stuck: one that good weather does not bring to its goal any more. */
 import { chainTo, getOrMake } from '../../../common/wire/collections.js'
 import { never } from '../../../engine/search/agenda.js'
+import { Counterparts } from '../../../engine/search/contentRuns/counterparts.js'
+import type { Goal } from '../../../engine/search/liveness/goals.js'
+import { type Luck, randomLuck } from '../../../engine/search/luck.js'
 import type { Stalls, StuckPath, Suspicion } from '../../../engine/search/parts.js'
 import { Random } from '../../../engine/search/random.js'
 import { shorterLists } from '../../../engine/search/shorterLists.js'
 import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, type CodedAction, indexIn, isAboutMessage, isLike } from '../../../engine/semantics/index.js'
-import { Counterparts } from '../hunt/counterparts.js'
 import { Calms, isStall, isStuck, type StuckRun } from './calm.js'
-import type { Goal } from './goals.js'
-import type { Luck, Moment, Moments, Trail } from './moments.js'
+import type { Moment, Moments, Trail } from './moments.js'
 
 /** A stall is suspicious only if so many calms with other draws stall, too. */
 const otherCalms = 6
@@ -19,11 +20,6 @@ const waitsInDoubt = 40
 const stubbornWaits = 16
 /** Shrinking ends after so many new steps of machines, or so many steps in all. */
 const shrinkingSteps = { new: 10_000, all: 300_000 }
-
-export const randomLuck = (random: Random): Luck => ({
-  spread: () => random.unit(),
-  pick: (outcomes) => random.below(outcomes),
-})
 
 export class StuckRuns implements Stalls {
   readonly violations = new Map<string, StuckPath>()
@@ -147,8 +143,12 @@ export class StuckRuns implements Stalls {
       steps = chainTo(best.stem).slice(1)
       if (!best.recurrence.rising) this.violations.set(goal.property, violationOf(goal, best))
     }
-    if (best !== found && (yield* this.#calms.lasts(goal, best)))
-      this.violations.set(goal.property, violationOf(goal, best))
+    if (best !== found && !(yield* this.#calms.lasts(goal, best))) best = found
+    // A shorter run without counters may be in place already.
+    const shown = this.violations.get(goal.property)!
+    const earliest = yield* this.#calms.earliest(goal, best)
+    if (earliest.end.length < shown.stem.length + shown.loop.length)
+      this.violations.set(goal.property, violationOf(goal, earliest))
   }
 
   /** Skips the steps that are not possible. */

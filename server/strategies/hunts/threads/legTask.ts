@@ -1,7 +1,6 @@
 /** The data that a check exchanges with a thread that runs a leg of its hunt. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Established } from '../../../common/wire/established.js'
-import type { Growing } from '../../../common/wire/estimate.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import type { Thresholds } from '../../../engine/checker/attempts/scheduler/thresholds.js'
@@ -12,7 +11,7 @@ import type { LegPlan } from '../leg.js'
 import { inheritedOptions } from '../shared.js'
 
 /** A `LegPlan` as plain data, with all that the leg inherits. */
-export interface LegTask extends Pick<LegPlan, 'names' | 'seed'> {
+export interface LegTask extends Pick<LegPlan, 'names' | 'suspected' | 'seed'> {
   /** The properties of the whole check, apart from the implied ones. */
   readonly checked: readonly string[]
   readonly incidents: readonly Incident[]
@@ -24,7 +23,7 @@ export interface LegTask extends Pick<LegPlan, 'names' | 'seed'> {
 export interface LegState {
   readonly work: number
   readonly established: Established | undefined
-  readonly growing: Growing | undefined
+  readonly isConcluding: boolean
   /** The properties of which it would have something to report if it were stopped now. */
   readonly violated: readonly string[]
   readonly suspected: readonly string[]
@@ -49,6 +48,7 @@ export function taskOf({ declared, options, thresholds }: Attempt, plan: LegPlan
   const inherited = [...inheritedOptions, 'memory' as const].filter((name) => name !== 'signal')
   return {
     names: plan.names,
+    suspected: plan.suspected,
     seed: plan.seed,
     checked,
     incidents: incidentsOf(plan.protocol),

@@ -122,14 +122,17 @@ class RecordedLeg extends Leg {
     return this.#recording ? this.#state?.established : super.established
   }
 
-  override *takeTurn(seeksGrowth: boolean): Proposals<void> {
+  override get isConcluding(): boolean {
+    return this.#recording ? !this.hasEnded && this.#state?.isConcluding === true : super.isConcluding
+  }
+
+  override *takeTurn(): Proposals<void> {
     const recording = this.#recording
-    if (!recording) return yield* super.takeTurn(seeksGrowth)
+    if (!recording) return yield* super.takeTurn()
     const state = yield* awaiting(() => recording.after(this.#turns++, this.giver.options.signal))
-    if (!state) return yield* this.#takeOver(seeksGrowth)
+    if (!state) return yield* this.#takeOver()
     this.#state = state
     this.work = state.work
-    this.growing = state.growing
     if ('report' in state) this.#adopt(state)
   }
 
@@ -157,10 +160,10 @@ class RecordedLeg extends Leg {
   }
 
   /** Repeats all turns so far, so that an error of the leg arises here, and in the same turn. */
-  *#takeOver(seeksGrowth: boolean): Proposals<void> {
+  *#takeOver(): Proposals<void> {
     this.#recording = undefined
     this.work = 0
-    for (let turn = 0; turn < this.#turns && !this.hasEnded; turn++) yield* super.takeTurn(seeksGrowth)
+    for (let turn = 0; turn < this.#turns && !this.hasEnded; turn++) yield* super.takeTurn()
   }
 }
 

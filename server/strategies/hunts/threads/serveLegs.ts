@@ -4,17 +4,17 @@ import type { Handler } from '../../../common/threads/channel.js'
 import { type Attempt, only, type Proposals } from '../../../engine/checker/attempts/attempt.js'
 import { checkWith } from '../../../engine/checker/check.js'
 import { type CheckOptions, prepared } from '../../../engine/search/index.js'
-import { isRise, Leg } from '../leg.js'
+import { Leg } from '../leg.js'
 import type { LegEnd, LegState, LegTask } from './legTask.js'
 
 /** Sends the state after each turn as its progress. Any error is left to the check's own thread, which meets it again. */
 export function serveLegs(declared: Protocol): Handler<LegTask, LegEnd> {
-  return async ({ names, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
+  return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
     let end: LegEnd | undefined
     function* errand(first: Attempt): Proposals {
       const protocol = prepared(only(declared, checked), declared, incidents)
-      const leg = new Leg(first, { protocol, names, seed, countsMishaps: false }, () => false)
-      for (yield* leg.takeTurn(true); !leg.hasEnded; yield* leg.takeTurn(!isRise(leg.growing))) progress(stateOf(leg))
+      const leg = new Leg(first, { protocol, names, suspected, seed, countsMishaps: false }, () => false)
+      for (yield* leg.takeTurn(); !leg.hasEnded; yield* leg.takeTurn()) progress(stateOf(leg))
       const { report, isSpent, proposal } = leg
       end = { ...stateOf(leg), report: report!, isSpent, isRounded: proposal.evidence!.isRounded === true }
       return report!
@@ -26,12 +26,12 @@ export function serveLegs(declared: Protocol): Handler<LegTask, LegEnd> {
   }
 }
 
-function stateOf({ work, established, growing, search }: Leg): LegState {
+function stateOf({ work, established, isConcluding, search }: Leg): LegState {
   const { violations, suspicions } = search?.schedule.stuck ?? {}
   return {
     work,
     established,
-    growing,
+    isConcluding,
     violated: [...(violations?.keys() ?? [])],
     suspected: [...(suspicions?.keys() ?? [])],
   }

@@ -4,8 +4,8 @@ import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import type { Attempt, Proposals } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
-import type { Standing } from '../../../engine/checker/attempts/scheduler/standing.js'
-import type { Contender, Known, LastTurns, Scouting } from '../../../engine/checker/attempts/scheduler/strategy.js'
+import type { Contender, Known, LastTurns, Stage } from '../../../engine/checker/attempts/scheduler/strategy.js'
+import { doMessagesGrow } from '../../../engine/checker/attempts/scheduler/survey.js'
 import type { Turns } from '../../../engine/checker/attempts/scheduler/turns.js'
 import { isImplied } from '../../../engine/properties/index.js'
 import { Growth } from '../../../engine/search/growth/growth.js'
@@ -19,9 +19,8 @@ const maxBytes = 500_000_000
 
 export class Links implements Contender {
   readonly #all: CoveringAttempt[] = []
-  /** A node that counts its deliveries has endless states here, even if no walk sees it grow. */
+  /** A node that counts its deliveries has endless states here, even if no random run sees it grow. */
   #growth: Growth | undefined
-  #standing: Standing | undefined
   /** Can no other search say more of a liveness property whose runs a bound has cut? */
   #hasLastWord = false
 
@@ -35,32 +34,28 @@ export class Links implements Contender {
     return Object.assign({}, ...this.#all.map((each) => this.#verdictsOf(each)))
   }
 
-  /** It is 0 once the first search has ended. */
-  get scouting(): Scouting {
-    return { work: 0, progress: Number(!this.#all[0]?.turns.hasEnded) }
+  get stage(): Stage | undefined {
+    return this.#all[0]?.turns.hasEnded ? 'refining' : undefined
   }
 
-  scopeIn(standing: Standing): readonly string[] {
-    this.#standing = standing
+  scopeIn(): readonly string[] {
     return this.#scope
   }
 
-  *takeTurn({ isOpen, hasRun }: Known): Proposals<void> {
-    // A standing can be read only while its search pauses.
-    const isEndless = this.#standing?.isNetworkEndless === true
-    this.#hasLastWord = isEndless && !this.#standing!.hasDeadLetters
+  *takeTurn({ isOpen, hasRun, survey }: Known): Proposals<void> {
+    const isOnlyHope = survey !== undefined && doMessagesGrow(survey)
+    this.#hasLastWord = isOnlyHope && !survey.hasDeadLetters
     if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun)
     const { turns, options } = this.#all.at(-1)!
     yield* turns.give()
     if (turns.search && this.#growth?.model !== turns.search.model) this.#growth = new Growth(turns.search.model)
     if (turns.search) this.#growth!.measure()
-    if (isEndless && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspects = true
+    if (isOnlyHope && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspects = true
   }
 
   lastTurns(report: CheckReport): LastTurns | undefined {
     const share = shareWithoutBound(this.attempt, report)
     if (!share) return undefined
-    this.#standing = undefined
     const hasRun = (name: string) => report.properties[name].trace !== undefined
     const isOpen = (name: string) => !hasRun(name) && !report.properties[name].anyMessages
     return { share, hasRun, isOpen, isWanted: () => this.#scope.some(isOpen) }
@@ -101,7 +96,7 @@ export class Links implements Contender {
     const memory = Math.min(maxBytes, (attempt.options.memory ?? defaultMemory) / 4)
     const task = new LinkTask(within, precisions[this.#all.length])
     const begun = new CoveringAttempt(attempt, 'links', names, { memory, task })
-    begun.turns.isHopeless = () => this.#growth?.found !== undefined
+    begun.turns.mayFinish = () => this.#growth?.found === undefined
     this.#all.push(begun)
   }
 

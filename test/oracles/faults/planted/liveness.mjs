@@ -143,7 +143,7 @@ export const liveness = {
     test: 'a bound on the number of messages does not excuse',
   },
   lettersToAbsentNodesAreDead: {
-    file: 'server/strategies/macroSteps/scope.ts',
+    file: 'server/engine/search/reductions/dropping.ts',
     replace: '!protocol.membership &&',
     by: '',
     trap: 'test/server/strategies/reductions/deadLetters.test.ts',

@@ -73,14 +73,14 @@ export const reductions = {
     test: 'is revived',
   },
   deadDespiteUnfairQueue: {
-    file: 'server/strategies/macroSteps/scope.ts',
+    file: 'server/engine/search/reductions/dropping.ts',
     replace: "level !== 'weak'",
     by: '!level',
     trap: 'test/server/strategies/reductions/pathTraps.test.ts',
     test: 'holds up a fair one',
   },
   deadDespiteHeldMessage: {
-    file: 'server/strategies/macroSteps/scope.ts',
+    file: 'server/engine/search/reductions/dropping.ts',
     replace: "levels.includes('strong')",
     by: 'false',
     trap: 'test/server/strategies/reductions/pathTraps.test.ts',
@@ -115,7 +115,7 @@ export const reductions = {
     test: 'counts dead letters',
   },
   countersHideLettersBeforeBoot: {
-    file: 'server/strategies/macroSteps/scope.ts',
+    file: 'server/engine/search/reductions/dropping.ts',
     replace: 'areCrashesFinal(protocol) &&\n  obstacleToDropping({',
     by: 'obstacleToDropping({',
     trap: 'test/server/engine/checker/risingDeadLetters.slow.test.ts',
@@ -164,7 +164,7 @@ export const reductions = {
     test: 'a step that a property sees is not taken alone',
   },
   coreSkipsDeliveries: {
-    file: 'server/strategies/symmetry/coreSymmetry.ts',
+    file: 'server/engine/search/symmetry/coreSymmetry.ts',
     replace: 'this.symmetry.verifying(() => this.symmetry.equivariance.verifyDelivery(local, envelope))',
     by: '',
     trap: 'test/server/strategies/reductions/symmetryTraps.test.ts',
@@ -185,7 +185,7 @@ export const reductions = {
     test: 'a message that is sent twice',
   },
   looserViolationCounts: {
-    file: 'server/strategies/variants/verdicts.ts',
+    file: 'server/engine/checker/attempts/otherChecks.ts',
     replace: "decided.filter(([, { verdict }]) => verdict === 'holds')",
     by: 'decided',
     trap: 'test/server/engine/checker/attemptTraps.test.ts',
@@ -213,7 +213,7 @@ export const reductions = {
     test: 'reads the order with forEach',
   },
   projectionWithoutContents: {
-    file: 'server/strategies/symmetry/projection.ts',
+    file: 'server/engine/search/symmetry/projection.ts',
     replace: ' || (contents && !reads.contents)',
     by: '',
     trap: 'test/server/strategies/reductions/symmetryTraps.test.ts',

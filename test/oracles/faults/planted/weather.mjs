@@ -99,11 +99,11 @@ export const weather = {
     trap,
     test: 'a calm does not overlook a goal that reads the pile',
   },
-  stormHasNoCalm: {
-    file: 'server/strategies/hunts/hunt/storms.ts',
-    replace: 'yield* stuck.seekAfter(before, luck)',
-    by: '',
+  stuckRunHasNoCalm: {
+    file: 'server/strategies/hunts/hunt/randomRuns.ts',
+    replace: 'yield* stuck.seekAfter(withoutDelays(moment), proposal.setting.luck)',
+    by: 'void 0',
     trap,
-    test: 'storms find a loop in which messages pile up before a partition',
+    test: 'runs find a loop in which messages pile up before a partition',
   },
 }

@@ -39,6 +39,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   macroSteps: [seedOfHandlers, 3],
   retries: [0, 2],
   regressionCells: [0, 4],
+  randomRuns: [seedOfConnections, 4],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -63,6 +64,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   macroSteps: ['searches', { 0: 19, [seedOfSyncs]: 3 }],
   retries: ['runs', { 0: 12, [seedOfConnections]: 4, [seedOfHandlers]: 3 }],
   regressionCells: ['runs', { 0: 20, [seedOfConnections]: 6, [seedOfHandlers]: 4 }],
+  randomRuns: ['runs', { 0: 30, [seedOfConnections]: 8, [seedOfSyncs]: 6, [seedOfWrites]: 4, [seedOfHandlers]: 4 }],
 }
 
 export function testSamples(): void {

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { now } from '../../../../server/engine/confinement/index.js'
+import { shorterRun } from '../../../../server/engine/search/contentRuns/shorterRun.js'
 import { directSearch, type ShownRun } from '../../../../server/engine/search/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { shorterRun } from '../../../../server/strategies/hunts/hunt/shorterRun.js'
 
 test('shrinking a long run in vain takes far fewer steps than the square of its length', () => {
   const length = 700

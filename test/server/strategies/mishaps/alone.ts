@@ -10,7 +10,7 @@ import { thresholds } from '../../../../server/engine/checker/attempts/scheduler
 import { holdingPatches, type Incident, restartFor } from '../../../../server/engine/confinement/index.js'
 import { prepared, type SearchOptions } from '../../../../server/engine/search/index.js'
 
-export const searchesForBugs = { mishaps: { isSystematic: true }, storms: {} } as const
+export const searchesForBugs = { mishaps: { isSystematic: true }, runs: {} } as const
 
 /** Begins again whenever a run meets an incident for which the protocol was not prepared. */
 export async function withIncidents<T>(declared: Protocol, search: (protocol: Protocol) => Promise<T>): Promise<T> {

@@ -9,13 +9,13 @@ import { atOnce, ForgottenOrders, inTask, pure } from '../../../../server/engine
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { directSearch, Liveness, type Search } from '../../../../server/engine/search/index.js'
 import { isOfPathsIn, livenessIn } from '../../../../server/engine/search/plan.js'
+import { obstacleToPaths } from '../../../../server/engine/search/reductions/dropping.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { loadTraceWriter } from '../../../../server/engine/traces/index.js'
 import {
   dropsOnlyDeadLetters,
   obstacleToDeadLetters,
   obstacleToMacroSteps,
-  obstacleToPaths,
 } from '../../../../server/strategies/macroSteps/scope.js'
 import type { SingleSteps } from '../../../../server/strategies/macroSteps/singleSteps.js'
 import { MacroStepsRefused } from '../../../../server/strategies/macroSteps/task.js'

@@ -1,6 +1,6 @@
 /**
- * Owns the open properties of an attempt, and shares out the work among its search and the strategies. Work is counted
- * and not timed, so the speed of the computer decides no verdict, unless `seconds` ends a turn.
+ * Hands out the turns of an attempt's strategies, while its search pauses. `server/strategies/shares.ts` says who is
+ * owed one. Work is counted and not timed, so the speed of the computer decides no verdict, unless `seconds` ends a turn.
  */
 
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
@@ -8,17 +8,18 @@ import { type Established, joinEstablished } from '../../../../common/wire/estab
 import type { Growing } from '../../../../common/wire/estimate.js'
 import { traitsOf } from '../../../../common/wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
-import { awaitedNames, isImplied } from '../../../properties/index.js'
-import type { Search, SearchOptions } from '../../../search/index.js'
-import { searchedSteps } from '../../sentences.js'
+import { now } from '../../../confinement/index.js'
+import { awaitedNames } from '../../../properties/index.js'
+import { doValuesRise, isUnlimited, recordsOfSearch, type Search, type SearchOptions } from '../../../search/index.js'
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling } from '../attempt.js'
-import { areRunsFinal, isAbsenceFinal } from '../finality.js'
+import { areRunsFinal } from '../finality.js'
 import { isUnknownIn } from '../merge.js'
 import { AfterViolation, endedAfterViolation } from './afterViolation.js'
-import { GrowthWatch } from './growthWatch.js'
-import { isFound, nearsEnd, Standing } from './standing.js'
-import { type Contender, type Field, type Known, type Strategy, shareOf } from './strategy.js'
+import { deciderAmong, type Entry, isFinal, type Pause, seeksBugs, verdictsOf, workOf } from './entries.js'
+import type { Known, Progress, Race, Shares, Strategy } from './strategy.js'
+import { doMessagesGrow, isFound, nearsEnd, type Signs, type Survey, signsOf } from './survey.js'
+import { Surveying } from './surveying.js'
 import { pauseFactor } from './turns.js'
 
 /** The factor by which a search grows between two pauses, as long as no strategy has begun. */
@@ -30,17 +31,10 @@ const unitCost = { core: 1 / 10, strategy: 1 / 4 }
 /** A search that seems to near its end is believed until the work has grown by this factor. */
 const endFactor = 8
 
-/** Portions of work up to which a search goes on, in order to overturn a guess. */
-const doubtPortions = 500
-
-/** Portions of work that a strategy searches before the searches for bugs keep up with it. */
-const alonePortions = 5
-
-interface Entry {
-  readonly strategy: Strategy
-  readonly contender: Contender
-  /** Work of the search at the strategy's first turn. */
-  begunAt?: number
+/** What `server/strategies` provides. */
+interface Rules {
+  readonly strategies: Readonly<Record<string, Strategy>>
+  sharesOf(survey: Survey, race: Race): Shares
 }
 
 export class Scheduler implements Scheduling {
@@ -52,31 +46,33 @@ export class Scheduler implements Scheduling {
   hasGivenUp = false
   /** The verdicts of strategies that no later rule can take back, as long as {@link areRunsFinal}. */
   readonly finalVerdicts: Record<string, PropertyReport> = {}
+  readonly #started = now()
   readonly #afterViolation: AfterViolation | undefined
-  readonly #growth: GrowthWatch
-  readonly #enlisted: Strategy[] = []
-  /** In the order of their turns. Empty until the strategies are needed. */
+  readonly #surveying: Surveying
+  readonly #enlisted: string[] = []
+  /** In the order of the table. Empty until the strategies are needed. */
   readonly #entries: Entry[] = []
   /** By the options of the search: a retry with other reductions counts anew. */
   readonly #nextPause = new Map<SearchOptions, number>()
-  #standing: Standing | undefined
+  /** The latest pause. */
+  #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: Signs } | undefined
   /** The effort at which a search first seemed to near its end. */
   readonly #nearSince = new WeakMap<Search, number>()
   /** The strategy that has left the search nothing to decide. */
   #decider: Entry | undefined
-  /** Do messages pile up for ever, with no strategy left that could finish? */
-  #pilesUpInVain = false
+  /** Does the end of the check wait for the whole survey? */
+  #awaitsSurvey = false
 
   /** @param isMain is the attempt's report that of the check? */
   constructor(
-    readonly strategies: Readonly<Record<string, Strategy>>,
+    readonly rules: Rules,
     readonly attempt: Attempt,
     readonly secondsLeft: () => number | undefined,
     readonly isOverdue: () => boolean,
     isMain: boolean,
   ) {
     this.#afterViolation = isMain ? new AfterViolation(attempt) : undefined
-    this.#growth = new GrowthWatch(attempt, () => this.#entries.map(({ contender }) => contender))
+    this.#surveying = new Surveying(attempt.protocol)
   }
 
   get mayGiveUp(): boolean {
@@ -89,20 +85,30 @@ export class Scheduler implements Scheduling {
   }
 
   get growing(): Growing | undefined {
-    return this.#growth.growing
+    return this.#surveying.rises.growing[0]
   }
 
-  get capped(): readonly string[] | undefined {
-    return this.#growth.capped
+  get capped(): readonly string[] {
+    return this.#surveying.rises.capped
   }
 
   /** What is known about the properties that are open at present. */
   get established(): Established | undefined {
-    return this.#standing && this.establishedFor(this.#awaited.filter(this.#knownIn(this.#standing.search).isOpen))
+    return this.#paused && this.establishedFor(this.#open)
   }
 
-  get seemsEndless(): boolean {
-    return this.#growth.outgrows(this.#standing?.search.levelEnds.length ?? 0)
+  /** The runs that may be stuck, of the properties that are open at present. */
+  get suspicions(): NonNullable<CheckReport['suspicions']> {
+    const all = this.#entries.flatMap(({ contender }) => contender.suspicions ?? [])
+    return (this.#paused ? this.#open : []).flatMap((name) => all.find(({ property }) => property === name) ?? [])
+  }
+
+  /** Has a value risen more often than an unlimited search has levels, so that this has no end in sight? */
+  get isOutgrown(): boolean {
+    const { rises, isDone, work } = this.#surveying
+    if (!this.#paused || !isUnlimited(this.#paused.search, this.attempt.options)) return false
+    const isSurveyed = isDone || (this.#awaitsSurvey && work >= this.#sharesNow().work.survey)
+    return isSurveyed && rises.records > Math.max(recordsOfSearch, this.#paused.search.levelEnds.length)
   }
 
   /** What the searches for bugs have covered so far. @param open names of the properties that are not decided */
@@ -128,16 +134,16 @@ export class Scheduler implements Scheduling {
   }
 
   enlist(name: string): FollowUp | undefined {
-    const strategy = this.strategies[name]
-    if (this.attempt.thresholds.idle.includes(name) || strategy.isRuledOut(this.attempt)) return undefined
-    this.#enlisted.push(strategy)
-    const turns = () => this.#entryOf(strategy)?.contender.turns ?? []
+    const { thresholds } = this.attempt
+    if (thresholds.idle.includes(name) || this.rules.strategies[name].isRuledOut(this.attempt)) return undefined
+    this.#enlisted.push(name)
+    const turns = () => this.#entryOf(name)?.contender.turns ?? []
     return {
       *onError(error) {
         for (const each of turns()) yield* each.stop()
         throw error
       },
-      onReport: (report) => this.#conclude(strategy, report),
+      onReport: (report) => this.#conclude(name, report),
     }
   }
 
@@ -150,76 +156,166 @@ export class Scheduler implements Scheduling {
     const progress = search.schedule.work ?? search.states.size
     if (progress <= this.pauseAbove(searched)) return false
     if (this.#entries.length === 0) yield { load: () => this.#beginAll() }
-    const standing = this.#stand(search, searched)
-    const known = this.#knownIn(search)
-    let leader: Strategy | undefined
-    const started = this.#entries.filter(({ strategy }) => progress > strategy.from(searched))
-    const fieldOf = (entry: Entry) => this.#fieldOf(entry, standing, known, leader)
-    const isWanted = ({ contender }: Entry) =>
-      contender.scopeIn(standing).some((name) => this.#awaited.includes(name) && known.isOpen(name))
-    const isDue = (entry: Entry) => isWanted(entry) && workOf(entry) < shareOf(entry.strategy, standing, fieldOf(entry))
-    const comesFirst = (entry: Entry) => entry.strategy.prospect(standing, fieldOf(entry)) === 'first' && isDue(entry)
-    const { turns } = this.attempt
-    if (turns && search.schedule.work === undefined)
-      turns.isHopeless = () => standing.pilesUpForEver && !this.#entries.some(canFinish)
-    const canFinish = (entry: Entry) => isWanted(entry) && hasHope(entry, standing, fieldOf(entry))
-    if (started.some(seeksBugs)) yield* this.#growth.update(standing)
-    this.#pilesUpInVain = standing.pilesUpForEver && !this.#entries.some(canFinish)
-    for (const entry of started) {
-      // The searches for bugs keep up with each strategy, however long its turns last.
-      const taking = [...new Set([entry, ...started.filter(seeksBugs)])]
-      // A strategy that decides at once has the shorter counterexample.
-      const isAtStart = () => !seeksBugs(entry) && searchWorkOf(entry) < alonePortions * searched.thresholds.portion
-      // Half of the time stays for the search and the other strategies.
-      const reservedSeconds = (this.secondsLeft() ?? 0) / 2
-      while (this.#mayGoOn(reservedSeconds) && isDue(entry)) {
-        for (const each of taking) {
-          if (each !== entry && (isAtStart() || !isDue(each))) continue
-          if (seeksBugs(each) && taking.some((other) => other !== each && comesFirst(other))) continue
-          each.begunAt ??= standing.work
-          yield* each.contender.takeTurn({
-            ...known,
-            isEndless: this.#isEndless(standing),
-            rising: this.#growth.rising,
-          })
-          if (this.afterTurn) yield* this.afterTurn(search)
-          if (seeksBugs(each)) yield* this.#growth.update(standing)
-          this.#noteFinalVerdicts(each, standing)
-        }
-        if (yield* this.#givesUp(standing, known, canFinish)) return true
+    this.#notePause(search, searched)
+    // Each may use half of the time that is left at its first turn, unless its share has no limit.
+    const reserves = new Map<string, number>()
+    const hasTime = (name: string) => this.#mayGoOn(getOrMake(reserves, name, () => (this.secondsLeft() ?? 0) / 2))
+    for (let last: Entry | undefined; ; ) {
+      this.#decider = deciderAmong(this.#entries, last, this.#pause, this.#awaited)
+      if (this.#decider || (yield* this.#givesUp())) return true
+      const shares = this.#sharesNow()
+      const isBehind = (name: string) =>
+        this.#workOf(name) < shares.work[name] &&
+        (Number.isFinite(shares.work[name]) ? hasTime(name) : this.#mayGoOn(0))
+      const next = Object.keys(shares.work).find(isBehind)
+      if (next === undefined) {
+        this.#resume(shares, progress)
+        return false
       }
-      this.#decider = taking.find((each) => this.#replacesSearch(each, standing, known))
-      if (this.#decider) return true
-      const { strategy, begunAt } = entry
-      if (begunAt !== undefined && isWanted(entry) && strategy.leads?.(standing, fieldOf(entry))) leader ??= strategy
+      last = this.#entryOf(next)
+      yield* last ? this.#takeTurn(last) : this.#surveying.takeTurn(searched)
+      if (this.afterTurn) yield* this.afterTurn(search)
     }
-    if (yield* this.#givesUp(standing, known, canFinish)) return true
-    this.hasLeader = leader !== undefined
-    this.isLeftToOthers = this.#valuesRise || leader?.leadsAlone || !this.#awaited.some(known.isOpen)
-    const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
-    const next = search.schedule.work ? progress + searched.thresholds.portion : progress * factor
-    this.#nextPause.set(searched.options, Math.min(next, this.#nextStart(searched, progress)))
-    return false
   }
 
   async #beginAll(): Promise<void> {
-    for (const strategy of Object.values(this.strategies).filter((each) => this.#enlisted.includes(each)))
-      this.#entries.push({ strategy, contender: await strategy.begin(this.attempt) })
+    for (const [name, strategy] of Object.entries(this.rules.strategies))
+      if (this.#enlisted.includes(name))
+        this.#entries.push({ name, strategy, contender: await strategy.begin(this.attempt, this.#surveying) })
   }
 
-  #entryOf(strategy: Strategy): Entry | undefined {
-    return this.#entries.find((entry) => entry.strategy === strategy)
+  #entryOf(name: string): Entry | undefined {
+    return this.#entries.find((entry) => entry.name === name)
   }
 
-  *#conclude(strategy: Strategy, report: CheckReport): Proposals {
+  #workOf(name: string): number {
+    const entry = this.#entryOf(name)
+    return entry ? workOf(entry) : this.#surveying.work
+  }
+
+  *#takeTurn(entry: Entry): Proposals<void> {
+    entry.begunAt ??= this.#paused!.signs.work
+    yield* entry.contender.takeTurn(this.#known)
+    if (!this.#afterViolation) return
+    for (const [name, found] of Object.entries(verdictsOf(entry)))
+      if (!this.finalVerdicts[name] && isFinal(found, entry, this.#pause)) this.finalVerdicts[name] = found
+  }
+
+  /** Sets the next pause. */
+  #resume({ leader, isLeftToOthers, hopeful }: Shares, progress: number): void {
+    const { search, attempt, signs } = this.#paused!
+    const { turns } = this.attempt
+    if (turns && search.schedule.work === undefined)
+      turns.mayFinish = () => signs.network !== 'piling' || hopeful.length > 0
+    this.hasLeader = leader !== undefined
+    this.isLeftToOthers = isLeftToOthers || this.#open.length === 0
+    const factor = this.#entries.some(({ begunAt }) => begunAt !== undefined) ? pauseFactor : idleFactor
+    const next = search.schedule.work ? progress + attempt.thresholds.portion : progress * factor
+    this.#nextPause.set(attempt.options, Math.min(next, this.#nextStart(attempt, progress)))
+  }
+
+  *#conclude(name: string, report: CheckReport): Proposals {
     if (this.#entries.length === 0 && leavesWork(report, this.attempt)) yield { load: () => this.#beginAll() }
-    const entry = this.#entryOf(strategy)
+    const entry = this.#entryOf(name)
     if (!entry) return report
     const { contender } = entry
     const last = this.hasGivenUp ? undefined : contender.lastTurns?.(report)
-    while (last && this.#mayGoOn(0) && workOf(entry) < last.share && last.isWanted()) yield* contender.takeTurn(last)
+    const isOwed = () => workOf(entry) < last!.share || contender.stage === 'concluding'
+    while (last && this.#mayGoOn(0) && isOwed() && last.isWanted()) yield* contender.takeTurn(last)
     for (const each of contender.turns) yield* each.stop()
     return contender.merge(report, this.#decider === entry)
+  }
+
+  /** Ends an endless search soon after an unexpected violation, if no strategy can finish. */
+  *#givesUp(): Proposals<boolean> {
+    const { search, attempt, survey } = this.#pause
+    const { properties, within } = attempt.protocol
+    const isViolated = (name: string) =>
+      !traitsOf(properties[name].kind).isGoal && (isFound(search, name) || this.finalVerdicts[name]?.trace)
+    const open = this.#open
+    const work = this.#effortOf([]) + this.work
+    if (!this.#afterViolation?.isDue(Object.keys(properties).filter(isViolated), open, work)) return false
+    const hopeful = this.#sharesNow().hopeful.map((name) => this.#entryOf(name)!)
+    if (!areRunsFinal(attempt, search) || hopeful.some(({ strategy }) => strategy.shiftsCounters)) return false
+    if (hopeful.length > 0 || survey.network !== 'piling') {
+      // A bound may end the growth where no run gets to, and runs merge no states.
+      if (within || search.isRelative) return false
+      // A narrow search may get to a ceiling that is too high for the first runs.
+      this.#awaitsSurvey ||= survey.values === 'unknown' || (survey.values === 'endless' && !survey.keepsWidening)
+      if (survey.keepsWidening && survey.values !== 'unknown') this.#awaitsSurvey = false
+      if (this.#awaitsSurvey && this.#surveying.work < this.#sharesNow().work.survey) return false
+      if (survey.keepsWidening ? !doValuesRise(survey) : survey.values !== 'endless') return false
+    }
+    // The searches for bugs may not have had a turn yet.
+    for (const entry of this.#entries.filter((each) => seeksBugs(each) || hopeful.includes(each))) {
+      const share = workOf(entry) + attempt.thresholds.afterViolation
+      const isOwed = () => workOf(entry) < share || entry.contender.stage === 'concluding'
+      while (this.#mayGoOn(0) && isOwed() && this.#isWanted(entry)) yield* this.#takeTurn(entry)
+    }
+    this.hasGivenUp = this.#mayGoOn(0) && this.#open.length === open.length
+    return this.hasGivenUp
+  }
+
+  #notePause(search: Search, attempt: Attempt): void {
+    const { options, thresholds } = this.attempt
+    const isLate = options.seconds !== undefined && this.secondsLeft()! < options.seconds / 2
+    // What the sets and other reduced searches see at the bound says nothing about the asked search.
+    if (!search.schedule.work) attempt.evidence.borders.learn(search.model, [search.border.facts])
+    this.#paused = { search, attempt, signs: signsOf(search, attempt, isLate, this.#paused?.signs) }
+    // Late pauses are rare, so the survey cannot wait until the time for an endless model is up.
+    const isLong = now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3
+    this.#awaitsSurvey ||= isLong && this.#afterViolation !== undefined && isUnlimited(search, options)
+  }
+
+  get #pause(): Pause {
+    const { search, attempt, signs } = this.#paused!
+    const { rises } = this.#surveying
+    // The survey leaves out the counters that the author has declared.
+    const hasCounters = this.#entries.some(
+      ({ strategy, contender }) => strategy.shiftsCounters && contender.turns.length,
+    )
+    const values = hasCounters && !doValuesRise(rises) ? 'rising' : rises.values
+    return { search, attempt, survey: { ...signs, ...rises, values } }
+  }
+
+  #sharesNow(): Shares {
+    const { search, attempt, survey } = this.#pause
+    const [open, provers] = [this.#open, this.#entries.filter((each) => !seeksBugs(each))]
+    const effort = this.#effortOf(provers)
+    const progressOf = (entry: Entry): Progress => {
+      const { strategy, contender, begunAt } = entry
+      const scope = contender.scopeIn(search, survey)
+      const waiting = contender.turns.filter(({ hasEnded }) => !hasEnded)
+      return {
+        mayBegin: (search.schedule.work ?? survey.states) > strategy.from(attempt),
+        work: workOf(entry),
+        since: begunAt === undefined ? undefined : Math.max(0, survey.work - begunAt),
+        coversAll: open.every((name) => scope.includes(name)),
+        mayFinish: waiting.length === 0 || waiting.some(({ mayFinish }) => mayFinish?.() !== false),
+        stage: contender.stage,
+      }
+    }
+    const searches = provers.flatMap(({ contender }) => contender.turns.flatMap(({ search }) => search ?? []))
+    const isNear = (each: Search) =>
+      nearsEnd(each) && effort <= endFactor * getOrMake(this.#nearSince, each, () => effort)
+    const wanted = this.#entries.filter((entry) => this.#isWanted(entry))
+    const isSurveyed =
+      this.#entries.some((each) => seeksBugs(each) || each.strategy.shiftsCounters) || this.#awaitsSurvey
+    return this.rules.sharesOf(survey, {
+      strategies: Object.fromEntries(wanted.map((entry) => [entry.name, progressOf(entry)])),
+      surveyed: isSurveyed && !this.#surveying.isDone ? this.#surveying.work : undefined,
+      effort,
+      isEndNear: [...searches, ...(doMessagesGrow(survey) ? [] : [search])].some(isNear),
+      needsSurvey: this.#awaitsSurvey,
+      options: attempt.options,
+      thresholds: attempt.thresholds,
+    })
+  }
+
+  /** See {@link Race.effort}. */
+  #effortOf(provers: readonly Entry[]): number {
+    const { signs, search } = this.#paused!
+    return signs.work - (1 - unitCost.core) * search.generated + unitCost.strategy * sumOf(provers, workOf)
   }
 
   /** The properties that the search has to decide. */
@@ -228,94 +324,29 @@ export class Scheduler implements Scheduling {
     return awaitedNames(protocol).filter((name) => !options.task?.abandoned?.has(name))
   }
 
-  get #valuesRise(): boolean {
-    return this.#entries.some(({ contender }) => contender.valuesRise)
+  get #open(): string[] {
+    return this.#awaited.filter(this.#known.isOpen)
   }
 
-  #noteFinalVerdicts(entry: Entry, standing: Standing): void {
-    if (!this.#afterViolation) return
-    for (const [name, found] of Object.entries(verdictsOf(entry)))
-      if (!this.finalVerdicts[name] && isFinal(found, entry, standing)) this.finalVerdicts[name] = found
-  }
-
-  /** Ends an endless search soon after an unexpected violation, if no strategy can finish. */
-  *#givesUp(standing: Standing, known: Known, canFinish: (entry: Entry) => boolean): Proposals<boolean> {
-    const { search, attempt } = standing
-    const { properties } = attempt.protocol
-    const isViolated = (name: string) =>
-      !traitsOf(properties[name].kind).isGoal && (isFound(search, name) || this.finalVerdicts[name]?.trace)
-    const open = () => this.#awaited.filter(known.isOpen)
-    const work = effortOf(standing, []) + this.work
-    if (!this.#afterViolation?.isDue(Object.keys(properties).filter(isViolated), open(), work)) return false
-    const hopeful = this.#entries.filter(canFinish)
-    if (!areRunsFinal(attempt, search) || hopeful.some(({ strategy }) => strategy.handlesRise)) return false
-    const isHopeless = hopeful.length === 0 && standing.pilesUpForEver
-    if (!isHopeless && !(yield* this.#growth.hasEndlessValue(search))) return false
-    // The searches for bugs may not have had a turn yet.
-    const openCount = open().length
-    for (const entry of this.#entries.filter((each) => seeksBugs(each) || hopeful.includes(each))) {
-      const share = workOf(entry) + attempt.thresholds.afterViolation
-      while (this.#mayGoOn(0) && workOf(entry) < share && entry.contender.scopeIn(standing).some(known.isOpen)) {
-        entry.begunAt ??= standing.work
-        yield* entry.contender.takeTurn(known)
-        this.#noteFinalVerdicts(entry, standing)
-      }
+  get #known(): Known {
+    const { search, survey } = this.#pause
+    const verdictsOn = (name: string) => this.#entries.flatMap((entry) => verdictsOf(entry)[name] ?? [])
+    return {
+      hasRun: (name) => isFound(search, name) || verdictsOn(name).some(({ trace }) => trace),
+      isOpen: (name) => !isFound(search, name) && verdictsOn(name).length === 0,
+      survey,
     }
-    this.hasGivenUp = this.#mayGoOn(0) && open().length === openCount
-    return this.hasGivenUp
+  }
+
+  #isWanted({ contender }: Entry): boolean {
+    const { search, survey } = this.#pause
+    const open = this.#open
+    return contender.scopeIn(search, survey).some((name) => open.includes(name))
   }
 
   #nextStart(searched: Attempt, progress: number): number {
-    return Math.min(...this.#enlisted.map((strategy) => strategy.from(searched)).filter((from) => from >= progress))
-  }
-
-  #stand(search: Search, searched: Attempt): Standing {
-    const { seconds } = this.attempt.options
-    const isLate = seconds !== undefined && this.secondsLeft()! < seconds / 2
-    // What the sets and other reduced searches see at the bound says nothing about the asked search.
-    if (!search.schedule.work) searched.evidence.borders.learn(search.model, [search.border.facts])
-    this.#standing = new Standing(search, searched, isLate, this.#standing)
-    return this.#standing
-  }
-
-  #verdictsOn(name: string): PropertyReport[] {
-    return this.#entries.flatMap((entry) => verdictsOf(entry)[name] ?? [])
-  }
-
-  #knownIn(search: Search): Known {
-    return {
-      hasRun: (name) => isFound(search, name) || this.#verdictsOn(name).some(({ trace }) => trace),
-      isOpen: (name) => !isFound(search, name) && this.#verdictsOn(name).length === 0,
-    }
-  }
-
-  #fieldOf(entry: Entry, standing: Standing, known: Known, leader: Strategy | undefined): Field {
-    const scope = entry.contender.scopeIn(standing)
-    const provers = this.#entries.filter((each) => !seeksBugs(each))
-    const effort = effortOf(standing, provers)
-    return {
-      since: entry.begunAt === undefined ? undefined : Math.max(0, standing.work - entry.begunAt),
-      coversAll: this.#awaited.filter(known.isOpen).every((name) => scope.includes(name)),
-      leader,
-      work: workOf(entry),
-      effort,
-      isEndNear: () => this.#isEndNear(standing, provers, effort),
-      valuesRise: this.#valuesRise,
-      isEndless: this.#isEndless(standing),
-      progress: entry.contender.scouting?.progress ?? 0,
-    }
-  }
-
-  #isEndless({ isBounded }: Standing): boolean {
-    return this.#pilesUpInVain || (!isBounded && this.#growth.risesFreely)
-  }
-
-  #isEndNear(standing: Standing, provers: readonly Entry[], effort: number): boolean {
-    const searches = provers.flatMap(({ contender }) => contender.turns.flatMap(({ search }) => search ?? []))
-    if (nearsEnd(standing.search) && !standing.isNetworkEndless) searches.push(standing.search)
-    return searches
-      .filter(nearsEnd)
-      .some((search) => effort <= endFactor * getOrMake(this.#nearSince, search, () => effort))
+    const starts = this.#enlisted.map((name) => this.rules.strategies[name].from(searched))
+    return Math.min(...starts.filter((from) => from >= progress))
   }
 
   #mayGoOn(reservedSeconds: number): boolean {
@@ -323,91 +354,10 @@ export class Scheduler implements Scheduling {
     const hasTime = (this.secondsLeft() ?? Number.POSITIVE_INFINITY) > reservedSeconds
     return hasTime && !this.isOverdue() && !options.signal?.aborted && !turns?.isStopped
   }
-
-  #replacesSearch(entry: Entry, standing: Standing, known: Known): boolean {
-    const { protocol, options } = this.attempt
-    const firmVerdictsOf = (each: Entry) =>
-      Object.entries(verdictsOf(each)).filter(
-        ([, verdict]) => !(each.contender.doubts?.(verdict) && mayFinish(standing)),
-      )
-    const own = firmVerdictsOf(entry).filter(([name]) => !isFound(standing.search, name))
-    if (options.untilViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
-    const isSettled = (name: string) =>
-      isFound(standing.search, name) ||
-      this.#entries
-        .flatMap(firmVerdictsOf)
-        .some(([other, verdict]) => other === name && isLastWord(verdict, standing, this.#valuesRise))
-    if (!own.some(([name]) => isSettled(name)) || !this.#awaited.every(isSettled)) return false
-    // Reports omit an implied property that is unknown, so a `holds` would hide that a node may fail.
-    const implied = Object.keys(protocol.properties).filter((name) => isImplied(protocol.properties[name]))
-    return implied.every(isSettled) || entry.strategy.gives === 'holds' || this.#awaited.every(known.hasRun)
-  }
 }
 
 /** Has a limit or a bound cut the search, or is a property undecided? */
 function leavesWork(report: CheckReport, { protocol }: Attempt): boolean {
   const isCut = report.limits.length > 0 || Boolean(report.bounds?.length) || report.statistics.outside > 0
   return isCut || awaitedNames(protocol).some((name) => isUnknownIn(report, name))
-}
-
-const seeksBugs = ({ strategy }: Entry): boolean => strategy.gives === 'runs'
-
-const searchWorkOf = ({ contender }: Entry): number => sumOf(contender.turns, ({ work }) => work)
-
-const workOf = (entry: Entry): number => searchWorkOf(entry) + (entry.contender.scouting?.work ?? 0)
-
-/** See {@link Field.effort}. */
-const effortOf = ({ work, search }: Standing, provers: readonly Entry[]): number =>
-  work - (1 - unitCost.core) * search.generated + unitCost.strategy * sumOf(provers, workOf)
-
-/** Is a strategy that can give `holds` at work, or about to be, with a search that is not known to be endless? */
-function hasHope(entry: Entry, standing: Standing, field: Field): boolean {
-  const { strategy, contender } = entry
-  const prospect = seeksBugs(entry) ? 'none' : strategy.prospect(standing, field)
-  if (prospect === 'none' || prospect === 'remote') return false
-  const waiting = contender.turns.filter(({ hasEnded }) => !hasEnded)
-  return waiting.length === 0 || waiting.some(({ isHopeless }) => !isHopeless?.())
-}
-
-function isFinal(found: PropertyReport, { strategy, contender }: Entry, standing: Standing): boolean {
-  const { attempt } = standing
-  const { verdict, trace } = found
-  // Where values rise, the absence of a run rests on probes, and a real run would overturn it.
-  if (!trace)
-    return verdict !== 'unknown' && !contender.valuesRise && isAbsenceFinal(attempt, found, strategy.gives === 'holds')
-  if (contender.turns.some(({ proposal }) => proposal.evidence?.isRounded)) return false
-  // A run with more messages than the bound allows is dropped if `within` turns out to read their contents.
-  if (strategy.gives !== 'runs' && standing.boundReadsMessages) return false
-  // A complete search overturns a loop that is only guessed.
-  if (trace.raised && (attempt.protocol.within || mayFinish(standing))) return false
-  return !contender.doubts?.(found)
-}
-
-function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, PropertyReport> {
-  const mayGive = ({ verdict, trace }: PropertyReport) =>
-    gives === 'all' || (gives === 'runs' ? trace !== undefined : verdict === 'holds')
-  return Object.fromEntries(Object.entries(contender.verdicts).filter(([, verdict]) => mayGive(verdict)))
-}
-
-/** A search that multiplies never gets as deep as a loop has been taken. */
-const mayFinish = (standing: Standing): boolean =>
-  standing.work < doubtPortions * standing.attempt.thresholds.portion &&
-  !standing.multiplies &&
-  !standing.isNetworkEndless
-
-/** A breadth-first search goes on for a shorter run while it is small, and for a violation within its reach. */
-function isLastWord({ verdict, trace }: PropertyReport, standing: Standing, valuesRise: boolean): boolean {
-  const { search, size, attempt } = standing
-  const { few, many, large } = attempt.thresholds
-  if (!trace || !search.shortest) return true
-  // A loop in which counters rise never closes in this search.
-  if (trace.raised || (valuesRise && (trace.loop !== undefined || trace.trap || trace.shortest))) return true
-  // Nor does one that leaves dead letters.
-  if (trace.deadLetters || (trace.loop !== undefined && standing.hasDeadLetters)) return true
-  const levelsLeft = searchedSteps(trace) - search.levelEnds.length
-  // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
-  const isFarOff = levelsLeft > 3 * search.levelEnds.length && size > few
-  if (standing.sizeAfter(valuesRise || isFarOff ? Math.max(1, levelsLeft) : 1) <= many) return false
-  if (verdict === 'holds' || standing.isNetworkEndless) return true
-  return Math.max(size, standing.sizeAfter(levelsLeft)) > large
 }

@@ -18,7 +18,7 @@ export class Turns implements Allowance {
   hasEnded = false
   /** Its latest search, as long as that waits. */
   search: Search | undefined
-  isHopeless?: () => boolean
+  mayFinish?: () => boolean
   readonly proposal: Proposal
   #allowedWork = 0
   #isStopped = false

@@ -10,7 +10,7 @@ import {
   send,
   synchronous,
 } from '../../../../../protocols/model/index.js'
-import { election, voter } from '../../../strategies/proofs/election.js'
+import { election, voter } from '../../../strategies/messageSets/proofs/election.js'
 
 export const ways = ['throws', 'loops'] as const
 

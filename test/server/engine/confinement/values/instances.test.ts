@@ -4,7 +4,7 @@ import { toJson } from '../../../../../server/common/wire/text/json.js'
 import { valueText } from '../../../../../server/common/wire/text/values.js'
 import { given } from '../../../../../server/engine/confinement/values/instances/opaque.js'
 import { CanonicalValues } from '../../../../../server/engine/confinement/values/values.js'
-import { renameIds } from '../../../../../server/strategies/symmetry/renamedValues.js'
+import { renameIds } from '../../../../../server/engine/search/symmetry/renamedValues.js'
 
 class HttpError extends Error {
   override name = 'HttpError'

@@ -1,0 +1,92 @@
+/** What the check of a variant says about the protocol: see `variants.ts`. */
+import { type Assumption, foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
+import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
+import type { Variant } from '../../../strategies/variants/variants.js'
+import { withWarnings } from '../report.js'
+import { looserModelText, withoutText } from '../sentences.js'
+import { mergeVerdicts } from './merge.js'
+
+export interface Checked extends Variant {
+  /** It has another property than the variant's only if a node fails. */
+  readonly report: CheckReport
+}
+
+/** The verdicts that are true of the protocol. A run of a looser model may be none of its runs. */
+export function verdictsOf({ without, report, names }: Checked): Record<string, PropertyReport> {
+  const decided = Object.entries(report.properties).filter(([, { verdict }]) => verdict !== 'unknown')
+  if (without.length === 0) return Object.fromEntries(decided)
+  // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
+  if (decided.some(([name]) => !names.includes(name))) return {}
+  const holding = decided.filter(([, { verdict }]) => verdict === 'holds')
+  return Object.fromEntries(
+    holding.map(([name, found]) => [name, { ...found, text: `${found.text} ${looserModelText(without)}`, without }]),
+  )
+}
+
+/** Has the search of the protocol nothing to add? It may have a shorter run, or one that leaves the bound. */
+export function isFinal(checked: Checked, name: string): boolean {
+  const { beyondBound = [], assumed = [] } = checked.report
+  const isBounded = assumed.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
+  const failsOutside = beyondBound.some(({ property }) => property === name)
+  return verdictsOf(checked)[name]?.verdict === 'holds' && !isBounded && !failsOutside
+}
+
+/** @param isUnknown may a variant decide a property of the report? */
+export function withVerdictsOf(
+  report: CheckReport,
+  all: readonly Checked[],
+  isUnknown: (name: string) => boolean,
+): CheckReport {
+  const taken: string[] = []
+  return all.reduce((merged, checked) => {
+    const verdicts = Object.entries(verdictsOf(checked)).filter(([name]) => isUnknown(name) && !taken.includes(name))
+    const names = verdicts.map(([name]) => name)
+    taken.push(...names)
+    if (names.length === 0) return merged
+    const noted = withAssumptions(withWarningsOf(merged, checked, names), assumedBy(checked, names, merged))
+    return mergeVerdicts(noted, Object.fromEntries(verdicts))
+  }, report)
+}
+
+/** For a report in which nothing is left open: its numbers become those of the search that has decided it. */
+export function inPlaceOfSearch(report: CheckReport, all: readonly Checked[]): CheckReport {
+  const { estimate: _, large: __, growing: ___, ...rest } = report
+  const deciding = all.filter((each) => Object.keys(verdictsOf(each)).length > 0)
+  const last = deciding.findLast((each) => each.report.statistics.complete) ?? deciding.at(-1)
+  if (!last) return report
+  if (report.statistics.complete) return { ...rest, limits: [] }
+  const { statistics, vacuity, exercised } = last.report
+  // What a looser model never does, the protocol never does. The reverse is not so.
+  return { ...rest, limits: [], statistics, vacuity, exercised: last.without.length === 0 ? exercised : undefined }
+}
+
+function withWarningsOf(report: CheckReport, { without, report: own }: Checked, names: readonly string[]): CheckReport {
+  const { beyondBound = [], warnings = [] } = own
+  const runs = beyondBound.filter(({ property }) => names.includes(property!))
+  if (without.length > 0) {
+    // The run may be none of the protocol's, so it is not shown.
+    const textOf = (name: string) =>
+      `“${name}” may hold only within the bound: ${withoutText(without)}, a run leaves the bound and violates it.`
+    return withWarnings(report, new Set(runs.map(({ property }) => textOf(property!))))
+  }
+  const isStale = (text: string) => beyondBound.some((run) => run.warning === text && !runs.includes(run))
+  const added = warnings.filter((text) => !isStale(text) && !report.warnings?.includes(text))
+  const all = [...(report.beyondBound ?? []), ...runs]
+  return withWarnings({ ...report, ...(all.length > 0 && { beyondBound: all }) }, new Set(added))
+}
+
+function assumedBy({ report: own }: Checked, names: readonly string[], { assumed = [] }: CheckReport): Assumption[] {
+  const ofBounds = (own.assumed ?? []).flatMap((each): Assumption[] => {
+    if (each.kind !== 'messageBound' && each.kind !== 'partlyJudgedBorder')
+      return each.kind === 'childBound' ? [each] : []
+    const properties = each.properties.filter((name) => names.includes(name))
+    return properties.length > 0 ? [{ ...each, properties }] : []
+  })
+  // Without the timing, the same actors are described in other words.
+  const isDescribed = (role: string, name: string) =>
+    assumed.some((each) => each.kind === 'actorBodies' && each.role === role && each.names.includes(name))
+  const found = foundAssumptions(own).filter(
+    (each) => each.kind !== 'actorBodies' || !each.names.every((name) => isDescribed(each.role, name)),
+  )
+  return [...found, ...ofBounds]
+}

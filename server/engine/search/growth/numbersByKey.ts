@@ -1,0 +1,57 @@
+import { getOrMake } from '../../../common/wire/collections.js'
+import { fieldsOf, hasItems, isObject, keysIn, partsOf } from '../../confinement/index.js'
+import type { Model } from '../../semantics/index.js'
+import { eachEntry, stepsOf } from './sites.js'
+
+/** Calls `visit` for each whole number in a value, with the innermost key that could name a counter in `growing`. */
+export function visitNumbers(
+  model: Model,
+  value: unknown,
+  visit: (key: string, number: number) => void,
+  key?: string,
+): void {
+  if (key !== undefined && Number.isInteger(value)) visit(key, value as number)
+  if (!isObject(value)) return
+  if (hasItems(value)) {
+    for (const part of partsOf(value)) visitNumbers(model, part, visit, key)
+    return
+  }
+  const fields = fieldsOf(value) ?? value
+  for (const name of keysIn(fields)) {
+    // Keys with a `$` are the library's own.
+    if (name.startsWith('$')) continue
+    visitNumbers(model, fields[name as never], visit, isOfTable(model, name) ? key : name)
+  }
+}
+
+/** The key under which {@link visitNumbers} finds the number at a path such as `log[].term`, if it does. */
+export function keyOf(model: Model, path: string): string[] {
+  const names = stepsOf(path).filter((step) => step !== eachEntry && !isOfTable(model, step))
+  return names.some((name) => name.startsWith('$')) ? [] : names.slice(-1)
+}
+
+/** Ids and numbers are the keys of a table, which its own key names. */
+const isOfTable = ({ nodes }: Model, name: string): boolean => /^\d/.test(name) || nodes.some(({ id }) => id === name)
+
+/** Has a search seen two numbers under one key? Otherwise no counter can rise. */
+export function hasCounters(model: Model): boolean {
+  const first = new Map<string, number>()
+  let varies = false
+  const visit = (key: string, number: number) => {
+    varies ||= getOrMake(first, key, () => number) !== number
+  }
+  const isFoundIn = (value: unknown) => {
+    visitNumbers(model, value, visit)
+    return varies
+  }
+  return (
+    model.localStates.all.some(({ context }) => isFoundIn(context)) ||
+    model.envelopes.all.some(({ event }) => isFoundIn(event))
+  )
+}
+
+export function largestByKey(model: Model, value: unknown): Map<string, number> {
+  const largest = new Map<string, number>()
+  visitNumbers(model, value, (key, number) => largest.set(key, Math.max(number, largest.get(key) ?? number)))
+  return largest
+}

@@ -1,0 +1,76 @@
+/** Which liveness goals a run of a search has left pending. */
+
+import type { VectorPair } from '../../semantics/index.js'
+import type { Search } from '../search.js'
+import { type Goal, goalsOf, isPendingAfter } from './goals.js'
+
+/** The indices of the goals that are pending. */
+export type Pending = readonly number[]
+
+export class Goals {
+  /** Their tests take the id of a configuration. */
+  readonly all: readonly Goal[]
+  /** Has a goal read the messages in flight? */
+  readsMessages = false
+  #state: VectorPair
+
+  constructor(readonly search: Search) {
+    const { model, judge } = search
+    const holds = (name: string, predicate: (state: never) => boolean) => {
+      const test = judge.predicate(name, predicate)
+      return this.#reading(test, (id) => test.knownValue(id))
+    }
+    const numberOf = (name: string, read: (state: never) => unknown) => {
+      const value = judge.value(name, read)
+      return this.#reading(value, (id) => value.known(id))
+    }
+    this.#state = search.successors
+    this.all = goalsOf(model, holds, numberOf, () => this.#state.configuration)
+  }
+
+  /**
+   * The goals that are pending once a run has entered a state. One that has to last is so from a wrong state on,
+   * until {@link afterWaiting}.
+   *
+   * @param id of the state's configuration
+   * @param before the state before the step
+   */
+  after(pending: Pending, state: VectorPair, id: number, before: () => VectorPair): Pending {
+    let next = pending
+    for (let index = 0; index < this.all.length; index++) {
+      const { forbidden } = this.all[index]
+      const { valueIn } = forbidden
+      const was = pending.includes(index)
+      const earlier = valueIn && !was ? valueIn(this.#load(before())) : undefined
+      this.#state = state
+      const is = isPendingAfter(forbidden, was, id, earlier !== undefined && valueIn!(id) !== earlier)
+      if (is !== was) next = is ? [...next, index].sort((a, b) => a - b) : next.filter((each) => each !== index)
+    }
+    return next
+  }
+
+  afterWaiting(pending: Pending, state: VectorPair): Pending {
+    return pending.filter((index) => this.all[index].forbidden.visiting?.(this.#load(state)) ?? true)
+  }
+
+  /** Would these states violate a pending goal if they repeated for ever? */
+  isMissedIn({ forbidden: { among, visiting, valueIn } }: Goal, loop: readonly VectorPair[]): boolean {
+    const valuesOf = <T>(test: (id: number) => T) => new Set(loop.map((state) => test(this.#load(state))))
+    if (!visiting) return !valuesOf(among).has(false)
+    return valuesOf(visiting).has(true) || (valueIn !== undefined && valuesOf(valueIn).size > 1)
+  }
+
+  #load(state: VectorPair): number {
+    this.#state = state
+    return this.search.configurations.intern(state.configuration)
+  }
+
+  /** @param known the value, if the configuration decides it */
+  #reading<T>(of: { at(id: number, locals: Int32Array, network: Int32Array): T }, known: (id: number) => unknown) {
+    return (id: number): T => {
+      const value = of.at(id, this.#state.configuration, this.#state.network)
+      this.readsMessages ||= known(id) === undefined
+      return value
+    }
+  }
+}

@@ -1,0 +1,37 @@
+/** When a search may drop messages that will never have an effect. */
+import type { Fairness, Protocol } from '../../../../protocols/model/index.js'
+import { fairnessFor, type KnownProperty, propertiesOf } from '../../properties/index.js'
+import { callCarriersOf } from '../../semantics/index.js'
+
+export const areCrashesFinal = (protocol: Protocol): boolean =>
+  !protocol.membership && protocol.faults.crash?.restart === false
+
+/** May a search with counters ignore dead letters, as far as the declaration tells? A `step` property sees their loss. */
+export const mayIgnoreDeadLetters = (protocol: Protocol): boolean =>
+  areCrashesFinal(protocol) &&
+  obstacleToDropping({ ...protocol, growing: undefined }) === undefined &&
+  propertiesOf(protocol).every(([, property]) => property.decidedBy !== 'step' && !obstacleToPaths(protocol, property))
+
+/** Why even a message that is never delivered may matter. The queue of a node that is down rejects nothing. */
+export function obstacleToDropping(protocol: Protocol): string | undefined {
+  if (protocol.growing) return '`growing` rewrites all nodes after each step'
+  if (protocol.network.connections) return 'whether a connection loses a message depends on both of its ends'
+  if (protocol.faults.byzantine) return 'what a Byzantine node may send depends on the messages in flight'
+  if (callCarriersOf(protocol)) return 'the numbers of calls are reused, and which are free depends on every node'
+  return undefined
+}
+
+/** Why dead messages cannot be dropped for a liveness property, as a clause. */
+export function obstacleToPaths(protocol: Protocol, property: KnownProperty): string | undefined {
+  const { kind, demand } = property
+  if (demand === 'possible') return kind === 'alwaysPossible' ? undefined : `\`${kind}\` asks for all states`
+  const levels = levelsOf(fairnessFor(protocol, property).deliveries)
+  if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
+    return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
+  if (protocol.faults.crash?.midStep && levels.includes('strong'))
+    return 'with `midStep`, strong fairness owes an ignored message before it is sent'
+  return undefined
+}
+
+const levelsOf = (deliveries: Fairness['deliveries'] = 'weak') =>
+  typeof deliveries === 'object' ? Object.values(deliveries).map((level) => level ?? 'weak') : [deliveries]

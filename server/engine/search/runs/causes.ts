@@ -1,0 +1,133 @@
+/** The kinds of events that nothing in a run brings about, apart from timers: inputs, faults, and their ends. */
+import { groupBy } from '../../../common/wire/collections.js'
+import { slot } from '../../semantics/index.js'
+import type { Random } from '../random.js'
+import { weights } from './rates.js'
+import type { Flight } from './world/network.js'
+import type { World } from './world/world.js'
+
+export interface Cause {
+  /** Those among which a run draws its weight. */
+  readonly weights: readonly number[]
+  readonly isFault?: true
+  /** The slot of its budget, if it has one. */
+  readonly budget?: number
+  /** A quick test. If it is `false`, so is {@link take}. */
+  isPossible(): boolean
+  /** Takes some event of this kind. @param aim the node that it should hit if it can, or -1 */
+  take(aim: number): boolean
+}
+
+export function causesIn(world: World, random: Random): Cause[] {
+  const { model, network } = world
+  const { nodes, inputs, lies, partitions, connections, surroundings, queues, protocol } = model
+  const everyNode = [...nodes.keys()]
+  /** Tries the items in turn, from a random one. */
+  function any<T>(all: readonly T[], take: (item: T) => boolean): boolean {
+    const first = all.length > 1 ? random.below(all.length) : 0
+    return all.some((_, at) => take(all[(first + at) % all.length]))
+  }
+  const atNode = (take: (node: number) => boolean) => (aim: number) => (aim >= 0 && take(aim)) || any(everyNode, take)
+  const fault = (budget: number, take: Cause['take']): Cause => ({
+    weights: weights.fault,
+    isFault: true,
+    budget,
+    isPossible: () => world.has(budget),
+    take,
+  })
+  const recovery = (isPossible: () => boolean, take: Cause['take']): Cause => ({
+    weights: weights.recovery,
+    isPossible,
+    take,
+  })
+  const ofInputs = [...groupBy(inputs.keys(), (input) => inputs[input].budget)].map(([budget, own]): Cause => {
+    const receivers = everyNode.filter((node) => nodes[node].role === inputs[own[0]].role)
+    const take = () => any(receivers, (node) => any(own, (input) => world.give(node, input)))
+    return { weights: weights.usual, budget, isPossible: () => world.has(budget), take }
+  })
+  const declared: [isDeclared: unknown, cause: Cause][] = [
+    [
+      protocol.faults.crash,
+      fault(
+        slot.crash,
+        atNode((node) => world.crash(node, (versions) => random.below(versions))),
+      ),
+    ],
+    [
+      protocol.faults.crash,
+      recovery(
+        () => everyNode.some((node) => world.mayRestart(node)),
+        atNode((node) => world.restart(node)),
+      ),
+    ],
+    [
+      protocol.membership,
+      fault(
+        slot.leave,
+        atNode((node) => world.leave(node)),
+      ),
+    ],
+    [
+      protocol.membership,
+      recovery(
+        () => world.has(slot.join),
+        atNode((node) => world.join(node)),
+      ),
+    ],
+    [
+      protocol.network.loss && protocol.network.loss !== 'unbounded',
+      fault(slot.loss, (aim) => {
+        const all = network.inboxes.flat()
+        const lose = (flight: Flight) => world.lose(flight)
+        return (
+          any(
+            all.filter(({ from }) => from === aim),
+            lose,
+          ) || any(all, lose)
+        )
+      }),
+    ],
+    [partitions.length, fault(slot.partitions, () => world.partition(1 + random.below(partitions.length)))],
+    [
+      partitions.length,
+      recovery(
+        () => world.has(slot.partition),
+        () => world.partition(0),
+      ),
+    ],
+    [
+      surroundings.breakSlot,
+      fault(surroundings.breakSlot!, () => any(connections!.pairs, (pair) => world.disconnect(pair))),
+    ],
+    [
+      lies.length,
+      {
+        weights: weights.time,
+        isFault: true,
+        isPossible: () => world.has(slot.byzantine),
+        take: () => world.lie(random.below(lies.length)),
+      },
+    ],
+    [
+      model.clock,
+      { weights: weights.stabilisation, isPossible: () => world.has(slot.stabilise), take: () => world.stabilise() },
+    ],
+    [
+      network.isSet,
+      {
+        weights: weights.fault,
+        isPossible: () => network.arrived.length > 0,
+        take: () => any(network.arrived, (flight) => network.mayArriveAgain(flight) && world.deliver(flight)),
+      },
+    ],
+    [
+      queues,
+      {
+        weights: weights.usual,
+        isPossible: () => true,
+        take: () => any(everyNode, (node) => any(world.rejectable(node), (flight) => world.reject(flight))),
+      },
+    ],
+  ]
+  return [...ofInputs, ...declared.flatMap(([isDeclared, cause]) => (isDeclared ? cause : []))]
+}

@@ -1,0 +1,167 @@
+import { getOrMake } from '../../../common/wire/collections.js'
+import { isPlainObject } from '../../code/objects.js'
+import { keysIn } from '../../confinement/index.js'
+import { mixPair } from '../../interning/index.js'
+import type { Random } from '../random.js'
+import type { World } from './world/world.js'
+
+/** Largest numbers of fields that are compared, and of items in each. */
+const most = { fields: 24, items: 16 }
+/** A field with at most this many texts is taken for a name of a mode, and not for data. */
+const maxModes = 8
+
+/** How a value relates to another, as bits. */
+const [less, more, different] = [1, 2, 4]
+
+/** What is kept of a value, which its node may change in place. A list is the hashes of its items. */
+type Sketch = number | string | boolean | undefined | readonly number[]
+
+interface Trait<Place> {
+  /** How often a step has had it, and a run has begun there. */
+  count: number
+  depth: number
+  place: Place
+}
+
+/**
+ * Remembers where runs have taken unusual steps, so that others can go on from there (Ecoffet, Huizinga, Lehman,
+ * Stanley, Clune, "First return, then explore", Nature 2021).
+ *
+ * Values cannot tell what is unusual, because each higher term is new. So a **trait** of a step is how one field of the
+ * node has changed, together with how one field compares with those of the other nodes: for example, "a list has got
+ * shorter, at a node whose number is the highest".
+ */
+export class RareSteps<Place> {
+  readonly #traits = new Map<number, Trait<Place>>()
+  /** The fields of all contexts at the start. The machine's state comes before them. */
+  #paths: readonly (readonly string[])[] | undefined
+  /** By node and field. */
+  #sketches: Sketch[][] = []
+  readonly #modes: Sketch[][] = []
+  readonly #states = new Map<number, string>()
+  readonly #hashes = new Map<string, number>()
+
+  constructor(readonly world: World) {}
+
+  /** Looks at the state from which a run goes on. */
+  begin(): void {
+    const { nodes, envelopes } = this.world.model
+    if (!this.#paths) {
+      const paths = nodes.flatMap((_, node) => pathsIn(this.world.localOf(node).context, envelopes.ids))
+      this.#paths = [...new Map(paths.map((path) => [path.join('.'), path])).values()].slice(0, most.fields)
+    }
+    this.#sketches = nodes.map((_, node) => this.#sketchesOf(node))
+  }
+
+  /**
+   * Counts the traits of a node's latest step.
+   *
+   * @param placeOf asked if no run has got to one of the traits in as few moves
+   */
+  meet(node: number, placeOf: () => Place): void {
+    const [before, after] = [this.#sketches[node], this.#sketchesOf(node)]
+    const depth = this.world.moves.length
+    let standings: number[] | undefined
+    let place: Place | undefined
+    this.#sketches[node] = after
+    for (let changed = 0; changed < after.length; changed++) {
+      const change = relation(after[changed], before[changed])
+      if (change === 0) continue
+      standings ??= after.map((_, field) => this.#standing(node, field))
+      for (let field = 0; field < after.length; field++) {
+        const key = mixPair((changed * 8 + change) * 32 + field, standings[field]) >> 2
+        const trait = this.#traits.get(key)
+        if (trait) trait.count++
+        if (trait && trait.depth <= depth) continue
+        place ??= placeOf()
+        this.#traits.set(key, { count: trait?.count ?? 1, depth, place })
+      }
+    }
+  }
+
+  /** Draws the place of a trait, the rarer the likelier. */
+  draw(random: Random): Place | undefined {
+    let sum = 0
+    for (const { count } of this.#traits.values()) sum += 1 / (count * count)
+    let left = random.unit() * sum
+    for (const trait of this.#traits.values()) {
+      left -= 1 / (trait.count * trait.count)
+      if (left > 0) continue
+      trait.count += 2
+      return trait.place
+    }
+    return undefined
+  }
+
+  /** The relations of a node's value to those of the others, as bits, and its mode. */
+  #standing(node: number, field: number): number {
+    const sketches = this.#sketches
+    const value = sketches[node][field]
+    let bits = 0
+    for (let other = 0; other < sketches.length; other++)
+      if (other !== node) bits |= 1 << relation(value, sketches[other][field])
+    const isMode =
+      typeof value === 'boolean' || (typeof value === 'string' && !this.world.model.envelopes.ids.includes(value))
+    if (!isMode) return bits
+    const modes = (this.#modes[field] ??= [])
+    if (!modes.includes(value) && modes.length < maxModes) modes.push(value)
+    return bits | ((modes.indexOf(value) + 1) << 8)
+  }
+
+  #sketchesOf(node: number): Sketch[] {
+    const { context, shape, chart } = this.world.localOf(node)
+    const sketches: Sketch[] = [getOrMake(this.#states, shape.timeless, () => JSON.stringify(chart?.value ?? null))]
+    for (const path of this.#paths!) sketches.push(this.#sketchOf(valueAt(context, path)))
+    return sketches
+  }
+
+  #sketchOf(value: unknown): Sketch {
+    if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return value
+    if (typeof value !== 'object' || value === null) return undefined
+    if (value instanceof Set || value instanceof Map) return value.size
+    if (!Array.isArray(value)) return [this.#hashOf(value, 1)]
+    const hashes: number[] = []
+    for (let at = 0; at < value.length && at < most.items; at++) hashes.push(this.#hashOf(value[at], 1))
+    return hashes
+  }
+
+  /** @param levels of objects that it looks into */
+  #hashOf(value: unknown, levels: number): number {
+    if (typeof value === 'number' || typeof value === 'boolean') return Number(value) | 0
+    if (typeof value === 'string') return getOrMake(this.#hashes, value, () => this.#hashes.size + 1)
+    let hash = 0
+    if (levels > 0 && isRecord(value))
+      for (const key in value) hash = mixPair(hash, this.#hashOf(value[key], levels - 1))
+    return Array.isArray(value) ? value.length : hash
+  }
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && isPlainObject(value)
+
+/** The fields of a context. Those of an object in it count, unless it is a table with a row for each node. */
+function pathsIn(context: object, ids: readonly string[]): string[][] {
+  return keysIn(context).flatMap((key) => {
+    const value = valueAt(context, [key])
+    const inner = isRecord(value) ? keysIn(value) : []
+    return inner.length === 0 || ids.includes(inner[0]) ? [[key]] : inner.map((each) => [key, each])
+  })
+}
+
+function valueAt(context: object, path: readonly string[]): unknown {
+  const value = (context as Record<string, unknown>)[path[0]]
+  if (path.length === 1) return value
+  return isRecord(value) ? value[path[1]] : undefined
+}
+
+const order = (one: number, other: number): number => (one < other ? less : one > other ? more : 0)
+
+/** A list that only extends another is not `different`. */
+function relation(one: Sketch, other: Sketch): number {
+  if (one === other) return 0
+  if (typeof one === 'number' && typeof other === 'number') return order(one, other)
+  if (typeof one !== 'object' || typeof other !== 'object') return different
+  let diverges = false
+  for (let at = 0; at < one.length && at < other.length; at++) diverges ||= one[at] !== other[at]
+  return order(one.length, other.length) | (diverges ? different : 0)
+}

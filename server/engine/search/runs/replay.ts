@@ -1,0 +1,102 @@
+/** Takes the moves of an earlier run again, of which some may have been left out. */
+import { ActionKind } from '../../semantics/index.js'
+import { takeOverdue } from './goodWeather.js'
+import type { Move } from './world/moves.js'
+import type { Flight } from './world/network.js'
+import { repeating } from './world/nodes.js'
+import type { World } from './world/world.js'
+
+/**
+ * Takes a move if it is possible. A message is the one that the same move has sent, whatever it says now. Where time
+ * has to pass, the steps that it waits for are taken, too.
+ *
+ * @param maxMoves the length of the run at which it gives up waiting
+ */
+export function repeat(world: World, move: Move, maxMoves: number): boolean {
+  if (move.kind === ActionKind.tick) return pass(world, move.operand, maxMoves, () => false)
+  const place = move.timer === undefined ? -1 : awaitTimer(world, move, maxMoves)
+  world.repeatedId = move.id
+  world.nodes.pick = repeating(move.choices ?? [])
+  const isTaken =
+    !world.isOver && (move.timer === undefined ? take(world, move) : place >= 0 && world.fire(move.node, place))
+  world.repeatedId = undefined
+  return isTaken
+}
+
+function take(world: World, move: Move): boolean {
+  const { kind, node, operand } = move
+  switch (kind) {
+    case ActionKind.input:
+      return world.give(node, operand)
+    case ActionKind.crash:
+      return world.crash(node, (versions) => Math.min(operand, versions - 1))
+    case ActionKind.restart:
+      return world.restart(node)
+    case ActionKind.join:
+      return world.join(node)
+    case ActionKind.leave:
+      return world.leave(node)
+    case ActionKind.byzantine:
+      return world.lie(operand)
+    case ActionKind.partition:
+    case ActionKind.heal:
+      return world.partition(operand)
+    case ActionKind.disconnect:
+      return world.disconnect([node, operand])
+    case ActionKind.stabilise:
+      return world.stabilise()
+    default:
+      return takeMessage(world, move)
+  }
+}
+
+function takeMessage(world: World, { kind, node, operand, flight, hasArrived }: Move): boolean {
+  const { network } = world
+  const among = (all: readonly Flight[]) => counterpartOf(flight!, all)
+  if (kind === ActionKind.lose) {
+    const lost = among(operand < 0 ? world.rejectable(node) : network.inboxes[node])
+    return lost !== undefined && (operand < 0 ? world.reject(lost) : world.lose(lost))
+  }
+  const again = hasArrived ? among(network.arrived.filter((each) => network.mayArriveAgain(each))) : undefined
+  const found = again ?? among(network.ready())
+  return found !== undefined && world.deliver(found, kind === ActionKind.duplicate ? 'duplicate' : 'once')
+}
+
+function counterpartOf({ origin, from, to, ordinal, envelope }: Flight, all: readonly Flight[]): Flight | undefined {
+  let found: Flight | undefined
+  for (const each of all) {
+    const isLike =
+      each.origin === origin && each.to === to && each.from === from && each.envelope.type === envelope.type
+    if (isLike && (!found || each.ordinal === ordinal)) found = each
+  }
+  return found
+}
+
+/** @returns the index of the timer, once it may fire; -1 if there is none of that name */
+function awaitTimer(world: World, { node, timer, operand, isEarly }: Move, maxMoves: number): number {
+  const { alarms } = world
+  const find = () => {
+    const { timers } = world.localOf(node)
+    return timers[operand]?.name === timer ? operand : timers.findIndex(({ name }) => name === timer)
+  }
+  const place = find()
+  if (place < 0) return place
+  const alarm = alarms.all[node][place]
+  if (world.isTimed) {
+    const isGone = () => !alarms.all[node].includes(alarm)
+    pass(world, alarm.earliest - alarms.times[node], maxMoves, isGone)
+    return alarms.all[node].indexOf(alarm)
+  }
+  const left = alarm.due - alarms.times[node]
+  if (!isEarly && !world.hasTicks && left > 0 && Number.isFinite(left)) world.wait(left)
+  return place
+}
+
+function pass(world: World, microseconds: number, maxMoves: number, isDone: () => boolean): boolean {
+  const { alarms, setting } = world
+  const [end, { length }] = [alarms.now + microseconds, world.moves]
+  world.nodes.pick = setting.luck.pick
+  while (alarms.now < end && !world.isOver && world.moves.length < maxMoves && !isDone())
+    if (!world.wait(end - alarms.now) && !takeOverdue(world, setting.luck.pick) && !world.wait(end - alarms.now)) break
+  return world.moves.length > length
+}

@@ -1,0 +1,124 @@
+/** Judges a random run as it goes. What it finds is only a reason to let the semantics take the run. */
+import { Judge, noConfiguration } from '../../properties/index.js'
+import { ActionKind, actionOf, isAboutMessage, type Step } from '../../semantics/index.js'
+import { type Goal, goalsOf, isPendingAfter, mustLast, owedAt } from '../liveness/goals.js'
+import type { Move } from './world/moves.js'
+import type { Onlooker, Setting, World } from './world/world.js'
+
+export class Watch implements Onlooker {
+  readonly goals: readonly Goal[]
+  /** For each goal, the number of moves since which it is pending; -1 if it is not. */
+  readonly since: number[]
+  /** The property that the run has decided. It ends the run. */
+  found: string | undefined
+  /** The properties that are not judged. */
+  ignored: readonly string[] = []
+  /** The number of milestones that the run has passed, and how many moves that has taken. */
+  readonly passed = { count: 0, moves: 0 }
+  readonly #judge: Judge
+  readonly #milestones: (() => boolean)[]
+  /** For each goal that compares values, that of the latest state. */
+  readonly #values: number[] = []
+
+  constructor(
+    readonly world: World,
+    milestones: Readonly<Record<string, (state: never) => boolean>> = {},
+  ) {
+    const { model, views, configuration } = world
+    const judge = new Judge(model, views)
+    const holds = (name: string, predicate: (state: never) => boolean) => {
+      const test = judge.predicate(name, predicate)
+      return () => test.computedIn(world.view)
+    }
+    const numberOf = (name: string, read: (state: never) => unknown) => {
+      const value = judge.value(name, read)
+      return () => value.computedIn(world.view)
+    }
+    this.#judge = judge
+    this.goals = goalsOf(model, holds, numberOf, () => configuration)
+    this.since = this.goals.map(() => -1)
+    this.#milestones = Object.entries(milestones).map(([name, predicate]) => holds(name, predicate))
+  }
+
+  get judgesDeadlocks(): boolean {
+    return this.#judge.judgesStuck
+  }
+
+  begin({ start }: Setting): void {
+    const owed = owedAt(this.world.model, this.goals, start)
+    this.found = undefined
+    this.#judge.restart()
+    if (this.ignored.length > 0) this.#judge.decide(this.ignored)
+    for (let index = 0; index < this.goals.length; index++) this.since[index] = owed.includes(index) ? 0 : -1
+    this.#values.length = this.passed.count = this.passed.moves = 0
+    this.#judgeState()
+  }
+
+  after(move: Move, step: Step | undefined): void {
+    const { model, views } = this.world
+    if (this.#judge.judgesSteps) this.#judgeStep(move)
+    const keepsNodes = step ? step.silent : move.kind === ActionKind.tick && !model.times
+    if (!keepsNodes || views.networkRead || step?.observations) this.#judgeState()
+  }
+
+  /** Judges a state in which nothing but a fault can happen. */
+  judgeDeadlock(): void {
+    const { model, nodes, configuration, messages } = this.world
+    for (const node of model.nodes.keys()) nodes.interned(node)
+    this.#find(this.#judge.stuck(noConfiguration, configuration, messages.now))
+  }
+
+  /** A goal that has to last is no longer pending, if its state is right when time passes. */
+  afterWaiting(): void {
+    for (const [index, goal] of this.goals.entries())
+      if (this.since[index] >= 0 && mustLast(goal) && !goal.forbidden.visiting!(0)) this.since[index] = -1
+  }
+
+  #judgeState(): void {
+    const { world, goals, since, passed } = this
+    const { observers } = world.model
+    if (this.#judge.judgesNodes) this.#find(this.#judge.stateBy((predicate) => predicate.computedIn(world.view)))
+    for (let index = 0; index < observers.all.length; index++) {
+      const { property } = observers.all[index]
+      if (observers.violated(index, world.configuration) && !this.ignored.includes(property)) this.#find([property])
+    }
+    for (let index = 0; index < goals.length; index++) {
+      const { property, forbidden } = goals[index]
+      if (this.ignored.includes(property)) {
+        since[index] = -1
+        continue
+      }
+      const value = forbidden.valueIn?.(0)
+      const hasChanged = value !== undefined && value !== (this.#values[index] ?? value)
+      if (value !== undefined) this.#values[index] = value
+      if (!isPendingAfter(forbidden, since[index] >= 0, 0, hasChanged)) since[index] = -1
+      else if (since[index] < 0) since[index] = world.moves.length
+    }
+    while (passed.count < this.#milestones.length && this.#milestones[passed.count]()) {
+      passed.count++
+      passed.moves = world.moves.length
+    }
+  }
+
+  #judgeStep({ kind, node, operand, flight }: Move): void {
+    const { model, nodes, before, configuration, messages } = this.world
+    const isPlain = kind !== ActionKind.tick && kind !== ActionKind.partition
+    const a = isAboutMessage(kind)
+      ? nodes.idOf(flight!.envelope)
+      : isPlain
+        ? node
+        : kind === ActionKind.tick
+          ? 0
+          : operand
+    const action = actionOf(model, { kind, a, b: operand }, before[node])
+    const from = { configuration: noConfiguration, locals: before, network: messages.before }
+    const to = { configuration: noConfiguration, locals: configuration, network: messages.now }
+    this.#find(this.#judge.stepBy((rule) => rule.allows(from, to, action)))
+  }
+
+  #find(names: readonly string[]): void {
+    if (names.length === 0) return
+    this.found ??= names[0]
+    this.world.isEnded = true
+  }
+}

@@ -1,0 +1,187 @@
+/** The clocks of a run, and when its timers may fire. The rules are those of `Clock`, `Passing` and `TickingClocks`. */
+
+import { changeTimers, type Model, noChange, type Step, type Way } from '../../../semantics/index.js'
+import { durationOf } from '../../agenda.js'
+import type { Luck } from '../../luck.js'
+
+/** The moments of a pending timer, in microseconds on its node's clock. */
+export interface Alarm {
+  /** As XState reports it. */
+  readonly delay: number
+  /** The moment at which it fires in good weather; infinite if it never does. */
+  due: number
+  /** The moments between which a timing lets it fire. */
+  earliest: number
+  latest: number
+  /** From the moment of setting to `latest`. */
+  span: number
+  /** Of a node's timers with the same `latest`, the lower turn fires first. NaN if the order is free. */
+  turn: number
+}
+
+/** What chance has decided about the time of a run. */
+export interface Pace {
+  readonly luck: Luck
+  /** By node: 1 if its clock goes as fast as it may, -1 if as slowly. Empty if no clock drifts. */
+  readonly drifts: readonly number[]
+}
+
+export class Alarms {
+  /** By node, in the order of its timers. */
+  readonly all: Alarm[][]
+  /** By node: the microseconds that have passed on its clock. */
+  readonly times: number[]
+  /** In microseconds of real time. */
+  now = 0
+  #pace!: Pace
+  #turns = 0
+
+  /** @param configuration that of the run */
+  constructor(
+    readonly model: Model,
+    readonly configuration: Int32Array,
+  ) {
+    this.all = model.nodes.map(() => [])
+    this.times = model.nodes.map(() => 0)
+  }
+
+  /** @param steps the first step of each node; `undefined` after a prefix */
+  begin(pace: Pace, steps: readonly Step[] | undefined): void {
+    const { localStates, clock } = this.model
+    this.#pace = pace
+    this.now = 0
+    this.times.fill(0)
+    for (let node = 0; node < this.all.length; node++) {
+      this.all[node] = []
+      if (steps) this.change(node, steps[node])
+      else
+        for (const [place, { delay, left }] of localStates.all[this.configuration[node]].timers.entries()) {
+          const alarm = (this.all[node][place] = this.#newAlarm(delay))
+          this.#schedule(node, place, clock && left)
+          alarm.turn = left?.turn ?? Number.NaN
+        }
+    }
+    // After a prefix, the turns begin at 0.
+    this.#turns += this.all.reduce((sum, { length }) => sum + length, 0)
+  }
+
+  /** Follows a step, whose local state must be in the configuration. */
+  change(node: number, { timers }: Step): void {
+    if (timers === noChange) return
+    changeTimers(this.all[node], timers, this.#newAlarm)
+    for (const { place, from } of timers.put) if (from < 0) this.#schedule(node, place, undefined)
+  }
+
+  /** Each timer may now fire at once, and must by its whole delay. */
+  stabilise(): void {
+    for (const [node, alarms] of this.all.entries()) {
+      const time = this.times[node]
+      for (const alarm of alarms) Object.assign(alarm, { earliest: time, latest: time + alarm.span, turn: Number.NaN })
+    }
+  }
+
+  /** Does a timing let a timer fire? */
+  isRipe(node: number, place: number): boolean {
+    const { earliest, latest, turn } = this.all[node][place]
+    return earliest <= this.times[node] && !this.all[node].some((other) => other.latest === latest && other.turn < turn)
+  }
+
+  /** Microseconds until the next timer is due; infinite if none will be. */
+  get soonest(): number {
+    let soonest = Number.POSITIVE_INFINITY
+    for (let node = 0; node < this.all.length; node++) {
+      const [alarms, time] = [this.all[node], this.times[node]]
+      for (let place = 0; place < alarms.length; place++) {
+        const left = alarms[place].due - time
+        if (left > 0 && left < soonest) soonest = left
+      }
+    }
+    return soonest
+  }
+
+  /** Microseconds until the last timer is due. */
+  get longest(): number {
+    let longest = 0
+    for (let node = 0; node < this.all.length; node++)
+      for (const { due } of this.all[node])
+        if (Number.isFinite(due)) longest = Math.max(longest, due - this.times[node])
+    return longest
+  }
+
+  /** Microseconds until a timing demands that some timer fires. */
+  get slack(): number {
+    let slack = Number.POSITIVE_INFINITY
+    for (let node = 0; node < this.all.length; node++)
+      for (const { latest } of this.all[node]) slack = Math.min(slack, latest - this.times[node])
+    return slack
+  }
+
+  /** Do the clocks that machines read go at different rates in this run? */
+  get areDrifting(): boolean {
+    return this.model.times !== undefined && this.#pace.drifts.length > 0
+  }
+
+  /** @param way how far each clock advances. Default: all alike */
+  pass(microseconds: number, way?: Way): void {
+    this.now += microseconds
+    for (let node = 0; node < this.times.length; node++) this.times[node] += way ? way.clocks[node] : microseconds
+  }
+
+  /**
+   * The next tick of drifting clocks: of those that the model allows, the one that suits the run's drifts best.
+   *
+   * @param longest in microseconds
+   */
+  nextWay(longest: number, isTimed: boolean): Way | undefined {
+    const { clock, nodes, localStates } = this.model
+    const stops = this.all.map((alarms, node) => {
+      const ahead = (moment: number) => moment - this.times[node]
+      const moments = isTimed ? alarms.flatMap(({ earliest, latest }) => [ahead(earliest), ahead(latest)]) : []
+      const due = Math.min(...(isTimed ? alarms.map(({ latest }) => ahead(latest)) : []))
+      return { due, timers: [...new Set(moments)].filter((left) => left > 0).sort((a, b) => a - b), marks: [] }
+    })
+    if (stops.some(({ due }) => due === 0)) return undefined
+    const spreadAfter = (way?: Way) => {
+      const times = nodes.flatMap(({ byzantine }, node) => {
+        const { clock, turned } = localStates.all[this.configuration[node]].timerList
+        return byzantine ? [] : clock - turned + this.times[node] + (way?.clocks[node] ?? 0)
+      })
+      return Math.max(...times) - Math.min(...times)
+    }
+    const most = Math.max(1000 * clock!.timing.skew!, spreadAfter())
+    const meritOf = ({ length, clocks }: Way) =>
+      clocks.reduce((sum, time, node) => sum + this.#pace.drifts[node] * (time - length), length)
+    const ways = clock!.ways.from(longest, stops).filter((way) => spreadAfter(way) <= most)
+    return ways.reduce<Way | undefined>((best, way) => (best && meritOf(best) >= meritOf(way) ? best : way), undefined)
+  }
+
+  readonly #newAlarm = (delay: number): Alarm => ({
+    delay,
+    due: 0,
+    earliest: 0,
+    latest: Number.POSITIVE_INFINITY,
+    span: Number.POSITIVE_INFINITY,
+    turn: this.#turns++,
+  })
+
+  /** @param known the ticks that the timer has left, unless it has just been set */
+  #schedule(node: number, place: number, known: { earliest: number; latest: number; turn?: number } | undefined): void {
+    const { model } = this
+    const [alarm, time] = [this.all[node][place], this.times[node]]
+    const duration = 1000 * durationOf(model, alarm.delay, node, this.#pace.luck.spread)
+    alarm.due = time + duration
+    if (!model.clock) return
+    const { name, delay, outcome } = model.localStates.all[this.configuration[node]].timers[place]
+    const left =
+      known ?? model.clock.left(model.nodes[node], name, outcome ? delay : alarm.delay, outcome !== undefined)
+    const [least, most] = [model.clock.ways.timeOf(left.earliest), model.clock.ways.timeOf(left.latest)]
+    // Where machines cannot read their clocks, drift only widens the delays.
+    const drift = model.times ? 0 : (this.#pace.drifts[node] ?? 0)
+    const preferred = drift > 0 ? least : drift < 0 && Number.isFinite(most) ? most : duration
+    if (Number.isFinite(duration)) alarm.due = time + Math.min(most, Math.max(least, preferred))
+    alarm.earliest = time + least
+    alarm.latest = time + most
+    alarm.span = most
+    if (left.turn === undefined) alarm.turn = Number.NaN
+  }
+}

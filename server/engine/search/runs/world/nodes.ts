@@ -1,0 +1,165 @@
+/**
+ * The steps of a run's nodes. A node owns its data where it can, so that a step copies and interns nothing. Any other
+ * node takes the general step, which is cached.
+ */
+import type { EventObject } from 'xstate'
+import {
+  type Choice,
+  type Envelope,
+  keepsVersions,
+  type Model,
+  mayOwnData,
+  type OwnedNode,
+  PassingEnvelope,
+  PickingAtOnce,
+  picksOf,
+  type Step,
+} from '../../../semantics/index.js'
+import { sizeOf } from '../../growth/sites.js'
+
+/** Decides a choice of a machine. @returns the index of an option */
+export type Pick = (options: number, place: number) => number
+
+/** The work of a node's start and of a general step that is new, and how many values of a context cost as much as a step. */
+const costs = { start: 3, newStep: 12, valuesPerStep: 64 }
+
+/** A node's context is measured at every nth of its steps. */
+const measuredEvery = 4
+
+export class Nodes {
+  /** In owned steps on a small context. */
+  work = 0
+  pick: Pick = () => 0
+  /** False if every node takes the general step. */
+  mayOwn: boolean
+  /** The largest context of the present run, in values. */
+  largest = 0
+  readonly #canOwn: readonly boolean[]
+  readonly #owned: (OwnedNode | undefined)[] = []
+  readonly #steps: number[]
+  readonly #sizes: number[]
+  readonly #picking = new PickingAtOnce(({ length }, _, place) => this.pick(length, place))
+  /** Equal messages merge in a set, so they have to be interned. */
+  readonly #passes: (node: number) => boolean
+
+  /** @param locals the run's local states, by node */
+  constructor(
+    readonly model: Model,
+    readonly locals: Int32Array,
+    needsPast: boolean,
+  ) {
+    this.mayOwn = !needsPast
+    this.#canOwn = model.nodes.map(
+      (node) => mayOwnData(node) && !keepsVersions(node) && !node.breaksOff && !node.kind.isGenerated,
+    )
+    this.#steps = model.nodes.map(() => 0)
+    this.#sizes = model.nodes.map(() => 0)
+    this.#passes = (node) => this.#canOwn[node] && model.mailboxes.discipline !== 'set'
+  }
+
+  begin(): void {
+    this.work += costs.start * this.model.nodes.length
+    this.#owned.length = 0
+    this.#steps.fill(0)
+    this.#sizes.fill(0)
+    this.largest = 0
+  }
+
+  /** @returns the number of values in the largest context */
+  measureAll(): number {
+    for (const node of this.model.nodes.keys()) this.#measure(node)
+    return this.largest
+  }
+
+  /** Ends a node's ownership of its data. @returns its local state */
+  interned(node: number): number {
+    const owned = this.#owned[node]
+    if (owned?.isOwner) {
+      this.locals[node] = owned.intern()
+      this.work += costs.newStep
+    }
+    this.#owned[node] = undefined
+    return this.locals[node]
+  }
+
+  /** The id of an interned envelope that equals the given one. */
+  idOf(envelope: Envelope): number {
+    const { envelopes, values } = this.model
+    const { from, to, sent, content } = envelope
+    return envelope instanceof PassingEnvelope ? values.unnoted(() => envelopes.intern(from, to, sent)) : content
+  }
+
+  /** Like the methods below, it may have changed the node, unless the step is `silent`. */
+  deliver(node: number, envelope: Envelope): Step {
+    const owned = envelope.order || envelope.isNotice ? undefined : this.#owner(node)
+    if (owned) return this.#inPlace(node, owned, 'message', envelope)
+    return this.general(() => this.model.localStates.onMessage(this.interned(node), this.idOf(envelope)))
+  }
+
+  fire(node: number, place: number): Step {
+    const owned = this.#owner(node)
+    if (owned) return this.#inPlace(node, owned, 'timer', place)
+    return this.general(() => this.model.localStates.onTimer(this.interned(node), place))
+  }
+
+  /** @returns `undefined` if the input has no effect */
+  give(node: number, input: number): Step | undefined {
+    const { localStates, inputs } = this.model
+    const owned = this.#owner(node)
+    if (!owned) return this.general(() => localStates.onInput(this.interned(node), input))
+    const step = this.#inPlace(node, owned, 'input', inputs[input].event)
+    this.locals[node] = step.next
+    return step.handled || !step.silent ? step : undefined
+  }
+
+  /** Takes a step of `LocalStates`, and picks one of its outcomes. */
+  general<Found extends Step | undefined>(stepOf: () => Found): Found {
+    const { localStates } = this.model
+    const { computed } = localStates
+    const step = stepOf()
+    this.work += 1 + costs.newStep * (localStates.computed - computed)
+    let outcomes = step?.outcomes?.steps
+    if (!outcomes) return step
+    for (let place = 0; place < outcomes[0].choices!.length; place++) {
+      const index = this.pick(outcomes[0].choices![place].options.length, place)
+      outcomes = outcomes.filter((outcome) => picksOf(outcome)[place] === index)
+    }
+    return outcomes[0] as Found
+  }
+
+  #owner(node: number): OwnedNode | undefined {
+    if (this.#steps[node]++ % measuredEvery === 0) this.#measure(node)
+    this.work += this.#sizes[node] / costs.valuesPerStep
+    const owned = this.#owned[node]
+    if (owned?.isOwner) return owned
+    const { localStates } = this.model
+    if (!this.mayOwn || !this.#canOwn[node] || localStates.all[this.locals[node]].chart?.status !== 'active')
+      return undefined
+    this.work++
+    return (this.#owned[node] = localStates.own(this.locals[node], false, this.#passes))
+  }
+
+  #measure(node: number): void {
+    this.#sizes[node] = sizeOf(this.model.localStates.all[this.locals[node]].context)
+    this.largest = Math.max(this.largest, this.#sizes[node])
+  }
+
+  #inPlace(node: number, owned: OwnedNode, kind: 'message' | 'timer' | 'input', cause: unknown): Step {
+    const [picking, before] = [this.#picking, this.locals[node]]
+    const level = picking.begin()
+    this.work++
+    try {
+      if (kind === 'timer') return picking.picked(owned.fire(before, cause as number))
+      if (kind === 'input') return picking.picked(owned.give(before, cause as EventObject))
+      return picking.picked(owned.deliver(before, cause as Envelope))
+    } finally {
+      picking.end(level)
+    }
+  }
+}
+
+/** Repeats the choices of an earlier step, as far as they fit. */
+export const repeating =
+  (choices: readonly Choice[]): Pick =>
+  (options, place) =>
+    (choices[place]?.index ?? 0) % options

@@ -1,0 +1,484 @@
+/**
+ * One run of a protocol that stores no states: nodes own their data, and messages are lists. It keeps its own account
+ * of the network and of time, so no verdict may rest on it. Each method that takes a move returns `false`, and changes
+ * nothing, if the declared model does not allow the move.
+ */
+import { truthOf } from '../../../../../protocols/model/results.js'
+import { getOrMake } from '../../../../common/wire/collections.js'
+import { clockStart } from '../../../../common/wire/text/times.js'
+import { evaluate } from '../../../confinement/index.js'
+import { propertiesOf } from '../../../properties/index.js'
+import {
+  ActionKind,
+  copyOf,
+  isFailure,
+  type Model,
+  mayHit,
+  type Step,
+  Successors,
+  slot,
+  type VectorPair,
+} from '../../../semantics/index.js'
+import { isOvergrown } from '../../growth/sites.js'
+import { Alarms, type Pace } from './alarms.js'
+import type { Move } from './moves.js'
+import { type Flight, Network } from './network.js'
+import { Nodes } from './nodes.js'
+import { RunViews } from './views.js'
+
+/** All that decides a run, besides its moves. */
+export interface Setting extends Pace {
+  /** One of `Successors.starts`. */
+  readonly start: number
+}
+
+/** Whoever follows a run. */
+export interface Onlooker {
+  begin(setting: Setting): void
+  /** @param step `undefined` if no machine has taken one */
+  after(move: Move, step: Step | undefined): void
+}
+
+/** Looking at so many messages costs as much as a step. */
+const looksPerStep = 48
+
+export class World {
+  readonly configuration: Int32Array
+  /** The configuration before the latest move, if a property judges steps. */
+  readonly before: Int32Array
+  readonly nodes: Nodes
+  readonly network: Network
+  readonly alarms: Alarms
+  readonly views: RunViews
+  /** The vectors that stand for the messages in flight, now and before the latest move. */
+  readonly messages = { now: new Int32Array(0), before: new Int32Array(0) }
+  readonly events = { steps: 0, crashes: 0, timeouts: 0 }
+  setting!: Setting
+  moves: Move[] = []
+  /** The step of the latest move. */
+  step: Step | undefined
+  /** Has that step changed the active states of its machine, and not only the context? */
+  hasChangedState = false
+  /** Has the run left the bound by a move that cannot be undone, or has an onlooker ended it? */
+  isEnded = false
+  onlooker: Onlooker | undefined
+  /** The id of the next move, if that repeats an earlier one. */
+  repeatedId: number | undefined
+  readonly #successors: Successors
+  readonly #starts = new Map<number, { state: VectorPair; steps: readonly Step[] }>()
+  readonly #keepsPast: boolean
+  #past: ReturnType<Network['saved']> | undefined
+  #ids = 0
+  #waited = 0
+  #firstSize = 0
+
+  /**
+   * @param model one that nobody else uses
+   * @param maxInFlight the option `inFlight`
+   */
+  constructor(
+    readonly model: Model,
+    readonly maxInFlight = Number.POSITIVE_INFINITY,
+  ) {
+    const { protocol, localStates } = model
+    const configuration = new Int32Array(model.width)
+    const judgesSteps = propertiesOf(protocol).some(([, { decidedBy }]) => decidedBy === 'step')
+    this.#keepsPast = judgesSteps || protocol.within !== undefined || Number.isFinite(maxInFlight)
+    this.configuration = configuration
+    this.before = configuration.slice()
+    // A step that is deferred or leaves the bound has to be undone.
+    this.nodes = new Nodes(model, configuration, this.#keepsPast || protocol.network.unhandled === 'keep')
+    this.network = new Network(model, configuration)
+    this.alarms = new Alarms(model, configuration)
+    const flightsIn = (vector: Int32Array) => {
+      const { inboxes, arrived } = vector === this.messages.before ? this.#past! : this.network
+      return [...inboxes.flat(), ...arrived]
+    }
+    this.views = new RunViews(
+      model,
+      (vector) => flightsIn(vector).map(({ envelope }) => this.nodes.idOf(envelope)),
+      (vector) => (vector === this.messages.before ? flightsIn(vector).length : this.network.count),
+    )
+    this.#successors = new Successors(model)
+    localStates.runs.twice = 0
+    localStates.runs.checksIdentities = false
+    if (model.times) localStates.clocks = (node) => clockStart + this.alarms.times[node] / 1000
+  }
+
+  get starts(): readonly number[] {
+    this.alarms.times.fill(0)
+    return this.#successors.starts
+  }
+
+  /** In steps of a node that owns a small context. */
+  get work(): number {
+    return this.nodes.work + this.network.looks / looksPerStep
+  }
+
+  /** Has a context grown so much that each step is slow? */
+  get isOvergrown(): boolean {
+    return isOvergrown(this.nodes.largest, this.#firstSize)
+  }
+
+  get isOver(): boolean {
+    return this.isEnded || this.isOvergrown
+  }
+
+  /** Are the time bounds of messages and timers in force? */
+  get isTimed(): boolean {
+    return this.model.clock !== undefined && !this.has(slot.stabilise)
+  }
+
+  /** Is time a step of the model? Otherwise it only orders the timers. */
+  get hasTicks(): boolean {
+    return this.model.times !== undefined || this.isTimed
+  }
+
+  /** A view of the present state, for one function. */
+  get view(): object {
+    return this.views.of(this.configuration, this.messages.now)
+  }
+
+  localOf(node: number) {
+    return this.model.localStates.all[this.configuration[node]]
+  }
+
+  /** Is something left of a budget? */
+  has(budget: number): boolean {
+    return this.model.surroundings.at(this.#surroundings, budget) !== 0
+  }
+
+  leftOf(budget: number): number {
+    const left = this.model.surroundings.at(this.#surroundings, budget)
+    return left < 0 ? Number.POSITIVE_INFINITY : left
+  }
+
+  begin(setting: Setting): void {
+    this.alarms.times.fill(0)
+    const { state, steps } = getOrMake(this.#starts, setting.start, () => {
+      const steps = this.#successors.initialise(setting.start)
+      return { steps, state: copyOf(this.#successors) }
+    })
+    this.setting = setting
+    this.moves = []
+    this.step = undefined
+    this.#waited = 0
+    this.configuration.set(state.configuration)
+    this.nodes.begin()
+    this.nodes.pick = setting.luck.pick
+    this.#firstSize ||= this.nodes.measureAll()
+    this.network.origin = 0
+    this.network.begin(state.network)
+    this.alarms.begin(setting, this.model.prefixRuns ? undefined : steps)
+    this.isEnded = !this.#isInside
+    if (!this.isEnded) this.onlooker?.begin(setting)
+  }
+
+  /**
+   * @param flight one that is `Network.ready`, or has arrived in a set
+   * @param how `unlessIgnored` leaves the message in flight if it has no effect
+   */
+  deliver(flight: Flight, how: 'once' | 'duplicate' | 'unlessIgnored' = 'once'): boolean {
+    const { model, network, configuration } = this
+    const { to } = flight
+    const isDuplicate = how === 'duplicate' && !network.isSet && this.has(slot.duplication)
+    const move = this.#begin(isDuplicate ? ActionKind.duplicate : ActionKind.deliver, to, this.#placeOf(flight), flight)
+    const wasReachable = this.localOf(to).isReachable
+    const step = this.nodes.deliver(to, flight.envelope)
+    const keeps = model.protocol.network.unhandled === 'keep'
+    if (step.silent && (keeps || how === 'unlessIgnored')) {
+      configuration[to] = step.next
+      if (keeps) flight.deferredIn = step.next
+      return this.#giveUp()
+    }
+    if (!wasReachable) this.#surroundings = model.surroundings.afterRecovery(this.#surroundings)
+    if (isDuplicate) this.#spend(slot.duplication)
+    else network.deliver(flight)
+    return this.#end(move, step)
+  }
+
+  /** @param flight any that is in an inbox */
+  lose(flight: Flight): boolean {
+    const isFree = this.isLostToCrash(flight)
+    if (!isFree && !this.has(slot.loss)) return false
+    const move = this.#begin(ActionKind.lose, flight.to, this.#placeOf(flight), flight)
+    if (!isFree) this.#spend(slot.loss)
+    this.network.remove(flight)
+    return this.#end(move)
+  }
+
+  isLostToCrash({ to, envelope }: Flight): boolean {
+    return Boolean(this.model.protocol.faults.crash?.losesMessages) && !this.localOf(to).isReachable && !envelope.order
+  }
+
+  /** The messages that the full queue of a node may turn away. */
+  rejectable(node: number): Flight[] {
+    const { queues } = this.model
+    if (this.network.inboxes[node].length <= (queues?.fullOf(node) ?? Number.POSITIVE_INFINITY)) return []
+    const { mailbox, flights } = this.network.mailboxOf(node, (envelope) => this.nodes.idOf(envelope))
+    const isCut = (from: number) => flights.some((flight) => flight.from === from && this.network.isCutOff(flight))
+    return queues!.positions(node, this.configuration[node], mailbox, isCut).map((position) => flights[position])
+  }
+
+  /** @param flight one that is {@link rejectable} */
+  reject(flight: Flight): boolean {
+    const { queues, envelopes } = this.model
+    const move = this.#begin(ActionKind.lose, flight.to, -1 - this.#placeOf(flight), flight)
+    const refusal = queues!.refusedBy(this.nodes.idOf(flight.envelope))
+    const step = refusal === undefined ? undefined : this.nodes.deliver(flight.to, envelopes.all[refusal])
+    this.network.remove(flight)
+    return this.#end(move, step)
+  }
+
+  /** Does the model let a timer fire now, apart from its budget? */
+  mayFire(node: number, place: number): boolean {
+    const { nextHeld } = this.localOf(node).timerList
+    return nextHeld >= 0 ? place === nextHeld : !this.isTimed || this.alarms.isRipe(node, place)
+  }
+
+  fire(node: number, place: number): boolean {
+    const timer = this.localOf(node).timers[place]
+    const budget = this.model.timerBudgets.slotOf(timer)
+    if (!this.mayFire(node, place) || (budget !== undefined && !this.has(budget))) return false
+    const isEarly = this.alarms.all[node][place].due > this.alarms.times[node]
+    const move = this.#begin(ActionKind.timer, node, place, undefined, timer.name, isEarly)
+    const step = this.nodes.fire(node, place)
+    if (budget !== undefined) this.#spend(budget)
+    if (step.transitions.length > 0) this.events.timeouts++
+    return this.#end(move, step)
+  }
+
+  give(node: number, input: number): boolean {
+    const { inputs, localStates, conditions } = this.model
+    const { budget, event } = inputs[input]
+    if (!this.has(budget) || !localStates.accepts(this.configuration[node], event)) return false
+    const when = conditions.of(input, node)
+    if (when && !evaluate(when.name, () => truthOf(when.predicate(this.view as never)))) return false
+    const move = this.#begin(ActionKind.input, node, input)
+    const step = this.nodes.give(node, input)
+    if (!step) return this.#giveUp()
+    this.#spend(budget)
+    return this.#end(move, step)
+  }
+
+  /** @param pick decides which version of the durable keys survives */
+  crash(node: number, pick: (versions: number) => number): boolean {
+    const { protocol, surroundings, localStates, connections, nodes } = this.model
+    const { crash } = protocol.faults
+    if (!crash || !surroundings.allowsCrash(this.#surroundings) || !this.localOf(node).up) return false
+    if (nodes[node].byzantine || !mayHit(crash.nodes, nodes[node])) return false
+    const versions = localStates.crashes(this.nodes.interned(node))
+    const move = this.#begin(ActionKind.crash, node, pick(versions.length))
+    this.configuration[node] = versions[move.operand]
+    this.#surroundings = surroundings.afterCrash(this.#surroundings)
+    connections?.afterCrash(this.network.links, node)
+    this.events.crashes++
+    return this.#end(move)
+  }
+
+  mayRestart(node: number): boolean {
+    return !this.localOf(node).isReachable && this.model.protocol.faults.crash!.restart !== false
+  }
+
+  restart(node: number): boolean {
+    if (!this.mayRestart(node)) return false
+    const move = this.#begin(ActionKind.restart, node)
+    this.#surroundings = this.model.surroundings.afterRecovery(this.#surroundings)
+    return this.#end(move, this.#started(node))
+  }
+
+  mayJoin(node: number): boolean {
+    const { protocol, nodes } = this.model
+    return this.localOf(node).isAbsent && this.has(slot.join) && mayHit(protocol.membership!.join!.nodes, nodes[node])
+  }
+
+  join(node: number): boolean {
+    if (!this.mayJoin(node)) return false
+    const move = this.#begin(ActionKind.join, node)
+    this.#spend(slot.join)
+    return this.#end(move, this.#started(node))
+  }
+
+  leave(node: number): boolean {
+    const { protocol, nodes, surroundings, localStates } = this.model
+    const { up, isAbsent, isSending } = this.localOf(node)
+    if (isAbsent || isSending || nodes[node].byzantine || !this.has(slot.leave)) return false
+    if (!mayHit(protocol.membership!.leave!.nodes, nodes[node])) return false
+    const local = this.nodes.interned(node)
+    const move = this.#begin(ActionKind.leave, node)
+    if (!up) this.#surroundings = surroundings.afterRecovery(this.#surroundings)
+    this.#spend(slot.leave)
+    this.configuration[node] = localStates.left(local)
+    return this.#end(move)
+  }
+
+  /** Lets a Byzantine node send one of `Model.lies`. */
+  lie(index: number): boolean {
+    const { node, to, envelope, step } = this.model.lies[index]
+    const isEqual = (flight: Flight) => flight.from === node && flight.to === to && flight.envelope.content === envelope
+    if (!this.has(slot.byzantine) || this.network.inboxes[to].some(isEqual) || this.network.arrived.some(isEqual))
+      return false
+    const move = this.#begin(ActionKind.byzantine, node, index)
+    this.#spend(slot.byzantine)
+    return this.#end(move, step)
+  }
+
+  /** @param number of the partition, from 1; 0 heals the present one */
+  partition(number: number): boolean {
+    if (number === 0 ? !this.has(slot.partition) : this.has(slot.partition) || !this.has(slot.partitions)) return false
+    const move = this.#begin(number === 0 ? ActionKind.heal : ActionKind.partition, -1, number)
+    if (number > 0) this.#spend(slot.partitions)
+    this.#surroundings = this.model.surroundings.part(this.#surroundings, number)
+    return this.#end(move)
+  }
+
+  /** @param pair one of `Connections.pairs` */
+  disconnect([a, b]: readonly [number, number]): boolean {
+    const { connections, surroundings } = this.model
+    const { breakSlot } = surroundings
+    if (breakSlot === undefined || !this.has(breakSlot) || !connections!.mayBreak(this.network.links, a, b))
+      return false
+    const move = this.#begin(ActionKind.disconnect, a, b)
+    this.#spend(breakSlot)
+    connections!.disconnect(this.network.links, a, b)
+    return this.#end(move)
+  }
+
+  stabilise(): boolean {
+    if (!this.has(slot.stabilise)) return false
+    const move = this.#begin(ActionKind.stabilise, -1)
+    this.#spend(slot.stabilise)
+    if (!this.#end(move)) return false
+    this.alarms.stabilise()
+    return true
+  }
+
+  /**
+   * Lets time pass, as far as the timing allows. Drifting clocks take one tick.
+   *
+   * @param microseconds finite and positive
+   */
+  wait(microseconds: number): boolean {
+    const { alarms, network, isTimed } = this
+    if (!this.hasTicks) {
+      alarms.pass(microseconds)
+      this.#waited += microseconds
+      return true
+    }
+    const { tick } = this.model.clock!.ways
+    const slack = isTimed ? network.slack : Number.POSITIVE_INFINITY
+    const way = alarms.areDrifting && slack > 0 ? alarms.nextWay(Math.min(tick, slack), isTimed) : undefined
+    const ticks = Math.min(
+      Math.ceil(microseconds / tick),
+      Math.floor(Math.min(slack, isTimed ? alarms.slack : slack) / tick),
+    )
+    if (alarms.areDrifting ? !way : ticks === 0) return false
+    const move = this.#begin(ActionKind.tick, -1, way ? way.length : ticks * tick)
+    move.way = way
+    this.nodes.work += way ? 4 : 0.5
+    alarms.pass(move.operand, way)
+    network.pass(move.operand, isTimed)
+    return this.#end(move)
+  }
+
+  /** Is nothing but a fault or an input possible? */
+  get isAtRest(): boolean {
+    const mayAct = (_: unknown, node: number) =>
+      this.mayRestart(node) || this.mayJoin(node) || !this.localOf(node).timers.every(isFailure)
+    const mayArrive = this.network.ready().some((flight) => !this.network.isOptional(flight))
+    return !mayArrive && !this.has(slot.partition) && !this.model.nodes.some(mayAct)
+  }
+
+  get #surroundings(): number {
+    return this.configuration[this.model.nodes.length]
+  }
+
+  set #surroundings(surroundings: number) {
+    this.configuration[this.model.nodes.length] = surroundings
+  }
+
+  get #isInside(): boolean {
+    const { within } = this.model.protocol
+    if (this.maxInFlight < Number.POSITIVE_INFINITY && this.network.count > this.maxInFlight) return false
+    return !within || evaluate('within', () => truthOf(within(this.view as never)))
+  }
+
+  #spend(budget: number): void {
+    this.#surroundings = this.model.surroundings.spend(this.#surroundings, budget)
+  }
+
+  #started(node: number): Step {
+    return this.nodes.general(() => this.model.localStates.restart(this.configuration[node]))
+  }
+
+  #placeOf(flight: Flight): number {
+    if (this.model.mailboxes.discipline !== 'fifo') return 0
+    let place = 0
+    for (const other of this.network.inboxes[flight.to]) {
+      if (other === flight) break
+      if (other.from === flight.from) place++
+    }
+    return place
+  }
+
+  /** A move is recorded before it is taken, so that a run ends with the one whose step has thrown. */
+  #begin(kind: number, node: number, operand = 0, flight?: Flight, timer?: string, isEarly = false): Move {
+    const id = this.repeatedId ?? ++this.#ids
+    const hasArrived = flight !== undefined && this.network.isSet && this.network.arrived.includes(flight)
+    const [waited, left] = [this.#waited, flight?.left ?? 0]
+    const move = {
+      id,
+      kind,
+      node,
+      operand,
+      flight,
+      timer,
+      isEarly,
+      waited,
+      hasArrived,
+      left,
+      choices: undefined,
+      way: undefined,
+    }
+    this.moves.push(move)
+    this.network.origin = id
+    if (this.#keepsPast) {
+      this.before.set(this.configuration)
+      this.#past = this.network.saved()
+    }
+    return move
+  }
+
+  #giveUp(): false {
+    this.moves.pop()
+    return false
+  }
+
+  /** Applies the step of a move, unless the move leaves the bound. */
+  #end(move: Move, step?: Step): boolean {
+    const { configuration, alarms } = this
+    const { node, kind } = move
+    if (step) {
+      const { all } = this.model.localStates
+      this.hasChangedState = all[step.next].shape.timeless !== all[configuration[node]].shape.timeless
+      configuration[node] = step.next
+      this.network.send(step.sent)
+      if (step.observations !== 0) this.model.observers.move(configuration, step.observations)
+    }
+    if (this.#keepsPast && !this.#isInside) {
+      this.isEnded = kind === ActionKind.tick
+      configuration.set(this.before)
+      this.network.restore(this.#past!)
+      return this.#giveUp()
+    }
+    if (step) alarms.change(node, step)
+    else if (kind === ActionKind.crash || kind === ActionKind.leave) alarms.all[node] = []
+    if (step) step.taken = true
+    move.choices = step?.choices
+    this.step = step
+    this.#waited = 0
+    this.events.steps++
+    this.onlooker?.after(move, step)
+    return true
+  }
+}

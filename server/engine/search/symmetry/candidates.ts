@@ -1,0 +1,19 @@
+/** Which roles a check tries to treat as symmetric. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { severalOf } from '../reductions/refusal.js'
+
+/** Beyond this, a single step or predicate may have to be compared under so many renamings that no turn ends. */
+const maxRenamings = 5040
+
+export const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))
+
+export const renamingsOf = ({ nodes }: Protocol, roles: readonly string[]): number =>
+  roles.reduce((product, role) => product * factorial(nodes[role].count ?? 1), 1)
+
+/** The sets of roles whose nodes may be interchangeable, those with the most renamings first. */
+export function symmetryCandidates(protocol: Protocol): (readonly string[])[] {
+  const several = severalOf(protocol)
+  return [several, ...(several.length > 1 ? several.map((role) => [role]) : [])]
+    .filter((roles) => renamingsOf(protocol, roles) <= maxRenamings)
+    .sort((one, other) => renamingsOf(protocol, other) - renamingsOf(protocol, one))
+}

@@ -1,0 +1,369 @@
+/**
+ * Finds the representative of an orbit. An orbit consists of a state and all its renamings; each of them gives the same
+ * representative.
+ *
+ * Each node gets a colour: a number that depends on its local state and mailbox without ids, and on how it occurs in
+ * the local states and mailboxes of the other nodes. The colours are refined by the colours of the other nodes until
+ * they distinguish no more nodes. Colours do not depend on names. So if the nodes of each role have different colours,
+ * sorting the nodes by colour gives the same vectors for all states of the orbit.
+ *
+ * Nodes of the same colour may stay in any order if exchanging them does not change the state. Otherwise each of them
+ * is tried as the first one, with a colour of its own, and the smallest of the resulting vectors is taken. This is the
+ * search tree of McKay, "Practical Graph Isomorphism" (1981). A node is skipped if exchanging it with one that was
+ * tried does not change the state. Colours and skipped nodes are the same for all states of an orbit, and so is the
+ * smallest vector.
+ */
+import { PairMemo } from '../../interning/index.js'
+import { type Model, slot, type VectorPair } from '../../semantics/index.js'
+import { NumberedPairs } from '../reductions/numbered.js'
+import type { RenamedObservers } from './renamedObservers.js'
+import type { Renaming } from './renaming.js'
+import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
+
+/** Properties of a node that depend only on its own local state and mailbox. */
+interface Own {
+  /** Id of the node's local state and mailbox with node ids erased. */
+  readonly colour: number
+  /**
+   * Nodes whose ids occur in the local state or the mailbox, as bits. The node itself counts if its mailbox has
+   * messages.
+   */
+  readonly known: number
+  /** For each node, a number for the places in which its id occurs; 0 if it does not occur. */
+  readonly relations: Int32Array
+}
+
+export class Canonical {
+  /** Vectors of the representative that {@link of} has found. */
+  readonly configuration: Int32Array
+  readonly network: Int32Array
+  /**
+   * Nodes of the representative, as bits, that can be exchanged with the node before them in their class without
+   * changing the state.
+   */
+  alike = 0
+  /** The renaming that leads to the representative. */
+  readonly permutation: number[] = []
+  readonly #pairs = new NumberedPairs()
+  /** Index in `#all` for each pair of a local state and a mailbox. */
+  readonly #places = new PairMemo()
+  readonly #all: Own[] = []
+  readonly #count: number
+  readonly #observers: number
+  /** Own properties of each node in the current state. */
+  readonly #own: Own[]
+  /** Nodes whose local state or mailbox contains ids of other nodes. */
+  readonly #referring: number[] = []
+  readonly #noRelations: Int32Array
+  readonly #terms: Int32Array
+  /** Nodes sorted by colour, one class after the other. */
+  readonly #order: Int32Array
+  /** Index of the first node of each class in `#order`. */
+  readonly #starts: readonly number[]
+  readonly #to: number[]
+  /** Nodes whose role is not symmetric. */
+  readonly #fixed: readonly number[]
+  #locals: Int32Array
+  #mailboxes: Int32Array
+  #found = false
+
+  constructor(
+    readonly model: Model,
+    readonly nodes: SymmetricNodes,
+    readonly renaming: Renaming,
+    readonly observers: RenamedObservers,
+  ) {
+    this.#observers = model.observers.all.length
+    this.#count = model.nodes.length
+    this.configuration = new Int32Array(model.width)
+    this.network = new Int32Array(this.#count)
+    this.#noRelations = new Int32Array(this.#count)
+    this.#own = model.nodes.map(() => ({ colour: 0, known: 0, relations: this.#noRelations }))
+    this.#terms = new Int32Array(this.#count - 1)
+    this.#order = new Int32Array(this.#count)
+    let start = 0
+    this.#starts = nodes.classes.map(({ length }) => (start += length) - length)
+    this.#to = model.nodes.map((_, node) => node)
+    this.#fixed = model.nodes.flatMap((_, node) => (nodes.classOf[node] < 0 ? [node] : []))
+    this.#locals = this.configuration
+    this.#mailboxes = this.network
+  }
+
+  get bytes(): number {
+    return this.#pairs.bytes + this.#places.bytes + this.#all.length * (64 + 4 * this.#count)
+  }
+
+  /** Finds the representative of a state. The given vectors do not change. */
+  of(configuration: Int32Array, network: Int32Array): void {
+    this.#locals = configuration
+    this.#mailboxes = network
+    this.#found = false
+    const count = this.#count
+    const inForce = this.model.surroundings.at(configuration[count], slot.partition)
+    this.#referring.length = 0
+    for (let node = 0; node < count; node++) {
+      const own = this.#ownOf(node)
+      this.#own[node] = own
+      if ((own.known & ~(1 << node)) !== 0) this.#referring.push(node)
+    }
+    if (inForce !== 0) this.#cut(this.model.partitions[inForce - 1].links)
+    const colours = this.#colours()
+    // Often the first colours are enough, so that they need not be refined.
+    const open = this.#openClass(colours)
+    if (open) this.#descend(this.#refine(colours))
+    else this.#leaf(colours)
+  }
+
+  /** Renames a state. */
+  image(configuration: Int32Array, network: Int32Array, to: Permutation, into: VectorPair): void {
+    this.imageOfConfiguration(configuration, to, into)
+    for (let node = 0; node < this.#count; node++) into.network[to[node]] = this.renaming.mailbox(network[node], to)
+  }
+
+  /** Renames a configuration. */
+  imageOfConfiguration(configuration: Int32Array, to: Permutation, into: VectorPair): void {
+    const { renaming } = this
+    for (let node = 0; node < this.#count; node++) {
+      into.configuration[to[node]] = renaming.local(configuration[node], to)
+    }
+    this.#imageOfOthers(configuration, to, into)
+  }
+
+  /** Renames the surroundings and the states of the observers. */
+  #imageOfOthers(configuration: Int32Array, to: Permutation, into: VectorPair): void {
+    into.configuration[this.#count] = this.renaming.surroundings(configuration[this.#count], to)
+    for (let observer = 0; observer < this.#observers; observer++) {
+      const at = this.#count + 1 + observer
+      into.configuration[at] = this.observers.state(observer, configuration[at], to)
+    }
+  }
+
+  /** Renames the current state node by node. Checkpoints rely on this order, in which new parts get their numbers. */
+  #imageOfOwn(to: Permutation, into: VectorPair): void {
+    for (let node = 0; node < this.#count; node++) {
+      into.configuration[to[node]] = this.renaming.local(this.#locals[node], to)
+      into.network[to[node]] = this.renaming.mailbox(this.#mailboxes[node], to)
+    }
+    this.#imageOfOthers(this.#locals, to, into)
+  }
+
+  #colours(): Int32Array {
+    const colours = new Int32Array(this.#count)
+    for (let node = 0; node < this.#count; node++) {
+      const { colour, relations } = this.#own[node]
+      colours[node] = colour
+      for (let i = 0; i < this.#fixed.length; i++) {
+        const fixed = this.#fixed[i]
+        const there = relations[fixed]
+        const back = this.#own[fixed].relations[node]
+        // Numbers of pairs are not negative, so `-1 - n` keeps these pairs apart from other pairs.
+        if (there !== 0) colours[node] = this.#pairs.of(-1 - colours[node], this.#pairs.of(-1 - there, -1 - back))
+        else if (back !== 0) colours[node] = this.#pairs.of(-1 - colours[node], -1 - back)
+      }
+    }
+    for (let observer = 0; observer < this.#observers; observer++) {
+      const { support, relations } = this.observers.of(observer, this.#locals[this.#count + 1 + observer])
+      for (const node of support) colours[node] = this.#pairs.of(-1 - colours[node], -1 - relations[node])
+    }
+    return colours
+  }
+
+  #ownOf(node: number): Own {
+    const local = this.#locals[node]
+    const mailbox = this.#mailboxes[node]
+    const place = this.#places.get(local, mailbox)
+    if (place >= 0) return this.#all[place]
+    const { renaming, nodes } = this
+    const here = this.#pairs.of(renaming.erasedLocal(local, -1), renaming.erasedMailbox(mailbox, -1))
+    const own = {
+      // A node whose role is not symmetric has a colour of its own.
+      colour: this.#pairs.of(-1 - here, nodes.classOf[node] < 0 ? -1 - node : nodes.classOf[node]),
+      known: renaming.knownIn(local, mailbox),
+      relations: this.#relationsOf(local, mailbox),
+    }
+    this.#places.add(local, mailbox, this.#all.push(own) - 1)
+    return own
+  }
+
+  #relationsOf(local: number, mailbox: number): Int32Array {
+    const { renaming } = this
+    const inLocal = renaming.localSupport(local)
+    const inMailbox = renaming.mailboxSupport(mailbox)
+    if (inLocal.length + inMailbox.length === 0) return this.#noRelations
+    const relations = new Int32Array(this.#count)
+    for (const other of inLocal) relations[other] = 1 + renaming.erasedLocal(local, other)
+    for (const other of inMailbox) {
+      relations[other] = 1 + this.#pairs.of(relations[other], -2 - renaming.erasedMailbox(mailbox, other))
+    }
+    return relations
+  }
+
+  /** Adds the links that a partition cuts to the relations between nodes. */
+  #cut(links: readonly (readonly [from: number, to: number])[]): void {
+    for (let node = 0; node < this.#count; node++) {
+      const own = this.#own[node]
+      this.#own[node] = { ...own, relations: own.relations.slice() }
+    }
+    for (const [from, to] of links) {
+      const { relations } = this.#own[from]
+      relations[to] = 1 + this.#pairs.of(relations[to], -1)
+    }
+  }
+
+  /** Refines the colours by the colours of the other nodes, until they distinguish no more nodes. */
+  #refine(colours: Int32Array): Int32Array {
+    const count = this.#count
+    let classes = new Set(colours).size
+    let now = colours
+    for (;;) {
+      if (classes === count) return now
+      const next = new Int32Array(count)
+      for (let node = 0; node < count; node++) next[node] = this.#refined(now, node)
+      const refined = new Set(next).size
+      if (refined === classes) return now
+      classes = refined
+      now = next
+    }
+  }
+
+  #refined(colours: Int32Array, node: number): number {
+    const count = this.#count
+    const terms = this.#terms
+    let at = 0
+    for (let other = 0; other < count; other++) {
+      if (other === node) continue
+      const there = this.#own[node].relations[other]
+      const back = this.#own[other].relations[node]
+      const both = there === 0 && back === 0 ? 0 : 1 + this.#pairs.of(-1 - there, -1 - back)
+      terms[at++] = this.#pairs.of(colours[other], -1 - both)
+    }
+    terms.sort()
+    let colour = colours[node]
+    for (const term of terms) colour = this.#pairs.of(-1 - colour, term)
+    return colour
+  }
+
+  #descend(colours: Int32Array): void {
+    const open = this.#openClass(colours)
+    if (open === undefined) {
+      this.#leaf(colours)
+      return
+    }
+    const tried: number[] = []
+    for (const node of open) {
+      if (tried.some((other) => this.#isAutomorphism(other, node))) continue
+      tried.push(node)
+      const individual = colours.slice()
+      individual[node] = this.#pairs.of(-1 - colours[node], -1)
+      this.#descend(this.#refine(individual))
+    }
+  }
+
+  /**
+   * Sorts the nodes by colour.
+   *
+   * @returns the nodes of the smallest colour in which swapping two nodes changes the state; `undefined` if none
+   */
+  #openClass(colours: Int32Array): readonly number[] | undefined {
+    const { classes } = this.nodes
+    const order = this.#order
+    let found: readonly number[] | undefined
+    for (let index = 0; index < classes.length; index++) {
+      const members = classes[index]
+      const start = this.#starts[index]
+      const last = start + members.length
+      this.#sort(members, start, colours)
+      for (let begin = start, end = start; begin < last; begin = end) {
+        const colour = colours[order[begin]]
+        let alike = true
+        for (end = begin + 1; end < last && colours[order[end]] === colour; end++) {
+          alike &&= this.#isAutomorphism(order[end - 1], order[end])
+        }
+        if (!alike && !(found && colours[found[0]] < colour)) found = Array.from(order.subarray(begin, end))
+      }
+    }
+    return found
+  }
+
+  /** Sorts the nodes of a class by colour into `#order`. Nodes of the same colour keep their order. */
+  #sort(members: readonly number[], start: number, colours: Int32Array): void {
+    const order = this.#order
+    for (let i = 0; i < members.length; i++) {
+      const node = members[i]
+      let at = start + i
+      for (; at > start && colours[order[at - 1]] > colours[node]; at--) order[at] = order[at - 1]
+      order[at] = node
+    }
+  }
+
+  /** Does exchanging two nodes of the same colour leave the state unchanged? */
+  #isAutomorphism(a: number, b: number): boolean {
+    const { renaming } = this
+    const locals = this.#locals
+    const mailboxes = this.#mailboxes
+    const to = this.nodes.exchange(a, b)
+    const moved = (1 << a) | (1 << b)
+    // If no other node occurs in `a` and `b`, the same colour means that they are equal except for ids. Otherwise it is
+    // enough to rename `a`, because an exchange is its own inverse.
+    const { known } = this.#own[a]
+    if ((known & ~(1 << a)) !== 0) {
+      if (renaming.local(locals[a], to) !== locals[b] || renaming.mailbox(mailboxes[a], to) !== mailboxes[b])
+        return false
+    }
+    for (let i = 0; i < this.#referring.length; i++) {
+      const node = this.#referring[i]
+      if (node === a || node === b || (this.#own[node].known & moved) === 0) continue
+      if (renaming.local(locals[node], to) !== locals[node]) return false
+      if (renaming.mailbox(mailboxes[node], to) !== mailboxes[node]) return false
+    }
+    for (let observer = 0; observer < this.#observers; observer++) {
+      const state = locals[this.#count + 1 + observer]
+      const { bits } = this.observers.of(observer, state)
+      if ((bits & moved) !== 0 && this.observers.state(observer, state, to) !== state) return false
+    }
+    const surroundings = locals[this.#count]
+    return renaming.surroundings(surroundings, to) === surroundings
+  }
+
+  /**
+   * Renames the state by the sorted order of the nodes. The result replaces the current representative if it is
+   * smaller.
+   */
+  #leaf(colours: Int32Array): void {
+    const to = this.#to
+    const order = this.#order
+    const { classes } = this.nodes
+    let alike = 0
+    for (let index = 0; index < classes.length; index++) {
+      const members = classes[index]
+      const start = this.#starts[index]
+      for (let i = 0; i < members.length; i++) {
+        to[order[start + i]] = members[i]
+        if (i > 0 && colours[order[start + i]] === colours[order[start + i - 1]]) alike |= 1 << members[i]
+      }
+    }
+    if (!this.#found) {
+      this.#found = true
+      this.#choose(alike)
+      this.#imageOfOwn(to, this)
+      return
+    }
+    const other = { configuration: new Int32Array(this.configuration.length), network: new Int32Array(this.#count) }
+    this.#imageOfOwn(to, other)
+    const before = compare(other.configuration, this.configuration) || compare(other.network, this.network)
+    if (before >= 0) return
+    this.#choose(alike)
+    this.configuration.set(other.configuration)
+    this.network.set(other.network)
+  }
+
+  #choose(alike: number): void {
+    this.alike = alike
+    for (let node = 0; node < this.#count; node++) this.permutation[node] = this.#to[node]
+  }
+}
+
+function compare(a: Int32Array, b: Int32Array): number {
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return a[i] - b[i]
+  return 0
+}

@@ -1,0 +1,154 @@
+/**
+ * Symmetry for a search in the core. The core finds representatives by itself, in all threads. The conditions of
+ * {@link Symmetry} are verified when the core asks for something new: a step when its moves are recorded, and a predicate
+ * when it is evaluated. The core skips both only where their results are the same as before.
+ */
+
+import type { ReductionReport } from '../../../common/wire/report.js'
+import { PairMemo } from '../../interning/index.js'
+import type { StatePredicate } from '../../properties/index.js'
+import { type CodedAction, copyOf, type Model, RoleViews, type VectorPair } from '../../semantics/index.js'
+import { hashOf } from '../contentRuns/valueHashes.js'
+import type { Orbits } from '../core/coreJudging.js'
+import type { Renamed } from '../core/coreMemory.js'
+import type { Journal } from '../core/journal.js'
+import type { MoveLists, StepListener } from '../core/moveLists.js'
+import type { Reduction } from '../parts.js'
+import { ReductionRefused } from '../reductions/refusal.js'
+import { pairIn, type StateTest } from '../vectorPairs.js'
+import type { Reads } from './projection.js'
+import { erasedKey } from './renamedValues.js'
+import { Shapes } from './shapes.js'
+import type { Symmetry } from './symmetry.js'
+
+export class CoreSymmetry implements Reduction, Orbits, StepListener {
+  readonly report: ReductionReport
+  readonly finishesLevels = true
+  /** Views for the judge, which also notice what a predicate reads in the other states of an orbit. */
+  readonly views: RoleViews
+  readonly #shapes: Shapes
+  readonly #recordStep: ReturnType<Journal['kind']>
+
+  constructor(
+    readonly symmetry: Symmetry,
+    readonly moves: MoveLists,
+  ) {
+    const { model, properties } = symmetry
+    this.report = { symmetry: symmetry.report }
+    this.#shapes = new Shapes(symmetry, moves)
+    moves.listener = this
+    // Journal uncached comparisons: they rename values, and so may number new ones, which a checkpoint must repeat.
+    const record = moves.journal.kind((words) => properties.compareOne(words[0], pairIn(model, words, 1)))
+    this.#recordStep = moves.journal.kind((words) => {
+      const [kind, a, b] = words
+      properties.compareStep(pairIn(model, words, 3), { kind, a, b }, pairIn(model, words, 3 + moves.components.count))
+    })
+    this.views = new ComparingViews(model, (predicate, state) => {
+      const index = properties.indexOf(predicate)
+      const { additions } = PairMemo
+      const reads = symmetry.verifying(() => properties.compareOne(index, state))
+      if (PairMemo.additions > additions) record([index], state.configuration, state.network)
+      return reads
+    })
+  }
+
+  get bytes(): number {
+    return this.symmetry.bytes
+  }
+
+  /** Unlike the error of a machine, a refusal counts even if its level decides all properties: the level may be wrong. */
+  verifySlice(depth: number): void {
+    const { refusal } = this.symmetry
+    if (refusal instanceof ReductionRefused) refusal.depth = depth
+    if (refusal) throw refusal
+  }
+
+  verifyState({ configuration, network }: VectorPair): void {
+    this.symmetry.verifying(() => this.symmetry.equivariance.verify(configuration, network))
+  }
+
+  verifyStep(before: VectorPair, action: CodedAction, after: VectorPair): boolean {
+    const { kind, a, b } = action
+    const { additions } = PairMemo
+    const isSettled = this.symmetry.verifying(() => this.symmetry.properties.compareStep(before, action, after))
+    if (PairMemo.additions > additions)
+      this.#recordStep([kind, a, b], before.configuration, before.network, after.configuration, after.network)
+    return isSettled
+  }
+
+  represent(state: VectorPair): VectorPair {
+    const { memory, components } = this.moves
+    const found = copyOf(state)
+    memory.core.showRepresentative(components.put(state.configuration, state.network))
+    components.shown(found.configuration, found.network)
+    return found
+  }
+
+  orbitOf(state: VectorPair): StateTest {
+    return this.symmetry.orbitOf(state)
+  }
+
+  restore(): void {
+    this.#shapes.restore()
+  }
+
+  outlineOf(value: unknown): number {
+    const { renaming } = this.symmetry
+    return hashOf(erasedKey(value, (text) => (renaming.numberOf(text) === undefined ? undefined : '#')))[0]
+  }
+
+  isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean {
+    const tests = states.map((state) => this.symmetry.orbitOf(state))
+    return (state) => tests.some((test) => test(state))
+  }
+
+  describe(component: number, value: number): number {
+    return this.symmetry.verifying(() => this.#shapes.describe(component, value))
+  }
+
+  rename(...question: Renamed): number {
+    return this.symmetry.verifying(() => this.#shapes.rename(...question))
+  }
+
+  ownSteps(local: number, surroundings: number): void {
+    this.symmetry.verifying(() => this.symmetry.equivariance.verifyOwn(local, surroundings))
+  }
+
+  delivery(local: number, envelope: number): void {
+    this.symmetry.verifying(() => this.symmetry.equivariance.verifyDelivery(local, envelope))
+  }
+
+  observation(observer: number, state: number, observations: number): void {
+    this.symmetry.verifying(() => this.symmetry.observers.verifyIn(observer, state, observations))
+  }
+}
+
+/**
+ * Views that have each evaluation of a predicate compared with those in the renamed states. What it reads there counts as
+ * read, so a value is remembered for a configuration, an excerpt or a number of messages only if no renaming reads more.
+ */
+class ComparingViews extends RoleViews {
+  #network: Int32Array = new Int32Array(0)
+
+  constructor(
+    model: Model,
+    readonly compare: (predicate: unknown, state: VectorPair) => Reads | undefined,
+  ) {
+    super(model)
+  }
+
+  override of(configuration: Int32Array, network: Int32Array): object {
+    this.#network = network
+    return super.of(configuration, network)
+  }
+
+  override valueOf({ predicate }: StatePredicate, configuration: Int32Array, run: () => boolean): boolean {
+    const value = run()
+    const reads = this.compare(predicate, { configuration, network: this.#network })
+    if (!reads) return value
+    this.networkRead ||= reads.network
+    this.contentsRead ||= reads.contents
+    for (const { role } of reads.facts) this.unread.delete(role)
+    return value
+  }
+}

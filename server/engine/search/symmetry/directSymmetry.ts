@@ -1,0 +1,171 @@
+import type { ReductionReport } from '../../../common/wire/report.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  copyInto,
+  copyOf,
+  isAboutMessage,
+  type Model,
+  type SuccessorSink,
+  type VectorPair,
+} from '../../semantics/index.js'
+import type { DirectExpander } from '../directExpander.js'
+import type { Reduction } from '../parts.js'
+import type { StateTest } from '../vectorPairs.js'
+import type { Renaming } from './renaming.js'
+import type { SymmetricNodes } from './symmetricNodes.js'
+import type { Symmetry } from './symmetry.js'
+
+interface Representative extends VectorPair {
+  /** Bit set of the nodes that can be swapped with the previous node of their class; see `Canonical.alike`. */
+  readonly alike: number
+}
+
+/** Symmetry reduction for a {@link DirectExpander}. */
+export class DirectSymmetry implements Reduction {
+  readonly report: ReductionReport
+  readonly #actions: LikeActions
+  /** May actions be skipped that are renamings of another one? Not with step properties, `within` or `inFlight`. */
+  readonly #skipsLikeActions: boolean
+  readonly #before: VectorPair
+
+  constructor(
+    readonly expander: DirectExpander,
+    readonly symmetry: Symmetry,
+  ) {
+    const { model, judge, limits, successors } = expander.search
+    this.report = { symmetry: symmetry.report }
+    this.#actions = new LikeActions(model, symmetry.nodes, symmetry.renaming)
+    this.#skipsLikeActions = !judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
+    this.#before = copyOf(successors)
+  }
+
+  get bytes(): number {
+    return this.symmetry.bytes
+  }
+
+  represent({ configuration, network }: VectorPair): Representative {
+    const { canonical } = this.symmetry
+    canonical.of(configuration, network)
+    return canonical
+  }
+
+  orbitOf(state: VectorPair): StateTest {
+    return this.symmetry.orbitOf(state)
+  }
+
+  verifyState({ configuration, network }: VectorPair): void {
+    this.symmetry.equivariance.verify(configuration, network)
+  }
+
+  verifyStep(before: VectorPair, action: CodedAction, after: VectorPair): boolean {
+    return this.symmetry.properties.compareStep(before, action, after)
+  }
+
+  noteBound(state: VectorPair, configuration: number): void {
+    const { search, store } = this.expander
+    // Compare initial states, which arrive as `search.successors`, and representatives that are not stored yet.
+    if (state === search.successors || !store.hasSelected()) this.symmetry.properties.compare(configuration, state)
+  }
+
+  forgetConfigurations(): void {
+    this.symmetry.properties.forgetConfigurations()
+  }
+
+  expand(_state: number, sink: SuccessorSink): boolean {
+    const { search } = this.expander
+    const actions = this.#actions
+    const before = this.#before
+    copyInto(before, search.successors)
+    actions.of(this.#skipsLikeActions ? this.represent(before).alike : 0)
+    const successor: SuccessorSink['successor'] = (kind, a, b, step) => {
+      if (step?.observations) this.symmetry.observers.verify(before.configuration, step.observations)
+      if (actions.others === 0) return sink.successor(kind, a, b, step)
+      // Skipped actions count as generated, too.
+      const isSkipped = actions.isRepeated(kind, a)
+      search.generated += actions.likeOf(kind, a) + Number(isSkipped)
+      return isSkipped || sink.successor(kind, a, b, step)
+    }
+    search.successors.expand({ successor }, actions.others)
+    return true
+  }
+}
+
+/**
+ * Finds actions that lead to the same orbit as another action of the same state. If nodes can be exchanged without
+ * changing the state, an action of one is a renamed action of the other. So the actions of the first of these nodes are
+ * enough. In the same way, of the messages to a node that differ only in the ids of such nodes, the message with the
+ * first of them is enough.
+ */
+class LikeActions {
+  /** Nodes whose actions are not needed, as bits: each can be exchanged with an earlier node. */
+  others = 0
+  /** Size of each group of interchangeable nodes, indexed by its first node. */
+  readonly #sizes: number[]
+  /** For each node, the first node of its group of interchangeable nodes; possibly the node itself. */
+  readonly #first: number[]
+  /** Second node of each group of interchangeable nodes, indexed by its first; -1 if there is none. */
+  readonly #second: number[]
+
+  constructor(
+    readonly model: Model,
+    readonly nodes: SymmetricNodes,
+    readonly renaming: Renaming,
+  ) {
+    this.#first = model.nodes.map((_, node) => node)
+    this.#second = model.nodes.map(() => -1)
+    this.#sizes = model.nodes.map(() => 1)
+  }
+
+  /** Prepares for the actions of the next state. @param alike `Canonical.alike` of that state */
+  of(alike: number): void {
+    this.others = alike
+    for (const members of this.nodes.classes) {
+      for (let i = 0; i < members.length; i++) {
+        const node = members[i]
+        if ((alike & (1 << node)) === 0) {
+          this.#first[node] = node
+          this.#second[node] = -1
+          this.#sizes[node] = 1
+          continue
+        }
+        const first = this.#first[members[i - 1]]
+        this.#first[node] = first
+        if (this.#sizes[first]++ === 1) this.#second[first] = node
+      }
+    }
+  }
+
+  /**
+   * Number of actions of {@link others} that an action stands for, because they differ from it only in names.
+   *
+   * @param a see `SuccessorSink`
+   */
+  likeOf(kind: number, a: number): number {
+    if (kind === ActionKind.byzantine) return 0
+    const actor = actorOf(this.model, kind, a)
+    return actor < 0 ? 0 : this.#sizes[actor] - 1
+  }
+
+  /**
+   * Does the action concern a message that differs from another one to the same node only in names?
+   *
+   * @param a see `SuccessorSink`
+   */
+  isRepeated(kind: number, a: number): boolean {
+    if (!isAboutMessage(kind)) return false
+    const { to } = this.model.envelopes.all[a]
+    let only = -1
+    const support = this.renaming.envelopeSupport(a)
+    for (let i = 0; i < support.length; i++) {
+      const node = support[i]
+      if (node === to) continue
+      if (only >= 0) return false
+      only = node
+    }
+    if (only < 0) return false
+    const first = this.#first[only]
+    return only !== (first === to ? this.#second[to] : first)
+  }
+}

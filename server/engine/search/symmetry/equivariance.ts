@@ -1,0 +1,260 @@
+/**
+ * Verifies that machines treat ids as mere names: if a local state and a message are renamed, the step must give the
+ * renamed result. This is verified for every local step that a search meets, and for all renamings of it.
+ *
+ * Not every renaming has to be computed. Let x be a local state and a message, f(x) the result of the step, and P the
+ * group of the permutations that leave x unchanged. It is enough to verify that each p in P leaves f(x) unchanged, too,
+ * and that f(c x) = c f(x) for one member c of each coset of P. Every other renaming is a product cp, and
+ * `f(cp x) = f(c x) = c f(x) = cp f(x)`.
+ *
+ * A search without symmetry would compute the same renamed steps. Here mostly only the author's functions run
+ * (`codePath.ts`). XState runs as a whole if these functions alone do not determine the result.
+ */
+
+import { eventText } from '../../../common/wire/text/values.js'
+import { inAnyOrder } from '../../confinement/index.js'
+import { PairMemo } from '../../interning/index.js'
+import {
+  type CodePath,
+  doesAsExpected,
+  emptyMailbox,
+  isPlain,
+  leadsAsExpected,
+  type Model,
+  type Outcome,
+  recordCodePath,
+  Step,
+  slot,
+} from '../../semantics/index.js'
+import { ReductionRefused } from '../reductions/refusal.js'
+import { ComparedSteps, inOrder } from './comparedSteps.js'
+import type { RenamedObservers } from './renamedObservers.js'
+import type { Renaming } from './renaming.js'
+import { arrange, moved, type Permutation, type SymmetricNodes, setsOf } from './symmetricNodes.js'
+
+export class Equivariance {
+  /**
+   * Local states whose timers, crashes and restarts are compared: in states in which time does not pass, and in those
+   * in which it does.
+   */
+  readonly #locals: readonly [untimed: boolean[], timed: boolean[]] = [[], []]
+  /** Local states whose steps on inputs have been compared with their renamings. */
+  readonly #given: boolean[] = []
+  /** Pairs of a local state and a message or input whose step has been compared with its renamings. */
+  readonly #occasions = new PairMemo()
+  readonly #compared: ComparedSteps
+  /** Pairs of a local state and a mailbox whose deliveries have been compared with their renamings. */
+  readonly #mailboxes = new PairMemo()
+
+  constructor(
+    readonly model: Model,
+    readonly nodes: SymmetricNodes,
+    readonly renaming: Renaming,
+    readonly observers: RenamedObservers,
+  ) {
+    this.#compared = new ComparedSteps(model, nodes, renaming, observers)
+    this.#verifyLies()
+  }
+
+  /**
+   * Compares all steps that are possible in a state with their renamings.
+   *
+   * @throws ReductionRefused if a machine orders ids or computes with them
+   */
+  verify(configuration: Int32Array, network: Int32Array): void {
+    const { localStates, mailboxes } = this.model
+    for (let node = 0; node < network.length; node++) {
+      const local = configuration[node]
+      this.verifyOwn(local, configuration[network.length])
+      const mailbox = network[node]
+      if (mailbox === emptyMailbox || !localStates.all[local].isReachable || this.#mailboxes.get(local, mailbox) >= 0)
+        continue
+      this.#mailboxes.add(local, mailbox, 0)
+      for (let position = 0; position < mailboxes.count(mailbox); position++) {
+        this.verifyDelivery(local, mailboxes.at(mailbox, position))
+      }
+    }
+  }
+
+  /**
+   * Compares what a node does by itself in a local state with all renamings.
+   *
+   * @param surroundings they say whether time passes. Default: it does not
+   * @throws ReductionRefused as {@link verify}
+   */
+  verifyOwn(local: number, surroundings?: number): void {
+    const { clock, surroundings: all } = this.model
+    const isTimed = clock !== undefined && surroundings !== undefined && all.at(surroundings, slot.stabilise) === 0
+    const verified = this.#locals[isTimed ? 1 : 0]
+    if (!verified[local]) this.#verifyLocal(local, verified, isTimed)
+    if (!this.#given[local]) this.#verifyInputs(local)
+  }
+
+  /** Compares what a node does with a message with all renamings. @throws ReductionRefused as {@link verify} */
+  verifyDelivery(local: number, envelope: number): void {
+    const { localStates, envelopes } = this.model
+    if (localStates.all[local].isReachable) this.#verifyDelivery(local, envelopes.all[envelope].content)
+  }
+
+  /** @throws ReductionRefused if a renamed message of a byzantine node is not among those that it may send */
+  #verifyLies(): void {
+    const { lies, nodes, envelopes } = this.model
+    const all = new Set(lies.map(({ envelope }) => envelope))
+    for (const { envelope, node } of lies) {
+      for (const to of this.nodes.generators) {
+        if (all.has(this.renaming.envelope(envelope, to))) continue
+        const [a, b] = moved(to).map((index) => nodes[index].id)
+        throw new ReductionRefused(
+          'symmetry',
+          `${nodes[node].id} is byzantine and may send ${eventText(envelopes.all[envelope].sent)}, but with ${a} and ${b} ` +
+            'exchanged that is not among `faults.byzantine.messages`. Allow this message for every node of the role.',
+        )
+      }
+    }
+  }
+
+  #verifyLocal(first: number, verified: boolean[], isTimed: boolean): void {
+    const open = [first]
+    verified[first] = true
+    const { timers, up } = this.model.localStates.all[first]
+    // A running node with no timers that cannot crash or leave has no steps to compare, nor do its renamings.
+    const { faults, membership } = this.model.protocol
+    if (up && timers.length === 0 && !faults.crash?.max && !membership) return
+    for (let local = open.pop(); local !== undefined; local = open.pop()) {
+      for (const to of this.nodes.fewest) {
+        const other = this.renaming.local(local, to)
+        this.#compared.compareOwn(local, to, isTimed)
+        if (verified[other]) continue
+        verified[other] = true
+        open.push(other)
+      }
+    }
+  }
+
+  /**
+   * Compares the inputs of a local state. Its renamings accept the same inputs, because that depends only on the type
+   * of the input.
+   */
+  #verifyInputs(local: number): void {
+    this.#given[local] = true
+    const { inputs, nodes, localStates } = this.model
+    const { role } = nodes[localStates.all[local].node]
+    for (let input = 0; input < inputs.length; input++) {
+      if (inputs[input].role !== role || !localStates.accepts(local, inputs[input].event)) continue
+      if (this.#occasions.get(local, -1 - input) >= 0) continue
+      this.#verifyOrbit(local, -1 - input, this.#inputOf(local, input))
+    }
+  }
+
+  #verifyDelivery(local: number, envelope: number): void {
+    const { localStates, envelopes } = this.model
+    if (this.#occasions.get(local, envelope) >= 0) return
+    // If a local state ignores a message, its renamings ignore the renamed message, unless the type of the message is
+    // an id.
+    if (
+      localStates.ignores(local, envelope) &&
+      this.renaming.numberOf(envelopes.all[envelope].event.type) === undefined
+    )
+      return
+    // The step is computed once more by `#verifyOrbit`, because the identity is one of the renamings.
+    const step = localStates.runs.once(() => localStates.onMessage(local, envelope))
+    this.#verifyOrbit(local, envelope, step)
+  }
+
+  /**
+   * Compares a step with all its renamings.
+   *
+   * @param cause number of the envelope, or -1 minus the number of the input
+   */
+  #verifyOrbit(local: number, cause: number, step: Outcome | Step): void {
+    const { next, observations, handled, silent } = step
+    const { renaming, nodes, model } = this
+    const sent = inOrder(model, Int32Array.from(step.sent))
+    // A step that makes choices has no single outcome to expect, so it is always compared in full.
+    const outcome = step instanceof Step && step.outcomes ? undefined : { next, sent, observations, handled, silent }
+    const cells = renaming.locals.cells(local)
+    const ofCause =
+      cause < 0 ? renaming.inputs.named[-1 - cause].map((node) => 1 << node) : renaming.envelopes.cells(cause)
+    const sets = setsOf(nodes, [cells, ofCause])
+    for (const set of sets.flat()) {
+      for (let i = 1; i < set.length; i++) {
+        const to = nodes.exchange(set[i - 1], set[i])
+        if (!outcome || !isSameOutcome(this.#renamed(outcome, to), outcome)) this.#compared.compare(local, cause, to)
+      }
+    }
+    const codePath = outcome && this.#codePathOf(local, cause, outcome)
+    let repeated = !outcome
+    arrange(nodes, sets, (to) => {
+      const at = renaming.local(local, to)
+      const by = renaming.cause(cause, to)
+      const { event } = cause < 0 ? model.inputs[-1 - by] : model.envelopes.all[by]
+      const expected = outcome && this.#renamed(outcome, to)
+      const asExpected =
+        expected &&
+        inAnyOrder(
+          () =>
+            (codePath !== undefined && leadsAsExpected(model, at, event, codePath, expected)) ||
+            doesAsExpected(model, at, event, expected),
+        )
+      if (!asExpected) {
+        if (!repeated) this.#repeat(local, cause)
+        repeated = true
+        this.#compared.compare(local, cause, to)
+      }
+      if (this.#occasions.get(at, by) < 0) this.#occasions.add(at, by, 0)
+    })
+  }
+
+  /** Repeats a step. @throws NondeterminismError if the result differs from the first one */
+  #repeat(local: number, cause: number): void {
+    const { localStates } = this.model
+    if (cause >= 0) localStates.repeat(local, { envelope: cause }, localStates.onMessage(local, cause))
+    else {
+      const taken = localStates.onInputs(local).find(({ input }) => input === -1 - cause)
+      if (taken) localStates.repeat(local, { input: taken.input }, taken.step)
+    }
+  }
+
+  /** The guards and actions that a step runs; `undefined` if they alone do not determine its result. */
+  #codePathOf(local: number, cause: number, { next }: Outcome): CodePath | undefined {
+    const { model } = this
+    if (!isPlain(model, local) || !isPlain(model, next)) return undefined
+    const { node, snapshot } = model.localStates.all[local]
+    const { event } = cause < 0 ? model.inputs[-1 - cause] : model.envelopes.all[cause]
+    // XState selects transitions by the type of an event. If the type is an id, a renamed event can take another
+    // transition.
+    if (cause >= 0 && this.renaming.numberOf(event.type) !== undefined) return undefined
+    return snapshot && recordCodePath(model.nodes[node].stepper, snapshot, event)
+  }
+
+  /** Renames the outcome of a step. */
+  #renamed({ next, sent, observations, handled, silent }: Outcome, to: Permutation): Outcome {
+    return {
+      next: this.renaming.local(next, to),
+      sent: sent.length === 0 ? sent : this.#renamedList(sent, to),
+      observations: this.observers.observations(observations, to),
+      handled,
+      silent,
+    }
+  }
+
+  #renamedList(sent: Outcome['sent'], to: Permutation): Outcome['sent'] {
+    const renamed = new Int32Array(sent.length)
+    for (let i = 0; i < renamed.length; i++) renamed[i] = this.renaming.envelope(sent[i], to)
+    return inOrder(this.model, renamed)
+  }
+
+  /** Outcome of an input. If the node refuses the input, nothing changes. */
+  #inputOf(local: number, input: number): Outcome {
+    const { localStates } = this.model
+    const taken = localStates.runs.once(() => localStates.onInputs(local)).find((entry) => entry.input === input)
+    return taken?.step ?? { next: local, sent: [], observations: 0, handled: false, silent: true }
+  }
+}
+
+/** Are the outcomes of a step equal before and after a renaming? */
+const isSameOutcome = (a: Outcome, b: Outcome): boolean =>
+  a.next === b.next &&
+  a.observations === b.observations &&
+  a.sent.length === b.sent.length &&
+  Array.prototype.every.call(a.sent, (envelope, index) => envelope === b.sent[index])

@@ -1,0 +1,119 @@
+/**
+ * Projection of states onto what a predicate reads. A predicate that reads nothing else has one value in all states with
+ * the same projection. If two states have the same projection, so have their renamings.
+ */
+import type { Action } from '../../../../protocols/model/index.js'
+import { sumOf } from '../../../common/wire/collections.js'
+import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } from '../../semantics/index.js'
+import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
+
+/** Arguments of a predicate: one state, or for a step property two states and the action between them. */
+export interface Subject {
+  readonly states: readonly VectorPair[]
+  readonly action?: Action
+}
+
+/** What evaluations of a predicate have read. */
+export interface Reads {
+  readonly facts: ReadonlySet<RoleFact>
+  /** Were the messages in flight read, if only to count them? `contents` is set if they were inspected, too. */
+  readonly network: boolean
+  readonly contents: boolean
+  readonly action: boolean
+}
+
+export class Projection {
+  readonly #keys = new NumberedPairs()
+  readonly #texts = new NumberedTexts()
+  /** For each local state, an id for the values of the facts that are read in it. */
+  readonly #signatures: (number | undefined)[] = []
+  /** Nodes of which a fact is read, and those whose context is. */
+  readonly #nodes: readonly number[]
+  readonly #withContext: readonly number[]
+
+  /** @param views plain views, which do not record reads */
+  constructor(
+    readonly reads: Reads,
+    readonly views: Views,
+  ) {
+    const nodesWith = (facts: readonly RoleFact[]) =>
+      views.model.nodes.flatMap(({ role }, node) => (facts.some((fact) => fact.role === role) ? [node] : []))
+    const facts = [...reads.facts]
+    this.#nodes = nodesWith(facts)
+    this.#withContext = nodesWith(facts.filter(({ fact }) => fact === contextIdentity))
+  }
+
+  get bytes(): number {
+    return this.#keys.bytes
+  }
+
+  /** Does the projection keep all that was read? */
+  covers({ facts, network, contents, action }: Reads): boolean {
+    const { reads } = this
+    if ((network && !reads.network) || (contents && !reads.contents) || (action && !reads.action)) return false
+    for (const fact of facts) if (!reads.facts.has(fact)) return false
+    return true
+  }
+
+  /** Projection that keeps what this one keeps, and more. */
+  with({ facts, network, contents, action }: Reads): Projection {
+    const { reads } = this
+    const joined = {
+      facts: new Set([...reads.facts, ...facts]),
+      network: reads.network || network,
+      contents: reads.contents || contents,
+      action: reads.action || action,
+    }
+    return new Projection(joined, this.views)
+  }
+
+  /** A number that two subjects share if and only if they have the same projection. */
+  keyOf({ states, action }: Subject): number {
+    const { reads } = this
+    const { localStates, mailboxes, surroundings, nodes, values } = this.views.model
+    let key = -1
+    const add = (value: number) => {
+      key = this.#keys.of(key, value)
+    }
+    if (reads.action) add(this.#texts.of(values.of(action).name))
+    const contexts: object[] = []
+    for (const { configuration, network } of states) {
+      add(surroundings.at(configuration[nodes.length], slot.stabilise))
+      for (const node of this.#nodes) add(this.#signatureOf(configuration[node]))
+      for (const node of this.#withContext) {
+        const { context } = localStates.all[configuration[node]]
+        contexts.push(context)
+        add(contexts.indexOf(context))
+      }
+      if (!reads.network) continue
+      if (reads.contents) network.forEach(add)
+      else add(sumOf(network, (mailbox) => mailboxes.count(mailbox)))
+      // Predicates also see the messages that wait to leave a node in the middle of a step.
+      for (const local of configuration.subarray(0, nodes.length)) add(localStates.all[local].isSending ? local : -1)
+    }
+    // A step property can compare the two views of a node with `===`, which cannot be recorded.
+    const [before, after] = states
+    if (after) for (const node of nodes.keys()) add(Number(before.configuration[node] === after.configuration[node]))
+    return key
+  }
+
+  #signatureOf(local: number): number {
+    return (this.#signatures[local] ??= this.#texts.of(this.#textOf(local)))
+  }
+
+  #textOf(local: number): string {
+    const { localStates, nodes, values } = this.views.model
+    const { role } = nodes[localStates.all[local].node]
+    const facts = [...this.reads.facts].filter((fact) => fact.role === role)
+    return JSON.stringify(facts.map((fact) => values.of(dataOf(fact, this.views.node(local))).name))
+  }
+}
+
+/**
+ * The value of a key is in a list, which is empty if the key is missing. Stored checkpoints rely on these lists: the
+ * choice of representatives depends on how many values have been interned before it.
+ */
+function dataOf({ fact }: RoleFact, node: ReturnType<Views['node']>): unknown {
+  if (fact.kind !== 'key') return fact.dataIn(node)
+  return Object.hasOwn(node.context, fact.name) ? [fact.valueIn(node)] : []
+}

@@ -1,0 +1,96 @@
+/**
+ * Renames inputs that name nodes, and their budgets. The inputs of a role and a type are renamed if each has a
+ * counterpart for every renaming, with the same `max` and `when`. Otherwise their ids are constants, which is symmetric
+ * only if machines and properties ignore them.
+ */
+import type { EventObject } from 'xstate'
+import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import type { Model } from '../../semantics/index.js'
+import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
+
+/** The part of `Renaming` that works on plain values. */
+interface Values {
+  value(value: unknown, to: Permutation): unknown
+  nodesIn(value: unknown): number[]
+}
+
+/** A bounded budget of an input whose declaration names nodes. */
+interface NamedBudget {
+  readonly input: number
+  readonly slot: number
+  readonly nodes: readonly number[]
+}
+
+export class RenamedInputs {
+  readonly budgets: readonly NamedBudget[]
+  /** For each input, the symmetric nodes that its event names. */
+  readonly named: readonly (readonly number[])[]
+  /** Inputs that name nodes, by {@link #keyOf}. An input may be declared several times. */
+  readonly #byKey: ReadonlyMap<string, number[]>
+  readonly #isRenamed: readonly boolean[]
+  /** Renamed inputs, by the input and the new names of its nodes. */
+  readonly #images = new Map<string, number>()
+
+  constructor(
+    readonly model: Model,
+    { generators }: SymmetricNodes,
+    readonly values: Values,
+  ) {
+    const { inputs, surroundings } = model
+    this.named = inputs.map(({ event }) => values.nodesIn(event))
+    const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
+    this.#byKey = groupBy(naming, (input) => this.#keyOf(input))
+    const kindOf = (input: number): string => `${inputs[input].role} ${inputs[input].event.type}`
+    const lopsided = new Set(
+      naming.filter((input) => generators.some((to) => this.#counterpart(input, to) === undefined)).map(kindOf),
+    )
+    this.#isRenamed = this.named.map(({ length }, input) => length > 0 && !lopsided.has(kindOf(input)))
+    this.budgets = naming
+      .map((input) => ({ input, slot: inputs[input].budget, nodes: values.nodesIn(inputs[input].declared.event) }))
+      .filter(
+        ({ input, slot, nodes }) =>
+          this.#isRenamed[input] && nodes.length > 0 && surroundings.at(surroundings.initial, slot) > 0,
+      )
+  }
+
+  /** Number of the renamed input. */
+  of(input: number, to: Permutation): number {
+    if (!this.#isRenamed[input]) return input
+    const key = `${input} ${this.named[input].map((node) => to[node])}`
+    return getOrMake(this.#images, key, () => this.#counterpart(input, to) as number)
+  }
+
+  /** Renames the event of an input. @param id the node that gets it */
+  event(id: string, event: EventObject, to: Permutation): EventObject {
+    const { inputs, nodes } = this.model
+    const role = nodes.find((node) => node.id === id)?.role
+    const own = inputs.findIndex((input) => input.role === role && input.event === event)
+    return inputs[this.of(own, to)].event
+  }
+
+  /** Does the input name a node, although it is not renamed with the nodes? */
+  isLopsided(input: number): boolean {
+    return this.named[input].length > 0 && !this.#isRenamed[input]
+  }
+
+  /** The surroundings in which each renamed input has the budget of its original. */
+  surroundings(surroundings: number, to: Permutation): number {
+    if (this.budgets.length === 0) return surroundings
+    const moves = this.budgets.map(({ input, slot }) => [slot, this.model.inputs[this.of(input, to)].budget] as const)
+    return this.model.surroundings.moved(surroundings, moves)
+  }
+
+  #counterpart(input: number, to: Permutation): number | undefined {
+    const equal = this.#byKey.get(this.#keyOf(input)) as number[]
+    return this.#byKey.get(this.#keyOf(input, to))?.[equal.indexOf(input)]
+  }
+
+  /** Text that is equal for equal inputs. @param to renaming that is applied first */
+  #keyOf(input: number, to?: Permutation): string {
+    const { inputs, values } = this.model
+    const { role, event, when, declared } = inputs[input]
+    const events = [event, declared.event]
+    const { name } = values.of(to ? this.values.value(events, to) : events)
+    return JSON.stringify([role, event.type, declared.max, inputs.findIndex((other) => other.when === when), name])
+  }
+}

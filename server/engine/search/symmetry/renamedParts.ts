@@ -1,0 +1,139 @@
+/**
+ * Renames the parts of a state, and remembers the results. There is one instance for each kind of part: local states,
+ * contexts, envelopes, mailboxes.
+ *
+ * The nodes that occur in a part are divided into *cells*: largest sets of nodes that can be exchanged without changing the
+ * part. So the renamed part depends only on the sets to which the cells are renamed, and these sets are the cells of
+ * the renamed part. The first part that is met of all its renamings is their *root*. A renamed part is found by its
+ * root and its cells, without renaming any value. Example: a machine that collects votes in a Set has one root for each
+ * number of votes.
+ */
+import { NumberedPairs } from '../reductions/numbered.js'
+import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
+
+/** Operations on one kind of part of a state, such as local states or mailboxes. Parts are passed by id. */
+export interface PartKind {
+  /** Node to which the part belongs; -1 if there is none. It never counts as interchangeable with another node. */
+  own(part: number): number
+  /** Symmetric nodes that occur in the part, without the node to which it belongs. */
+  others(part: number): readonly number[]
+  /**
+   * Label of a node in the part. Nodes that can be exchanged have the same label, so only nodes with the same label are
+   * compared.
+   */
+  label(part: number, node: number): string | number
+  /** Computes the renamed part. @returns its number */
+  renamed(part: number, to: Permutation): number
+  /** The part's sets of interchangeable nodes, if they are known from a part of another kind; otherwise `undefined`. */
+  cells?(part: number): readonly number[] | undefined
+}
+
+export class RenamedParts {
+  /** For each part (a local state, a mailbox, ...), the first of its renamings that the search met. */
+  readonly #roots: number[] = []
+  /** For each part, its sets of interchangeable nodes (see {@link cells}), in the same order as in its {@link root}. */
+  readonly #cells: (readonly number[] | undefined)[] = []
+  readonly #chains = new NumberedPairs()
+  /** Cache of renamed parts, indexed by the id that `#chains` gives to a part's {@link root} and {@link cells}. */
+  readonly #images: (number | undefined)[] = []
+  readonly #moved: number[] = []
+
+  constructor(
+    readonly kind: PartKind,
+    readonly nodes: SymmetricNodes,
+  ) {}
+
+  get bytes(): number {
+    return this.#chains.bytes + 8 * this.#images.length
+  }
+
+  /** Renames a part. @returns the number of the renamed part */
+  of(part: number, to: Permutation): number {
+    const cells = this.cells(part)
+    const moved = this.#moved
+    let stays = true
+    for (let i = 0; i < cells.length; i++) {
+      moved[i] = renamedBits(cells[i], to)
+      if (moved[i] !== cells[i]) stays = false
+    }
+    if (stays) return part
+    const root = this.#roots[part]
+    // The first cell is 0 for all renamings of a root or for none, so it can be left out of the sequence.
+    const first = cells[0] === 0 ? 1 : 0
+    let chain = this.#chains.of(root, -1 - moved[first])
+    for (let i = first + 1; i < cells.length; i++) chain = this.#chains.of(-1 - chain, moved[i])
+    const known = this.#images[chain]
+    if (known !== undefined) return known
+    const there = moved.slice(0, cells.length)
+    const image = this.kind.renamed(part, to)
+    this.#images[chain] = image
+    if (this.#cells[image] === undefined) {
+      this.#cells[image] = there
+      this.#roots[image] = root
+    }
+    return image
+  }
+
+  /**
+   * The sets of nodes that can be swapped without changing the part, as bit masks. The first holds only the node to
+   * which the part belongs; it is 0 if that node is not symmetric.
+   */
+  cells(part: number): readonly number[] {
+    return this.#cells[part] ?? this.#found(part)
+  }
+
+  /** Root of a part: the first part that was met of all its renamings. */
+  root(part: number): number {
+    this.cells(part)
+    return this.#roots[part]
+  }
+
+  /** Node of the part's {@link root} that corresponds to `node`; -1 if `node` does not occur in the part. */
+  inRoot(part: number, node: number): number {
+    const cells = this.cells(part)
+    for (let i = 1; i < cells.length; i++) {
+      if ((cells[i] & (1 << node)) !== 0) return 31 - Math.clz32(this.cells(this.#roots[part])[i])
+    }
+    return -1
+  }
+
+  #found(part: number): readonly number[] {
+    const { kind, nodes } = this
+    const given = kind.cells?.(part)
+    if (given) return this.#begin(part, given)
+    const own = kind.own(part)
+    const others = kind.others(part)
+    const cells = [own < 0 || nodes.classOf[own] < 0 ? 0 : 1 << own]
+    /** The label of each set of interchangeable nodes, except the first set, which is the owner's. */
+    const labels: (string | undefined)[] = [undefined]
+    for (const node of others) {
+      const label = others.length > 1 ? `${nodes.classOf[node]} ${kind.label(part, node)}` : ''
+      const like = cells.findIndex(
+        (cell, at) => labels[at] === label && kind.renamed(part, nodes.exchange(31 - Math.clz32(cell), node)) === part,
+      )
+      if (like >= 0) cells[like] |= 1 << node
+      else labels[cells.push(1 << node) - 1] = label
+    }
+    return this.#begin(part, cells)
+  }
+
+  #begin(part: number, cells: readonly number[]): readonly number[] {
+    this.#roots[part] = part
+    this.#cells[part] = cells
+    return cells
+  }
+}
+
+/** Renames a set of nodes, given as bits. */
+export function renamedBits(bits: number, to: Permutation): number {
+  let renamed = 0
+  for (let rest = bits; rest !== 0; rest &= rest - 1) renamed |= 1 << to[31 - Math.clz32(rest & -rest)]
+  return renamed
+}
+
+/** Numbers of the nodes in a set that is given as bits, in increasing order. */
+export function nodesOf(bits: number): number[] {
+  const found: number[] = []
+  for (let rest = bits; rest !== 0; rest &= rest - 1) found.push(31 - Math.clz32(rest & -rest))
+  return found
+}

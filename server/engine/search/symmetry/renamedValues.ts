@@ -1,0 +1,79 @@
+/** Functions for ids in plain values. Every string can be an id: a value, an item of a list, or a key. */
+import { type Fields, instanceOf, isOpaque, opaqueName } from '../../../common/wire/text/instances.js'
+import { withFields } from '../../confinement/index.js'
+
+/** Returns a copy of the value in which `rename` has replaced every string. */
+export function renameIds(value: unknown, rename: (text: string) => string): unknown {
+  if (typeof value === 'string') return rename(value)
+  if (typeof value !== 'object' || value === null || isOpaque(value)) return value
+  const instance = instanceOf(value)
+  if (instance) return withFields(value, renameIds(instance.fields, rename) as Fields)
+  if (Array.isArray(value)) return value.map((item) => renameIds(item, rename))
+  if (value instanceof Map) {
+    return new Map([...value].map(([key, item]) => [renameIds(key, rename), renameIds(item, rename)]))
+  }
+  if (value instanceof Set) return new Set([...value].map((item) => renameIds(item, rename)))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [rename(key), renameIds(item, rename)]))
+}
+
+/**
+ * Text of a value with marks in place of ids. Two values have the same text if and only if they are equal, or differ
+ * only in ids with the same mark.
+ *
+ * @param erase returns the mark of an id, and `undefined` for other strings. A mark must not begin like a JSON value.
+ */
+export function erasedKey(value: unknown, erase: (text: string) => string | undefined): string {
+  const text = (string: string) => erase(string) ?? JSON.stringify(string)
+  switch (typeof value) {
+    case 'string':
+      return text(value)
+    case 'bigint':
+      return `${value}n`
+    case 'number':
+      return String(value === 0 ? 0 : value)
+    case 'boolean':
+      return value ? 't' : 'f'
+    case 'undefined':
+      return 'u'
+  }
+  if (value === null) return 'null'
+  const opaque = opaqueName(value)
+  if (opaque !== undefined) return `<${JSON.stringify(opaque)}${numberOf(value)}>`
+  const instance = instanceOf(value as object)
+  if (instance) return `<${numberOf(Object.getPrototypeOf(value))}>${erasedKey(instance.fields, erase)}`
+  if (Array.isArray(value))
+    return `[${Array.from(value, (item, at) => (at in value ? erasedKey(item, erase) : 'hole')).join()}]`
+  if (value instanceof Map) {
+    const entries = [...value].map(([key, item]) => `${erasedKey(key, erase)}:${erasedKey(item, erase)}`)
+    return `M[${entries.sort().join()}]`
+  }
+  if (value instanceof Set) {
+    const items = [...value].map((item) => erasedKey(item, erase))
+    return `S[${items.sort().join()}]`
+  }
+  const entries = Object.entries(value as object).map(([key, item]) => `${text(key)}:${erasedKey(item, erase)}`)
+  return `{${entries.sort().join()}}`
+}
+
+const numbers = new WeakMap<object, number>()
+const symbols: unknown[] = []
+let count = 0
+
+/** Id of an object or symbol that is compared by identity. */
+function numberOf(unique: unknown): number {
+  if (typeof unique === 'symbol') return symbols.includes(unique) ? symbols.indexOf(unique) : symbols.push(unique) - 1
+  if (!numbers.has(unique as object)) numbers.set(unique as object, count++)
+  return numbers.get(unique as object) as number
+}
+
+/** Returns a copy of the value in which lists that contain only ids are sorted, so that their order does not count. */
+export function sortIdLists(value: unknown, isId: (text: string) => boolean): unknown {
+  if (typeof value !== 'object' || value === null || isOpaque(value) || instanceOf(value)) return value
+  if (Array.isArray(value)) {
+    const items = value.map((item) => sortIdLists(item, isId))
+    return items.every((item) => typeof item === 'string' && isId(item)) ? items.sort() : items
+  }
+  if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, sortIdLists(item, isId)]))
+  if (value instanceof Set) return value
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, sortIdLists(item, isId)]))
+}

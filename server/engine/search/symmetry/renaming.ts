@@ -1,0 +1,367 @@
+/**
+ * Renames the parts of a global state. Every string that equals an id is renamed: in contexts, outputs, timers and
+ * messages, as a value and as a key. `renamedParts.ts` remembers the results. `constants.ts` describes the exceptions.
+ */
+
+import type { EventObject } from 'xstate'
+import { getOrMake } from '../../../common/wire/collections.js'
+import { mixPair } from '../../interning/index.js'
+import { beyondContext, type Model, slot, snapshotKey, withoutData } from '../../semantics/index.js'
+import { hashOf } from '../contentRuns/valueHashes.js'
+import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
+import { ReductionRefused } from '../reductions/refusal.js'
+import { envelopesIn } from '../vectorPairs.js'
+import { Constants, type Context } from './constants.js'
+import { RenamedInputs } from './renamedInputs.js'
+import { nodesOf, RenamedParts } from './renamedParts.js'
+import { erasedKey, renameIds } from './renamedValues.js'
+import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
+
+export class Renaming {
+  readonly locals: RenamedParts
+  /**
+   * Contexts of plain local states, which have no timers, no output and no storage besides the context and the
+   * machine's states.
+   */
+  readonly #contexts: RenamedParts
+  readonly #allContexts: { readonly node: number; readonly context: Context }[] = []
+  /** Number of each context in `#allContexts`, by node. */
+  readonly #contextNumbers: readonly Map<object, number>[]
+  /** Number of the context of each local state; -1 if the local state is not plain. */
+  readonly #contextOf: number[] = []
+  readonly envelopes: RenamedParts
+  readonly mailboxes: RenamedParts
+  readonly inputs: RenamedInputs
+  readonly #envelopeSupport: (readonly number[] | undefined)[] = []
+  readonly #erasedKeys = new NumberedPairs()
+  readonly #erasedNumbers: (number | undefined)[] = []
+  readonly #texts = new NumberedTexts()
+  readonly #textHashes: (number | undefined)[] = []
+  /** Hash of each envelope without ids, by the marked node plus 1. */
+  readonly #envelopeHashes: ((number | undefined)[] | undefined)[] = []
+  /** Number of each symmetric node, by id. */
+  readonly #numbers: ReadonlyMap<string, number>
+  readonly #constants: Constants
+  /** Number of each partition, by a key for the links that it cuts. */
+  readonly #partitions: ReadonlyMap<string, number>
+
+  /**
+   * @param initial number of the initial local state of each node
+   * @throws ReductionRefused if the nodes of a role start with different data
+   */
+  constructor(
+    readonly model: Model,
+    readonly nodes: SymmetricNodes,
+    initial: ArrayLike<number>,
+  ) {
+    const symmetric = model.nodes.flatMap(({ id }, node) => (nodes.classOf[node] >= 0 ? [[id, node] as const] : []))
+    this.#numbers = new Map(symmetric)
+    this.inputs = new RenamedInputs(model, nodes, this)
+    this.#constants = new Constants(model, nodes, this, initial)
+    this.#partitions = new Map(model.partitions.map(({ key }, index) => [key, index + 1]))
+    this.#contextNumbers = model.nodes.map(() => new Map())
+    const { all } = model.localStates
+    this.#contexts = new RenamedParts(
+      {
+        own: (part) => this.#allContexts[part].node,
+        others: (part) => this.#nodesInContext(part),
+        label: (part, node) => this.#erased(this.#variableContext(part), this.#allContexts[part].node, node),
+        renamed: (part, to) => this.#renamedContext(part, to),
+      },
+      nodes,
+    )
+    this.locals = new RenamedParts(
+      {
+        own: (local) => all[local].node,
+        others: (local) => this.nodesIn(this.#variable(local)).filter((other) => other !== all[local].node),
+        label: (local, node) => this.#erasedLocal(local, node),
+        renamed: (local, to) => this.#renamedLocal(local, to),
+        cells: (local) => {
+          const context = this.#contextNumber(local)
+          return context < 0 ? undefined : this.#contexts.cells(context)
+        },
+      },
+      nodes,
+    )
+    this.envelopes = new RenamedParts(
+      {
+        own: (envelope) => model.envelopes.all[envelope].to,
+        others: (envelope) => {
+          const { to } = model.envelopes.all[envelope]
+          return this.envelopeSupport(envelope).filter((node) => node !== to)
+        },
+        label: (envelope, node) => String(node === model.envelopes.all[envelope].from),
+        renamed: (envelope, to) => this.#renamedEnvelope(envelope, to),
+      },
+      nodes,
+    )
+    this.mailboxes = new RenamedParts(
+      {
+        own: (mailbox) => this.#receiver(mailbox),
+        others: (mailbox) => {
+          const receiver = this.#receiver(mailbox)
+          const found = envelopesIn(model, mailbox).flatMap((envelope) => this.envelopeSupport(envelope))
+          return sorted(found.filter((node) => node !== receiver))
+        },
+        label: (mailbox, node) => this.mailboxHash(mailbox, node),
+        renamed: (mailbox, to) => model.mailboxes.map(mailbox, (envelope) => this.envelope(envelope, to)),
+      },
+      nodes,
+    )
+  }
+
+  get bytes(): number {
+    const tables = [this.locals, this.#contexts, this.envelopes, this.mailboxes, this.#erasedKeys]
+    return tables.reduce((sum, { bytes }) => sum + bytes, 8 * this.#erasedNumbers.length)
+  }
+
+  /** Returns a copy of the value with renamed ids. */
+  value(value: unknown, to: Permutation): unknown {
+    return renameIds(value, (text) => {
+      const node = this.#numbers.get(text)
+      return node === undefined ? text : this.model.nodes[to[node]].id
+    })
+  }
+
+  /** Number of the symmetric node with an id; `undefined` if there is none. */
+  numberOf(text: string): number | undefined {
+    return this.#numbers.get(text)
+  }
+
+  /** Symmetric nodes whose ids occur in a value. */
+  nodesIn(value: unknown): number[] {
+    const found: number[] = []
+    renameIds(value, (text) => {
+      const node = this.#numbers.get(text)
+      if (node !== undefined) found.push(node)
+      return text
+    })
+    return sorted(found)
+  }
+
+  local(local: number, to: Permutation): number {
+    return this.locals.of(local, to)
+  }
+
+  /** Renames the cause of a step: the number of an envelope, or -1 minus the number of an input. */
+  cause(cause: number, to: Permutation): number {
+    return cause < 0 ? -1 - this.inputs.of(-1 - cause, to) : this.envelope(cause, to)
+  }
+
+  envelope(envelope: number, to: Permutation): number {
+    return this.envelopes.of(envelope, to)
+  }
+
+  mailbox(mailbox: number, to: Permutation): number {
+    return mailbox === 0 ? 0 : this.mailboxes.of(mailbox, to)
+  }
+
+  /** Renames the surroundings: the budgets of inputs that name nodes, and the links of a partition. */
+  surroundings(original: number, to: Permutation): number {
+    const surroundings = this.inputs.surroundings(original, to)
+    const { partitions, surroundings: all, nodes } = this.model
+    const inForce = all.at(surroundings, slot.partition)
+    if (inForce === 0) return surroundings
+    const key = new Uint8Array(nodes.length * nodes.length)
+    for (const [a, b] of partitions[inForce - 1].links) key[to[a] * nodes.length + to[b]] = 1
+    const renamed = this.#partitions.get(key.join(''))
+    if (renamed === undefined) {
+      throw new ReductionRefused('symmetry', 'the partitions that may happen are not the same for all nodes of a role.')
+    }
+    return all.part(surroundings, renamed)
+  }
+
+  /** Symmetric nodes that occur in a local state, without the node to which it belongs. */
+  localSupport(local: number): readonly number[] {
+    return nodesOf(othersOf(this.locals.cells(local)))
+  }
+
+  /**
+   * Symmetric nodes that occur in a local state or a mailbox, as bits. The receiver counts if the mailbox has messages.
+   */
+  knownIn(local: number, mailbox: number): number {
+    const inLocal = othersOf(this.locals.cells(local))
+    return mailbox === 0 ? inLocal : this.mailboxes.cells(mailbox).reduce((bits, cell) => bits | cell, inLocal)
+  }
+
+  /** Symmetric nodes that occur in an envelope, including its sender and its receiver. */
+  envelopeSupport(envelope: number): readonly number[] {
+    const { from, to, sent } = this.model.envelopes.all[envelope]
+    this.#envelopeSupport[envelope] ??= sorted([
+      ...[from, to].filter((node) => this.nodes.classOf[node] >= 0),
+      ...this.nodesIn(sent),
+    ])
+    return this.#envelopeSupport[envelope]
+  }
+
+  /** Symmetric nodes that occur in a mailbox, without its receiver. */
+  mailboxSupport(mailbox: number): readonly number[] {
+    return mailbox === 0 ? [] : nodesOf(othersOf(this.mailboxes.cells(mailbox)))
+  }
+
+  /** Id of a local state with node ids erased. @param marked node whose id becomes a special mark; -1 for none */
+  erasedLocal(local: number, marked: number): number {
+    return this.#erasedNumber(this.locals, local, marked)
+  }
+
+  /** Does the same as {@link erasedLocal} for a mailbox. */
+  erasedMailbox(mailbox: number, marked: number): number {
+    return mailbox === 0 ? 0 : this.#erasedNumber(this.mailboxes, mailbox, marked)
+  }
+
+  #erasedNumber(parts: RenamedParts, part: number, marked: number): number {
+    const [root, isLocal] = [parts.root(part), parts === this.locals]
+    const node = marked < 0 ? -1 : parts.inRoot(part, marked)
+    const key = this.#erasedKeys.of(isLocal ? root : -1 - root, node)
+    this.#erasedNumbers[key] ??= this.#texts.of(
+      isLocal ? this.#erasedLocal(root, node) : this.#erasedMailbox(root, node),
+    )
+    return this.#erasedNumbers[key]
+  }
+
+  /** Hash of the text behind {@link erasedLocal}, independent of the order in which the search numbers values. */
+  localHash(local: number, marked: number): number {
+    const text = this.erasedLocal(local, marked)
+    return (this.#textHashes[text] ??= hashOf(this.#texts.at(text))[0])
+  }
+
+  /** Like {@link localHash}, for a mailbox. Sums cached hashes of its messages, because mailboxes are numerous. */
+  mailboxHash(mailbox: number, marked: number): number {
+    const { mailboxes, envelopes, nodes } = this.model
+    let [sum, sender, place] = [0, -1, 0]
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      const envelope = mailboxes.at(mailbox, position)
+      const { from } = envelopes.all[envelope]
+      place = from === sender && mailboxes.discipline === 'fifo' ? place + 1 : 0
+      sender = from
+      const hashes = (this.#envelopeHashes[envelope] ??= new Array(nodes.length + 1))
+      hashes[marked + 1] ??= hashOf(this.#erasedEnvelope(envelope, marked))[0]
+      sum = (sum + mixPair(hashes[marked + 1]!, place)) | 0
+    }
+    return sum
+  }
+
+  #renamedLocal(local: number, to: Permutation): number {
+    const { localStates, values } = this.model
+    const { node } = localStates.all[local]
+    const number = this.#contextNumber(local)
+    if (number < 0) {
+      return localStates.renamed(local, to[node], {
+        context: (context) => this.#contextOfNode(context as Context, node, to),
+        value: (value) => this.value(value, to),
+      })
+    }
+    const { context } = this.#allContexts[this.#contexts.of(number, to)]
+    return localStates.table.withContext(local, to[node], values.of(context))
+  }
+
+  /** Number of the context of a local state; -1 if the local state is not plain. */
+  #contextNumber(local: number): number {
+    const known = this.#contextOf[local]
+    if (known !== undefined) return known
+    const { node, context, snapshot, timers, survivors } = this.model.localStates.all[local]
+    const isMore = !snapshot || timers.length > 0 || survivors !== undefined || beyondContext(snapshot) !== undefined
+    this.#constants.verify(node, context as Context)
+    const number = isMore ? -1 : this.#numberOfContext(node, context as Context)
+    this.#contextOf[local] = number
+    return number
+  }
+
+  /** @param context in canonical form */
+  #numberOfContext(node: number, context: Context): number {
+    const numbers = this.#contextNumbers[node]
+    return getOrMake(numbers, context, () => this.#allContexts.push({ node, context }) - 1)
+  }
+
+  #renamedContext(number: number, to: Permutation): number {
+    const { node, context } = this.#allContexts[number]
+    const renamed = this.model.values.of(this.#contextOfNode(context, node, to)).value
+    return this.#numberOfContext(to[node], renamed as Context)
+  }
+
+  #contextOfNode(context: Context, node: number, to: Permutation): object {
+    const renamed: Record<string, unknown> = {}
+    for (const key of Object.keys(context)) {
+      const [name, value] = this.#constants.has(node, key)
+        ? [key, this.#constants.of(to[node], key)]
+        : [this.value(key, to) as string, this.value(context[key], to)]
+      // An assignment to a key such as "__proto__" would not create a property.
+      if (name in renamed) Object.defineProperty(renamed, name, { value, enumerable: true })
+      else renamed[name] = value
+    }
+    return renamed
+  }
+
+  #renamedEnvelope(envelope: number, to: Permutation): number {
+    const { envelopes } = this.model
+    const content = envelopes.all[envelope]
+    const sent = this.value(content.sent, to) as EventObject
+    return envelopes.timedLike(envelopes.intern(to[content.from], to[content.to], sent), content)
+  }
+
+  #nodesInContext(number: number): readonly number[] {
+    const { node } = this.#allContexts[number]
+    return this.nodesIn(this.#variableContext(number)).filter((other) => other !== node)
+  }
+
+  #variableContext(number: number): object {
+    const { node, context } = this.#allContexts[number]
+    return this.#constants.without(node, context)
+  }
+
+  #receiver(mailbox: number): number {
+    return this.model.envelopes.all[this.model.mailboxes.at(mailbox, 0)].to
+  }
+
+  /** Parts of a local state that can contain ids, without the constants. */
+  #variable(local: number): unknown {
+    const { node, context, timers, snapshot, survivors } = this.model.localStates.all[local]
+    const own = (of: object) => this.#constants.without(node, of)
+    const pending = timers.map(({ id, event, to, left }) => [id, event, to, left])
+    const surviving = survivors?.map(({ value }) => own(value as object))
+    return [own(context), unordered(pending), beyondContext(snapshot), surviving && unordered(surviving)]
+  }
+
+  #erasedLocal(local: number, marked: number): string {
+    const { node, snapshot, isAbsent } = this.model.localStates.all[local]
+    const chart = snapshot
+      ? snapshotKey({ ...withoutData(snapshot), context: {} }, this.model.values).key
+      : isAbsent
+        ? 'absent'
+        : ''
+    const whose = this.nodes.classOf[node] < 0 ? this.model.nodes[node].id : this.model.nodes[node].role
+    return `${whose}|${chart}|${this.#erased(this.#variable(local), node, marked)}`
+  }
+
+  #erasedMailbox(mailbox: number, marked: number): string {
+    const { envelopes, mailboxes } = this.model
+    // In other networks than fifo, each message is a queue of its own.
+    const queues: string[] = []
+    for (const [position, envelope] of envelopesIn(this.model, mailbox).entries()) {
+      const queue = mailboxes.discipline === 'fifo' ? envelopes.all[envelope].from : position
+      queues[queue] = `${queues[queue] ?? ''}>${this.#erasedEnvelope(envelope, marked)}`
+    }
+    return `@${queues.flat().sort().join()}`
+  }
+
+  #erasedEnvelope(envelope: number, marked: number): string {
+    const { from, to, sent, left, arrived } = this.model.envelopes.all[envelope]
+    return this.#erased([this.model.nodes[from].id, sent, left, arrived], to, marked)
+  }
+
+  #erased(value: unknown, own: number, marked: number): string {
+    return erasedKey(value, (text) => {
+      const node = this.#numbers.get(text)
+      if (node === undefined) return undefined
+      return node === own ? '@' : node === marked ? '*' : `#${this.nodes.classOf[node]}`
+    })
+  }
+}
+
+/** Union of all node sets but the first, which holds the node that owns the local state or mailbox. */
+const othersOf = (cells: readonly number[]): number => cells.reduce((bits, cell, index) => (index ? bits | cell : 0), 0)
+
+/** Converts a list whose order does not count into a Set, because comparisons ignore the order of a Set. */
+const unordered = (values: readonly unknown[]): unknown => (values.length > 1 ? new Set(values) : values)
+
+const sorted = (nodes: readonly number[]): number[] => [...new Set(nodes)].sort((a, b) => a - b)

@@ -1,0 +1,208 @@
+/** Describes and renames the values of components for the core; see core/assembly/symmetry/shapes.ts. */
+
+import { mixPair } from '../../interning/index.js'
+import { emptyMailbox, slot } from '../../semantics/index.js'
+import { hashOf, ValueHashes } from '../contentRuns/valueHashes.js'
+import { field, type Renamed } from '../core/coreMemory.js'
+import { type Journal, OtherSteps } from '../core/journal.js'
+import type { MoveLists } from '../core/moveLists.js'
+import { NumberedPairs } from '../reductions/numbered.js'
+import { type PartKind, RenamedParts } from './renamedParts.js'
+import { erasedKey } from './renamedValues.js'
+import type { Permutation } from './symmetricNodes.js'
+import type { Symmetry } from './symmetry.js'
+
+export class Shapes {
+  /** The symmetric nodes, by the core's number. */
+  readonly #nodes: readonly number[]
+  readonly #parts: readonly ValueParts[]
+  readonly #hashes: ValueHashes
+  readonly #families = new NumberedPairs()
+  /** Addresses of the core's hash tables that cache the descriptions and the renamings of values. */
+  readonly #shapes: number
+  readonly #images: number
+  /** The words that tell the core which nodes are interchangeable. */
+  readonly #setup: number[]
+  readonly #record: Record<'shape' | 'image', ReturnType<Journal['kind']>>
+
+  constructor(
+    readonly symmetry: Symmetry,
+    readonly moves: MoveLists,
+  ) {
+    const { memory, components } = moves
+    const { classes } = symmetry.nodes
+    const nodes = classes.flat()
+    this.#nodes = nodes
+    this.#parts = valuePartsOf(symmetry)
+    this.#hashes = new ValueHashes(symmetry.model)
+    this.#shapes = memory.memo()
+    this.#images = memory.memo()
+    const firsts = listOf(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
+    const places = nodes.flatMap((node) => [node, components.width + node])
+    this.#setup = [...firsts, nodes.length, this.#shapes, this.#images, ...places]
+    memory.set(field.symmetry, memory.store(this.#setup))
+    this.#record = {
+      shape: moves.journal.kind(([component, number]) => {
+        if (!memory.core.remembered(this.#shapes, component, number, 0)) this.describe(component, number)
+      }),
+      image: moves.journal.kind(([component, number, toLow, toHigh, image]) => {
+        if (this.#renamed(component, number, toLow, toHigh).image !== image) throw new OtherSteps()
+      }),
+    }
+  }
+
+  /** @throws OtherSteps if other nodes are interchangeable in the memory that a checkpoint has restored */
+  restore(): void {
+    const { memory } = this.moves
+    const address = memory.get(field.symmetry)
+    if (this.#setup.some((word, index) => memory.at(address + 4 * index) !== (word | 0))) throw new OtherSteps()
+    memory.core.forgetShapes()
+  }
+
+  /** Tells the core how node ids occur in a component's value. See `describe` in assembly/imports.ts. */
+  describe(component: number, number: number): number {
+    const { memory, components } = this.moves
+    const value = components.meaning(component, number)
+    const parts = this.#parts[component]
+    const owner = this.#nodes.indexOf(parts.own)
+    const cells = parts.cells(value).filter((cell) => cell !== 0)
+    // The hashes that order nodes must not reveal which node owns a value, unless that node is never renamed.
+    const place = owner < 0 ? component : -1 - parts.kind
+    const weightOf = (cell: number, at: number) =>
+      mixPair(place, parts.weight(value, at === 0 && owner >= 0 ? -1 : 31 - Math.clz32(cell)))
+    const shape = memory.store([
+      ...listOf(this.#nodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
+      ...this.#hashOf(component, value),
+      this.#families.of(parts.kind, parts.root(value)),
+      owner,
+      Number(component >= components.width),
+      ...cells.map(weightOf),
+    ])
+    memory.remember(this.#shapes, component, number, 0, shape)
+    this.#record.shape([component, number])
+    return shape
+  }
+
+  /** Renames the nodes in a component's value, at the core's request. See `rename` in assembly/imports.ts. */
+  rename(...[component, number, toLow, toHigh, family, low, high]: Renamed): number {
+    const { place, image } = this.#renamed(component, number, toLow, toHigh)
+    this.#record.image([component, number, toLow, toHigh, image])
+    return this.moves.record(place, image, [this.#images, family, low, high])
+  }
+
+  /** @returns the component of the renamed value, and its number in the model */
+  #renamed(component: number, number: number, toLow: number, toHigh: number): { place: number; image: number } {
+    const { own, renamed } = this.#parts[component]
+    const to = this.symmetry.model.nodes.map((_, node) => node)
+    this.#nodes.forEach((node, at) => {
+      to[node] = this.#nodes[((at < 8 ? toLow : toHigh) >>> (4 * (at % 8))) & 15]
+    })
+    const image = renamed(this.moves.components.meaning(component, number), to)
+    return { place: own < 0 ? component : component - own + to[own], image }
+  }
+
+  /** Content hash of a value. Observers that can be renamed have one too: their contents use no internal numbers. */
+  #hashOf(component: number, value: number): readonly number[] {
+    const { all, first } = this.symmetry.model.observers
+    const content = all[component - first]?.content(value)
+    return content ? hashOf(erasedKey(content, () => undefined)) : this.#hashes.of(component, value)
+  }
+}
+
+/** The two words of a list with 4 bits for each item. */
+function listOf(items: readonly number[]): readonly [low: number, high: number] {
+  const wordOf = (half: readonly number[]) => half.reduce((word, item, at) => word | (item << (4 * at)), 0)
+  return [wordOf(items.slice(0, 8)), wordOf(items.slice(8))]
+}
+
+/** Values of a component. */
+interface ValueParts {
+  /** Node to which the values belong; -1 if there is none. */
+  readonly own: number
+  /** Components that can have renamings of each other's values have the same kind. */
+  readonly kind: number
+  /** The sets of nodes that can be swapped without changing the value, as bit masks. See {@link RenamedParts.cells}. */
+  cells(value: number): readonly number[]
+  /** The value that represents all renamings of this one. See {@link RenamedParts.root}. */
+  root(value: number): number
+  /** Hash of a value without ids. @param marked node that gets a mark of its own; -1 for none */
+  weight(value: number, marked: number): number
+  renamed(value: number, to: Permutation): number
+}
+
+/**
+ * The values of all components of a state as parts that can be renamed: one kind for each sort of component.
+ * Parts of each component: local states, surroundings, observers, mailboxes.
+ */
+function valuePartsOf(symmetry: Symmetry): readonly ValueParts[] {
+  const { nodes, observers } = symmetry.model
+  return [
+    ...nodes.map((_, node) => localStates(symmetry, node)),
+    surroundings(symmetry),
+    ...observers.all.map((_, observer) => observerStates(symmetry, observer)),
+    ...nodes.map((_, node) => mailboxes(symmetry, node)),
+  ]
+}
+
+const kinds = { local: 0, mailbox: 1, surroundings: 2, firstObserver: 3 } as const
+
+const localStates = ({ renaming }: Symmetry, own: number): ValueParts => ({
+  own,
+  kind: kinds.local,
+  cells: (local) => renaming.locals.cells(local),
+  root: (local) => renaming.locals.root(local),
+  weight: (local, marked) => renaming.localHash(local, marked),
+  renamed: (local, to) => renaming.local(local, to),
+})
+
+const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
+  own,
+  kind: kinds.mailbox,
+  // All nodes have the same empty mailbox, but each has its own number for it in the core.
+  cells: (mailbox) =>
+    mailbox === emptyMailbox ? [nodes.classOf[own] < 0 ? 0 : 1 << own] : renaming.mailboxes.cells(mailbox),
+  root: (mailbox) => (mailbox === emptyMailbox ? mailbox : renaming.mailboxes.root(mailbox)),
+  weight: (mailbox, marked) => renaming.mailboxHash(mailbox, marked),
+  renamed: (mailbox, to) => renaming.mailbox(mailbox, to),
+})
+
+/** Renaming of the surroundings, in which nodes occur in the links that a partition cuts and in budgets of inputs. */
+function surroundings(symmetry: Symmetry): ValueParts {
+  const { model, nodes, renaming } = symmetry
+  const linksOf = (value: number) => model.partitions[model.surroundings.at(value, slot.partition) - 1]?.links ?? []
+  const cutAt = (value: number, node: number, end: number) => linksOf(value).filter((link) => link[end] === node).length
+  const budgetsOf = (node: number) => renaming.inputs.budgets.filter((budget) => budget.nodes.includes(node))
+  const leftFor = (value: number, node: number) =>
+    budgetsOf(node)
+      .map((budget) => model.surroundings.at(value, budget.slot))
+      .sort()
+  return ofNobody(symmetry, kinds.surroundings, {
+    others: (value) =>
+      nodes.classes
+        .flat()
+        .filter((node) => budgetsOf(node).length > 0 || linksOf(value).some((link) => link.includes(node))),
+    label: (value, node) => [cutAt(value, node, 0), cutAt(value, node, 1), ...leftFor(value, node)].join(' '),
+    renamed: (value, to) => renaming.surroundings(value, to),
+  })
+}
+
+function observerStates(symmetry: Symmetry, observer: number): ValueParts {
+  const { observers } = symmetry
+  return ofNobody(symmetry, kinds.firstObserver + observer, {
+    others: (state) => observers.of(observer, state).support,
+    label: (state, node) => observers.texts.at(observers.of(observer, state).relations[node]),
+    renamed: (state, to) => observers.state(observer, state, to),
+  })
+}
+
+function ofNobody({ nodes }: Symmetry, kind: number, values: Omit<PartKind, 'own'>): ValueParts {
+  const parts = new RenamedParts({ ...values, own: () => -1 }, nodes)
+  return {
+    own: -1,
+    kind,
+    cells: (value) => parts.cells(value),
+    root: (value) => parts.root(value),
+    weight: (value, marked) => hashOf(values.label(value, marked))[0],
+    renamed: (value, to) => parts.of(value, to),
+  }
+}

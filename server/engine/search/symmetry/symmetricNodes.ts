@@ -1,0 +1,146 @@
+/** Nodes that can be exchanged with each other: the nodes of each symmetric role. */
+import { groupBy } from '../../../common/wire/collections.js'
+import type { Model } from '../../semantics/index.js'
+import { symmetricRoles } from '../reductions/refusal.js'
+import { factorial } from './candidates.js'
+
+/** Renaming of the nodes: for each node, the number of the node to which it is renamed. */
+export type Permutation = readonly number[]
+
+export class SymmetricNodes {
+  /** Nodes of each symmetric role, in increasing order. */
+  readonly classes: readonly (readonly number[])[]
+  readonly roles: readonly string[]
+  /** Index of each node's class; -1 if its role is not symmetric. */
+  readonly classOf: readonly number[]
+  /** Exchanges of neighbours in a class. They generate every permutation. */
+  readonly generators: readonly Permutation[]
+  /**
+   * Smallest set that generates every permutation: for each class, the exchange of its first two nodes and the rotation
+   * of all its nodes.
+   */
+  readonly fewest: readonly Permutation[]
+  /** Number of permutations. */
+  readonly size: number
+  readonly #exchanges: (Permutation | undefined)[] = []
+
+  /** @param wanted see {@link symmetricRoles} */
+  constructor(
+    readonly model: Model,
+    wanted: true | readonly string[],
+  ) {
+    this.roles = symmetricRoles(model, wanted)
+    this.classes = this.roles.map((role) => model.nodes.flatMap((node, number) => (node.role === role ? [number] : [])))
+    this.size = this.classes.reduce((product, { length }) => product * factorial(length), 1)
+    this.classOf = model.nodes.map((_, node) => this.classes.findIndex((nodes) => nodes.includes(node)))
+    this.generators = this.classes.flatMap((nodes) =>
+      nodes.slice(1).map((node, index) => this.exchange(nodes[index], node)),
+    )
+    this.fewest = this.classes.flatMap((nodes) => {
+      const exchange = this.exchange(nodes[0], nodes[1])
+      return nodes.length > 2 ? [exchange, this.#turn(nodes)] : [exchange]
+    })
+  }
+
+  /** Permutation that exchanges two nodes. */
+  exchange(a: number, b: number): Permutation {
+    const { length } = this.model.nodes
+    const pair = a < b ? a * length + b : b * length + a
+    this.#exchanges[pair] ??= this.model.nodes.map((_, node) => (node === a ? b : node === b ? a : node))
+    return this.#exchanges[pair]
+  }
+
+  /** Sequence of exchanges of neighbours that gives a permutation. */
+  exchangesOf(to: Permutation): readonly Permutation[] {
+    const found: Permutation[] = []
+    for (const nodes of this.classes) {
+      const places = nodes.map((node) => to[node])
+      // Sorts `places` by exchanges. In reverse order, these exchanges give the permutation.
+      for (let sorted = false; !sorted; ) {
+        sorted = true
+        for (let i = 1; i < nodes.length; i++) {
+          const [a, b] = [places.indexOf(nodes[i - 1]), places.indexOf(nodes[i])]
+          if (a < b) continue
+          ;[places[a], places[b]] = [places[b], places[a]]
+          found.unshift(this.exchange(nodes[i - 1], nodes[i]))
+          sorted = false
+        }
+      }
+    }
+    return found
+  }
+
+  /** Permutation that renames each node of a class to the next one. */
+  #turn(nodes: readonly number[]): Permutation {
+    const to = this.model.nodes.map((_, node) => node)
+    for (const [place, node] of nodes.entries()) to[node] = nodes[(place + 1) % nodes.length]
+    return to
+  }
+}
+
+/** Nodes that a permutation renames. */
+export const moved = (to: Permutation): number[] => to.flatMap((other, node) => (other === node ? [] : [node]))
+
+// Enumerates permutations of the nodes up to the order inside given sets of nodes. The nodes of one set may be
+// exchanged without effect, so that one order of them is enough.
+
+/**
+ * Divides the nodes of each class into sets. Two nodes are in the same set if each part has both in the same cell, or
+ * both in none.
+ *
+ * @param parts cells of one or two parts; each cell is a set of nodes as bits, see {@link RenamedParts}
+ */
+export function setsOf({ classes }: SymmetricNodes, parts: readonly (readonly number[])[]): number[][][] {
+  return classes.map((members) => {
+    const sets = groupBy(members, (node) => {
+      let key = 0
+      for (const cells of parts) key = cellsAtMost * key + cells.findIndex((cell) => (cell & (1 << node)) !== 0) + 1
+      return key
+    })
+    return [...sets.values()]
+  })
+}
+
+/**
+ * Visits one permutation for each way to distribute the sets of each class over the nodes of the class.
+ *
+ * @param visit receives the same array each time
+ */
+export function arrange(
+  { classes, model }: SymmetricNodes,
+  sets: readonly (readonly (readonly number[])[])[],
+  visit: (to: Permutation) => void,
+): void {
+  const to = model.nodes.map((_, node) => node)
+  const used = sets.map((ofClass) => ofClass.map(() => 0))
+  const place = (index: number, at: number): void => {
+    if (index === classes.length) {
+      visit(to)
+      return
+    }
+    if (at === classes[index].length) {
+      place(index + 1, 0)
+      return
+    }
+    for (let set = 0; set < sets[index].length; set++) {
+      const nodes = sets[index][set]
+      const next = used[index][set]
+      if (next === nodes.length) continue
+      to[nodes[next]] = classes[index][at]
+      used[index][set]++
+      place(index, at + 1)
+      used[index][set]--
+    }
+  }
+  place(0, 0)
+}
+
+/** Number of permutations that {@link arrange} visits. */
+export function countArrangements(sets: readonly (readonly (readonly number[])[])[]): number {
+  const ofClass = (all: readonly (readonly number[])[]) =>
+    all.reduce((count, { length }) => count / factorial(length), factorial(all.flat().length))
+  return Math.round(sets.reduce((count, all) => count * ofClass(all), 1))
+}
+
+/** Exceeds the number of cells (sets of interchangeable nodes) in any value, because there are at most 31 nodes. */
+const cellsAtMost = 64

@@ -1,0 +1,301 @@
+/**
+ * Establishes that a predicate has the same value in all renamings of a state.
+ *
+ * Trying the generators of the group would prove nothing, because only representatives are tried. But a predicate
+ * reads a part of the state, and this {@link Projection} has few different renamings. So the predicate is evaluated once
+ * for each of them, and again with a finer projection if it reads more in one of them. The projections that are done are
+ * remembered, so a search without symmetry would need at least as many evaluations.
+ */
+import { type Action, idsByRole } from '../../../../protocols/model/index.js'
+import { getOrMake, sumOf } from '../../../common/wire/collections.js'
+import { number } from '../../../common/wire/text/amounts.js'
+import { inAnyOrder, restartFor } from '../../confinement/index.js'
+import { propertiesOf } from '../../properties/index.js'
+import {
+  actionOf,
+  blockedLinks,
+  type CodedAction,
+  continuesStep,
+  FactViews,
+  slot,
+  type VectorPair,
+  watchObject,
+} from '../../semantics/index.js'
+import { ReductionRefused } from '../reductions/refusal.js'
+import type { Canonical } from './canonical.js'
+import { Projection, type Reads, type Subject } from './projection.js'
+import { arrange, countArrangements, moved, type Permutation } from './symmetricNodes.js'
+
+/** Largest number of evaluations for one state. They take a few seconds, in which the check cannot be interrupted. */
+const maxArrangements = 500_000
+/** Limits on the remembered projections. They only save evaluations. */
+const maxRemembered = { projections: 64, bytes: 64 * 2 ** 20 }
+
+class SymmetricPredicate {
+  /** For each projection, the verified keys: in all their renamings the predicate agrees, and reads nothing more. */
+  readonly #verified = new Map<Projection, Set<number>>()
+  /** Vectors of the renamed states. */
+  readonly #renamed: readonly VectorPair[]
+
+  /** @param name names the predicate in a refusal */
+  constructor(
+    readonly name: string,
+    readonly predicate: (...subject: never[]) => unknown,
+    readonly canonical: Canonical,
+    readonly views: FactViews,
+  ) {
+    const { configuration, network } = canonical
+    this.#renamed = [0, 1].map(() => ({ configuration: configuration.slice(), network: network.slice() }))
+  }
+
+  get bytes(): number {
+    return sumOf(this.#verified, ([projection, keys]) => projection.bytes + 16 * keys.size)
+  }
+
+  /**
+   * @returns all that the predicate reads in the subject and in its renamings
+   * @throws ReductionRefused if it has another value in a renaming, or if there are too many to try
+   */
+  verify(subject: Subject): Reads {
+    for (const [projection, keys] of this.#verified) if (keys.has(projection.keyOf(subject))) return projection.reads
+    if (this.#verified.size > maxRemembered.projections || this.bytes > maxRemembered.bytes) this.#verified.clear()
+    const { value, reads } = this.#evaluate(subject)
+    let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.plain)
+    for (;;) {
+      const same = [...this.#verified.keys()].find((known) => known.covers(wanted.reads) && wanted.covers(known.reads))
+      const projection = same ?? wanted
+      const more = this.#tryRenamings(subject, value, projection)
+      if (!more) return projection.reads
+      wanted = projection.with(more)
+    }
+  }
+
+  /** @returns reads in a renaming that the projection does not cover; `undefined` if the subject is verified */
+  #tryRenamings(subject: Subject, value: Value, projection: Projection): Reads | undefined {
+    const { nodes } = this.canonical
+    const key = projection.keyOf(subject)
+    const sets = this.#setsOf(subject, projection, key)
+    const count = countArrangements(sets)
+    if (count > maxArrangements) this.#refuseCount(count)
+    const keys = new Set([key])
+    let more: Reads | undefined
+    arrange(nodes, sets, (to) => {
+      if (more) return
+      const renamed = this.#rename(subject, projection, to)
+      const key = projection.keyOf(renamed)
+      if (keys.has(key)) return
+      keys.add(key)
+      const there = this.#evaluate(renamed)
+      if (!projection.covers(there.reads)) more = there.reads
+      else if (there.value !== value) this.#refuse(to)
+    })
+    if (more) return more
+    const verified = this.#verified.get(projection) ?? new Set()
+    for (const key of keys) verified.add(key)
+    this.#verified.set(projection, verified)
+    return undefined
+  }
+
+  /** Divides each class into sets of nodes that can be exchanged without changing the projection, whose key is given. */
+  #setsOf(subject: Subject, projection: Projection, key: number): number[][][] {
+    const { nodes } = this.canonical
+    return nodes.classes.map((members) => {
+      const sets: number[][] = []
+      for (const node of members) {
+        const isLike = ([other]: readonly number[]) =>
+          projection.keyOf(this.#rename(subject, projection, nodes.exchange(other, node))) === key
+        const set = sets.find(isLike)
+        if (set) set.push(node)
+        else sets.push([node])
+      }
+      return sets
+    })
+  }
+
+  /** Renames a subject, but its messages and its action only if the projection keeps them. The next call overwrites it. */
+  #rename({ states, action }: Subject, { reads }: Projection, to: Permutation): Subject {
+    const renamed = states.map(({ configuration, network }, index) => {
+      const into = this.#renamed[index]
+      if (reads.contents) this.canonical.image(configuration, network, to, into)
+      else this.canonical.imageOfConfiguration(configuration, to, into)
+      return reads.contents ? into : { configuration: into.configuration, network }
+    })
+    return { states: renamed, action: action && reads.action ? this.#renameAction(action, renamed[1], to) : action }
+  }
+
+  /** The action that the renamed nodes take. @param after the renamed state after it */
+  #renameAction(action: Action, after: VectorPair, to: Permutation): Action {
+    const { model, renaming } = this.canonical
+    if (action.type === 'input') {
+      const event = renaming.inputs.event(action.node, action.event, to)
+      return { ...action, event, node: renaming.value(action.node, to) as typeof action.node }
+    }
+    // All nodes have the same timers, also if their names contain an id.
+    if (action.type === 'timer') return { ...action, node: renaming.value(action.node, to) as typeof action.node }
+    if (action.type === 'disconnect') {
+      const ends = renaming.value(action.between, to) as readonly string[]
+      const [one, other] = model.envelopes.ids.filter((id) => ends.includes(id))
+      return { ...action, between: [one, other] }
+    }
+    if (action.type !== 'partition') return model.values.of(renaming.value(action, to)).value as Action
+    const partition = model.surroundings.at(after.configuration[model.nodes.length], slot.partition)
+    return { ...action, blocked: blockedLinks(model, partition) }
+  }
+
+  /** The facts in the result are valid until the next call. */
+  #evaluate({ states, action }: Subject): { readonly value: Value; readonly reads: Reads } {
+    const { views } = this
+    let isActionRead = false
+    const note = () => {
+      isActionRead = true
+    }
+    const recorded = action ? [watchObject(action, note)] : []
+    views.forget()
+    const value = truthOf(() => {
+      const seen = states.map(({ configuration, network }) => views.of(configuration, network))
+      return this.predicate(...([...seen, ...recorded] as never[]))
+    })
+    const reads = { facts: views.read, network: views.networkRead, contents: views.contentsRead, action: isActionRead }
+    return { value, reads }
+  }
+
+  #refuse(to: Permutation): never {
+    const { nodes } = this.canonical.model
+    const names = moved(to).map((node) => `${nodes[node].id} → ${nodes[to[node]].id}`)
+    throw new ReductionRefused(
+      'symmetry',
+      `${this.name} does not mean the same of all nodes of a role: its value changes when nodes are renamed ` +
+        `(${names.join(', ')}). If it names a node or an index, write it with some, every or filter instead.`,
+    )
+  }
+
+  #refuseCount(count: number): never {
+    throw new ReductionRefused(
+      'symmetry',
+      `to establish that ${this.name} treats all nodes alike, it would have to be evaluated in ${number(count)} ` +
+        `renamings of one state; the limit is ${number(maxArrangements)}. Use fewer nodes, let it read less of each node, ` +
+        'or check without `symmetry`.',
+    )
+  }
+}
+
+type Value = boolean | 'throws'
+
+/** An error counts as a value, because the search may never judge this state. Only a difference between renamings matters. */
+export function truthOf(evaluate: () => unknown): Value {
+  try {
+    return inAnyOrder(() => Boolean(evaluate()))
+  } catch (error) {
+    if (restartFor(error, 'order')) throw error
+    return 'throws'
+  }
+}
+
+/**
+ * Verifies that the properties, the bound and the conditions of inputs are symmetric. A predicate that names a node or an
+ * index can have different values in a state and in its renaming. So each predicate is compared in the states that a
+ * search judges and in all their renamings; see {@link SymmetricPredicate}.
+ */
+export class SymmetricProperties {
+  /** Predicates of a state. `settled`: numbers of the configurations in which it is verified and reads no messages. */
+  readonly #predicates: {
+    readonly symmetric: SymmetricPredicate
+    readonly action?: Action
+    readonly settled: boolean[]
+  }[] = []
+  /** Predicates of the step properties, by name. */
+  readonly #steps = new Map<string, SymmetricPredicate>()
+
+  /** @throws ReductionRefused if symmetry does not preserve the verdict of a property */
+  constructor(readonly canonical: Canonical) {
+    const { model, renaming } = canonical
+    const views = new FactViews(model, (text) => renaming.numberOf(text) !== undefined)
+    const { within } = model.protocol
+    const add = (name: string, predicate: (state: never) => unknown) =>
+      this.#predicates.push({ symmetric: new SymmetricPredicate(name, predicate, canonical, views), settled: [] })
+    for (const [name, property] of propertiesOf(model.protocol)) {
+      switch (property.decidedBy) {
+        case 'state':
+        case 'deadlock':
+          if (property.judges) add(`the property "${name}"`, property.predicate)
+          break
+        case 'step':
+          if (!property.judges) {
+            throw new ReductionRefused(
+              'symmetry',
+              `"${name}" is about steps of an abstract machine. Its \`map\` may depend on single nodes, so renamed nodes may give ` +
+                'other steps.',
+            )
+          }
+          this.#steps.set(name, new SymmetricPredicate(`the property "${name}"`, property.predicate, canonical, views))
+          break
+        case 'observations':
+          if (property.judges === 'pairs') {
+            throw new ReductionRefused('symmetry', `"${name}" compares what single nodes observed.`)
+          }
+        // `RenamedObservers` verifies that the monitor treats ids as mere names.
+      }
+    }
+    const ids = idsByRole(model.protocol)
+    const ofInputs = new Map<unknown, SymmetricPredicate>()
+    for (const { input, node, name, predicate } of model.conditions.all) {
+      if (node === undefined) add(name, predicate)
+      else {
+        // The node and the event are renamed with the state, like the action of a step.
+        const { when, role, event, declared } = model.inputs[input]
+        const isAllowed = (state: never, action: Action & { type: 'input' }) =>
+          when!(state, { node: state[role][ids[role].indexOf(action.node)], event: action.event })
+        const symmetric = getOrMake(ofInputs, declared, () => new SymmetricPredicate(name, isAllowed, canonical, views))
+        this.#predicates.push({ symmetric, action: { type: 'input', node: model.nodes[node].id, event }, settled: [] })
+      }
+    }
+    if (within) add('`within`', within as (state: never) => unknown)
+  }
+
+  get bytes(): number {
+    const all = new Set([...this.#predicates.map(({ symmetric }) => symmetric), ...this.#steps.values()])
+    return sumOf(all, ({ bytes }) => bytes)
+  }
+
+  /**
+   * Compares the predicates in a state and in its renamings.
+   *
+   * @param number number of the configuration
+   * @throws ReductionRefused if a predicate has another value in a renaming of the state
+   */
+  compare(number: number, state: VectorPair): void {
+    for (const { symmetric, action, settled } of this.#predicates) {
+      settled[number] ||= !symmetric.verify({ states: [state], action }).network
+    }
+  }
+
+  forgetConfigurations(): void {
+    for (const { settled } of this.#predicates) settled.length = 0
+  }
+
+  /** Index of a state predicate, for {@link compareOne}; -1 for any other function. */
+  indexOf(predicate: unknown): number {
+    return this.#predicates.findIndex(({ symmetric }) => symmetric.predicate === predicate)
+  }
+
+  /** Does the same as {@link compare} for one predicate. @returns what it reads in the renamings */
+  compareOne(index: number, state: VectorPair): Reads | undefined {
+    return this.#predicates[index]?.symmetric.verify({ states: [state] })
+  }
+
+  /**
+   * Compares the step properties for a transition and its renamings.
+   *
+   * @returns `true` if none of them reads the messages in flight
+   * @throws ReductionRefused if a value differs
+   */
+  compareStep(before: VectorPair, coded: CodedAction, after: VectorPair): boolean {
+    const action = actionOf(this.canonical.model, coded, before.configuration[coded.a])
+    if (continuesStep(action)) return true
+    let isOfConfiguration = true
+    for (const symmetric of this.#steps.values()) {
+      if (symmetric.verify({ states: [before, after], action }).network) isOfConfiguration = false
+    }
+    return isOfConfiguration
+  }
+}

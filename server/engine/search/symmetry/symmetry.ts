@@ -1,0 +1,119 @@
+/**
+ * Symmetry of a protocol (Ip, Dill, "Better Verification Through Symmetry", 1996; Clarke, Enders, Filkorn, Jha,
+ * "Exploiting Symmetry in Temporal Logic Model Checking", 1996). An orbit is a set of states that differ only in the
+ * names of nodes. A search may store and expand only one state of each orbit, its representative. This is sound if
+ * renaming nodes changes neither the set of initial states nor the values of properties, and if each local step of a
+ * renamed node gives the renamed result. The first condition is verified here. The search has the others verified in
+ * what it meets, and ends with the reason if one does not hold.
+ */
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import type { ReductionReport } from '../../../common/wire/report.js'
+import { areEqual } from '../../interning/index.js'
+import type { Model, Successors, VectorPair } from '../../semantics/index.js'
+import type { Plan } from '../plan.js'
+import { ReductionRefused } from '../reductions/refusal.js'
+import { Canonical } from './canonical.js'
+import { Equivariance } from './equivariance.js'
+import { refuseSendOrder } from './refusal.js'
+import { RenamedObservers } from './renamedObservers.js'
+import { Renaming } from './renaming.js'
+import { type Permutation, SymmetricNodes } from './symmetricNodes.js'
+import { SymmetricProperties } from './symmetricPredicate.js'
+
+export class Symmetry {
+  readonly model: Model
+  readonly renaming: Renaming
+  readonly observers: RenamedObservers
+  readonly canonical: Canonical
+  readonly equivariance: Equivariance
+  readonly properties: SymmetricProperties
+  /** The first error of {@link verifying}. */
+  refusal: ProtocolError | undefined
+
+  /** @throws ReductionRefused if the nodes are not interchangeable at the start */
+  constructor(
+    readonly nodes: SymmetricNodes,
+    readonly successors: Successors,
+  ) {
+    const { model } = nodes
+    this.model = model
+    // Start 0 gives all nodes of a role the same input, even if it is not a real initial state.
+    successors.initialise(0)
+    this.renaming = new Renaming(model, nodes, successors.configuration)
+    this.observers = new RenamedObservers(model, nodes, this.renaming)
+    this.canonical = new Canonical(model, nodes, this.renaming, this.observers)
+    this.equivariance = new Equivariance(model, nodes, this.renaming, this.observers)
+    this.properties = new SymmetricProperties(this.canonical)
+    this.#verifyInitial()
+  }
+
+  get report(): NonNullable<ReductionReport['symmetry']> {
+    const { roles, size } = this.nodes
+    return { roles, renamings: size, sampled: false }
+  }
+
+  get bytes(): number {
+    return this.renaming.bytes + this.canonical.bytes + this.observers.bytes + this.properties.bytes
+  }
+
+  /** Runs a verification. An error is also kept in {@link refusal}, because no condition is verified twice. */
+  verifying<T>(work: () => T): T {
+    try {
+      return work()
+    } catch (error) {
+      if (error instanceof ProtocolError) this.refusal ??= error
+      throw error
+    }
+  }
+
+  /** Returns a predicate that is true for the renamings of the given state. */
+  orbitOf({ configuration, network }: VectorPair): (state: VectorPair) => boolean {
+    const { canonical } = this
+    canonical.of(configuration, network)
+    const [locals, mailboxes] = [canonical.configuration.slice(), canonical.network.slice()]
+    return (state) => {
+      canonical.of(state.configuration, state.network)
+      return areEqual(canonical.configuration, locals) && areEqual(canonical.network, mailboxes)
+    }
+  }
+
+  /** @throws ReductionRefused if a renaming changes the set of initial states */
+  #verifyInitial(): void {
+    const { successors, nodes } = this
+    const { configuration, network } = successors
+    const known = new Set<string>()
+    for (const start of successors.starts) {
+      successors.initialise(start)
+      known.add(`${configuration} ${network}`)
+    }
+    const renamed = { configuration: configuration.slice(), network: network.slice() }
+    for (const start of successors.starts) {
+      successors.initialise(start)
+      if (!this.model.starts.areSeveral) this.observers.verifyInitial(configuration)
+      for (const to of nodes.generators) {
+        this.canonical.image(configuration, network, to, renamed)
+        if (!known.has(`${renamed.configuration} ${renamed.network}`)) this.#refuseInitial(to, renamed)
+      }
+    }
+  }
+
+  #refuseInitial(to: Permutation, renamed: VectorPair): never {
+    const { configuration, network } = this.successors
+    const { nodes } = this.model
+    for (const node of nodes.keys()) refuseSendOrder(this.model, configuration[node], renamed.configuration[node])
+    const [a, b] = to.flatMap((other, index) => (other === index ? [] : [nodes[index].id]))
+    const differs = nodes.find(
+      (_, index) => configuration[index] !== renamed.configuration[index] || network[index] !== renamed.network[index],
+    )
+    throw new ReductionRefused(
+      'symmetry',
+      this.model.starts.areSeveral
+        ? `${a} and ${b} differ at the start: with the two exchanged, one of the initial states would not be an initial state.`
+        : `${a} and ${b} differ at the start: with the two exchanged, ${differs?.id} would be in another state or have other messages.`,
+    )
+  }
+}
+
+/** @throws ReductionRefused if the symmetry is clearly unsound */
+export const symmetryOf = (successors: Successors, plan: Partial<Plan>): Symmetry | undefined =>
+  plan.symmetry && new Symmetry(new SymmetricNodes(successors.model, plan.symmetry), successors)

@@ -1,0 +1,121 @@
+/** The member of a hunt that takes runs which store nothing, and lets the search take those that seem to decide something. */
+import { countIn } from '../../../common/wire/collections.js'
+import { assertPrepared } from '../../../engine/search/incidents.js'
+import type { CheckOptions } from '../../../engine/search/options.js'
+import { Random } from '../../../engine/search/random.js'
+import { type Proposal, Runs, stepWork } from '../../../engine/search/runs/runs.js'
+import { Model } from '../../../engine/semantics/index.js'
+import { withoutDelays } from '../mishaps/moments.js'
+import type { StuckRuns } from '../mishaps/stuckRuns.js'
+import { Follower } from './confirm.js'
+import { type HuntContext, look, type Member } from './member.js'
+
+/**
+ * Now and then the search takes a run that has found nothing, too. Its states count for premises, and it tries the
+ * calms that these runs lack. That begins after so many steps, and each of its steps stands for so many of theirs.
+ */
+const samples = { after: 20_000, stepsPerStep: 400, maxMoves: 200 }
+
+/** A stuck run that is not confirmed is tried again with so many moves of its calm, and then with twice as many. */
+const firstOfCalm = 25
+
+export class RandomRuns implements Member {
+  readonly name = 'random runs'
+  readonly weight = 24
+  /** Is it shrinking or confirming a run? */
+  isConcluding = false
+  readonly #runs: Runs
+  readonly #follower: Follower
+  /** By property: how many runs have claimed to decide it. */
+  readonly #claims = new Map<string | undefined, number>()
+  #run: Generator<void, void> | undefined
+  #isOver = false
+  #charged = 0
+  #sampled = 0
+
+  constructor(
+    readonly hunt: HuntContext,
+    readonly stuck: StuckRuns,
+    seed: number,
+    milestones: CheckOptions['milestones'],
+  ) {
+    const { model, limits } = hunt.expander.search
+    const own = new Model(model.protocol)
+    const { sampling } = model.starts
+    own.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }
+    this.#runs = new Runs(own, new Random(seed, 'runs'), { depth: limits.depth, inFlight: limits.inFlight, milestones })
+    this.#follower = new Follower(stuck.moments)
+  }
+
+  /** What has happened in the runs. */
+  get events(): Runs['world']['events'] {
+    return this.#runs.world.events
+  }
+
+  get bytes(): number {
+    return this.#runs.model.bytes
+  }
+
+  begin(): number {
+    this.#run = this.#take()
+    return 0
+  }
+
+  expand(): void {
+    this.#isOver = this.#run!.next().done === true
+    const { work } = this.#runs.world
+    this.hunt.charge((stepWork * (work - this.#charged)) / look)
+    this.#charged = work
+  }
+
+  next(): number {
+    return this.#isOver ? -1 : 0
+  }
+
+  *#take(): Generator<void, void> {
+    const runs = this.#runs
+    const { findings, violatedOnPaths } = this.hunt.expander.search
+    runs.watch.ignored = [...findings.map(({ property }) => property), ...violatedOnPaths]
+    const found = yield* runs.next()
+    assertPrepared(runs.model)
+    if (found.claim === 'nothing') return yield* this.#sampleIfDue(found)
+    // A claim that the search has not confirmed is likely to come again and again.
+    const isDue = found.claim === 'milestone' || Number.isInteger(Math.log2(countIn(this.#claims, found.property)) / 2)
+    if (!isDue) return
+    this.isConcluding = true
+    const shrunk = yield* runs.shrink(found)
+    yield* this.#confirm(shrunk)
+    if (shrunk.calm) yield* this.#confirmLater(shrunk, shrunk.calm)
+    this.isConcluding = false
+    // A property may compare parts of contexts by identity, which only interned values get right.
+    if (found.claim === 'decides' && !findings.some(({ property }) => property === found.property))
+      runs.world.nodes.mayOwn = false
+  }
+
+  *#sampleIfDue(run: Proposal): Generator<void, void> {
+    const { world } = this.#runs
+    if (world.work < samples.after + samples.stepsPerStep * this.#sampled || run.moves.length > samples.maxMoves) return
+    const { search } = this.hunt.expander
+    const { generated } = search
+    yield* this.#confirm(run)
+    this.#sampled += 1 + search.generated - generated
+  }
+
+  /** Where chance decides, good weather may only be sure to fail once the trouble has spread. */
+  *#confirmLater(proposal: Proposal, calm: Proposal['moves']): Generator<void, void> {
+    const { violations, inDoubt } = this.stuck
+    const isSettled = () => violations.has(proposal.property!) || inDoubt.has(proposal.property!)
+    for (let count = firstOfCalm; count < 2 * calm.length && !isSettled(); count *= 2)
+      yield* this.#confirm({ ...proposal, moves: [...proposal.moves, ...calm.slice(0, count)] })
+  }
+
+  *#confirm(proposal: Proposal): Generator<void, void> {
+    const { stuck } = this
+    const { moment } = yield* this.#follower.follow(proposal)
+    if (!moment || this.hunt.expander.search.stopped) return
+    stuck.moments.load(moment)
+    stuck.judgeDeadlock(moment)
+    if (proposal.claim === 'stuck' || proposal.claim === 'nothing')
+      yield* stuck.seekAfter(withoutDelays(moment), proposal.setting.luck)
+  }
+}

@@ -1,0 +1,45 @@
+import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { Work } from '../work.js'
+
+/** A fact before it is worked out. That takes a search, so it is done only for the few that are shown. */
+export interface Draft {
+  /** Equal for facts that differ only in the names of nodes. */
+  readonly key: string
+  /** Equal for facts that also differ in values. */
+  readonly form: string
+  readonly topic: keyof typeof topics
+  /** The most general wording that the tables confirm, if there is one. */
+  finish(): Work<ProofFact | undefined>
+}
+
+/** In the order in which they are shown, each with its share of the list. */
+export const topics = {
+  reachingByQuorum: 12,
+  sendingByQuorum: 12,
+  values: 6,
+  reaching: 4,
+  sending: 6,
+  ownMessages: 2,
+  ownState: 4,
+  budget: 1,
+  twoNodes: 1,
+}
+
+export const keyOf = ({ role, sent, states, next }: Situation): string =>
+  JSON.stringify([role, sent.map(({ message }) => message).sort(), states?.map(Object.entries).sort(), next])
+
+export const formOf = ({ role, sent, states, next }: Situation): string =>
+  JSON.stringify([role, sent.map(({ message }) => message.split('(')[0]).sort(), Boolean(states), Boolean(next)])
+
+export function* atOnce<Result>(result: Result): Work<Result> {
+  yield
+  return result
+}
+
+/** For a fact that needs no search. */
+export const draftOf = (fact: ProofFact, topic: Draft['topic'], key = JSON.stringify(fact)): Draft => ({
+  key,
+  form: key,
+  topic,
+  finish: () => atOnce(fact),
+})

@@ -1,0 +1,113 @@
+/** Says why a proof holds, in a few facts. It has no influence on the verdict. */
+import { getOrMake, groupBy } from '../../../../common/wire/collections.js'
+import type { ProofFact, ProofReason, ProofReport, ValuePattern } from '../../../../common/wire/proof.js'
+import { toJson } from '../../../../common/wire/text/json.js'
+import { valueText } from '../../../../common/wire/text/values.js'
+import type { Search } from '../../../../engine/search/search.js'
+import type { Model } from '../../../../engine/semantics/index.js'
+import type { Goal, LocalClass } from '../goals/classes.js'
+import type { Proof } from '../proof.js'
+import type { Work } from '../work.js'
+import { type Draft, topics } from './draft.js'
+import { countUnworded, draftPremises } from './premises.js'
+import { draftRanges } from './ranges.js'
+import { sentenceOf } from './sentences.js'
+import { transitionsOf } from './transitions.js'
+import { Vocabulary } from './vocabulary.js'
+
+const maxReasons = 8
+const maxTried = 12
+const maxSentenceChars = 400
+
+export function* explain(search: Search, proof: Proof): Work<ProofReport> {
+  const words = new Vocabulary(search, proof.goal, yield* valuesOfClasses(search.model, proof.goal))
+  const premises = distinct(yield* draftPremises(words, proof))
+  const facts = premises.length + countUnworded(proof)
+  const groups = groupsOf(facts > 0 ? premises : distinct(yield* draftRanges(words)))
+  const reasons = new Map<Group, ProofReason>()
+  for (const group of groups.toSorted((one, other) => one.rank - other.rank).slice(0, maxTried)) {
+    if (reasons.size === maxReasons) break
+    const fact = yield* group.first.finish()
+    if (!fact) continue
+    const text = sentenceOf(fact)
+    const isSaid = [...reasons.values()].some((earlier) => earlier.text === text || isSameQuorum(earlier.fact, fact))
+    if (!isSaid && text.length <= maxSentenceChars)
+      reasons.set(group, { fact, text, similar: group.similar, transitions: transitionsOf(words, fact) })
+  }
+  return { facts, reasons: groups.flatMap((group) => reasons.get(group) ?? []) }
+}
+
+/** What follows from being leader needs the same votes as being leader, which says nothing new. */
+const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
+  one.kind === 'needs' &&
+  other.kind === 'needs' &&
+  one.senders > 1 &&
+  one.senders === other.senders &&
+  `${one.messages}` === `${other.messages}`
+
+const distinct = (drafts: readonly Draft[]): Draft[] =>
+  [...groupBy(drafts, ({ key }) => key).values()].map(([first]) => first)
+
+/** Facts of one form. */
+interface Group {
+  /** A short fact about low values, such as the first term. */
+  readonly first: Draft
+  readonly similar: number
+  /** Groups with low ranks are chosen. */
+  readonly rank: number
+}
+
+/** In the order in which they are shown. */
+function groupsOf(drafts: readonly Draft[]): Group[] {
+  const roughSize = ({ key }: Draft) => Math.floor(key.length / 200)
+  const sorted = drafts.toSorted((one, other) => roughSize(one) - roughSize(other) || (one.key < other.key ? -1 : 1))
+  const forms = [...groupBy(sorted, ({ form }) => form).values()]
+  return Object.entries(topics).flatMap(([topic, share]) =>
+    forms
+      .filter(([first]) => first.topic === topic)
+      .map(([first, ...others], index) => ({ first, similar: others.length, rank: (index + 1) / share })),
+  )
+}
+
+type LocalState = Model['localStates']['all'][number]
+type Read = (state: LocalState) => unknown
+
+/**
+ * Describes each class by the values in which its local states agree. A key counts only if they do so in all classes of
+ * the role. So a pattern fits a local state exactly if it fits its class.
+ */
+function* valuesOfClasses(model: Model, { ends }: Goal): Work<Map<LocalClass, ValuePattern>> {
+  const { all } = model.localStates
+  const values = new Map(ends.flat().map(({ state }) => [state, {} as Record<string, string>]))
+  const texts = new Map<unknown, string>()
+  const textOf = (value: unknown) => getOrMake(texts, value, () => valueText(toJson(value)))
+  for (const classes of groupBy(values.keys(), ({ node }) => model.nodes[node].role).values()) {
+    for (const [key, read] of readsOf(classes.map(({ locals }) => all[locals[0]]))) {
+      const firsts = classes.map(({ locals }) => read(all[locals[0]]))
+      const agree = classes.every(({ locals }, at) => locals.every((local) => Object.is(read(all[local]), firsts[at])))
+      // Different values can look the same, as functions do.
+      if (agree && new Set(firsts.map(textOf)).size === new Set(firsts).size)
+        for (const [index, each] of classes.entries()) values.get(each)![key] = textOf(firsts[index])
+      yield
+    }
+  }
+  return values
+}
+
+/** What can be said of these states, the most telling first. */
+function readsOf(states: readonly LocalState[]): Map<string, Read> {
+  const reads = new Map<string, Read>()
+  const active = new Set(states.flatMap(({ chart }) => chart?._nodes ?? []))
+  for (const { id, path, tags } of [...active].sort((one, other) => one.path.length - other.path.length)) {
+    if (path.length > 0)
+      reads.set(`matches.${path.join('.')}`, ({ chart }) => chart?._nodes.some((node) => node.id === id) ?? false)
+    for (const tag of tags) reads.set(`hasTag.${tag}`, ({ chart }) => chart?.hasTag(tag) ?? false)
+  }
+  for (const key of new Set(states.flatMap(({ context }) => Object.keys(context ?? {}))))
+    reads.set(`context.${key}`, ({ context }) => (context as Record<string, unknown> | undefined)?.[key])
+  reads.set('is.up', ({ up }) => up)
+  reads.set('is.present', ({ isAbsent }) => !isAbsent)
+  reads.set('is.done', ({ chart }) => chart?.status === 'done')
+  reads.set('is.stopped by an error', ({ chart }) => chart?.status === 'error')
+  return reads
+}

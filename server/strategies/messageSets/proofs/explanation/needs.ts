@@ -1,0 +1,155 @@
+/** Turns a lemma into a fact such as "a server is `leader` only after receiving `vote` from at least 2 nodes". */
+import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { End } from '../goals/classes.js'
+import type { Lemma } from '../proof.js'
+import { none } from '../tables/localSteps.js'
+import { hasBit } from '../tables/pairs.js'
+import { areApart, isMessage } from '../tables/tables.js'
+import type { Work } from '../work.js'
+import { type Draft, formOf, keyOf } from './draft.js'
+import { type NamedMessage, type Vocabulary, withFewerFields } from './vocabulary.js'
+
+/** After so many visits, a search settles for the number of senders that it has shown to be necessary. */
+const maxVisits = 100_000
+
+interface Needs {
+  readonly texts: ReadonlySet<string>
+  readonly tokens: readonly { readonly budget: number; readonly use: number }[]
+}
+
+export function draftNeeds(words: Vocabulary, lemma: Lemma): Draft {
+  const messages = lemma.needs.flatMap((signal) => words.messages[signal] ?? [])
+  const tokens = lemma.needs
+    .map((signal) => words.goal.tables.signals[signal])
+    .flatMap((each) => (isMessage(each) ? [] : each))
+  const needs = { texts: new Set(messages.map(({ text }) => text)), tokens }
+  const budgets = tokens.map(({ budget, use }) => ({ name: words.describeBudget(budget), uses: use }))
+  const named = situationOf(words, lemma)
+
+  /** @param enough the answer need not be exact below this */
+  function* sendersFor(of: Situation, max: number, enough = 1): Work<number> {
+    let senders = max
+    for (const node of words.nodesOf(of))
+      if (senders >= enough) senders = yield* fewestSenders(words, of, node, needs, senders)
+    return senders
+  }
+
+  function* finish(): Work<ProofFact | undefined> {
+    if (named.states?.length === 0) return undefined
+    for (const exact of [words.generalise(named), named]) {
+      const senders = yield* sendersFor(exact, Number.POSITIVE_INFINITY)
+      if (senders === 0) continue
+      const of = yield* withFewerFields(words, exact, function* (wider) {
+        return (yield* sendersFor(wider, senders, senders)) === senders
+      })
+      if (Number.isFinite(senders)) {
+        const majority = majorityOf(words, of, needs, senders)
+        const names = words.describeMessages(needs.texts)
+        return { kind: 'needs', of, messages: names, senders, ...(majority && { majority }), budgets }
+      }
+      return budgets.length > 0 ? { kind: 'needs', of, messages: [], senders: 1, budgets } : { kind: 'never', of }
+    }
+    return undefined
+  }
+
+  // If any k of n senders will do, a lemma names n - k + 1 of them.
+  const countSenders = (some: readonly NamedMessage[]) => new Set(some.map(({ from }) => from)).size
+  const possible = words.messages.filter(({ to, text }) => to === lemma.node && needs.texts.has(text))
+  const isQuorum = countSenders(messages) > 1 && countSenders(messages) < countSenders(possible)
+  const types = [...new Set(messages.map(({ type }) => type))].sort()
+  return {
+    key: JSON.stringify([keyOf(named), [...needs.texts].sort(), budgets]),
+    form: JSON.stringify([formOf(named), types, budgets.length, isQuorum]),
+    topic: `${lemma.sends.length > 0 ? 'sending' : 'reaching'}${isQuorum ? 'ByQuorum' : ''}`,
+    finish,
+  }
+}
+
+function majorityOf(words: Vocabulary, { role }: Situation, { texts }: Needs, senders: number) {
+  const sent = words.messages.filter(({ text }) => texts.has(text))
+  const [voters, ...others] = new Set(sent.map(({ from }) => words.model.nodes[from].role))
+  const of = words.nodesOf({ role: voters, sent: [] }).length
+  const withItself = voters === role && sent.every(({ from, to }) => from !== to)
+  const count = senders + Number(withItself)
+  return others.length === 0 && senders > 1 && count < of && count === (of >> 1) + 1 ? { of, withItself } : undefined
+}
+
+/** A lemma lists the ends that need nothing. A reader wants to know the others. */
+function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation {
+  const sender = words.situationOf(node, sends)
+  if (ends.length === 0) return sender
+  const all = words.goal.ends[node]
+  const free = new Set(ends.map((end) => all[end]))
+  const fitsSends = ({ fitting }: End) => sends.every((signal) => hasBit(fitting, words.messages[signal].atom))
+  const bound = all.filter((end) => !free.has(end) && fitsSends(end))
+  const isState = ({ next }: End) => !next
+  const step = bound.at(0)
+  if (!step?.next) return { ...sender, states: words.describeStates(bound.filter(isState), [...free].filter(isState)) }
+  const [before, [next]] = [step.state, step.next].map((state) =>
+    words.describeStates(
+      [{ ...step, state }],
+      all.filter((end) => end.state !== state),
+    ),
+  )
+  return next ? { ...sender, states: before, next } : { ...sender, states: [] }
+}
+
+/**
+ * From how many nodes must this one receive needed messages to get into the situation, without the needed tokens?
+ * Infinite if it cannot get there at all. The answer is never too large.
+ */
+function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: Needs, max: number): Work<number> {
+  const { tables, classOf } = words.goal
+  const { locals, firstEdges, targets, causes, sent, lists } = tables.nodes[node]
+  const demands = words.messagesOf(of, node).map((options) => options.map(({ signal }) => signal))
+  const isMeant = words.endsOf(of, node)
+  const gained = lists.map((list) =>
+    demands.reduce((bits, options, bit) => (options.some((each) => list.includes(each)) ? bits | (1 << bit) : bits), 0),
+  )
+  const isDenied = tables.signals.map((signal, index) =>
+    isMessage(signal)
+      ? demands.some((options) => options.every((each) => areApart(tables, each, index)))
+      : needs.tokens.some(({ budget, use }) => budget === signal.budget && use === signal.use),
+  )
+  // Beyond 32 nodes, several share a bit, which only lowers the count.
+  const senderBits = new Int32Array(isDenied.length)
+  for (const { signal, text, from } of words.messages) if (needs.texts.has(text)) senderBits[signal] = 1 << from
+
+  const visited = locals.map((): Visit[] => [])
+  let visits = 0
+  const levels: Visit[][] = [[{ vertex: 0, sends: 0, senders: 0 }]]
+  function expand({ vertex, sends, senders }: Visit, count: number): void {
+    for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
+      const cause = causes[edge]
+      if (cause !== none && isDenied[cause]) continue
+      const heard = cause === none ? senders : senders | senderBits[cause]
+      if (isCovered(visited[targets[edge]], sends | gained[sent[edge]], heard)) continue
+      const visit = { vertex: targets[edge], sends: sends | gained[sent[edge]], senders: heard }
+      visited[visit.vertex].push(visit)
+      levels[heard === senders ? count : count + 1].push(visit)
+    }
+  }
+  const isThere = ({ vertex, sends }: Visit) =>
+    vertex > 0 && sends === (1 << demands.length) - 1 && isMeant[classOf[node][vertex]]
+  for (let count = 0; count < max && levels[count].length > 0; count++) {
+    levels.push([])
+    for (const visit of levels[count]) {
+      if (isThere(visit) || ++visits > maxVisits) return count
+      expand(visit, count)
+    }
+    yield
+  }
+  return max
+}
+
+/** A vertex with bits for the messages sent, and for the nodes heard. */
+interface Visit {
+  readonly vertex: number
+  readonly sends: number
+  readonly senders: number
+}
+
+function isCovered(earlier: readonly Visit[], sends: number, senders: number): boolean {
+  for (const visit of earlier) if ((sends & ~visit.sends) === 0 && (visit.senders & ~senders) === 0) return true
+  return false
+}

@@ -1,0 +1,72 @@
+/** The tables have states and steps that no run reaches. A fact that lists them would read as if they happened. */
+
+import type { Search } from '../../../../engine/search/search.js'
+import type { VectorPair } from '../../../../engine/semantics/index.js'
+import { endOf } from '../circles.js'
+import type { End, Goal } from '../goals/classes.js'
+import { withLastSteps } from '../goals/goalOf.js'
+import { Guesses } from '../guesses.js'
+import { yes } from '../proof.js'
+import { renamingsOf } from '../renamings.js'
+import { realStates } from '../replay.js'
+import { Meter, NoProof, type Work } from '../work.js'
+
+/** Work for one question. An explanation must not delay its verdict much. */
+const maxWork = 100_000
+
+/**
+ * For each question: can one of these nodes get to such an end? Only a run of the declared model says yes.
+ * The answer is `undefined` if the solver does not find out soon, or finds a run that the model cannot take.
+ * One solver serves all of them, because it only has to look for the ends that no run has shown yet.
+ */
+export function* arePossible(
+  search: Search,
+  proved: Goal,
+  nodes: readonly number[],
+  questions: readonly ((end: End) => boolean)[],
+): Work<(boolean | undefined)[]> {
+  // A goal that no tuple reaches has not needed the vertices for last steps.
+  const lacksSteps = proved.diagram === false && proved.ends.some((own) => own.some(({ next }) => next))
+  const goal = { ...(lacksSteps ? withLastSteps(proved) : proved), pairs: [], diagram: true }
+  const meter = new Meter()
+  const guesses = new Guesses(goal, renamingsOf(goal, []), [], meter)
+  let open = questions
+  const confirmed = new Set<unknown>()
+  const answers = (ofOpen: false | undefined) =>
+    questions.map((question) => (open.includes(question) ? ofOpen : confirmed.has(question) || undefined))
+  try {
+    yield* guesses.prepare()
+    while (open.length > 0) {
+      const isOpen = (end: End) => open.some((isMeant) => isMeant(end))
+      const sought = nodes.flatMap((node) =>
+        guesses.formula.endsIn[node].filter((_, end) => isOpen(goal.ends[node][end])),
+      )
+      guesses.solver.add(sought.map(yes), { kind: 'given' })
+      const run = yield* withinLimit(guesses.findRun(), meter)
+      if (!run) break
+      const states = realStates(search, goal.tables, run)
+      const passed = nodes.flatMap((node) => goal.ends[node].filter((end) => isPassed(end, states)))
+      for (const isMeant of questions) if (passed.some(isMeant)) confirmed.add(isMeant)
+      const reached = [...passed, ...nodes.map((node) => goal.ends[node][endOf(goal, run, node)])]
+      open = open.filter((isMeant) => !reached.some(isMeant))
+    }
+    return answers(false)
+  } catch (error) {
+    if (!(error instanceof NoProof)) throw error
+    return answers(undefined)
+  }
+}
+
+function isPassed({ state, next }: End, states: readonly VectorPair[]): boolean {
+  const locals = states.map(({ configuration }) => configuration[state.node])
+  const goesOn = (at: number) => !next || (locals[at + 1] !== locals[at] && next.locals.includes(locals[at + 1]))
+  return locals.some((local, at) => state.locals.includes(local) && goesOn(at))
+}
+
+function* withinLimit<T>(work: Work<T>, meter: Meter): Work<T> {
+  for (const limit = meter.work + maxWork; meter.work < limit; yield) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
+  throw new NoProof('The question takes too long.')
+}

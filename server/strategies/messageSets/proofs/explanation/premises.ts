@@ -1,0 +1,66 @@
+import { appendTo } from '../../../../common/wire/collections.js'
+import type { End } from '../goals/classes.js'
+import { type Clause, type Lemma, no, type Proof } from '../proof.js'
+import { hasBit } from '../tables/pairs.js'
+import { isMessage } from '../tables/tables.js'
+import type { Work } from '../work.js'
+import { type Draft, draftOf } from './draft.js'
+import { draftExclusion } from './exclusions.js'
+import { draftNeeds } from './needs.js'
+import type { Vocabulary } from './vocabulary.js'
+
+/** The facts from which a refutation starts: its lemmas, the pairs that never occur, and the budgets. */
+export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Proof): Work<Draft[]> {
+  const drafts: Draft[] = []
+  const lemmas = new Set<Lemma>()
+  const endByVariable = new Map(
+    endsIn.flatMap((own, node) => own.map((variable, end) => [variable, goal.ends[node][end]])),
+  )
+  /** By node and message. */
+  const excluded = goal.ends.map(() => new Map<number, End[]>())
+  const sending = (signal: number) => words.situationOf(words.messages[signal].from, [signal])
+
+  function addGiven({ literals }: Clause): void {
+    const [first, second] = literals
+      .map((literal) => literal >> 1)
+      .filter((variable) => literals.includes(no(variable)))
+      .sort((one, other) => one - other)
+    const signal = goal.tables.signals[first]
+    const end = endByVariable.get(second)
+    if (!signal) return
+    if (!isMessage(signal)) drafts.push(draftBudget(words, signal.to, signal.budget))
+    else if (end) appendTo(excluded[end.state.node], first, end)
+    else if (words.messages[second]) drafts.push(draftExclusion(words, sending(first), sending(second)))
+  }
+
+  for (const clause of clauses) {
+    if (clause.reason.kind === 'given') addGiven(clause)
+    if (clause.reason.kind === 'lemma') lemmas.add(clause.reason.lemma.original ?? clause.reason.lemma)
+  }
+  for (const lemma of lemmas) {
+    drafts.push(draftNeeds(words, lemma))
+    yield
+  }
+  for (const [node, bySignal] of excluded.entries()) {
+    for (const [signal, ends] of bySignal) {
+      const possible = goal.ends[node].filter(({ fitting }) => hasBit(fitting, words.messages[signal].atom))
+      const states = words.describeStates(ends, possible)
+      drafts.push(draftExclusion(words, sending(signal), { ...words.situationOf(node), states }))
+      yield
+    }
+  }
+  return drafts
+}
+
+function draftBudget(words: Vocabulary, node: number, budget: number): Draft {
+  const of = words.generalise(words.situationOf(node))
+  const { max } = words.goal.tables.recording.budgets[budget]
+  return draftOf({ kind: 'budget', of, name: words.describeBudget(budget), max }, 'budget', `budget ${budget}`)
+}
+
+/** Circles and joint searches are about the order of steps in one guess, which no short sentence tells. */
+export function countUnworded({ clauses }: Proof): number {
+  const reasons = clauses.map(({ reason }) => reason)
+  const circles = new Set(reasons.flatMap((reason) => (reason.kind === 'circle' ? [reason.lemmas] : [])))
+  return circles.size + reasons.filter(({ kind }) => kind === 'searched').length
+}

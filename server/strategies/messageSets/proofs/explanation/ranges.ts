@@ -1,0 +1,116 @@
+/** Facts for a proof without premises: the values that the property sees, how they change, and which never meet. */
+import { groupBy } from '../../../../common/wire/collections.js'
+import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { End } from '../goals/classes.js'
+import { hasBit } from '../tables/pairs.js'
+import type { Work } from '../work.js'
+import { type Draft, draftOf } from './draft.js'
+import { draftExclusion } from './exclusions.js'
+import { arePossible } from './possible.js'
+import type { Vocabulary } from './vocabulary.js'
+
+const maxListedValues = 6
+/** The pairs are only examples, so those of a node's first classes will do. */
+const maxPairedClasses = 30
+
+export function* draftRanges(words: Vocabulary): Work<Draft[]> {
+  const { model, goal } = words
+  const drafts: Draft[] = []
+  const roles = groupBy(model.nodes.keys(), (node) => model.nodes[node].role)
+  const isOfSteps = goal.ends.some((own) => own.some(({ next }) => next))
+  for (const [role, nodes] of roles) {
+    drafts.push(...draftRole(words, role, nodes, isOfSteps))
+    for (const others of isOfSteps ? [] : roles.values()) {
+      const other = others.find((each) => each > nodes[0])
+      if (other !== undefined) drafts.push(...(yield* draftPairs(words, nodes[0], other)))
+    }
+  }
+  return drafts
+}
+
+function draftRole(words: Vocabulary, role: string, nodes: readonly number[], isOfSteps: boolean): Draft[] {
+  const of = { role, sent: [] }
+  const ends = nodes.flatMap((node) => words.goal.ends[node])
+  const varies = (key: string) => nodes.some((node) => valuesOf(words, words.goal.ends[node], key).length > 1)
+  const keys = Object.keys(words.values.get(ends[0].state)!).filter(varies)
+  const ofContext = keys.filter((key) => key.startsWith('context.'))
+  if (!isOfSteps) return ofContext.map((key) => draftValues(words, of, ends, key))
+  const ofStates = keys.filter((key) => key.startsWith('matches.'))
+  const isLeft = (key: string) =>
+    ends.some(
+      ({ state, next = state }) => words.values.get(state)![key] === 'true' && words.values.get(next)![key] === 'false',
+    )
+  const leaving = (key: string) => ({ ...of, states: [{ [key]: 'true' }], next: { [key]: 'false' } })
+  return [
+    ...ofStates.filter((key) => !isLeft(key)).map((key) => draftOf({ kind: 'never', of: leaving(key) }, 'values')),
+    ...ofContext.map((key) => draftChanges(words, of, ends, key, ofStates.at(0))),
+  ]
+}
+
+const valuesOf = (words: Vocabulary, ends: readonly End[], key: string): string[] => [
+  ...new Set(ends.map(({ state }) => words.values.get(state)![key])),
+]
+
+function draftValues(words: Vocabulary, of: Situation, ends: readonly End[], key: string): Draft {
+  const all = valuesOf(words, ends, key)
+  const draft = draftOf({ kind: 'values', of, key, count: all.length }, 'values')
+  function* finish(): Work<ProofFact> {
+    const kept = yield* possible(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
+    return { kind: 'values', of, key, count: (kept ?? all).length, ...(kept && { values: kept }) }
+  }
+  return all.length > maxListedValues ? draft : { ...draft, finish }
+}
+
+/** @param stateKey a state that the property asks for. Then only the steps that stay in it count. */
+function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], key: string, stateKey?: string): Draft {
+  const changeAt = ({ state, next = state }: End): [string, string] | undefined => {
+    const [before, after] = [words.values.get(state)!, words.values.get(next)!]
+    const stays = !stateKey || (before[stateKey] === 'true' && after[stateKey] === 'true')
+    return stays && before[key] !== after[key] ? [before[key], after[key]] : undefined
+  }
+  const byText = new Map(ends.map(changeAt).map((change) => [change?.join('\0'), change]))
+  const all = [...byText.values()].filter((change) => change !== undefined)
+  if (all.length > maxListedValues) return draftValues(words, role, ends, key)
+  const of = { ...role, ...(stateKey && { states: [{ [stateKey]: 'true' }], next: { [stateKey]: 'true' } }) }
+  function* finish(): Work<ProofFact | undefined> {
+    const kept = yield* possible(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
+    if (kept) return { kind: 'changes', of, key, changes: kept }
+    // What never happens in the tables happens in no run.
+    const values = [...new Set(all.map(([, after]) => after))].filter((value) =>
+      all.every(([before]) => before !== value),
+    )
+    return values.length > 0 ? { kind: 'keeps', of, key, values } : undefined
+  }
+  return { ...draftOf({ kind: 'changes', of, key, changes: all }, 'values'), finish }
+}
+
+/** The items of a list, without those that no run has; `undefined` if that is not known of each. */
+function* possible<Item>(
+  words: Vocabulary,
+  of: Situation,
+  items: readonly Item[],
+  isAt: (item: Item, end: End) => boolean,
+): Work<Item[] | undefined> {
+  const questions = items.map((item) => (end: End) => isAt(item, end))
+  const answers = yield* arePossible(words.search, words.goal, words.nodesOf(of), questions)
+  return answers.includes(undefined) ? undefined : items.filter((_, index) => answers[index])
+}
+
+function* draftPairs(words: Vocabulary, node: number, other: number): Work<Draft[]> {
+  const { ends } = words.goal
+  const drafts: Draft[] = []
+  const atoms = ends[other].map((end) => words.atomsOf(end))
+  const situationOf = (at: number, meant: readonly End[]): Situation => ({
+    ...words.situationOf(at),
+    states: words.describeStates(
+      meant,
+      ends[at].filter((end) => !meant.includes(end)),
+    ),
+  })
+  for (const end of ends[node].slice(0, maxPairedClasses)) {
+    const apart = ends[other].filter((_, index) => !atoms[index].some((atom) => hasBit(end.fitting, atom)))
+    if (apart.length > 0) drafts.push(draftExclusion(words, situationOf(node, [end]), situationOf(other, apart)))
+    yield
+  }
+  return drafts
+}

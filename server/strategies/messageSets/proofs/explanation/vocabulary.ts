@@ -1,0 +1,200 @@
+import { groupBy } from '../../../../common/wire/collections.js'
+import type { Situation, ValuePattern } from '../../../../common/wire/proof.js'
+import { listed } from '../../../../common/wire/text/amounts.js'
+import { toJson } from '../../../../common/wire/text/json.js'
+import { fullEventText, valueText } from '../../../../common/wire/text/values.js'
+import type { Search } from '../../../../engine/search/search.js'
+import { faultBudgets, type Model, slot } from '../../../../engine/semantics/index.js'
+import type { End, Goal, LocalClass } from '../goals/classes.js'
+import type { RecordedMessage } from '../tables/recorder.js'
+import { isMessage } from '../tables/tables.js'
+import type { Work } from '../work.js'
+
+/** A fact about fewer states is still true, and easier to read. */
+const maxStatePatterns = 2
+
+export interface NamedMessage extends RecordedMessage {
+  readonly signal: number
+  readonly type: string
+  readonly fields: ValuePattern
+  readonly text: string
+}
+
+/** A short message is easier to recognise with all its fields, even if some do not matter. */
+const isLong = ({ fields }: NamedMessage): boolean => Object.keys(fields).length > 3
+
+/** Translates between the numbers of a goal and the protocol's words, in both directions. */
+export class Vocabulary {
+  /** By signal. The tokens come after them. */
+  readonly messages: readonly NamedMessage[]
+  readonly model: Model
+  /** What each name with an ellipsis means. */
+  readonly #patterns = new Map<string, { readonly type: string; readonly fields: ValuePattern }>()
+
+  constructor(
+    readonly search: Search,
+    readonly goal: Goal,
+    readonly values: ReadonlyMap<LocalClass, ValuePattern>,
+  ) {
+    const { model } = search
+    this.model = model
+    this.messages = goal.tables.signals.filter(isMessage).map((message, signal) => {
+      const { sent } = model.envelopes.all[message.envelope]
+      const { type, ...payload } = sent
+      const fields = Object.fromEntries(Object.entries(payload).map(([key, value]) => [key, valueText(toJson(value))]))
+      return { ...message, signal, type, fields, text: fullEventText(toJson(sent)) }
+    })
+  }
+
+  situationOf(node: number, sends: readonly number[] = []): Situation {
+    const { nodes } = this.model
+    const sent = sends.map((signal) => ({
+      message: this.messages[signal].text,
+      to: nodes[this.messages[signal].to].id,
+    }))
+    return { role: nodes[node].role, node: nodes[node].id, sent }
+  }
+
+  /** The same for any node of the role and any receivers. */
+  generalise({ node: _, ...situation }: Situation): Situation {
+    const { nodes, envelopes } = this.model
+    // The tables lack the messages that cannot arrive, so they cannot tell that nobody was sent one.
+    if (!this.nodesOf(situation).every((from) => nodes.every((_, to) => envelopes.arrives(from, to)))) return situation
+    const messages = new Set(situation.sent.map(({ message }) => message))
+    return { ...situation, sent: [...messages].map((message) => ({ message })) }
+  }
+
+  /** Patterns with the same keys that fit some of the wanted ends, and none of the others. */
+  describeStates(wanted: readonly End[], others: readonly End[]): ValuePattern[] {
+    const valuesOf = ({ state }: End) => this.values.get(state)!
+    const patterns = patternsOf(wanted.map(valuesOf), others.map(valuesOf), maxStatePatterns)
+    return patterns.filter((pattern) => `${Object.keys(pattern)}` === `${Object.keys(patterns[0])}`)
+  }
+
+  /** Names all messages with these texts, and no others. */
+  describeMessages(texts: ReadonlySet<string>): string[] {
+    const distinct = new Map(this.messages.map((message) => [message.text, message]))
+    return [...groupBy(distinct.values(), ({ type }) => type)].flatMap(([type, all]) => {
+      const wanted = all.filter(({ text }) => texts.has(text))
+      const patterns = patternsOf(
+        wanted.map(({ fields }) => fields),
+        all.filter(({ text }) => !texts.has(text)).map(({ fields }) => fields),
+      ).filter((pattern) => isLong(wanted[0]) || wanted.filter(({ fields }) => fits(fields, pattern)).length > 1)
+      const rest = wanted.filter(({ fields }) => !patterns.some((pattern) => fits(fields, pattern)))
+      return [...patterns.map((pattern) => this.nameOf(type, pattern)), ...rest.map(({ text }) => text)]
+    })
+  }
+
+  /** A name for all messages of a type that have these fields. */
+  nameOf(type: string, fields: ValuePattern): string {
+    const fitting = this.messages.filter((each) => each.type === type && fits(each.fields, fields))
+    if (fitting.every((each) => fits(fields, each.fields))) return fitting[0].text
+    const name = `${type}(${[...Object.entries(fields).map((entry) => entry.join(' ')), '…'].join(', ')})`
+    this.#patterns.set(name, { type, fields })
+    return name
+  }
+
+  /** @param name the text of a message, or a result of {@link nameOf} */
+  named(name: string): NamedMessage[] {
+    const pattern = this.#patterns.get(name)
+    return this.messages.filter(({ type, fields, text }) =>
+      pattern ? type === pattern.type && fits(fields, pattern.fields) : text === name,
+    )
+  }
+
+  /** Names one use of a budget. */
+  describeBudget(budget: number): string {
+    const place = this.goal.tables.recording.budgets[budget].slot
+    if (place === slot.crash) return 'a crash'
+    const inputs = this.model.inputs.filter((input) => input.budget === place)
+    const events = new Set(inputs.map(({ event }) => `\`${fullEventText(toJson(event))}\``))
+    if (events.size > 0) return `the input ${listed([...events], 'or')}`
+    const fault = faultBudgets.find((each) => each.slot === place)
+    return fault ? `a step of \`${fault.option.join('.')}\`` : 'a limited timeout'
+  }
+
+  nodesOf({ role, node }: Situation): number[] {
+    return this.model.nodes.flatMap((each, index) => (each.role === role && (node ?? each.id) === each.id ? index : []))
+  }
+
+  /** For each entry of `sent`: the messages of a node that it may mean. */
+  messagesOf({ sent }: Situation, node: number): NamedMessage[][] {
+    return sent.map(({ message, to: id }) =>
+      this.named(message).filter(({ from, to }) => from === node && (!id || this.model.nodes[to].id === id)),
+    )
+  }
+
+  /** By end of a node: does the situation mean it? */
+  endsOf({ states = [{}], next }: Situation, node: number): boolean[] {
+    return this.goal.ends[node].map(
+      (end) =>
+        states.some((pattern) => fits(this.values.get(end.state)!, pattern)) &&
+        (next ? end.next !== undefined && fits(this.values.get(end.next)!, next) : !end.next),
+    )
+  }
+
+  atomsOf({ state: { node, locals } }: End): number[] {
+    const { states } = this.goal.tables.recording.nodes[node]
+    return locals.map((local) => states.get(local)!.atom)
+  }
+}
+
+/**
+ * The situation without those fields of its long messages that do not matter for a fact.
+ * @param isTrueOf is the fact still true of a situation with more messages?
+ */
+export function* withFewerFields(
+  words: Vocabulary,
+  exact: Situation,
+  isTrueOf: (wider: Situation) => Work<boolean>,
+): Work<Situation> {
+  let situation = exact
+  const seen = new Set([...words.values.values()].flatMap(Object.keys))
+  for (const [at, entry] of exact.sent.entries()) {
+    const [message] = words.named(entry.message)
+    if (!isLong(message)) continue
+    let { fields } = message
+    // If either of two fields will do, keep the one that the property reads, or else the earlier one.
+    const isSeen = (key: string) => Number(seen.has(`context.${key}`))
+    for (const key of Object.keys(fields)
+      .reverse()
+      .sort((one, other) => isSeen(one) - isSeen(other))) {
+      const { [key]: _, ...fewer } = fields
+      const name = words.nameOf(message.type, fewer)
+      const wider = { ...situation, sent: situation.sent.with(at, { ...entry, message: name }) }
+      const addsMessages = words.named(name).length > words.named(situation.sent[at].message).length
+      if (!addsMessages || (yield* isTrueOf(wider))) [situation, fields] = [wider, fewer]
+    }
+  }
+  return situation
+}
+
+// Describes a set of states or messages by a few of their values.
+
+export const fits = (values: ValuePattern, pattern: ValuePattern): boolean =>
+  Object.keys(pattern).every((key) => values[key] === pattern[key])
+
+/**
+ * Short patterns that fit the wanted items, and none of the others. Later keys are dropped first. An item is left out
+ * if its values do not tell it from the others, or if it would take too many patterns.
+ */
+function patternsOf(
+  wanted: readonly ValuePattern[],
+  others: readonly ValuePattern[],
+  maxPatterns = wanted.length,
+): ValuePattern[] {
+  const isExact = (pattern: ValuePattern) => !others.some((other) => fits(other, pattern))
+  let patterns: ValuePattern[] = []
+  for (const item of wanted) {
+    if (patterns.length === maxPatterns) break
+    if (patterns.some((pattern) => fits(item, pattern)) || !isExact(item)) continue
+    let pattern = item
+    for (const key of Object.keys(item).reverse()) {
+      const { [key]: _, ...shorter } = pattern
+      if (isExact(shorter)) pattern = shorter
+    }
+    const addsItems = (earlier: ValuePattern) => wanted.some((each) => fits(each, earlier) && !fits(each, pattern))
+    patterns = [...patterns.filter(addsItems), pattern]
+  }
+  return patterns
+}

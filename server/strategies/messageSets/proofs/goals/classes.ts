@@ -1,0 +1,173 @@
+/** Groups the local states of each node by what a predicate has read of them so far. */
+import { types } from 'node:util'
+import { getOrMake } from '../../../../common/wire/collections.js'
+import { replaced } from '../../../../engine/confinement/index.js'
+import {
+  contextIdentity,
+  type InnerNodeView,
+  KnownFacts,
+  type Model,
+  type NodeFact,
+  Views,
+  wholeNode,
+} from '../../../../engine/semantics/index.js'
+import type { Tables } from '../tables/tables.js'
+
+/** Local states of one node that a predicate cannot tell apart. */
+export interface LocalClass {
+  readonly node: number
+  readonly locals: number[]
+  /** Two views, because a step within a class still leads to another object. */
+  readonly before: StandIn
+  readonly after: StandIn
+}
+
+/** The view of a class. It has the facts that were read, and answers any other as the first local state of the class. */
+export interface StandIn {
+  readonly node: number
+  readonly view: object
+  /** The target of the view. */
+  readonly facts: { context: object }
+  /** Equal for contexts that look the same; `undefined` if the context was never taken. */
+  readonly look: number | undefined
+  /** May another node have the very same context object? */
+  isShared: boolean
+  /** The real context, if all local states of the class have the same. */
+  only: object | undefined
+}
+
+/** Ends the work on classes that have turned out too coarse. */
+export class NewFact extends Error {}
+
+const negativeZero = Symbol()
+
+export class Classifier {
+  /** Is each local state a class of its own? Then the predicate gets the real views. */
+  isExact = false
+  /** Are the last classes too coarse? */
+  isOutdated = false
+  readonly #views: Views
+  readonly #known = new KnownFacts((fact) => {
+    this.isExact ||= fact === wholeNode
+    this.isOutdated = true
+  })
+  readonly #numbers = new Map<unknown, number>()
+
+  /** @param readsOnlyByName what the source of the predicate shows */
+  constructor(
+    readonly model: Model,
+    readonly readsOnlyByName: boolean,
+  ) {
+    this.#views = new Views(model)
+  }
+
+  /** Can the predicate compare contexts, or bypass getters? So can a function that it finds in a state. */
+  get mayReflect(): boolean {
+    return !this.readsOnlyByName || !this.model.values.arePlain
+  }
+
+  /** @param locals by node */
+  classify(locals: readonly (readonly number[])[]): LocalClass[][] {
+    const owners = new Map<object, Set<number>>()
+    const otherFacts = new Set<unknown>()
+    for (const [node, own] of locals.entries()) {
+      const facts = this.#factsOf(node)
+      for (const real of own.map((local) => this.#views.node(local))) {
+        for (const fact of facts) {
+          if (fact === contextIdentity) getOrMake(owners, real.context, () => new Set()).add(node)
+          else otherFacts.add(fact.valueIn(real))
+        }
+      }
+    }
+    this.isExact ||= owners.size > 0 && !this.#canStandIn(new Set(owners.keys()), otherFacts)
+    this.isOutdated = false
+    return locals.map((own, node) => {
+      const classes = new Map<string | number, LocalClass>()
+      const facts = this.#factsOf(node)
+      for (const local of own) {
+        const real = this.#views.node(local)
+        const make = () => ({ node, locals: [], before: this.#standIn(node, real), after: this.#standIn(node, real) })
+        const found = getOrMake(classes, this.isExact ? local : this.#keyOf(facts, real), make)
+        found.locals.push(local)
+        if (found.before.only !== real.context) found.before.only = found.after.only = undefined
+        if ((owners.get(real.context)?.size ?? 0) > 1) found.before.isShared = found.after.isShared = true
+      }
+      return [...classes.values()]
+    })
+  }
+
+  /** For whatever stand-ins cannot show. */
+  requireExact(): void {
+    this.isExact = this.isOutdated = true
+  }
+
+  /** Not for instances, for objects whose order is watched, or if a context is also a part of a value that is read. */
+  #canStandIn(contexts: ReadonlySet<object>, otherFacts: ReadonlySet<unknown>): boolean {
+    const parts = new Set(otherFacts)
+    for (const context of contexts) {
+      if (types.isProxy(context) || Object.getPrototypeOf(context ?? 0) !== Object.prototype) return false
+      for (const key of this.#known.keys) parts.add(Reflect.get(context, key))
+    }
+    for (const part of parts) {
+      if (typeof part !== 'object' || part === null) continue
+      if (contexts.has(part)) return false
+      replaced(part, (inner) => parts.add(inner) && inner)
+    }
+    return true
+  }
+
+  #factsOf(node: number): NodeFact[] {
+    return this.#known.of(this.model.nodes[node].role)
+  }
+
+  /** Objects count by identity. Those of contexts are canonical. */
+  #numberOf(value: unknown): number {
+    return getOrMake(this.#numbers, Object.is(value, -0) ? negativeZero : value, () => this.#numbers.size)
+  }
+
+  #keyOf(facts: readonly NodeFact[], real: InnerNodeView): string {
+    return facts
+      .map((fact) => (fact === contextIdentity ? this.#lookOf(real) : this.#numberOf(fact.valueIn(real))))
+      .join()
+  }
+
+  /** A stand-in does not notice that a missing key is read, so the list of keys always counts. */
+  #lookOf({ context }: InnerNodeView): number {
+    const entries = Object.keys(context).map((key) => [key, this.#known.keys.has(key) && this.#numberOf(context[key])])
+    return this.#numberOf(JSON.stringify(entries))
+  }
+
+  #standIn(node: number, real: InnerNodeView): StandIn {
+    if (this.isExact) return { node, view: real, facts: real, look: undefined, isShared: false, only: undefined }
+    const { view, facts } = this.#known.view(real, this.model.nodes[node].role, this.mayReflect)
+    const look = this.#factsOf(node).includes(contextIdentity) ? this.#lookOf(real) : undefined
+    return { node, view, facts, look, isShared: false, only: real.context }
+  }
+}
+
+/** A set of tuples of classes: all, none, or a decision by the class of one node. Equal parts are shared. */
+export type Diagram = boolean | { readonly id: number; readonly node: number; readonly children: readonly Diagram[] }
+
+/** Two nodes in ascending order, each with a class. */
+export type Pair = readonly [node: number, end: number, otherNode: number, otherEnd: number]
+
+/** A class of the ends of one node's paths. */
+export interface End {
+  readonly state: LocalClass
+  /** For a `step` property: the node is about to take the last step of the run, into this class. */
+  readonly next?: LocalClass
+  /** The atoms that may be true meanwhile, as bits. */
+  readonly fitting: Int32Array
+}
+
+/** A run reaches the goal if its nodes end in one of the pairs, or in a tuple of the diagram. */
+export interface Goal {
+  /** For a `step` property, they have one more vertex for each kind of last step. */
+  readonly tables: Tables
+  /** By node and class. */
+  readonly ends: readonly (readonly End[])[]
+  /** By node and vertex; `none` for vertex 0. */
+  readonly classOf: readonly Int32Array[]
+  readonly pairs: readonly Pair[]
+  readonly diagram: Diagram
+}

@@ -1,0 +1,114 @@
+/** Turns a property into the ways in which the nodes can end a run that decides it. */
+import { memoize } from '../../../../engine/code/syntax.js'
+import { propertyOf } from '../../../../engine/properties/index.js'
+import type { Model } from '../../../../engine/semantics/index.js'
+import { none } from '../tables/localSteps.js'
+import { localsOf } from '../tables/recorder.js'
+import { type Table, TableBuilder, type Tables } from '../tables/tables.js'
+import { type Meter, NoProof, type Work } from '../work.js'
+import type { End, Goal, LocalClass } from './classes.js'
+import { ClassPredicate } from './classPredicate.js'
+import { Tuples } from './tuples.js'
+
+/** @param maxDown leaves out the ends at which more nodes are certainly down */
+export function goalOf(model: Model, tables: Tables, name: string, meter: Meter, maxDown?: number): Work<Goal> {
+  const property = propertyOf(model.protocol, name)!
+  if (property.decidedBy !== 'state' && property.judges !== 'steps') throw new Error(`"${name}" has no goal.`)
+  const predicate = new ClassPredicate(model, name, property.predicate, meter, property.judges === 'steps')
+  const isDown = memoize(({ locals }: LocalClass) => locals.every((local) => !model.localStates.all[local].isReachable))
+  return goalWhere(predicate, tables, (value, tuple) => {
+    if (predicate.hasReadNetwork) throw new NoProof('It reads the messages in flight.')
+    if (maxDown && tuple.filter(({ state }) => isDown(state)).length > maxDown) return false
+    // A proof must also show that no run makes the predicate fail.
+    return value === undefined || value === property.decisive
+  })
+}
+
+/** The ends at which `within` fails while no message is in flight. */
+export const failureOf = (model: Model, tables: Tables, within: (state: never) => boolean, meter: Meter): Work<Goal> =>
+  goalWhere(new ClassPredicate(model, 'within', within, meter), tables, (value) => value === undefined)
+
+function goalWhere(
+  predicate: ClassPredicate,
+  tables: Tables,
+  decides: (value: boolean | undefined, tuple: readonly End[]) => boolean,
+): Work<Goal> {
+  const { meter, isOfSteps } = predicate
+  const { recording } = tables
+  const atomsOf = ({ node, locals }: LocalClass) => locals.map((local) => recording.nodes[node].states.get(local)!.atom)
+
+  function isSought(tuple: readonly End[]): boolean {
+    const value = predicate.valueIn(
+      tuple.map(({ state }) => state),
+      tuple.find(({ next }) => next)?.next,
+    )
+    return decides(value, tuple)
+  }
+
+  return predicate.withClasses(localsOf(recording), function* (classes) {
+    const classOf = tables.nodes.map(({ locals }, node) => {
+      const byLocal = new Map(classes[node].flatMap((each, index) => each.locals.map((local) => [local, index])))
+      return Int32Array.from(locals, (local) => byLocal.get(local) ?? none)
+    })
+    const ends = classes.map((own, node): End[] => {
+      const states = own.map((state) => ({ state, fitting: recording.pairs.unionOf(atomsOf(state)) }))
+      return isOfSteps ? [...states, ...lastStepsOf(tables.nodes[node], classOf[node], states)] : states
+    })
+    const tuples = new Tuples(ends, meter)
+    yield* tuples.findFitting(atomsOf)
+    const goal = { tables, ends, classOf, pairs: [], diagram: yield* tuples.select(isSought) }
+    if (goal.diagram === false) return goal
+    return isOfSteps ? withLastSteps(goal) : { ...goal, ...(yield* tuples.extractPairs(goal.diagram)) }
+  })
+}
+
+// A step that violates a `step` property becomes the end of its node's path: an edge to a vertex without successors.
+
+/** Other steps change no node, so the tuples without a last step stand for them. */
+const changesNode = ({ sources, targets, locals }: Table, edge: number): boolean =>
+  sources[edge] !== 0 && locals[sources[edge]] !== locals[targets[edge]]
+
+/** One end for each two classes between which the node has a step. */
+function lastStepsOf(table: Table, classOf: Int32Array, ends: readonly End[]): End[] {
+  const successors = ends.map(() => new Set<number>())
+  table.sources.forEach((source, edge) => {
+    if (changesNode(table, edge)) successors[classOf[source]].add(classOf[table.targets[edge]])
+  })
+  return ends.flatMap((end, index) => [...successors[index]].map((next) => ({ ...end, next: ends[next].state })))
+}
+
+export function withLastSteps(goal: Goal): Goal {
+  const extended = goal.tables.nodes.map((table, node) => extend(table, goal.classOf[node], goal.ends[node]))
+  return {
+    ...goal,
+    tables: { ...goal.tables, nodes: extended.map(({ table }) => table) },
+    classOf: extended.map(({ classOf }) => classOf),
+  }
+}
+
+function extend(table: Table, classOf: Int32Array, ends: readonly End[]): { table: Table; classOf: Int32Array } {
+  const { locals, firstEdges, targets, causes, sent, lists } = table
+  const added = [...ends.keys()].filter((index) => ends[index].next)
+  const vertices = new Map(ends.map(({ state }) => [state, new Map<End['next'], number>()]))
+  for (const [at, index] of added.entries()) vertices.get(ends[index].state)!.set(ends[index].next, locals.length + at)
+  const stateAt = (vertex: number) => ends[classOf[vertex]].state
+  const builder = new TableBuilder()
+  for (const vertex of locals.keys()) {
+    for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
+      builder.addEdge(targets[edge], causes[edge], sent[edge])
+      // Nobody can receive what the last step sends.
+      if (changesNode(table, edge))
+        builder.addEdge(vertices.get(stateAt(vertex))!.get(stateAt(targets[edge]))!, causes[edge], 0)
+    }
+    builder.endVertex()
+  }
+  for (const _ of added) builder.endVertex()
+  return {
+    table: builder.build([...locals, ...added.map(() => none)], lists),
+    classOf: Int32Array.from([...classOf, ...added]),
+  }
+}
+
+/** The ordinary edge of which an edge is a copy, if it is a last step. */
+export const originalOf = ({ locals, targets }: Table, edge: number): number | undefined =>
+  locals[targets[edge]] === none ? edge - 1 : undefined

@@ -1,0 +1,123 @@
+import { getOrMake } from '../../../../common/wire/collections.js'
+import { hasBit } from '../tables/pairs.js'
+import { type Meter, NoProof, type Work } from '../work.js'
+import type { Diagram, End, LocalClass, Pair } from './classes.js'
+
+/** What is known of a pair, as bits: it may occur; it is in a tuple that is sought; it is in one that is not. */
+const mark = { fits: 1, sought: 2, harmless: 4 }
+const max = { classes: 5000, branches: 2_000_000 }
+
+/** Goes through the tuples of classes in which each two may occur together. */
+export class Tuples {
+  /** By node, class, later node, and its class. */
+  readonly #marks: Uint8Array[][][] = []
+  /** By hash. */
+  readonly #decisions = new Map<number, Exclude<Diagram, boolean>[]>()
+  #nextId = 2
+  /** The current tuple, and the marks of each of its classes. */
+  readonly #tuple: End[] = []
+  readonly #rows: Uint8Array[][] = []
+  /** The marks of all tuples that the last call of `#filter` has tested. */
+  #found = 0
+  #branches = 0
+
+  constructor(
+    readonly ends: readonly (readonly End[])[],
+    readonly meter: Meter,
+  ) {
+    if (ends.flat().length > max.classes) throw new NoProof('It tells too many local states apart.')
+  }
+
+  *findFitting(atomsOf: (state: LocalClass) => number[]): Work {
+    const atoms = this.ends.map((own) => own.map(({ state }) => atomsOf(state)))
+    for (const [node, own] of this.ends.entries()) {
+      this.#marks.push([])
+      for (const { fitting, next } of own) {
+        const marks = this.ends.map((others, other) =>
+          Uint8Array.from(other > node ? others : [], (end, index) => {
+            this.meter.count('tuple')
+            // A run has only one last step.
+            return !(next && end.next) && atoms[other][index].some((atom) => hasBit(fitting, atom)) ? mark.fits : 0
+          }),
+        )
+        this.#marks[node].push(marks)
+        yield
+      }
+    }
+  }
+
+  select(isSought: (tuple: readonly End[]) => boolean): Work<Diagram> {
+    return this.#filter(0, this.#allEnds(), true, isSought)
+  }
+
+  /** Takes the pairs that are sought whatever the other nodes do out of the selection. They are easier to refute. */
+  *extractPairs(selected: Diagram): Work<{ pairs: Pair[]; diagram: Diagram }> {
+    const pairs: Pair[] = []
+    for (const [node, byEnd] of this.#marks.entries()) {
+      for (let other = node + 1; other < this.ends.length; other++) {
+        for (const [end, { [other]: marks }] of byEnd.entries()) {
+          for (const otherEnd of marks.keys()) {
+            if (marks[otherEnd] !== (mark.fits | mark.sought)) continue
+            pairs.push([node, end, other, otherEnd])
+            marks[otherEnd] = 0
+          }
+        }
+      }
+    }
+    return {
+      pairs,
+      diagram: pairs.length > 0 ? yield* this.#filter(0, this.#allEnds(), selected, () => true) : selected,
+    }
+  }
+
+  #allEnds(): number[][] {
+    return this.ends.map((own) => [...own.keys()])
+  }
+
+  /**
+   * The fitting tuples of a diagram that begin like the current one up to `node`, and pass a test. Marks their pairs.
+   *
+   * @param choices for this node and each later one, the classes that fit that beginning
+   */
+  *#filter(node: number, choices: number[][], among: Diagram, test: (tuple: readonly End[]) => boolean): Work<Diagram> {
+    const children = new Array<Diagram>(this.ends[node].length).fill(false)
+    const later = choices.slice(1)
+    let found = 0
+    for (const end of choices[0]) {
+      const rest = typeof among === 'object' && among.node === node ? among.children[end] : among
+      if (rest === false) continue
+      this.#tuple[node] = this.ends[node][end]
+      if (later.length === 0) {
+        children[end] = test(this.#tuple)
+        this.#found = children[end] ? mark.sought : mark.harmless
+      } else {
+        const rows = this.#marks[node][end]
+        this.#rows[node] = rows
+        const fitting = later.map((ends, at) => ends.filter((each) => rows[node + 1 + at][each] !== 0))
+        children[end] = yield* this.#filter(node + 1, fitting, rest, test)
+      }
+      for (let other = 0; other < node; other++) this.#rows[other][node][end] |= this.#found
+      found |= this.#found
+    }
+    this.#found = found
+    this.meter.count('tuple', children.length)
+    if (this.meter.isPauseDue()) yield
+    return this.#decisionOf(node, children)
+  }
+
+  #decisionOf(node: number, children: readonly Diagram[]): Diagram {
+    if (children.every((child) => child === children[0])) return children[0]
+    let hash = node
+    for (const child of children) hash = (Math.imul(hash, 1_000_003) + idOf(child)) & 0x3fffffff
+    const alike = getOrMake(this.#decisions, hash, () => [])
+    const known = alike.find((each) => each.node === node && each.children.every((child, at) => child === children[at]))
+    if (known) return known
+    this.#branches += children.length
+    if (this.#branches > max.branches) throw new NoProof('Its decision diagram is too large.')
+    const decision = { id: this.#nextId++, node, children }
+    alike.push(decision)
+    return decision
+  }
+}
+
+const idOf = (diagram: Diagram): number => (typeof diagram === 'object' ? diagram.id : Number(diagram))

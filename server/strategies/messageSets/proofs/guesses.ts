@@ -1,0 +1,164 @@
+import { getOrMake } from '../../../common/wire/collections.js'
+import { findCircle, interleave, type TableRun } from './circles.js'
+import { Formula } from './formula.js'
+import type { Goal } from './goals/classes.js'
+import { access, type Guess, Paths } from './paths.js'
+import { type Lemma, no, type Proof, yes } from './proof.js'
+import { type Renaming, renameLemma, withoutRenamedPairs } from './renamings.js'
+import { Solver } from './solver/solver.js'
+import { none } from './tables/localSteps.js'
+import { isMessage } from './tables/tables.js'
+import { type Meter, NoProof, type Work } from './work.js'
+
+/**
+ * Decides one goal. The solver guesses which messages are ever sent and how each node ends. Each node confirms its
+ * part, or answers with a lemma that excludes the guess.
+ */
+export class Guesses {
+  readonly solver: Solver
+  readonly formula: Formula
+  #nodes: readonly Paths[] | undefined
+
+  /** @param general the lemmas that name no class, and so serve all goals. It gets the new ones. */
+  constructor(
+    readonly goal: Goal,
+    readonly renamings: readonly Renaming[],
+    readonly general: Lemma[],
+    readonly meter: Meter,
+  ) {
+    this.solver = new Solver(meter)
+    this.formula = new Formula(this.solver, goal)
+  }
+
+  *prepare(): Work {
+    yield* this.formula.state(yield* withoutRenamedPairs(this.goal.pairs, this.renamings))
+    for (const lemma of this.general) {
+      this.solver.add(this.formula.clauseOf(lemma), { kind: 'lemma', lemma })
+      if (this.meter.isPauseDue()) yield
+    }
+  }
+
+  /** @returns `undefined` if no run reaches the goal. Then there is a {@link proof}. */
+  *findRun(): Work<TableRun | undefined> {
+    while (yield* this.solver.solve()) {
+      const run = yield* this.#examine(this.#guess())
+      if (run) return run
+    }
+    return undefined
+  }
+
+  /** Excludes the guess that has led to the last run. It may have other runs that are real, so no proof follows. */
+  *findOtherRun(run: TableRun): Work<TableRun | undefined> {
+    const causes = run.map(({ node, edge }) => this.goal.tables.nodes[node].causes[edge])
+    const fewerSignals = causes.filter((cause) => cause !== none).map(no)
+    this.solver.add([...this.#waysOutOf(this.#guess()), ...fewerSignals], { kind: 'excluded' })
+    return yield* this.findRun()
+  }
+
+  proof(): Proof {
+    return { goal: this.goal, endsIn: this.formula.endsIn, clauses: this.solver.refutation() }
+  }
+
+  /** Finds a run for a guess, or adds clauses that exclude it. */
+  *#examine(guess: Guess): Work<TableRun | undefined> {
+    const { goal, meter } = this
+    this.#nodes ??= goal.ends.map((_, node) => new Paths(goal, node, meter))
+    const paths: number[][] = []
+    const added = new Set<string>()
+    for (const node of this.#nodes) {
+      const question = node.questionOf(guess)
+      const path = node.find(question)
+      if (path) paths.push(path)
+      else this.#learn(yield* node.explain(question), added)
+      yield
+    }
+    if (paths.length < this.#nodes.length) return undefined
+    return interleave(goal.tables, paths) ?? (yield* this.#examineStuck(guess, this.#nodes))
+  }
+
+  /** @param added the clauses that this guess has led to */
+  #learn(original: Lemma, added: Set<string>): void {
+    this.meter.count('call', this.renamings.length)
+    for (const renaming of this.renamings) {
+      const lemma = renameLemma(original, renaming)
+      const clause = this.formula.clauseOf(lemma)
+      const key = Int32Array.from(clause).sort().join()
+      if (added.has(key)) continue
+      added.add(key)
+      this.solver.add(clause, { kind: 'lemma', lemma })
+      if (lemma.ends.length === 0) this.general.push(lemma)
+    }
+  }
+
+  *#examineStuck(guess: Guess, nodes: readonly Paths[]): Work<TableRun | undefined> {
+    const { solver, formula } = this
+    const { circle, lemmas } = yield* findCircle(nodes, guess)
+    const waysOut = lemmas.flatMap((lemma) => formula.clauseOf(lemma))
+    for (const message of circle) solver.add([no(message), ...waysOut], { kind: 'circle', message, circle, lemmas })
+    if (circle.length > 0) return undefined
+    const run = yield* searchJointly(this.goal, guess, this.meter)
+    if (run) return run
+    solver.add(this.#waysOutOf(guess), { kind: 'searched' })
+    return undefined
+  }
+
+  /** The solver's model. */
+  #guess(): Guess {
+    const { solver, goal } = this
+    return {
+      access: Uint8Array.from(goal.tables.signals, (_, signal) =>
+        solver.isTrue(signal) ? access.free : access.denied,
+      ),
+      ends: this.formula.endsIn.map((own) => own.findIndex((variable) => solver.isTrue(variable))),
+    }
+  }
+
+  /** The literals of other ends, and of more signals. */
+  #waysOutOf(guess: Guess): number[] {
+    const otherEnds = guess.ends.map((end, node) => no(this.formula.endsIn[node][end]))
+    const moreSignals = [...guess.access.keys()].filter((signal) => !guess.access[signal]).map(yes)
+    return [...otherEnds, ...moreSignals]
+  }
+}
+
+const maxConfigurations = 200_000
+
+interface State {
+  readonly vertices: readonly number[]
+  /** The signals of the guess that can be received, as bits. */
+  readonly present: bigint
+  readonly run: TableRun
+}
+
+/**
+ * The last resort, if the paths are stuck without a circle: a plain search of all nodes together, which delivers only
+ * the guessed signals.
+ *
+ * @returns `undefined` if no such run ends in the guessed classes
+ */
+function* searchJointly({ tables, classOf }: Goal, guess: Guess, meter: Meter): Work<TableRun | undefined> {
+  let count = 0n
+  const bits = Array.from(guess.access, (isGuessed) => (isGuessed ? 1n << count++ : 0n))
+  const tokens = tables.signals.reduce((set, signal, index) => (isMessage(signal) ? set : set | bits[index]), 0n)
+  const visited = new Map<string, bigint[]>()
+  const stack: State[] = [{ vertices: tables.nodes.map(() => 0), present: tokens, run: [] }]
+  for (let state = stack.pop(); state; state = stack.pop()) {
+    if (state.vertices.every((vertex, node) => classOf[node][vertex] === guess.ends[node])) return state.run
+    if (visited.size > maxConfigurations) throw new NoProof('A guess has too many runs.')
+    for (const [node, vertex] of state.vertices.entries()) {
+      const { firstEdges, causes, targets, lists, sent } = tables.nodes[node]
+      for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
+        if (causes[edge] !== none && !(state.present & bits[causes[edge]])) continue
+        meter.count('call')
+        const vertices = state.vertices.with(node, targets[edge])
+        const present = lists[sent[edge]].reduce((set, message) => set | bits[message], state.present)
+        const known = getOrMake(visited, vertices.join(), () => [])
+        if (known.some((other) => (other & present) === present)) continue
+        known.push(present)
+        stack.push({ vertices, present, run: [...state.run, { node, edge }] })
+      }
+    }
+    yield
+  }
+  return undefined
+}

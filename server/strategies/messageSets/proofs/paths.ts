@@ -1,0 +1,224 @@
+import { memoize } from '../../../engine/code/syntax.js'
+import { grown } from '../../../engine/interning/index.js'
+import type { Goal } from './goals/classes.js'
+import type { Lemma } from './proof.js'
+import { none } from './tables/localSteps.js'
+import { areApart, isMessage, type Table } from './tables/tables.js'
+import { type Meter, NoProof, type Work } from './work.js'
+
+/** Whether a node may receive a signal. `inCircle`: only after it has itself sent a message with this mark. */
+export const access = { denied: 0, free: 1, inCircle: 2 } as const
+
+/** Has the node a path that receives only these signals, sends all of those, and ends so? */
+interface Question {
+  /** By signal. If some are in a circle, the path has to send one of them. */
+  readonly access: Uint8Array
+  readonly sends: readonly number[]
+  /** A class, or `none` for any. */
+  readonly end: number
+}
+
+/** What the solver proposes: the `access` to each signal, and a class for each node. */
+export interface Guess {
+  readonly access: Uint8Array
+  readonly ends: readonly number[]
+}
+
+/** A mask has a bit for each demanded message that was sent, and one for the circle. */
+const maxDemands = 29
+const circleBit = 1 << maxDemands
+/** Words of a visit: a vertex with a mask, the previous visit of that vertex, and the visit and edge that led here. */
+const word = { vertex: 0, mask: 1, previous: 2, parent: 3, edge: 4, count: 5 } as const
+/** A search cannot be interrupted, and its masks can be exponentially many. */
+const maxEdgesPerSearch = 200_000_000
+
+interface EdgeIndex {
+  /** By signal: source, target, list and number of each edge, side by side for speed. */
+  readonly byCause: readonly (readonly number[] | undefined)[]
+  /** By vertex: its first edge to another one. */
+  readonly firstMoves: Int32Array
+}
+
+/** Most goals share their tables. */
+const indexOf = memoize(({ causes, sources, targets, sent, firstEdges }: Table): EdgeIndex => {
+  const byCause: number[][] = []
+  const firstMoves = firstEdges.slice()
+  for (let edge = 0; edge < causes.length; edge++) {
+    if (sources[edge] === targets[edge]) firstMoves[sources[edge]]++
+    if (causes[edge] === none) continue
+    byCause[causes[edge]] ??= []
+    byCause[causes[edge]].push(sources[edge], targets[edge], sent[edge], edge)
+  }
+  return { byCause, firstMoves }
+})
+
+/** Answers questions about one node by searching its table. */
+export class Paths {
+  readonly table: Table
+  readonly outgoing: readonly number[]
+  /** The signals that the node can receive. */
+  readonly #incoming: readonly number[]
+  readonly #index: EdgeIndex
+  /** By vertex: its latest visit. */
+  readonly #latest: Int32Array
+  readonly #classOf: Int32Array
+  #visits: Int32Array = new Int32Array(1024)
+  #top = 0
+  #effort = 0
+  /** The current question. `#masks` is by list of messages. */
+  #access: Uint8Array = new Uint8Array()
+  readonly #masks: Int32Array
+  #fullMask = 0
+  #end = none
+
+  constructor(
+    readonly goal: Goal,
+    readonly node: number,
+    readonly meter: Meter,
+  ) {
+    const { signals, nodes } = goal.tables
+    this.table = nodes[node]
+    const { locals, lists } = this.table
+    this.outgoing = signals.flatMap((signal, index) => (isMessage(signal) && signal.from === node ? index : []))
+    this.#incoming = signals.flatMap(({ to }, index) => (to === node ? index : []))
+    this.#index = indexOf(this.table)
+    this.#latest = new Int32Array(locals.length).fill(none)
+    this.#masks = new Int32Array(lists.length)
+    this.#classOf = goal.classOf[node]
+  }
+
+  /** This node's part of a guess. With fewer demands, a "no" is still right. */
+  questionOf({ access, ends }: Guess): Question {
+    const sends = this.outgoing.filter((message) => access[message]).slice(0, maxDemands)
+    return { access, sends, end: ends[this.node] }
+  }
+
+  /** @returns the edges of a path; `undefined` if there is none */
+  find(question: Question): number[] | undefined {
+    if (!this.#exists(question)) return undefined
+    const path: number[] = []
+    for (let at = this.#top - word.count; at > 0; at = this.#visits[at + word.parent])
+      path.push(this.#visits[at + word.edge])
+    return path.reverse()
+  }
+
+  /** Generalises a question without a path: it demands as little, and allows as much, as keeps the answer "no". */
+  *explain(refused: Question): Work<Lemma> {
+    let question = { ...refused, access: refused.access.slice() }
+    if (!this.#exists({ ...question, end: none })) question.end = none
+    for (const message of refused.sends.toReversed()) {
+      const weaker = { ...question, sends: question.sends.filter((other) => other !== message) }
+      if (!this.#exists(weaker)) question = weaker
+      if (this.meter.isPauseDue()) yield
+    }
+    const { sends } = question
+    this.#exists(question)
+    const needs: number[] = []
+    for (const signal of this.#incoming) {
+      if (question.access[signal] || sends.some((sent) => areApart(this.goal.tables, sent, signal))) continue
+      if (!this.#tryToAllow(signal)) needs.push(signal)
+      if (this.meter.isPauseDue()) yield
+    }
+    const ends = new Set<number>()
+    for (let at = word.count; at < this.#top; at += word.count)
+      if (this.#visits[at + word.mask] === this.#fullMask) ends.add(this.#classOf[this.#visits[at + word.vertex]])
+    return { node: this.node, sends, needs, ends: [...ends] }
+  }
+
+  #exists(question: Question): boolean {
+    const bits = new Int32Array(question.access.length)
+    for (const message of this.outgoing) if (question.access[message] === access.inCircle) bits[message] = circleBit
+    for (const [index, message] of question.sends.entries()) bits[message] |= 1 << index
+    this.table.lists.forEach((list, index) => {
+      this.#masks[index] = list.reduce((mask, message) => mask | bits[message], 0)
+    })
+    this.#fullMask = this.outgoing.reduce((mask, message) => mask | bits[message], 0)
+    this.#access = question.access
+    this.#end = question.end
+    this.#undo(0)
+    this.meter.count('call')
+    return this.#visit(0, 0, none, none) || this.#searchFrom(0)
+  }
+
+  /** Goes on with a failed search with one more signal, and takes that back if it leads to a path. */
+  #tryToAllow(signal: number): boolean {
+    const top = this.#top
+    this.#access[signal] = access.free
+    if (!this.#receive(signal) && !this.#searchFrom(top)) return true
+    this.#undo(top)
+    this.#access[signal] = access.denied
+    return false
+  }
+
+  #receive(signal: number): boolean {
+    const edges = this.#index.byCause[signal] ?? []
+    this.#effort += edges.length / 4
+    for (let i = 0; i < edges.length; i += 4) {
+      const target = edges[i + 1]
+      const gained = this.#masks[edges[i + 2]]
+      if (gained === 0 && target === edges[i]) continue
+      for (let at = this.#latest[edges[i]]; at !== none; at = this.#visits[at + word.previous])
+        if (this.#visit(target, this.#visits[at + word.mask] | gained, at, edges[i + 3])) return true
+    }
+    return false
+  }
+
+  #searchFrom(first: number): boolean {
+    let isFound = false
+    for (let at = first; at < this.#top && !isFound; at += word.count) {
+      isFound = this.#expand(at)
+      if (this.#effort > maxEdgesPerSearch) throw new NoProof('A node has too many paths.')
+    }
+    this.meter.count('edge', this.#effort)
+    this.#effort = 0
+    return isFound
+  }
+
+  #expand(at: number): boolean {
+    const { firstEdges, targets, causes, sent } = this.table
+    const allowed = this.#access
+    const masks = this.#masks
+    const vertex = this.#visits[at + word.vertex]
+    const mask = this.#visits[at + word.mask]
+    const usable = mask & circleBit ? access.free | access.inCircle : access.free
+    const firstMove = this.#index.firstMoves[vertex]
+    const end = firstEdges[vertex + 1]
+    this.#effort += end - firstEdges[vertex]
+    // A step that only sends does no harm, so no other step is tried in its place.
+    for (let edge = mask === this.#fullMask ? firstMove : firstEdges[vertex]; edge < firstMove; edge++) {
+      if (masks[sent[edge]] & ~mask && (causes[edge] === none || allowed[causes[edge]] & usable))
+        return this.#visit(vertex, mask | masks[sent[edge]], at, edge)
+    }
+    for (let edge = firstMove; edge < end; edge++) {
+      const isEnabled = causes[edge] === none || allowed[causes[edge]] & usable
+      if (isEnabled && this.#visit(targets[edge], mask | masks[sent[edge]], at, edge)) return true
+    }
+    return false
+  }
+
+  /** Adds a visit, unless an earlier one has sent at least as much. @returns whether it answers the question */
+  #visit(vertex: number, mask: number, parent: number, edge: number): boolean {
+    let visits = this.#visits
+    for (let at = this.#latest[vertex]; at !== none; at = visits[at + word.previous]) {
+      if ((visits[at + word.mask] & mask) === mask) return false
+      this.#effort++
+    }
+    const at = this.#top
+    this.#top += word.count
+    if (this.#top > visits.length) visits = this.#visits = grown(visits, this.#top)
+    visits[at + word.vertex] = vertex
+    visits[at + word.mask] = mask
+    visits[at + word.previous] = this.#latest[vertex]
+    visits[at + word.parent] = parent
+    visits[at + word.edge] = edge
+    this.#latest[vertex] = at
+    return mask === this.#fullMask && (this.#end === none || this.#classOf[vertex] === this.#end)
+  }
+
+  #undo(top: number): void {
+    while (this.#top > top) {
+      this.#top -= word.count
+      this.#latest[this.#visits[this.#top + word.vertex]] = this.#visits[this.#top + word.previous]
+    }
+  }
+}

@@ -1,0 +1,114 @@
+import { ProtocolError } from '../../../../protocols/model/index.js'
+import type { ShownRun } from '../../../engine/search/parts.js'
+import type { Search } from '../../../engine/search/search.js'
+import { copyOf, type VectorPair } from '../../../engine/semantics/index.js'
+import { NodeMoves } from '../nodeMoves.js'
+import { realRun, type Stage, type StagedPath, statesAlong } from '../realRun.js'
+import type { TableRun } from './circles.js'
+import { originalOf } from './goals/goalOf.js'
+import { isMessage, type Signal, type Tables } from './tables/tables.js'
+import { BoundFailure } from './work.js'
+
+/** An edge in the terms of the semantics. */
+export interface PlannedStep {
+  readonly node: number
+  readonly next: number
+  readonly cause: Signal | undefined
+  readonly sent: readonly number[]
+  readonly kind: 'start' | 'onlySends' | 'moves' | 'last'
+}
+
+/**
+ * Takes a run through the tables in the declared model, with its network, `within` and `when`.
+ *
+ * @returns `undefined` if that does not decide the property
+ */
+export function replay(search: Search, tables: Tables, run: TableRun, property: string): ShownRun | undefined {
+  const moves = new NodeMoves(search.model)
+  const path = pathOf(search, moves, tables, run)
+  return path && realRun(search, moves, property, path).run
+}
+
+/** The states of as much of a run through the tables as the declared model takes. */
+export function realStates(search: Search, tables: Tables, run: TableRun): VectorPair[] {
+  const moves = new NodeMoves(search.model)
+  const path = pathOf(search, moves, tables, run)
+  return path ? statesAlong(search, moves, path) : []
+}
+
+/** @throws BoundFailure if the declared model takes the run, and `within` fails in it */
+export function replayFailure(search: Search, tables: Tables, run: TableRun): void {
+  try {
+    realStates(search, tables, run)
+  } catch (cause) {
+    throw cause instanceof ProtocolError ? new BoundFailure(cause.message, { cause }) : cause
+  }
+}
+
+function pathOf(search: Search, moves: NodeMoves, tables: Tables, run: TableRun): StagedPath | undefined {
+  const steps = planOf(tables, run)
+  const ofKind = (...kinds: PlannedStep['kind'][]) => steps.filter(({ kind }) => kinds.includes(kind))
+  const start = startOf(search, ofKind('start'))
+  if (!start) return undefined
+  const { surroundings, nodes } = search.model
+  const messages = new Set(ofKind('start').flatMap(({ sent }) => sent))
+  const stages: Stage[] = []
+  for (const { node, next, cause, sent, kind } of [...ofKind('onlySends', 'moves'), ...ofKind('last')]) {
+    // `realRun` adds the steps that only send, as often as their messages are needed.
+    if (kind !== 'onlySends') {
+      const configuration = stages.at(-1)?.after ?? start.configuration
+      const envelope = cause && isMessage(cause) ? cause.envelope : undefined
+      const spendsAlike = (after: Int32Array) =>
+        tables.recording.budgets.every(({ slot }, budget) => {
+          const isSpent =
+            surroundings.at(after[nodes.length], slot) < surroundings.at(configuration[nodes.length], slot)
+          return isSpent === (cause !== undefined && !isMessage(cause) && cause.budget === budget)
+        })
+      const move = (envelope === undefined ? moves.own(configuration) : moves.deliveries(configuration, envelope)).find(
+        ({ after, step }) =>
+          nodes.every((_, each) => after[each] === (each === node ? next : configuration[each])) &&
+          sent.every((each) => step?.sent.includes(each)) &&
+          spendsAlike(after),
+      )
+      if (!move) break
+      stages.push({
+        configuration,
+        messages: [...messages],
+        cause: envelope,
+        sent: move.step?.sent ?? [],
+        after: move.after,
+      })
+    }
+    for (const envelope of sent) messages.add(envelope)
+  }
+  return { start, stages }
+}
+
+export const planOf = (tables: Tables, run: TableRun): PlannedStep[] =>
+  run.map(({ node, edge }) => stepOf(tables, node, edge))
+
+function stepOf({ nodes, signals }: Tables, node: number, taken: number): PlannedStep {
+  const { sources, targets, causes, sent, lists, locals } = nodes[node]
+  const edge = originalOf(nodes[node], taken) ?? taken
+  const kind = sources[edge] === 0 ? 'start' : sources[edge] === targets[edge] ? 'onlySends' : 'moves'
+  const messages = lists[sent[edge]].map((signal) => signals[signal]).filter(isMessage)
+  return {
+    node,
+    next: locals[targets[edge]],
+    cause: signals[causes[edge]],
+    sent: messages.map(({ envelope }) => envelope),
+    kind: edge === taken ? kind : 'last',
+  }
+}
+
+/** The search has stored the initial states that are inside the bound. */
+function startOf(search: Search, wanted: readonly PlannedStep[]): VectorPair | undefined {
+  const { successors } = search
+  for (const start of successors.starts) {
+    const steps = successors.initialise(start)
+    const isTaken = ({ node, next, sent }: PlannedStep) =>
+      steps[node].next === next && sent.every((each) => steps[node].sent.includes(each))
+    if (wanted.every(isTaken) && search.find() >= 0) return copyOf(successors)
+  }
+  return undefined
+}

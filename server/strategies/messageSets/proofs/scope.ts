@@ -1,0 +1,37 @@
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
+import type { Obstacles } from '../../../engine/checker/attempts/evidence.js'
+import { propertiesOf } from '../../../engine/properties/index.js'
+import { incidentsOf } from '../../../engine/search/incidents.js'
+import { prefixOf } from '../../../engine/semantics/index.js'
+import type { SetTask } from '../task.js'
+
+/**
+ * Why a protocol is left to the other searches, although message sets apply to it. What shows only while code runs is
+ * a `NoProof`.
+ */
+export function obstacleToProofs(protocol: Protocol): string | undefined {
+  const { network, faults, membership } = protocol
+  // Tables grow from the first local states and the whole budgets.
+  if (prefixOf(protocol)) return '`from` is set'
+  // Observers and refinements depend on the order between nodes, and deadlocks on an empty network.
+  if (propertiesOf(protocol).some(([, { decidedBy, judges }]) => decidedBy !== 'state' && judges !== 'steps'))
+    return 'proofs cover only `always`, `reachable` and `step`'
+  // A default bound on children excuses no violation, and reused ids have to be verified in global states.
+  if (incidentsOf(protocol).some((incident) => incident !== 'error' && incident !== 'longWait'))
+    return 'nodes make many ids, calls or children, or operations fail'
+  // With these, an action can change more than its own node's table shows.
+  if (network.connections) return 'the network has connections'
+  return faults.byzantine && membership ? 'the protocol has both byzantine nodes and `membership`' : undefined
+}
+
+/** The work up to which proofs get most of the turns. Once the sets count copies, a proof is unlikely. */
+export const advanceOfProofs = ({ options, thresholds }: Attempt): number =>
+  (options.task as SetTask).counted.size > 0 ? 0 : 10_000 * thresholds.portion
+
+export function noteBeyondProofs(protocol: Protocol, obstacles: Obstacles): void {
+  for (const name of Object.keys(protocol.properties)) {
+    const obstacle = obstacleToProofs(only(protocol, [name]))
+    if (obstacle) obstacles.note('proofs', obstacle, [name])
+  }
+}

@@ -1,0 +1,213 @@
+import { sumOf } from '../../../common/wire/collections.js'
+import { invariant } from '../../../common/wire/invariant.js'
+import type { ProofReport } from '../../../common/wire/proof.js'
+import type { ReductionReport } from '../../../common/wire/report.js'
+import { type Finding, isImplied, propertiesOf } from '../../../engine/properties/index.js'
+import type { Extension } from '../../../engine/search/assemble.js'
+import { runOf } from '../../../engine/search/contentRuns/runs.js'
+import { shorterRun } from '../../../engine/search/contentRuns/shorterRun.js'
+import type { Expander, Schedule, ShownRun } from '../../../engine/search/parts.js'
+import type { SearchOptions } from '../../../engine/search/plan.js'
+import { Search } from '../../../engine/search/search.js'
+import { TableStore } from '../../../engine/search/storage/tableStore.js'
+import { pairOf } from '../../../engine/search/vectorPairs.js'
+import { type Model, Successors } from '../../../engine/semantics/index.js'
+import { checkClosure, checkProof } from './checker.js'
+import { explain } from './explanation/explain.js'
+import type { Goal } from './goals/classes.js'
+import { failureOf, goalOf } from './goals/goalOf.js'
+import { Guesses } from './guesses.js'
+import type { Lemma, Proof } from './proof.js'
+import { findGenerators, renamingsOf, type TableRenaming } from './renamings.js'
+import { Repair } from './repair.js'
+import { planOf, replay, replayFailure } from './replay.js'
+import { LocalBound } from './tables/localBound.js'
+import { LocalSteps } from './tables/localSteps.js'
+import { Recorder } from './tables/recorder.js'
+import { isMessage, type Tables, unfold } from './tables/tables.js'
+import type { ProofTask } from './task.js'
+import { NoProof, type Work } from './work.js'
+
+export const proofs: Extension = { replace: (model, options) => proofSearch(model, options, options.task as ProofTask) }
+
+export function proofSearch(model: Model, options: SearchOptions, task: ProofTask): Search<TableStore, Prover> {
+  const successors = new Successors(model)
+  return new Search(successors, options, false, {
+    store: new TableStore(successors),
+    expander: (search) => new Prover(search, task),
+    reductions: (_, prover) => [
+      {
+        get report() {
+          return prover.report
+        },
+        get bytes() {
+          return prover.bytes
+        },
+      },
+    ],
+    schedule: (_, prover) => prover,
+    chooseRun: shorterRun,
+  })
+}
+
+/** A property is left after this many runs through the tables that the declared model cannot take. */
+const maxRuns = 16
+
+/**
+ * Records the tables, and then decides one property after the other. It is the expander and the schedule of a search
+ * that stores only the initial states. That search is done only if no property was left.
+ */
+export class Prover implements Expander, Schedule {
+  readonly kind = 'other'
+  readonly isConsistent = true
+  readonly depth = 1
+  cursor = 0
+  queue = 1
+  readonly proved = new Map<string, ProofReport>()
+  readonly unspent = new Set<number>()
+  tables: Tables | undefined
+  #recorder: Recorder | undefined
+  #guesses: Guesses | undefined
+  readonly #generalLemmas: Lemma[] = []
+  readonly #generators = new WeakMap<Tables, TableRenaming[]>()
+  readonly #runs = new Map<string, ShownRun>()
+  readonly #steps = this.#run()
+
+  constructor(
+    readonly search: Search,
+    readonly task: ProofTask,
+  ) {
+    task.proofs.clear()
+    task.left.clear()
+  }
+
+  get work(): number {
+    return this.task.meter.work
+  }
+
+  get bytes(): number {
+    const edges = sumOf(this.tables?.nodes ?? [], ({ causes }) => causes.length)
+    return 50 * edges + (this.#recorder?.bytes ?? 0) + (this.#guesses?.solver.bytes ?? 0)
+  }
+
+  get report(): ReductionReport {
+    const localStates = sumOf(this.#recorder?.nodes ?? [], ({ states }) => states.size - 1)
+    return { proofs: { localStates, messages: this.#recorder?.messages.size ?? 0 } }
+  }
+
+  advance(): void {
+    this.#steps.next()
+  }
+
+  runTo(finding: Finding): ShownRun {
+    return this.#runs.get(finding.property) ?? runOf(this.search, [pairOf(this.search, finding.state)], finding)
+  }
+
+  *#run(): Work {
+    const { search, task } = this
+    const properties = propertiesOf(search.model.protocol)
+    const names = properties.map(([name]) => name)
+    const implied = properties.find(([, property]) => isImplied(property))?.[0]
+    yield* this.#tryProving(names, this.#record())
+    // A report omits the implied property if it is unknown. So nothing may hold before it is decided.
+    if (implied !== undefined) yield* this.#tryProving(names, this.#decide(implied))
+    for (const name of names) if (name !== implied) yield* this.#tryProving([name], this.#decide(name))
+    if (task.left.size === 0) this.queue = 0
+    else search.stopped = true
+  }
+
+  *#tryProving(names: readonly string[], work: Work): Work {
+    try {
+      yield* work
+    } catch (error) {
+      if (!(error instanceof NoProof)) throw error
+      for (const name of names) this.task.left.set(name, error)
+    }
+  }
+
+  *#record(): Work {
+    const { search } = this
+    const { within, meter } = this.task
+    const bound = within && new LocalBound(search.model, within, pairOf(search, 0).configuration, meter)
+    const recorder = new Recorder(new LocalSteps(search.model), bound, meter)
+    this.#recorder = recorder
+    yield* recorder.record()
+    yield* checkClosure(recorder)
+    this.tables = yield* unfold(recorder, meter)
+    search.outside += sumOf(recorder.nodes, ({ outside }) => outside.size)
+    for (const { slot } of recorder.budgets) this.unspent.add(slot)
+    for (const signal of this.tables.signals)
+      if (!isMessage(signal)) this.unspent.delete(recorder.budgets[signal.budget].slot)
+    if (within) yield* this.#excludeFailure(within)
+  }
+
+  /** The recorder calls `within` only on some tuples, but a check must not hold if any run makes it fail. */
+  *#excludeFailure(within: (state: never) => boolean): Work {
+    const { meter } = this.task
+    const goal = yield* failureOf(this.search.model, this.tables!, within, meter)
+    if (goal.diagram === false && goal.pairs.length === 0) return
+    const guesses = yield* this.#prepareGuesses(goal)
+    const run = yield* guesses.findRun()
+    if (!run) return yield* checkProof(guesses.proof(), meter)
+    // Under a lifted bound on messages, the run may have left the declared one earlier.
+    if (within === this.search.model.protocol.within) replayFailure(this.search, goal.tables, run)
+    throw new NoProof('`within` may fail.')
+  }
+
+  *#prepareGuesses(goal: Goal): Work<Guesses> {
+    const generators = this.#generators.get(goal.tables) ?? (yield* findGenerators(this.search.model, goal.tables))
+    this.#generators.set(goal.tables, generators)
+    this.#guesses = new Guesses(goal, renamingsOf(goal, generators), this.#generalLemmas, this.task.meter)
+    yield* this.#guesses.prepare()
+    return this.#guesses
+  }
+
+  *#decide(name: string): Work {
+    const { search, task } = this
+    if (task.left.has(name) || task.skipped.has(name) || search.findings.some(({ property }) => property === name))
+      return
+    // Counting the nodes that are down makes a goal harder to refute, so it waits for a run that is not real.
+    const { maxDown } = search.model.protocol.faults.crash ?? {}
+    if (maxDown && (yield* this.#pursue(name, 1))) return
+    if (!(yield* this.#pursue(name, maxRuns, maxDown)))
+      throw new NoProof('The declared model cannot take the runs that were found.')
+  }
+
+  /** Tries at most so many runs through the tables. @returns whether the property is decided */
+  *#pursue(name: string, runs: number, maxDown?: number): Work<boolean> {
+    const { search } = this
+    const { meter } = this.task
+    const goal = yield* goalOf(search.model, this.tables!, name, meter, maxDown)
+    const guesses = yield* this.#prepareGuesses(goal)
+    let run = yield* guesses.findRun()
+    if (!run) {
+      const proof = guesses.proof()
+      invariant(proof.goal === goal, `the proof that is checked is about "${name}"`)
+      yield* this.#addProof(name, proof)
+      return true
+    }
+    for (let tried = 1; run; tried++) {
+      const repair = new Repair(search, name, planOf(goal.tables, run), meter)
+      const shown = replay(search, goal.tables, run, name) ?? (yield* repair.run())
+      if (shown) this.#addFinding(name, shown)
+      if (shown || repair.isExhausted || tried === runs) return shown !== undefined
+      run = yield* guesses.findOtherRun(run)
+    }
+    return false
+  }
+
+  *#addProof(name: string, proof: Proof): Work {
+    const { search, task } = this
+    yield* checkProof(proof, task.meter)
+    task.proofs.set(name, proof)
+    this.proved.set(name, yield* explain(search, proof))
+    // The tables end at the bound, so they say nothing about the first states beyond it.
+    if (search.outside > 0) search.border.facts.unjudged.push(name)
+  }
+
+  #addFinding(property: string, run: ShownRun): void {
+    this.#runs.set(property, run)
+    this.search.setFindings([...this.search.findings, { ...run.finding, state: 0 }])
+    this.search.stopIfDecided()
+  }
+}

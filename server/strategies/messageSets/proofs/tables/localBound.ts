@@ -1,0 +1,61 @@
+import { excludesWithAnyMessages } from '../../../../engine/search/bounds/upperBound.js'
+import type { Model } from '../../../../engine/semantics/index.js'
+import type { LocalClass } from '../goals/classes.js'
+import { ClassPredicate } from '../goals/classPredicate.js'
+import { type Meter, NoProof, type Work } from '../work.js'
+import { type Bound, localsOf, type Recording } from './recorder.js'
+
+/**
+ * What `within` says about single nodes. A step changes one node, so no run inside the bound enters a local state
+ * that is outside with all recorded states of the others, and with any messages. All other local states are kept.
+ */
+export class LocalBound implements Bound {
+  readonly #within: ClassPredicate
+  readonly #isCertainCut: (state: object) => boolean
+
+  /** @param start an initial configuration */
+  constructor(
+    model: Model,
+    within: (state: never) => boolean,
+    readonly start: Int32Array,
+    meter: Meter,
+  ) {
+    this.#within = new ClassPredicate(model, 'within', within, meter)
+    this.#isCertainCut = excludesWithAnyMessages(within)
+  }
+
+  seemsOutside(node: number, local: number): boolean {
+    return this.#within.valueAt(this.start.with(node, local)) === false
+  }
+
+  *wronglyCut(recording: Recording): Work<number[]> {
+    const locals = localsOf(recording).map((inside, node) => [...inside, ...recording.nodes[node].outside])
+    return yield* this.#within.withClasses(locals, (classes) => this.#findAdmitted(recording, classes))
+  }
+
+  *#findAdmitted({ nodes }: Recording, classes: readonly LocalClass[][]): Work<number[]> {
+    const inside = classes.map((own, node) =>
+      own.filter(({ locals }) => locals.some((each) => nodes[node].states.has(each))),
+    )
+    const admitted: number[][] = []
+    for (const each of classes.flat()) {
+      const cut = each.locals.filter((local) => nodes[each.node].outside.has(local))
+      if (cut.length > 0 && (yield* this.#admitsAny(inside.with(each.node, [each]), []))) admitted.push(cut)
+    }
+    return admitted.flat()
+  }
+
+  *#admitsAny(choices: readonly LocalClass[][], tuple: readonly LocalClass[]): Work<boolean> {
+    if (tuple.length === choices.length) return this.#mayAdmit(tuple)
+    for (const each of choices[tuple.length]) if (yield* this.#admitsAny(choices, [...tuple, each])) return true
+    yield
+    return false
+  }
+
+  #mayAdmit(tuple: readonly LocalClass[]): boolean {
+    const within = this.#within
+    const isInside = within.valueIn(tuple)
+    if (isInside === undefined) throw new NoProof('`within` fails.')
+    return isInside || (within.hasReadNetwork && !this.#isCertainCut(within.lastState))
+  }
+}

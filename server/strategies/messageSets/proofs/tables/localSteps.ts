@@ -1,0 +1,119 @@
+import { invariant } from '../../../../common/wire/invariant.js'
+import {
+  ActionKind,
+  emptyMailbox,
+  type Model,
+  type Step,
+  type SuccessorSink,
+  Successors,
+  slot,
+} from '../../../../engine/semantics/index.js'
+import { NoProof } from '../work.js'
+
+/** In place of a message, a budget, a class, or the local state of a node that has not started. */
+export const none = -1
+
+/** Larger budgets count as unbounded, which only adds runs. */
+const maxCountedUses = 16
+
+export interface LocalStep {
+  readonly next: number
+  /** Envelopes that can arrive. */
+  readonly sent: readonly number[]
+  /** Index of the budget that it spends, or `none`. */
+  readonly budget: number
+}
+
+export interface Budget {
+  /** Its place in the surroundings. */
+  readonly slot: number
+  readonly max: number
+}
+
+/** All that the recorder knows of a protocol. The steps must include all that a node takes in any real run. */
+export interface StepSource {
+  readonly nodeCount: number
+  readonly budgets: readonly Budget[]
+  /** The steps that need no message. Those of the local state `none` start the node. */
+  own(node: number, local: number): readonly LocalStep[]
+  deliveries(node: number, local: number, envelope: number): readonly LocalStep[]
+  receiverOf(envelope: number): number
+}
+
+/**
+ * Asks the semantics what one node can do while all budgets are full. Losses, partitions, `maxDown` and `when` only
+ * prevent steps, so they are ignored.
+ */
+export class LocalSteps implements StepSource {
+  readonly nodeCount: number
+  readonly budgets: readonly Budget[]
+  readonly #successors: Successors
+  readonly #starts: Map<string, LocalStep>[]
+
+  constructor(readonly model: Model) {
+    const { nodes, surroundings } = model
+    const ignored = [slot.loss, slot.duplication, slot.partitions, surroundings.downSlot]
+    this.nodeCount = nodes.length
+    this.budgets = surroundings
+      .contentOf(surroundings.initial)
+      .flatMap((max, slot) => (max > 0 && max <= maxCountedUses && !ignored.includes(slot) ? { slot, max } : []))
+    this.#successors = new Successors(model)
+    this.#starts = nodes.map(() => new Map())
+    for (const start of this.#successors.starts) {
+      for (const [node, step] of this.#successors.initialise(start).entries())
+        this.#starts[node].set(`${step.next} ${step.sent}`, this.#describe(node, step))
+    }
+  }
+
+  own(node: number, local: number): LocalStep[] {
+    if (local === none) return [...this.#starts[node].values()]
+    const successors = this.#successors
+    return this.#collect(node, local, ({ successor }) => {
+      const conditional: number[] = []
+      successors.expandOwn(node, { successor, conditional: (input) => conditional.push(input) })
+      for (const input of conditional) successors.expandInput(node, input, { successor })
+      for (let receiver = 0; receiver < this.nodeCount; receiver++)
+        successors.expandLies(receiver, { successor: (kind, a, b, step) => a !== node || successor(kind, a, b, step) })
+    })
+  }
+
+  deliveries(node: number, local: number, envelope: number): LocalStep[] {
+    return this.#collect(node, local, (sink) => {
+      this.#successors.network[node] = this.model.mailboxes.with(emptyMailbox, envelope)
+      this.#successors.expandMessage(node, 0, sink)
+    })
+  }
+
+  receiverOf(envelope: number): number {
+    return this.model.envelopes.all[envelope].to
+  }
+
+  #collect(node: number, local: number, expand: (sink: SuccessorSink) => void): LocalStep[] {
+    const steps: LocalStep[] = []
+    this.#successors.configuration[node] = local
+    this.#successors.network.fill(emptyMailbox)
+    expand({
+      successor: (kind, _a, _b, step) => {
+        if (kind !== ActionKind.lose && kind !== ActionKind.duplicate) steps.push(this.#describe(node, step))
+        return true
+      },
+    })
+    return steps
+  }
+
+  /** The step that has led to the loaded state. */
+  #describe(node: number, step: Step | undefined): LocalStep {
+    const { envelopes, surroundings } = this.model
+    const { configuration } = this.#successors
+    invariant(!step?.outcomes, 'no fork is taken for a step')
+    const sent = step?.sent ?? []
+    if (sent.some((envelope) => envelopes.all[envelope].from !== node))
+      throw new NoProof('A node sends in the name of another.')
+    const arrives = (envelope: number) => envelopes.arrives(node, this.receiverOf(envelope))
+    return {
+      next: configuration[node],
+      sent: sent.every(arrives) ? sent : sent.filter(arrives),
+      budget: this.budgets.findIndex(({ slot, max }) => surroundings.at(configuration[this.nodeCount], slot) < max),
+    }
+  }
+}

@@ -1,0 +1,183 @@
+import { getOrMake } from '../../../../common/wire/collections.js'
+import type { Meter, Work } from '../work.js'
+import { type Budget, type LocalStep, none, type StepSource } from './localSteps.js'
+import { Pairs } from './pairs.js'
+
+export interface RecordedStep extends LocalStep {
+  /** The atom of the message that it receives, or `none`. */
+  readonly cause: number
+  /** The atoms of the next local state, if that is another, and of the messages. `undefined` until it is taken. */
+  begun: readonly number[] | undefined
+}
+
+export interface RecordedState {
+  readonly local: number
+  readonly atom: number
+  readonly steps: RecordedStep[]
+  /** By place in the node's inbox: are the steps of that message known? */
+  readonly isAsked: boolean[]
+  /** The version of the pairs before the last visit; `none` before the first. */
+  visitedAt: number
+}
+
+export interface RecordedMessage {
+  readonly envelope: number
+  readonly atom: number
+  readonly from: number
+  readonly to: number
+}
+
+/** The steps of all nodes, and the pairs that are closed under them. */
+export interface Recording {
+  readonly pairs: Pairs
+  readonly budgets: readonly Budget[]
+  /** By budget and number of uses. */
+  readonly budgetAtoms: readonly (readonly number[])[]
+  /** By envelope. */
+  readonly messages: ReadonlyMap<number, RecordedMessage>
+  readonly nodes: readonly {
+    /** By local state. The first is `none`. */
+    readonly states: Map<number, RecordedState>
+    readonly inbox: RecordedMessage[]
+    /** The local states that `within` excludes, whatever the other nodes do. */
+    readonly outside: Set<number>
+  }[]
+}
+
+/** Decides which local states are left out. */
+export interface Bound {
+  /** A guess, which {@link wronglyCut} corrects. */
+  seemsOutside(node: number, local: number): boolean
+  /** The local states of `outside` that may be inside the bound while the other nodes are in recorded ones. */
+  wronglyCut(recording: Recording): Work<number[]>
+}
+
+/** Gives each local state every message that may have been sent by then, as far as pairs of atoms can tell. */
+export class Recorder implements Recording {
+  readonly pairs: Pairs
+  readonly budgets: readonly Budget[]
+  readonly budgetAtoms: number[][]
+  readonly messages = new Map<number, RecordedMessage>()
+  readonly nodes: Recording['nodes']
+  readonly #readmitted = new Set<number>()
+  #stepCount = 0
+
+  constructor(
+    readonly source: StepSource,
+    readonly bound: Bound | undefined,
+    readonly meter: Meter,
+  ) {
+    this.pairs = new Pairs(meter)
+    this.budgets = source.budgets
+    this.budgetAtoms = this.budgets.map(({ max }) => Array.from({ length: max + 1 }, () => this.pairs.addAtom()))
+    this.nodes = Array.from({ length: source.nodeCount }, () => ({ states: new Map(), inbox: [], outside: new Set() }))
+    const unstarted = this.nodes.map((_, node) => this.#stateOf(node, none).atom)
+    this.pairs.addInitial([...unstarted, ...this.budgetAtoms.map(([unused]) => unused)])
+  }
+
+  get bytes(): number {
+    return this.pairs.bytes + 150 * this.#stepCount
+  }
+
+  *record(): Work {
+    for (;;) {
+      yield* this.#close()
+      const wronglyCut = this.bound ? yield* this.bound.wronglyCut(this) : []
+      if (wronglyCut.length === 0) return
+      for (const local of wronglyCut) {
+        this.#readmitted.add(local)
+        for (const { outside } of this.nodes) outside.delete(local)
+      }
+    }
+  }
+
+  *#close(): Work {
+    for (let version = none; version !== this.pairs.version; ) {
+      version = this.pairs.version
+      this.pairs.beginRound()
+      for (const [node, { states }] of this.nodes.entries()) {
+        for (const state of states.values()) {
+          this.#visit(node, state)
+          yield
+        }
+      }
+    }
+  }
+
+  #visit(node: number, state: RecordedState): void {
+    const { pairs } = this
+    const { atom, local, visitedAt } = state
+    state.visitedAt = pairs.version
+    if (visitedAt === none) this.#addSteps(state, none, this.source.own(node, local))
+    if (local !== none && pairs.changedAt[atom] > visitedAt) this.#deliver(node, state)
+    const [left, stayed] = [[atom], []]
+    for (const step of state.steps) {
+      const ended = step.next === local ? stayed : left
+      if (step.budget !== none) {
+        this.#spend(node, state, step, ended)
+        continue
+      }
+      const cause = step.cause === none ? atom : step.cause
+      const isRepeated = step.begun !== undefined
+      if (isRepeated && pairs.changedAt[atom] <= visitedAt && pairs.changedAt[cause] <= visitedAt) continue
+      step.begun ??= this.#take(node, local, step)
+      if (step.begun) pairs.addStep(atom, cause, ended, step.begun, isRepeated)
+    }
+    this.meter.count('edge', state.steps.length)
+  }
+
+  #deliver(node: number, state: RecordedState): void {
+    this.nodes[node].inbox.forEach(({ atom, envelope }, place) => {
+      if (state.isAsked[place]) return
+      state.isAsked[place] = this.pairs.has(state.atom, atom)
+      if (state.isAsked[place]) this.#addSteps(state, atom, this.source.deliveries(node, state.local, envelope))
+    })
+  }
+
+  #addSteps(state: RecordedState, cause: number, steps: readonly LocalStep[]): void {
+    this.meter.count('localStep', Math.max(1, steps.length))
+    for (const { next, sent, budget } of steps) {
+      if (next === state.local && sent.length === 0 && budget === none) continue
+      state.steps.push({ next, sent, budget, cause, begun: undefined })
+      this.#stepCount++
+    }
+  }
+
+  #spend(node: number, { atom, local }: RecordedState, step: RecordedStep, ended: readonly number[]): void {
+    const uses = this.budgetAtoms[step.budget]
+    for (let used = 0; used + 1 < uses.length; used++) {
+      if (!this.pairs.has(atom, uses[used])) continue
+      step.begun ??= this.#take(node, local, step)
+      if (step.begun)
+        this.pairs.addStep(atom, uses[used], [...ended, uses[used]], [...step.begun, uses[used + 1]], false)
+    }
+  }
+
+  /** @returns the atoms that a step makes true; `undefined` if it leaves the bound */
+  #take(node: number, local: number, { next, sent }: LocalStep): number[] | undefined {
+    const { states, outside } = this.nodes[node]
+    const isInside = local === none || states.has(next) || this.#readmitted.has(next)
+    if (!isInside && (outside.has(next) || this.bound?.seemsOutside(node, next))) {
+      outside.add(next)
+      return undefined
+    }
+    const atoms = sent.map((envelope) => this.#messageOf(node, envelope).atom)
+    return next === local ? atoms : atoms.concat(this.#stateOf(node, next).atom)
+  }
+
+  #stateOf(node: number, local: number): RecordedState {
+    const make = () => ({ local, atom: this.pairs.addAtom(), steps: [], isAsked: [], visitedAt: none })
+    return getOrMake(this.nodes[node].states, local, make)
+  }
+
+  #messageOf(from: number, envelope: number): RecordedMessage {
+    return getOrMake(this.messages, envelope, () => {
+      const message = { envelope, atom: this.pairs.addAtom(), from, to: this.source.receiverOf(envelope) }
+      this.nodes[message.to].inbox.push(message)
+      return message
+    })
+  }
+}
+
+/** The recorded local states, by node. */
+export const localsOf = ({ nodes }: Recording): number[][] => nodes.map(({ states }) => [...states.keys()].slice(1))

@@ -1,0 +1,20 @@
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { SearchTask } from '../../../engine/search/plan.js'
+import type { Proof } from './proof.js'
+import { Meter, type NoProof } from './work.js'
+
+/** Asks for a search that decides properties from the tables of single nodes, and visits no states. */
+export class ProofTask implements SearchTask {
+  readonly mayReuseCalls = true
+  readonly overapproximates = true
+  readonly meter = new Meter()
+  /** The checked proofs, by property. */
+  readonly proofs = new Map<string, Proof>()
+  /** Why a property was left to the other searches. */
+  readonly left = new Map<string, NoProof>()
+  /** Properties for which another search has a run, or which it has given up. */
+  skipped: ReadonlySet<string> = new Set()
+
+  /** @param within the declared bound */
+  constructor(readonly within: Protocol['within']) {}
+}
