@@ -15,7 +15,9 @@ import { doValuesRise } from '../engine/search/index.js'
 const [none, remote, slight, fair, even, good, best] = [0, 1 / 64, 1 / 16, 1 / 4, 1, 4, 16]
 
 /** In portions of work. */
-const portions = { firstRuns: 8, firstRunsIfBounded: 2, firstSurvey: 2, wholeSurvey: 250 }
+const portions = { firstRuns: 8, firstRunsIfBounded: 2, firstSurvey: 2, someSurvey: 25, wholeSurvey: 250 }
+
+const deepLevels = 1000
 
 export function sharesOf(survey: Survey, race: Race): Shares {
   const { states, work, network, isBounded, seeksPaths, hasTimers, isLate } = survey
@@ -104,7 +106,10 @@ export function sharesOf(survey: Survey, race: Race): Shares {
   const mayShift =
     survey.values === 'unknown' ? race.surveyed !== undefined : leader === 'rising' || weights.rising >= good
   const awaitsRising = isNarrow && mayShift && strategies.rising !== undefined && strategies.rising.work < headStart
+  /** Has the full search covered all runs of the length that most random ones have? */
+  const isDeep = survey.levels > deepLevels
   function ofBugs(): number {
+    if (isDeep) return slight
     if (leader === 'rising') return even
     // Whoever limits the states does not expect many times their cost.
     if ((valuesRise || isEndless) && options.states !== undefined) return options.states > many ? good : fair
@@ -125,14 +130,14 @@ export function sharesOf(survey: Survey, race: Race): Shares {
   }
   function ofMishaps({ stage }: Progress): number {
     if (!survey.isDistributed || awaitsRising) return 0
-    const weight = valuesRise && leader !== 'rising' ? (isEndless && states > some ? good : even) : ofBugs()
+    const weight = valuesRise && leader !== 'rising' && !isDeep ? (isEndless && states > some ? good : even) : ofBugs()
     // An `unknown` needs a scope, and most bugs of a model without bounds need one mishap.
     const isFirstHope = !isBounded && !isShort && stage !== undefined && (isWide || (seeksPaths && messagesGrow))
     return Math.max(isFirstHope ? Math.min(best * effort, 2 * headStart) : 0, weight * effort)
   }
   function ofSurvey(): number {
     if (race.surveyed === undefined) return 0
-    if (race.needsSurvey) return portions.wholeSurvey * portion
+    if (race.surveyNeeded) return portion * (race.surveyNeeded === 'whole' ? portions.wholeSurvey : portions.someSurvey)
     const others = effort + (strategies.hunt?.work ?? 0) + (strategies.mishaps?.work ?? 0)
     const share = slight * others + (isBounded ? -1 : portions.firstSurvey) * portion
     return isShort ? 0 : Math.min(portions.wholeSurvey * portion, share)

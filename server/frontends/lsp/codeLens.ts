@@ -214,7 +214,9 @@ function verdictLens(
     ),
   ]
   const saidBy = (report: CheckReport, candidates: readonly DeclaredProtocol[]): Said[] => {
-    const named = candidates.filter(({ title }) => title?.name === report.protocol)
+    const titled = candidates.filter(({ title }) => title?.name === report.protocol)
+    // A function that makes a design and its fix mostly computes their names.
+    const named = titled.length > 0 ? titled : candidates.filter(({ title }) => !title)
     // The report does not say which of two protocols with one name it is about.
     const isOurs =
       named.length > 0 && named.every((each) => has(each) || !each.properties.some((other) => other.name.name === name))

@@ -9,6 +9,7 @@ import {
   type Checked,
   inPlaceOfSearch,
   isFinal,
+  type Variant,
   verdictsOf,
   withVerdictsOf,
 } from '../../engine/checker/attempts/otherChecks.js'
@@ -19,7 +20,7 @@ import { TimedOut } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
 import { defaultMemory, prepared, type Search, unprepared, workOf } from '../../engine/search/index.js'
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
-import { loosened, type Variant, variantsOf } from './variants.js'
+import { loosened, variantsOf } from './variants.js'
 
 /** The check of a variant, once it has begun. */
 interface Begun extends Variant {

@@ -2,16 +2,10 @@
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
 import { groupBy } from '../../common/wire/collections.js'
 import type { Restriction } from '../../common/wire/report.js'
+import type { Variant } from '../../engine/checker/attempts/otherChecks.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { mayPend, unprepared } from '../../engine/search/index.js'
 import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine/semantics/index.js'
-
-export interface Variant {
-  /** What the protocol declares, and the variant does not. */
-  readonly without: readonly Restriction[]
-  /** Properties that the same searches can decide. */
-  readonly names: readonly string[]
-}
 
 /** Such a property adds nothing to a state, and rules out few searches. */
 const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy === 'state' || judges === 'steps'

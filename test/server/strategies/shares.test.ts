@@ -44,7 +44,7 @@ function raceOf(survey: Survey, strategies: Changes, rest: Partial<Race> = {}): 
     name,
     { ...fresh, ...own },
   ])
-  const quiet = { surveyed: 0, isEndNear: false, needsSurvey: false, options: {} }
+  const quiet = { surveyed: 0, isEndNear: false, surveyNeeded: undefined, options: {} }
   return { strategies: Object.fromEntries(all), effort: survey.work, thresholds, ...quiet, ...rest }
 }
 
@@ -77,6 +77,7 @@ test('the searches for bugs get most of the work while values rise, and little o
     return sharesOf(large, raceOf(large, {}, rest)).work.hunt / large.work
   }
   assert.ok(shareOfHunt({ ...heartbeats, values: 'endless' }) > 10)
+  assert.ok(shareOfHunt({ ...heartbeats, values: 'endless', levels: 5000 }) < 0.1)
   assert.ok(shareOfHunt(bounded) > 0.2 && shareOfHunt(bounded) < 0.3)
   assert.ok(shareOfHunt(bounded, { isEndNear: true }) < 0.02)
 })

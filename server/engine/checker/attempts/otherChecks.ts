@@ -1,10 +1,16 @@
-/** What the check of a variant says about the protocol: see `variants.ts`. */
+/** What the check of a variant says about the protocol. */
 import { type Assumption, foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
-import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
-import type { Variant } from '../../../strategies/variants/variants.js'
+import type { CheckReport, PropertyReport, Restriction } from '../../../common/wire/report.js'
 import { withWarnings } from '../report.js'
 import { looserModelText, withoutText } from '../sentences.js'
 import { mergeVerdicts } from './merge.js'
+
+export interface Variant {
+  /** What the protocol declares, and the variant does not. */
+  readonly without: readonly Restriction[]
+  /** Properties that the same searches can decide. */
+  readonly names: readonly string[]
+}
 
 export interface Checked extends Variant {
   /** It has another property than the variant's only if a node fails. */

@@ -66,6 +66,8 @@ export class Storm {
     if (rates.cuts === 'often') this.#changeCut()
   }
 
+  /** The type of the messages that arrive only if nothing else can happen. */
+  starved: string | undefined
   /** Called after each step of a machine. */
   onStep: ((node: number) => void) | undefined
 
@@ -153,6 +155,7 @@ export class Storm {
     const isSlow =
       rates.slowTypes > 0 && getOrMake(this.#slow, flight.envelope.type, () => random.draw(rates.slowTypes))
     flight.dueAt = isSlow ? this.#later(1 / 2) : random.draw(rates.lateness) ? this.#later() : 0
+    if (flight.envelope.type === this.starved) flight.dueAt = never
     return random.draw(rates.loss) && this.#lose(flight)
   }
 

@@ -13,7 +13,6 @@ import { keyOf } from '../growth/numbersByKey.js'
 import type { Rises } from '../growth/rises.js'
 import { carries, eachEntry } from '../growth/sites.js'
 import { Random } from '../random.js'
-import type { Rates } from './rates.js'
 import { Runs, type Script, stepWork } from './runs.js'
 import type { Storm } from './storm.js'
 import type { Move } from './world/moves.js'
@@ -30,11 +29,13 @@ interface Slope {
   isCopy: boolean
 }
 
+type Weather = Partial<Pick<Storm, 'rates' | 'starved'>>
+
 interface Peak {
   slope: Slope
   script: Script
-  /** Those of the storm in which it has had its latest records. */
-  rates: Rates
+  /** The storm in which it has had its latest records. */
+  storm: Weather
   /** The runs from near it that have got no higher, and their steps. */
   failures: number
   wasted: number
@@ -49,8 +50,8 @@ interface Peak {
 /** In steps of machines. */
 const lengths = { fresh: 200, gust: 60, hasty: 150, most: 150_000 }
 
-/** The first runs all begin at the start, and so does every nth later one, until there are enough. */
-const freshRuns = { first: 4, every: 4, enough: 16 }
+/** The first runs begin at the start, as do those that starve a type, and every nth later one until there are enough. */
+const freshRuns = { first: 4, types: 12, every: 4, enough: 20 }
 
 /** A value is climbed once it has had so many records. It rises once it has had so many more than there are nodes. */
 const records = { toClimb: 3, toRise: 6 }
@@ -74,7 +75,10 @@ export class Surveyor implements Onlooker {
   /** The message whose delivery is being measured. */
   #message: object | undefined
   #freshRuns = 0
-  #rates!: Rates
+  #weather: Weather = {}
+  /** The types of the messages that have arrived, and how many of them a run has starved. */
+  readonly #types = new Set<string>()
+  #starvedTypes = 0
 
   /** @param mayOwn `false` to leave all contexts that the runs meet in the tables of the model */
   constructor(protocol: Protocol, mayOwn = true) {
@@ -158,6 +162,7 @@ export class Surveyor implements Onlooker {
   }
 
   after({ kind, node, flight }: Move, step: Step | undefined): void {
+    if (flight) this.#types.add(flight.envelope.type)
     if (!step || step.silent || kind === ActionKind.byzantine) return
     this.#message = undefined
     if (isDelivery(kind)) this.#growth.measureMessage(flight!.envelope.sent)
@@ -206,7 +211,8 @@ export class Surveyor implements Onlooker {
   *#climb(): Generator<void, void> {
     for (let count = 0; ; count++, yield) {
       const open = this.#open
-      const isFresh = count < freshRuns.first || (count % freshRuns.every === 0 && this.#freshRuns < freshRuns.enough)
+      const isDue = count % freshRuns.every === 0 && this.#freshRuns < freshRuns.enough
+      const isFresh = count < freshRuns.first || isDue || this.#nextStarved !== undefined
       const peak = isFresh
         ? undefined
         : open.reduce((least, each) => (each.spent < least.spent ? each : least), open[0])
@@ -225,7 +231,9 @@ export class Surveyor implements Onlooker {
     const { world } = runs
     if (!peak) {
       world.begin(runs.drawSetting())
-      this.#stormOf(lengths.fresh).blow(lengths.fresh)
+      const starved = this.#nextStarved
+      if (starved !== undefined) this.#starvedTypes++
+      this.#stormOf(lengths.fresh, { starved }).blow(lengths.fresh)
       return
     }
     const { script, slope } = peak
@@ -233,7 +241,7 @@ export class Surveyor implements Onlooker {
     if (peak.failures > 0) mark -= random.below(Math.min(mark + 1, 2 ** Math.ceil(peak.failures / 3)))
     yield* runs.replay({ ...script, moves: script.moves.slice(0, slope.marks[mark]) })
     const gust = Math.max(lengths.gust, Math.ceil((3 * slope.marks.at(-1)!) / slope.marks.length))
-    const storm = this.#stormOf(gust, peak.failures % 2 === 0 ? peak.rates : undefined)
+    const storm = this.#stormOf(gust, peak.failures % 2 === 0 ? peak.storm : { starved: peak.storm.starved })
     const height = () => this.#slopes.get(slope.rise.key)?.marks.length ?? 0
     for (let before = -1; height() > before && height() < 2 * slope.marks.length + records.toRise; yield) {
       before = height()
@@ -241,10 +249,18 @@ export class Surveyor implements Onlooker {
     }
   }
 
-  #stormOf(length: number, rates?: Rates): Storm {
+  #stormOf(length: number, { rates, starved }: Weather): Storm {
     const storm = this.#runs.stormOf(length, rates)
-    this.#rates = storm.rates
+    storm.starved = starved
+    this.#weather = { rates: storm.rates, starved }
     return storm
+  }
+
+  /** A client finishes once its reply arrives. So for each type of message, one run holds it back, and nodes retry. */
+  get #nextStarved(): string | undefined {
+    return this.#freshRuns < freshRuns.first
+      ? undefined
+      : [...this.#types].slice(0, freshRuns.types)[this.#starvedTypes]
   }
 
   #keepPeaks(climbed: Peak | undefined, steps: number): void {
@@ -263,7 +279,7 @@ export class Surveyor implements Onlooker {
       this.#peaks.set(key, {
         slope,
         script: { setting, moves },
-        rates: this.#rates,
+        storm: this.#weather,
         failures: 0,
         wasted: 0,
         worstStreak,

@@ -257,11 +257,9 @@ export class Hunt implements Schedule {
     const known = this.#discoveries.size
     const { computed } = this.search.model.localStates
     this.#hunter.found += known - this.#known
-    this.#shares.learn(
-      this.#hunters.indexOf(this.#hunter),
-      // Random runs store nothing, so all their steps count as new.
-      this.#hunter.member === this.#runs ? 1 : Math.min(1, (newStepWork * (computed - this.#computed)) / turn),
-    )
+    // Random runs store nothing, so no step of theirs is known to be new. They keep up with the best of the others.
+    const rate = Math.min(1, (newStepWork * (computed - this.#computed)) / turn)
+    this.#shares.learn(this.#hunters.indexOf(this.#hunter), this.#hunter.member === this.#runs ? undefined : rate)
     this.#computed = computed
     this.#news.note(known)
     this.#known = known
@@ -339,7 +337,8 @@ class Shares {
     return chosen
   }
 
-  learn(member: number, rate: number): void {
+  /** @param rate default: the highest of the others */
+  learn(member: number, rate = Math.max(0, ...this.#rates.toSpliced(member, 1))): void {
     this.#rates[member] = (1 - latest) * this.#rates[member] + latest * rate
   }
 }

@@ -21,7 +21,7 @@ const firstOfCalm = 25
 
 export class RandomRuns implements Member {
   readonly name = 'random runs'
-  readonly weight = 24
+  readonly weight: number
   /** Is it shrinking or confirming a run? */
   isConcluding = false
   readonly #runs: Runs
@@ -40,6 +40,8 @@ export class RandomRuns implements Member {
     milestones: CheckOptions['milestones'],
   ) {
     const { model, limits } = hunt.expander.search
+    // Inside a bound, steps recur, and the members that remember them are as fast.
+    this.weight = model.protocol.within ? 8 : 24
     const own = new Model(model.protocol)
     const { sampling } = model.starts
     own.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }

@@ -16,8 +16,12 @@ import type { Schedule } from '../../../engine/search/parts.js'
 import { doubleRunSteps, maxValuesPerStep, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
 import type { Search } from '../../../engine/search/search.js'
 import { Ladder } from './ladder.js'
+import { LongRuns } from './longRuns.js'
 import { Moments } from './moments.js'
 import { StuckRuns } from './stuckRuns.js'
+
+/** The run in good weather has the search to itself for this much work. */
+const headStart = 4000 * newStepWork
 
 /** The duration of runs doubles whenever those with one mishap are complete. */
 const timesLongestTimer = { first: 2, most: 8 }
@@ -32,7 +36,7 @@ const shares = { urgent: 3, later: 1 / 6, faults: 2 }
 /** One of the searches that take turns. */
 interface Part {
   readonly steps: Iterator<void>
-  readonly ladder: Ladder
+  readonly ladder?: Ladder
   work: number
 }
 
@@ -42,6 +46,7 @@ export class MishapSearch implements Schedule {
   readonly depth = 1
   readonly stuck: StuckRuns
   #open: Part[] = []
+  readonly #longRuns: LongRuns
   #latest: Part
   #scope: MishapScope = {}
   /** The ladders whose runs outlast the timers, by what they count. */
@@ -70,7 +75,9 @@ export class MishapSearch implements Schedule {
     })
     this.stuck = new StuckRuns(moments)
     for (const counted of mishapCounts) this.#begin(new Ladder(this.stuck, counted))
-    this.#latest = this.#open[0]
+    this.#longRuns = new LongRuns(this.stuck)
+    this.#latest = { steps: this.#takeLongRuns(), work: -headStart }
+    this.#open.push(this.#latest)
   }
 
   get work(): number {
@@ -83,7 +90,7 @@ export class MishapSearch implements Schedule {
   }
 
   get ownBytes(): number {
-    return this.#open.reduce((sum, { ladder }) => sum + ladder.bytes, this.stuck.bytes)
+    return this.#open.reduce((sum, { ladder }) => sum + (ladder?.bytes ?? 0), this.stuck.bytes)
   }
 
   get scope(): Schedule['scope'] {
@@ -125,7 +132,7 @@ export class MishapSearch implements Schedule {
     if (
       !this.#timed.mishaps &&
       this.#hasGoodWeather &&
-      ladder.counted === 'mishaps' &&
+      ladder?.counted === 'mishaps' &&
       ladder.hasCutOffRuns &&
       ladder.longestTimer > 0
     )
@@ -134,10 +141,15 @@ export class MishapSearch implements Schedule {
     search.stopped ||= this.#open.length === 0 || this.#hasViolation
   }
 
-  #shareOf(ladder: Ladder): number {
-    if (!ladder.duration) return ladder.counted === 'faults' ? shares.faults : 1
+  #shareOf(ladder: Ladder | undefined): number {
+    if (!ladder?.duration) return ladder?.counted === 'faults' ? shares.faults : 1
     if ((this.#scope[ladder.counted] ?? 0) >= 1) return shares.later
     return ladder.counted === 'mishaps' ? shares.urgent : 1
+  }
+
+  *#takeLongRuns(): Generator<void, void> {
+    yield* this.#longRuns.inGoodWeather()
+    this.#open.push({ steps: this.#longRuns.afterFaults(), work: Math.max(0, this.#latest.work) })
   }
 
   #begin(ladder: Ladder, work = 0): Part {

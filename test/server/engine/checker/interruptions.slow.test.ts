@@ -6,6 +6,7 @@ import { type Protocol, protocol, send, steady, workload } from '../../../../pro
 import { reportText } from '../../../../server/common/text/report.js'
 import type { CheckProgress, CheckReport } from '../../../../server/common/wire/report.js'
 import { workDone } from '../../../../server/common/wire/workDone.js'
+import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
 import { isLateFor, now, pure } from '../../../../server/engine/confinement/index.js'
@@ -233,6 +234,8 @@ const echoing = protocol({
         types: {} as { input: { peers: readonly string[] }; events: { type: 'gossip'; queue: number[] } },
         context: ({ input }) => ({ peer: input.peers[0], queue: [1] }),
         initial: 'on',
+        // This timer makes good weather last.
+        after: { 60000: {} },
         states: {
           on: {
             after: {
@@ -250,7 +253,10 @@ const echoing = protocol({
       }),
     },
   },
-  properties: ({ eventually }) => ({ quiet: eventually(({ member }) => member[0].context.queue.length === 0) }),
+  properties: ({ always, eventually }) => ({
+    quiet: eventually(({ member }) => member[0].context.queue.length === 0),
+    busy: always(({ member }) => member[0].context.queue.length > 0),
+  }),
 }) as unknown as Protocol
 
 for (const isSystematic of [false, true]) {
@@ -258,18 +264,24 @@ for (const isSystematic of [false, true]) {
   const name = isSystematic ? 'the search of all mishaps' : 'a hunt'
 
   test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {
-    pure(() => {
-      const model = new Model(echoing)
-      const search = searchOf(model, options, planOf(model, options))
-      let most = 0
-      for (let [slices, hasEnded] = [0, false]; slices < 150 && !hasEnded; slices++) {
-        const [{ visits }, { computed }] = [model.values, model.localStates]
-        hasEnded = search.run(now, 0)
-        assert.ok(model.localStates.computed - computed <= 8)
-        most = Math.max(most, model.values.visits - visits)
-      }
-      assert.ok(most > maxValuesPerStep && most < 4 * maxValuesPerStep, `${most}`)
-    })
+    const [withGoal, without] = ['quiet', 'busy'].map((property) =>
+      pure(() => {
+        const model = new Model(only(echoing, [property]))
+        const search = searchOf(model, options, planOf(model, options))
+        let most = 0
+        // The random runs have most turns, and intern nothing.
+        for (let hasEnded = false; !hasEnded && search.generated < 20_000 && search.schedule.work! < 8_000_000; ) {
+          const [{ visits }, { computed }] = [model.values, model.localStates]
+          hasEnded = search.run(now, 0)
+          assert.ok(model.localStates.computed - computed <= 8)
+          most = Math.max(most, model.values.visits - visits)
+        }
+        return most
+      }),
+    )
+    // A calm ends long before that, once the contexts have overgrown.
+    assert.ok(withGoal < 4 * maxValuesPerStep, `${withGoal}`)
+    assert.ok(without > maxValuesPerStep && without < 4 * maxValuesPerStep, `${without}`)
   })
 
   test(`${name} pauses at the same place, however short its slices are`, () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
@@ -7,6 +7,7 @@ import type { CodeAction, CodeLens, Diagnostic } from 'vscode-languageserver-pro
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { unsavedImports } from '../../../../server/common/wire/editor/importedFiles.js'
 import { cellStarted, runCells } from '../../../../server/common/wire/editor/messages.js'
+import { gallery } from '../../../notebooks/gallery/notebooks.js'
 import { slips, trip, withSlip } from '../../runtime/execution/trip.js'
 import { type EditedNotebook, Editor } from './editor.js'
 
@@ -322,4 +323,24 @@ test('an invalid option of a simulation is underlined, and the cells below a sim
   assert.equal((await shown(editor, notebook, 5, some))[0].code, 'violated')
   assert.deepEqual(ofChecks(editor.latest(notebook.cell(3))), [])
   await notebook.close()
+})
+
+test('the lens of a real design says violated after the faulty edit, although no search gets that deep', async () => {
+  const study = readFileSync(`${gallery}/../case-studies/cloudnativepg-failover.protocol.md`, 'utf8')
+  const [, model] = /^```ts protocol.*\n([^]*?)^```$/m.exec(study)!
+  // A busy computer may not decide the test.
+  const patient = await Editor.start({ trusted: true }, undefined, {
+    protocolNotebook: { checkAsYouType: { budget: 3000 } },
+  })
+  const notebook = await patient.open('design.protocol.md', [model, 'await check(design(true))'])
+  await notebook.diagnostics(1)
+  await notebook.type(1, 'await check(design(false))')
+  const titles = async () => {
+    const textDocument = { uri: notebook.cell(0) }
+    const lenses = await patient.connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument })
+    return lenses.map(({ command }) => command?.title).join()
+  }
+  await shown(patient, notebook, 0, some)
+  assert.match(await titles(), /violated in \d+ steps/)
+  assert.equal(await patient.close(), 0)
 })

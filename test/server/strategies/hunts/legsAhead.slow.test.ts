@@ -26,10 +26,10 @@ async function checkIn(threads: number, surprise: Surprise, seed: number, onTurn
   }
   const pool: Pool<never, unknown> = { ...real, start: () => ready, end() {} }
   const short = { ...thresholds, leg: 70_000, idle: ['mishaps', 'rising'] }
-  const before = workDone.localSteps
+  const before = workDone.xstateRuns
   const report = await checkWith({ pool, thresholds: short }, scrambler(surprise), { threads, seed }).finally(real.end)
   const { verdict, properties, established } = report
-  return { result: structuredClone({ verdict, properties, established }), steps: workDone.localSteps - before }
+  return { result: structuredClone({ verdict, properties, established }), steps: workDone.xstateRuns - before }
 }
 
 for (const surprise of ['violation', 'error'] as const)

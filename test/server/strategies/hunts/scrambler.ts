@@ -11,7 +11,7 @@ export type Surprise = 'violation' | 'error'
 type Context = { readonly steps: number; readonly hash: number }
 
 export function scrambler(surprise: Surprise): Protocol {
-  const isUnlucky = ({ steps, hash }: Context) => steps > 40 && hash % 4001 === 7
+  const isUnlucky = ({ steps, hash }: Context) => steps > 40 && hash % 20_011 === 7
   const mixing = (key: number) => ({
     actions: assign(({ context }: { context: Context }) => {
       if (surprise === 'error' && isUnlucky(context)) throw new Error('unlucky')

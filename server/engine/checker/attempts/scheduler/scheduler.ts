@@ -60,8 +60,7 @@ export class Scheduler implements Scheduling {
   readonly #nearSince = new WeakMap<Search, number>()
   /** The strategy that has left the search nothing to decide. */
   #decider: Entry | undefined
-  /** Does the end of the check wait for the whole survey? */
-  #awaitsSurvey = false
+  #surveyNeeded: Race['surveyNeeded']
 
   /** @param isMain is the attempt's report that of the check? */
   constructor(
@@ -107,7 +106,7 @@ export class Scheduler implements Scheduling {
   get isOutgrown(): boolean {
     const { rises, isDone, work } = this.#surveying
     if (!this.#paused || !isUnlimited(this.#paused.search, this.attempt.options)) return false
-    const isSurveyed = isDone || (this.#awaitsSurvey && work >= this.#sharesNow().work.survey)
+    const isSurveyed = isDone || (this.#surveyNeeded === 'whole' && work >= this.#sharesNow().work.survey)
     return isSurveyed && rises.records > Math.max(recordsOfSearch, this.#paused.search.levelEnds.length)
   }
 
@@ -240,10 +239,9 @@ export class Scheduler implements Scheduling {
     if (hopeful.length > 0 || survey.network !== 'piling') {
       // A bound may end the growth where no run gets to, and runs merge no states.
       if (within || search.isRelative) return false
-      // A narrow search may get to a ceiling that is too high for the first runs.
-      this.#awaitsSurvey ||= survey.values === 'unknown' || (survey.values === 'endless' && !survey.keepsWidening)
-      if (survey.keepsWidening && survey.values !== 'unknown') this.#awaitsSurvey = false
-      if (this.#awaitsSurvey && this.#surveying.work < this.#sharesNow().work.survey) return false
+      // The first runs may not get to a ceiling, and a narrow search may get to a very high one.
+      this.#surveyNeeded = survey.keepsWidening ? (this.#surveyNeeded ?? 'some') : 'whole'
+      if (this.#surveying.work < this.#sharesNow().work.survey) return false
       if (survey.keepsWidening ? !doValuesRise(survey) : survey.values !== 'endless') return false
     }
     // The searches for bugs may not have had a turn yet.
@@ -264,7 +262,7 @@ export class Scheduler implements Scheduling {
     this.#paused = { search, attempt, signs: signsOf(search, attempt, isLate, this.#paused?.signs) }
     // Late pauses are rare, so the survey cannot wait until the time for an endless model is up.
     const isLong = now() - this.#started >= (1000 * thresholds.endlessSeconds) / 3
-    this.#awaitsSurvey ||= isLong && this.#afterViolation !== undefined && isUnlimited(search, options)
+    if (isLong && this.#afterViolation && isUnlimited(search, options)) this.#surveyNeeded = 'whole'
   }
 
   get #pause(): Pause {
@@ -300,13 +298,13 @@ export class Scheduler implements Scheduling {
       nearsEnd(each) && effort <= endFactor * getOrMake(this.#nearSince, each, () => effort)
     const wanted = this.#entries.filter((entry) => this.#isWanted(entry))
     const isSurveyed =
-      this.#entries.some((each) => seeksBugs(each) || each.strategy.shiftsCounters) || this.#awaitsSurvey
+      this.#entries.some((each) => seeksBugs(each) || each.strategy.shiftsCounters) || this.#surveyNeeded
     return this.rules.sharesOf(survey, {
       strategies: Object.fromEntries(wanted.map((entry) => [entry.name, progressOf(entry)])),
       surveyed: isSurveyed && !this.#surveying.isDone ? this.#surveying.work : undefined,
       effort,
       isEndNear: [...searches, ...(doMessagesGrow(survey) ? [] : [search])].some(isNear),
-      needsSurvey: this.#awaitsSurvey,
+      surveyNeeded: this.#surveyNeeded,
       options: attempt.options,
       thresholds: attempt.thresholds,
     })

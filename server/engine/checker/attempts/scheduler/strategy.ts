@@ -76,8 +76,8 @@ export interface Race {
   readonly effort: number
   /** Does one of them have few states left to expand? */
   readonly isEndNear: boolean
-  /** Will the check soon ask whether its states have no end? */
-  readonly needsSurvey: boolean
+  /** How much of the survey the check needs, because it will soon ask whether its states have no end. */
+  readonly surveyNeeded: 'some' | 'whole' | undefined
   readonly options: Pick<Attempt['options'], 'states' | 'complete'>
   readonly thresholds: Thresholds
 }

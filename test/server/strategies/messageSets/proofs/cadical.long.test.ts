@@ -14,7 +14,9 @@ import { drawnTables } from './drawnTables.js'
 import { election } from './election.js'
 import { finish, searchedProofs } from './searchedProofs.js'
 
-const { installCadical } = await import(new URL('../../../../../test/support/host/install.mjs', import.meta.url).href)
+const { installCadical } = await import(
+  new URL('../../../../../../test/support/host/install.mjs', import.meta.url).href
+)
 const cadical: string = installCadical()
 const exitCodes = { satisfiable: 10, unsatisfiable: 20 }
 

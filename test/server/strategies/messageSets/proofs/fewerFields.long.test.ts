@@ -15,7 +15,7 @@ import { searchedProofs } from './searchedProofs.js'
 /** The gallery's module, with the library of the tests in place of the built package. */
 async function importRaft(context: TestContext) {
   const source = transformSync(readFileSync(`${gallery}/raft.ts`, 'utf8'), { loader: 'ts' })
-    .code.replace('"protocol-notebook"', JSON.stringify(import.meta.resolve('../../../../protocols/model/index.js')))
+    .code.replace('"protocol-notebook"', JSON.stringify(import.meta.resolve('../../../../../protocols/model/index.js')))
     .replace('"xstate"', JSON.stringify(import.meta.resolve('xstate')))
   const folder = mkdtempSync(join(tmpdir(), 'raft-'))
   context.after(() => rmSync(folder, { recursive: true }))
