@@ -17,7 +17,7 @@ import { type HuntContext, look, type Member } from './member.js'
 const samples = { after: 20_000, stepsPerStep: 400, maxMoves: 200 }
 
 /** A stuck run that is not confirmed is tried again with so many moves of its calm, and then with twice as many. */
-const firstOfCalm = 25
+const firstOfCalm = 100
 
 export class RandomRuns implements Member {
   readonly name = 'random runs'

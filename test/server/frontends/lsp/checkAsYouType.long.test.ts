@@ -327,7 +327,7 @@ test('an invalid option of a simulation is underlined, and the cells below a sim
 
 test('the lens of a real design says violated after the faulty edit, although no search gets that deep', async () => {
   const study = readFileSync(`${gallery}/../case-studies/cloudnativepg-failover.protocol.md`, 'utf8')
-  const [, model] = /^```ts protocol.*\n([^]*?)^```$/m.exec(study)!
+  const [, model] = /^```ts protocol[^\n]*\n(.*?)^```$/ms.exec(study)!
   // A busy computer may not decide the test.
   const patient = await Editor.start({ trusted: true }, undefined, {
     protocolNotebook: { checkAsYouType: { budget: 3000 } },
