@@ -1,8 +1,8 @@
 /**
  * Who gets how much of a check's work. The next turn goes to the first of these that has done less than its share:
  *
- * 1. The hunt, which begins with random runs. It has a head start, and then keeps up with all other searches.
- * 2. The survey, until it knows what grows.
+ * 1. The hunt, which has its first runs unless the check is short, and then keeps up with all other searches.
+ * 2. The survey, unless the check is short, and until it knows what grows.
  * 3. The search for mishaps, which keeps up in the same way.
  * 4. The strategies that can give `holds`. Each has a weight, for each unit of the full search's work.
  *
@@ -19,20 +19,106 @@ const portions = { firstRuns: 8, firstRunsIfBounded: 2, firstSurvey: 2, someSurv
 
 const deepLevels = 1000
 
+/** The strategies that can give `holds`. */
+interface Provers extends Pick<Shares, 'leader' | 'hopeful'> {
+  readonly weights: Readonly<Record<string, number>>
+}
+
+interface SharesOfRuns {
+  ofHunt(): number
+  ofSurvey(): number
+  ofMishaps(own: Progress): number
+}
+
 export function sharesOf(survey: Survey, race: Race): Shares {
-  const { states, work, network, isBounded, seeksPaths, hasTimers, isLate } = survey
+  const provers = weighProvers(survey, race)
+  const { weights, leader, hopeful } = provers
+  const { ofHunt, ofSurvey, ofMishaps } = sharesOfRuns(survey, race, provers)
+  // A run that is being shrunk or confirmed waits for nobody.
+  const shareOf = (name: string, share: (own: Progress) => number): [string, number] => {
+    const own = race.strategies[name]
+    return [name, own?.stage === 'concluding' ? Number.POSITIVE_INFINITY : own?.mayBegin ? share(own) : 0]
+  }
+  const ofProvers = Object.entries(weights).map(([name, weight]) =>
+    shareOf(name, ({ since = 0 }) => weight * (headStartOf(race.thresholds) + since)),
+  )
+  return {
+    work: Object.fromEntries([
+      shareOf('hunt', ofHunt),
+      ['survey', ofSurvey()],
+      shareOf('mishaps', ofMishaps),
+      ...ofProvers,
+    ]),
+    leader,
+    hopeful,
+    isLeftToOthers: doValuesRise(survey) || leader === 'messageSets' || leader === 'links',
+  }
+}
+
+/** The shares of all that takes runs. With `fair` for the hunt and for mishaps, they have a third of all work. */
+function sharesOfRuns(survey: Survey, race: Race, { weights, leader, hopeful }: Provers): SharesOfRuns {
+  const { states, network, isBounded, seeksPaths, hasTimers } = survey
   const { effort, thresholds, options, strategies } = race
   const { first, few, some, many, large, portion } = thresholds
   const headStart = headStartOf(thresholds)
   const [valuesRise, messagesGrow] = [doValuesRise(survey), doMessagesGrow(survey)]
-  const [isLarge, isWide] = [states > large, states > few && multiplies(survey, thresholds)]
-  /** Does the search take a noticeable time, or has it used a part of its limit on states? */
-  const isLong = states > Math.min(some / 2, (options.states ?? Number.POSITIVE_INFINITY) / 8)
+  const isWide = states > few && multiplies(survey, thresholds)
   const isOpenEnded = !isBounded && (hasTimers || network !== 'bounded')
   /** A check that ends at once needs neither random runs nor a survey. */
   const isShort = effort <= (isOpenEnded ? 30 : 100) * first && !isWide && !(states > few && hasTimers)
+  const isEndless = survey.values === 'endless' || (network === 'piling' && hopeful.length === 0)
+  /** With relative counters, a narrow search soon ends, and has the shortest loop. It only needs the survey first. */
+  const isNarrow = states <= few && !multiplies(survey, thresholds) && !messagesGrow
+  const mayShift =
+    survey.values === 'unknown' ? race.surveyed !== undefined : leader === 'rising' || weights.rising >= good
+  const awaitsRising = isNarrow && mayShift && strategies.rising !== undefined && strategies.rising.work < headStart
+  /** Has the full search covered all runs of the length that most random ones have? */
+  const isDeep = survey.levels > deepLevels
+  function ofBugs(): number {
+    if (isDeep) return slight
+    if (leader === 'rising') return even
+    // Whoever limits the states does not expect many times their cost.
+    if ((valuesRise || isEndless) && options.states !== undefined) return options.states > many ? good : fair
+    if (valuesRise || isEndless) return isEndless && states > some ? best : good
+    // Each search computes the initial states again, so their cost alone is no reason for another one.
+    if (effort < headStart || survey.levels < 2) return none
+    if (race.isEndNear) return remote
+    if (!survey.isDistributed) return slight
+    return !leader && !isBounded && isWide && seeksPaths ? even : fair
+  }
+  function ofHunt(): number {
+    if (awaitsRising) return 0
+    // Hundreds of possible lies in each state keep every other search from the depth of a quorum.
+    if (survey.hasLies && states > few && statesAfter(survey, 2) > large) return headStart + ofBugs() * effort
+    const firstRuns = isOpenEnded || (isWide && !isBounded) ? portions.firstRuns : portions.firstRunsIfBounded
+    const later = Math.max(ofBugs() * effort, hasTimers ? 2 * (strategies.mishaps?.work ?? 0) : 0)
+    return (isShort || !survey.isDistributed || survey.levels < 2 ? 0 : firstRuns * portion) + later
+  }
+  function ofMishaps({ stage }: Progress): number {
+    if (!survey.isDistributed || awaitsRising) return 0
+    const weight = valuesRise && leader !== 'rising' && !isDeep ? (isEndless && states > some ? good : even) : ofBugs()
+    // An `unknown` needs a scope, and most bugs of a model without bounds need one mishap.
+    const isFirstHope = !isBounded && !isShort && stage !== undefined && (isWide || (seeksPaths && messagesGrow))
+    return Math.max(isFirstHope ? Math.min(best * effort, 2 * headStart) : 0, weight * effort)
+  }
+  function ofSurvey(): number {
+    if (race.surveyed === undefined) return 0
+    if (race.surveyNeeded) return portion * (race.surveyNeeded === 'whole' ? portions.wholeSurvey : portions.someSurvey)
+    const others = effort + (strategies.hunt?.work ?? 0) + (strategies.mishaps?.work ?? 0)
+    const share = slight * others + (isBounded ? -1 : portions.firstSurvey) * portion
+    return isShort ? 0 : Math.min(portions.wholeSurvey * portion, share)
+  }
+  return { ofHunt, ofSurvey, ofMishaps }
+}
 
-  // The strategies that can give `holds`. The first that leads makes some of the later ones stand back.
+/** The first strategy that leads makes some of the later ones stand back. */
+function weighProvers(survey: Survey, { thresholds, options, strategies }: Race): Provers {
+  const { states, work, network, isBounded, seeksPaths, isLate } = survey
+  const { some, many, large, portion } = thresholds
+  const headStart = headStartOf(thresholds)
+  const [valuesRise, messagesGrow, isLarge] = [doValuesRise(survey), doMessagesGrow(survey), states > large]
+  /** Does the search take a noticeable time, or has it used a part of its limit on states? */
+  const isLong = states > Math.min(some / 2, (options.states ?? Number.POSITIVE_INFINITY) / 8)
   let leader: string | undefined
   const weights: Record<string, number> = {}
   function weigh(name: string, weightOf: (own: Progress) => number, leads?: (own: Progress) => boolean): void {
@@ -98,68 +184,5 @@ export function sharesOf(survey: Survey, race: Race): Shares {
     return isLate || isLarge ? fair : work > 4 * headStart ? slight : none
   })
   const hopeful = Object.keys(weights).filter((name) => weights[name] > remote && strategies[name]!.mayFinish)
-
-  // The searches for bugs. With `fair` for both, they have a third of all work.
-  const isEndless = survey.values === 'endless' || (network === 'piling' && hopeful.length === 0)
-  /** With relative counters, a narrow search soon ends, and has the shortest loop. It only needs the survey first. */
-  const isNarrow = states <= few && !multiplies(survey, thresholds) && !messagesGrow
-  const mayShift =
-    survey.values === 'unknown' ? race.surveyed !== undefined : leader === 'rising' || weights.rising >= good
-  const awaitsRising = isNarrow && mayShift && strategies.rising !== undefined && strategies.rising.work < headStart
-  /** Has the full search covered all runs of the length that most random ones have? */
-  const isDeep = survey.levels > deepLevels
-  function ofBugs(): number {
-    if (isDeep) return slight
-    if (leader === 'rising') return even
-    // Whoever limits the states does not expect many times their cost.
-    if ((valuesRise || isEndless) && options.states !== undefined) return options.states > many ? good : fair
-    if (valuesRise || isEndless) return isEndless && states > some ? best : good
-    // Each search computes the initial states again, so their cost alone is no reason for another one.
-    if (effort < headStart || survey.levels < 2) return none
-    if (race.isEndNear) return remote
-    if (!survey.isDistributed) return slight
-    return !leader && !isBounded && isWide && seeksPaths ? even : fair
-  }
-  function ofHunt(): number {
-    if (awaitsRising) return 0
-    // Hundreds of possible lies in each state keep every other search from the depth of a quorum.
-    if (survey.hasLies && states > few && statesAfter(survey, 2) > large) return headStart + ofBugs() * effort
-    const firstRuns = isOpenEnded || (isWide && !isBounded) ? portions.firstRuns : portions.firstRunsIfBounded
-    const later = Math.max(ofBugs() * effort, hasTimers ? 2 * (strategies.mishaps?.work ?? 0) : 0)
-    return (isShort || !survey.isDistributed || survey.levels < 2 ? 0 : firstRuns * portion) + later
-  }
-  function ofMishaps({ stage }: Progress): number {
-    if (!survey.isDistributed || awaitsRising) return 0
-    const weight = valuesRise && leader !== 'rising' && !isDeep ? (isEndless && states > some ? good : even) : ofBugs()
-    // An `unknown` needs a scope, and most bugs of a model without bounds need one mishap.
-    const isFirstHope = !isBounded && !isShort && stage !== undefined && (isWide || (seeksPaths && messagesGrow))
-    return Math.max(isFirstHope ? Math.min(best * effort, 2 * headStart) : 0, weight * effort)
-  }
-  function ofSurvey(): number {
-    if (race.surveyed === undefined) return 0
-    if (race.surveyNeeded) return portion * (race.surveyNeeded === 'whole' ? portions.wholeSurvey : portions.someSurvey)
-    const others = effort + (strategies.hunt?.work ?? 0) + (strategies.mishaps?.work ?? 0)
-    const share = slight * others + (isBounded ? -1 : portions.firstSurvey) * portion
-    return isShort ? 0 : Math.min(portions.wholeSurvey * portion, share)
-  }
-
-  // A run that is being shrunk or confirmed waits for nobody.
-  const shareOf = (name: string, share: (own: Progress) => number): [string, number] => {
-    const own = strategies[name]
-    return [name, own?.stage === 'concluding' ? Number.POSITIVE_INFINITY : own?.mayBegin ? share(own) : 0]
-  }
-  const ofProvers = Object.entries(weights).map(([name, weight]) =>
-    shareOf(name, ({ since = 0 }) => weight * (headStart + since)),
-  )
-  return {
-    work: Object.fromEntries([
-      shareOf('hunt', ofHunt),
-      ['survey', ofSurvey()],
-      shareOf('mishaps', ofMishaps),
-      ...ofProvers,
-    ]),
-    leader,
-    hopeful,
-    isLeftToOthers: valuesRise || leader === 'messageSets' || leader === 'links',
-  }
+  return { weights, leader, hopeful }
 }
