@@ -28,6 +28,9 @@ export interface Pause {
 /** Portions of work up to which a search goes on, in order to overturn a guess. */
 const doubtPortions = 500
 
+/** A lasso with more steps is worth a longer search for a shorter one. */
+const maxPlainLoop = 100
+
 export const seeksBugs = ({ strategy }: Entry): boolean => strategy.gives === 'runs'
 
 export const workOf = ({ contender }: Entry): number => sumOf(contender.turns, ({ work }) => work)
@@ -101,6 +104,9 @@ function isLastWord({ verdict, trace }: PropertyReport, { search, survey, attemp
   if (trace.raised || (valuesRise && (trace.loop !== undefined || trace.trap || trace.shortest))) return true
   // Nor does one that leaves dead letters.
   if (trace.deadLetters || (trace.loop !== undefined && survey.hasDeadLetters)) return true
+  // A loop that chance has closed may be very long, although a short one lies within the first levels.
+  const isLongLoop = trace.loop !== undefined && trace.steps.length > maxPlainLoop
+  if (isLongLoop && states <= 2 * many && !doMessagesGrow(survey)) return false
   const levelsLeft = searchedSteps(trace) - levels
   // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
   const isFarOff = levelsLeft > 3 * levels && states > few
