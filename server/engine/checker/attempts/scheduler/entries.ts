@@ -100,13 +100,13 @@ function isLastWord({ verdict, trace }: PropertyReport, { search, survey, attemp
   const { few, many, large } = attempt.thresholds
   const valuesRise = doValuesRise(survey)
   if (!trace || !search.shortest) return true
+  // A loop that chance has closed may be very long, although a short one lies within the first levels.
+  const isLongLoop = trace.loop !== undefined && trace.steps.length > maxPlainLoop && !trace.raised
+  if (isLongLoop && states <= 2 * many && !valuesRise) return false
   // A loop in which counters rise never closes in this search.
   if (trace.raised || (valuesRise && (trace.loop !== undefined || trace.trap || trace.shortest))) return true
   // Nor does one that leaves dead letters.
   if (trace.deadLetters || (trace.loop !== undefined && survey.hasDeadLetters)) return true
-  // A loop that chance has closed may be very long, although a short one lies within the first levels.
-  const isLongLoop = trace.loop !== undefined && trace.steps.length > maxPlainLoop
-  if (isLongLoop && states <= 2 * many && !doMessagesGrow(survey)) return false
   const levelsLeft = searchedSteps(trace) - levels
   // Where values rise, nearly every state needs new steps of machines, so that no search is small for long.
   const isFarOff = levelsLeft > 3 * levels && states > few
