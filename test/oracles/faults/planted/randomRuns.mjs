@@ -5,12 +5,6 @@ const law = { trap: 'test/oracles/laws/trials/runs.slow.test.ts', test: 'the law
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const randomRuns = {
-  inputIsFree: {
-    file: `${folder}/world.ts`,
-    replace: '!this.has(budget) || !localStates.accepts',
-    by: '!localStates.accepts',
-    ...law,
-  },
   messagesOvertake: {
     file: `${folder}/network.ts`,
     replace: 'before && !envelope.isNotice &&',
