@@ -105,7 +105,8 @@ function sharesOfRuns(survey: Survey, race: Race, { weights, leader, hopeful }: 
     if (race.surveyed === undefined) return 0
     if (race.surveyNeeded) return portion * (race.surveyNeeded === 'whole' ? portions.wholeSurvey : portions.someSurvey)
     const others = effort + (strategies.hunt?.work ?? 0) + (strategies.mishaps?.work ?? 0)
-    const share = slight * others + (isBounded ? -1 : portions.firstSurvey) * portion
+    const weight = survey.isClimbing && isOpenEnded ? even : slight
+    const share = weight * others + (isBounded ? -1 : portions.firstSurvey) * portion
     return isShort ? 0 : Math.min(portions.wholeSurvey * portion, share)
   }
   return { ofHunt, ofSurvey, ofMishaps }

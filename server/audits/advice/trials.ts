@@ -21,7 +21,7 @@ import { changesFor, type Series, type Surveyed, withoutCopies } from './smaller
 import { acceptsRuns, withRunOf } from './trialRuns.js'
 
 /** The survey or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
-const portions = { min: 1, minOfSurvey: 4, max: 32, share: 1 / 16 }
+const portions = { min: 1, minOfSurvey: 4, ofClimb: 100, max: 32, share: 1 / 16 }
 /** A search with a limit on time takes the survey once it has used this much of it. */
 const surveyAfter = { seconds: 1, share: 0.2 }
 /** If it shows growth, the trials then get this share of the time. */
@@ -116,7 +116,9 @@ class Trials {
   *#survey(maxWork: number): Proposals<Surveyed> {
     const surveying = new Surveying(this.attempt.protocol, false)
     yield* surveying.probe((surveyor) => surveyor.seekPile())
-    for (const { portion } = this.attempt.thresholds; surveying.work < maxWork && !surveying.isDone; ) {
+    const { portion } = this.attempt.thresholds
+    const isOwed = () => surveying.work < Math.max(maxWork, surveying.rises.isClimbing ? portions.ofClimb * portion : 0)
+    while (isOwed() && !surveying.isDone) {
       const { work, rises } = surveying
       yield* surveying.probe((surveyor) => surveyor.run(portion))
       if (surveying.work === work || rises.records > enoughRecords) break

@@ -9,6 +9,8 @@ export interface Rises {
    * - `endless`: one does, and nothing is in sight that would end it.
    */
   readonly values: 'unknown' | 'bounded' | 'rising' | 'endless'
+  /** Does none rise yet, although further runs still raise a counter? One that rises only in a race takes long. */
+  readonly isClimbing: boolean
   /** What keeps growing in the nodes, the value that has risen most often first. */
   readonly growing: readonly Growing[]
   /** The names of those among them that only take over the values of others. */
@@ -29,6 +31,7 @@ export interface RisingCounters {
 
 export const unknownRises: Rises = {
   values: 'unknown',
+  isClimbing: false,
   growing: [],
   copies: [],
   capped: [],

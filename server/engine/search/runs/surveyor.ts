@@ -13,6 +13,7 @@ import { keyOf } from '../growth/numbersByKey.js'
 import type { Rises } from '../growth/rises.js'
 import { carries, eachEntry } from '../growth/sites.js'
 import { Random } from '../random.js'
+import type { Rates } from './rates.js'
 import { Runs, type Script, stepWork } from './runs.js'
 import type { Storm } from './storm.js'
 import type { Move } from './world/moves.js'
@@ -29,7 +30,10 @@ interface Slope {
   isCopy: boolean
 }
 
-type Weather = Partial<Pick<Storm, 'rates' | 'starved'>>
+interface Weather {
+  readonly rates?: Partial<Rates>
+  readonly starved?: string | undefined
+}
 
 interface Peak {
   slope: Slope
@@ -56,8 +60,26 @@ const freshRuns = { first: 4, types: 12, every: 4, enough: 20 }
 /** A value is climbed once it has had so many records. It rises once it has had so many more than there are nodes. */
 const records = { toClimb: 3, toRise: 6 }
 
-/** A value has a ceiling after so many failures, or so many times its worst streak. Fewer suffice if they were so long. */
-const ceilings = { failures: 16, streaks: 4, fewer: 5, steps: 20_000 }
+/** Until a value rises, one that only follows others gets this share of the steps of its source. */
+const ofFollowers = 1 / 8
+
+/**
+ * A value has a ceiling after so many failures, or so many times its worst streak. A counter that may rise only in a race
+ * needs more. Fewer suffice if they were so long.
+ */
+const ceilings = { failures: 16, ofCounter: 128, streaks: 4, fewer: 5, steps: 20_000 }
+
+/** Rivals outbid each other only while their messages cross. */
+const race = {
+  order: 'any',
+  lateness: 0.5,
+  delay: 0.3,
+  cuts: 0,
+  hurry: 0,
+  surprises: 0,
+  loss: 0,
+  slowTypes: 0,
+} as const
 
 /** Initial states that are drawn, if they are too many to list. */
 const drawnStarts = 100
@@ -100,11 +122,9 @@ export class Surveyor implements Onlooker {
   }
 
   get rises(): Rises {
-    const { protocol, nodes } = this.model
+    const { protocol } = this.model
     // With `growing`, a search may end although numbers rise.
-    const risen = protocol.growing
-      ? []
-      : this.#all.filter(({ slope }) => slope.marks.length >= nodes.length + records.toRise)
+    const risen = protocol.growing ? [] : this.#risen
     const rising = risen.filter((peak) => !isCapped(peak)).map(({ slope }) => slope)
     const ofNodes = rising.filter(({ rise }) => !rise.isInMessage)
     const growing = ofNodes.map(({ rise }) => this.#growth.shown(rise))
@@ -113,11 +133,10 @@ export class Surveyor implements Onlooker {
     const isFree = ({ rise }: Slope) => !isBounded && !rise.isInMessage && !mayBeLimited(protocol, rise)
     return {
       values: counted.length === 0 ? 'bounded' : counted.some(isFree) ? 'endless' : 'rising',
+      isClimbing: counted.length === 0 && !protocol.growing && this.#open.some(isPromising),
       growing,
       copies: ofNodes.flatMap(({ rise, isCopy }) => (isCopy && rise.unit === 'value' ? rise.of : [])),
-      capped: risen
-        .filter(isCapped)
-        .flatMap(({ slope: { rise, isCopy } }) => (isCopy || rise.isInMessage ? [] : rise.of)),
+      capped: risen.filter(isCapped).flatMap(({ slope }) => (isFollower(slope) ? [] : slope.rise.of)),
       records: counted[0]?.marks.length ?? 0,
       counters: this.#countersAmong(rising),
     }
@@ -174,6 +193,18 @@ export class Surveyor implements Onlooker {
     return [...this.#peaks.values()].sort((one, other) => other.slope.marks.length - one.slope.marks.length)
   }
 
+  get #risen(): Peak[] {
+    return this.#all.filter(({ slope }) => slope.marks.length >= this.model.nodes.length + records.toRise)
+  }
+
+  /** The open peak that has had the fewest steps. */
+  get #neglected(): Peak | undefined {
+    const isFocused = this.#risen.length === 0
+    const costOf = ({ spent, slope }: Peak) => (isFocused && isFollower(slope) ? spent / ofFollowers : spent)
+    const open = this.#open
+    return open.reduce((least, each) => (costOf(each) < costOf(least) ? each : least), open[0])
+  }
+
   get #open(): Peak[] {
     const isOpen = (peak: Peak) => peak.slope.marks.length >= records.toClimb && !peak.isTop && !isCapped(peak)
     return [...this.#peaks.values()].filter(isOpen)
@@ -210,12 +241,9 @@ export class Surveyor implements Onlooker {
 
   *#climb(): Generator<void, void> {
     for (let count = 0; ; count++, yield) {
-      const open = this.#open
       const isDue = count % freshRuns.every === 0 && this.#freshRuns < freshRuns.enough
       const isFresh = count < freshRuns.first || isDue || this.#nextStarved !== undefined
-      const peak = isFresh
-        ? undefined
-        : open.reduce((least, each) => (each.spent < least.spent ? each : least), open[0])
+      const peak = isFresh ? undefined : this.#neglected
       const { work } = this.#runs.world
       yield* this.#unlessThrown(() => this.#goOnFrom(peak))
       const steps = this.#runs.world.work - work
@@ -241,7 +269,8 @@ export class Surveyor implements Onlooker {
     if (peak.failures > 0) mark -= random.below(Math.min(mark + 1, 2 ** Math.ceil(peak.failures / 3)))
     yield* runs.replay({ ...script, moves: script.moves.slice(0, slope.marks[mark]) })
     const gust = Math.max(lengths.gust, Math.ceil((3 * slope.marks.at(-1)!) / slope.marks.length))
-    const storm = this.#stormOf(gust, peak.failures % 2 === 0 ? peak.storm : { starved: peak.storm.starved })
+    const other = { starved: peak.storm.starved, ...(peak.failures % 4 === 3 && { rates: race }) }
+    const storm = this.#stormOf(gust, peak.failures % 2 === 0 ? peak.storm : other)
     const height = () => this.#slopes.get(slope.rise.key)?.marks.length ?? 0
     for (let before = -1; height() > before && height() < 2 * slope.marks.length + records.toRise; yield) {
       before = height()
@@ -299,7 +328,13 @@ export class Surveyor implements Onlooker {
   }
 }
 
-function isCapped({ isTop, failures, wasted, worstStreak }: Peak): boolean {
-  const isLong = wasted >= ceilings.steps
-  return !isTop && failures >= Math.max(isLong ? ceilings.fewer : ceilings.failures, ceilings.streaks * worstStreak)
+const isFollower = ({ isCopy, rise }: Slope): boolean => isCopy || rise.isInMessage
+
+const isPromising = ({ slope }: Peak): boolean =>
+  !isFollower(slope) && slope.rise.unit === 'value' && slope.marks.length > records.toClimb
+
+function isCapped(peak: Peak): boolean {
+  const { isTop, failures, wasted, worstStreak } = peak
+  const least = wasted >= ceilings.steps ? ceilings.fewer : isPromising(peak) ? ceilings.ofCounter : ceilings.failures
+  return !isTop && failures >= Math.max(least, ceilings.streaks * worstStreak)
 }
