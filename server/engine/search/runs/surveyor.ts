@@ -49,6 +49,8 @@ interface Peak {
   spent: number
   /** Was it still rising when its run was as long as a run may be? */
   isTop: boolean
+  /** Has it had enough records to count as rising? */
+  readonly hasRisen: boolean
 }
 
 /** In steps of machines. */
@@ -194,7 +196,7 @@ export class Surveyor implements Onlooker {
   }
 
   get #risen(): Peak[] {
-    return this.#all.filter(({ slope }) => slope.marks.length >= this.model.nodes.length + records.toRise)
+    return this.#all.filter(({ hasRisen }) => hasRisen)
   }
 
   /** The open peak that has had the fewest steps. */
@@ -314,6 +316,7 @@ export class Surveyor implements Onlooker {
         worstStreak,
         spent,
         isTop,
+        hasRisen: slope.marks.length >= this.model.nodes.length + records.toRise,
       })
     }
   }
@@ -330,8 +333,8 @@ export class Surveyor implements Onlooker {
 
 const isFollower = ({ isCopy, rise }: Slope): boolean => isCopy || rise.isInMessage
 
-const isPromising = ({ slope }: Peak): boolean =>
-  !isFollower(slope) && slope.rise.unit === 'value' && slope.marks.length > records.toClimb
+const isPromising = ({ slope, hasRisen }: Peak): boolean =>
+  !hasRisen && !isFollower(slope) && slope.rise.unit === 'value' && slope.marks.length > records.toClimb
 
 function isCapped(peak: Peak): boolean {
   const { isTop, failures, wasted, worstStreak } = peak
