@@ -2,9 +2,18 @@
 import { createHash } from 'node:crypto'
 import { type Protocol, ProtocolError, type RunStep } from '../../../protocols/model/index.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
-import { pure } from '../confinement/index.js'
+import { evaluate, pure } from '../confinement/index.js'
 import { propertiesOf, type StateSpace } from '../properties/index.js'
-import { type CodedAction, Model, otherNumberings, type Prefixed, withNumbersOf, withTick } from '../semantics/index.js'
+import {
+  type CodedAction,
+  Model,
+  otherNumberings,
+  type Prefixed,
+  Views,
+  vectorsOf,
+  withNumbersOf,
+  withTick,
+} from '../semantics/index.js'
 import { Replay } from '../traces/writer.js'
 import { type GivenRun, runsLike, stepsInCommon } from './alongTrace.js'
 import { Followed, type FollowedRun } from './followed.js'
@@ -36,7 +45,7 @@ function givenRuns(declared: Protocol, { from, tick }: From): Given | undefined 
   const ticked = withTick(declared, 'steps' in from ? from.tick : tick)
   const protocol = withNumbersOf(ticked, from)
   const hasOwnTick = ticked !== declared
-  const runsIn = (model: Model) => ('steps' in from ? asRun(model, from) : runsOfSteps(model, from))
+  const runsIn = (model: Model) => ('steps' in from ? asRun(model, from) : runsOfSteps(model, from, declared.within))
   return pure(() => {
     // Runs that these properties tell apart must not be taken for one. A trace is only one run.
     const kept = 'steps' in from ? [] : propertiesOf(protocol).filter(([, property]) => remembers(property))
@@ -99,7 +108,7 @@ function asRun(model: Model, trace: Trace): GivenRun[] | string {
 }
 
 /** @returns the reason if no run has these steps */
-function runsOfSteps(model: Model, steps: readonly RunStep[]): GivenRun[] | string {
+function runsOfSteps(model: Model, steps: readonly RunStep[], within: Protocol['within']): GivenRun[] | string {
   for (const [index, step] of steps.entries()) {
     const fault = faultOf(step, model)
     if (fault) return `Step ${index + 1} of \`from\`: ${fault}`
@@ -109,17 +118,28 @@ function runsOfSteps(model: Model, steps: readonly RunStep[]): GivenRun[] | stri
   const followed = new Followed(model, entries, how)
   for (const _ of followed.follow(entries.length));
   if (followed.full) return 'The steps of `from` fit too many runs. Add `chosen`, `state` or `context` to them.'
-  if (followed.count === steps.length)
-    return fittingRuns(followed).map(({ states, actions }) => {
+  if (followed.count === steps.length) {
+    // A start outside the bound is no initial state. If the steps fit no other one, the search says so.
+    const inside = fittingRuns(followed, startsInside(followed.states, within))
+    return (inside.length > 0 ? inside : fittingRuns(followed, followed.states.initial)).map(({ states, actions }) => {
       const steps = actions.map((action, index) => ({ from: states[index], action }))
       return replayed(followed.states, { start: states[0], steps }).run
     })
+  }
   const possible = followed.possible(undefined).slice(0, maxListedSteps)
   const texts = possible.map(
     ({ at, from, action }) => replayed(followed.states, followed.run(at)).replay.step(from, action).text,
   )
   const instead = texts.length > 0 ? `Possible instead: ${texts.join('; ')}.` : 'Nothing can happen.'
   return `Step ${followed.count + 1} of \`from\` cannot happen: ${writtenStepText(steps[followed.count])}. ${instead}`
+}
+
+function startsInside(space: StateSpace, within: Protocol['within']): number[] {
+  const views = new Views(space.model)
+  return space.initial.filter((state) => {
+    const { locals, network } = vectorsOf(space, state)
+    return !within || evaluate('within', () => within(views.of(locals, network) as never))
+  })
 }
 
 interface FittingRun {
@@ -129,9 +149,9 @@ interface FittingRun {
 }
 
 /** One run for each state and the goals with which the entries may end. `Followed` tells only the states apart. */
-function fittingRuns({ states: space, paths, entries }: Followed): FittingRun[] {
+function fittingRuns({ states: space, paths, entries }: Followed, starts: readonly number[]): FittingRun[] {
   const goals = new PendingGoals(space)
-  let runs: FittingRun[] = space.initial.map((start) => ({ states: [start], actions: [] }))
+  let runs: FittingRun[] = starts.map((start) => ({ states: [start], actions: [] }))
   for (const { step } of entries) {
     const longer = runs.flatMap(({ states, actions }) =>
       paths.of(states.at(-1)!, step).map((path) => ({

@@ -139,6 +139,16 @@ longTest('steps that cannot happen, and what cannot be checked from there, are r
   await refused({ from: trace }, /"all" is about all runs/, everyState as never)
 })
 
+test('written steps that also fit a start outside the bound begin in the other starts', async () => {
+  const { config } = tank
+  const anyLevel = tanks.with({
+    nodes: { tank: { machine: createMachine({ ...config, context: () => ({ level: choose([0, 9]) }) } as never) } },
+    within: ({ tank: [one] }) => one.context.level < 9,
+  })
+  const { properties } = await check(anyLevel, { from: [fill], only: ['not three', 'not four'] })
+  assert.deepEqual([properties['not three'].verdict, properties['not four'].verdict], ['violated', 'holds'])
+})
+
 const client = createMachine({
   initial: 'idle',
   states: {
