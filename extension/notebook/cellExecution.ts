@@ -14,8 +14,9 @@ const endsProgress = ({ type }: CellOutput): boolean =>
   // Errors replace it too: VS Code fails to render an error that is added beside a live view that is then removed.
   type === 'error' || (type in outputKinds && outputKinds[type as OutputKind].isResult)
 
-const keysOf = ({ protocol, verdicts, suspicions = [] }: EarlyOutput): string =>
+const keysOf = ({ protocol, verdicts, suspicions = [], report }: EarlyOutput): string =>
   [
+    ...(report?.fixes ?? []).map(({ property }) => property),
     ...Object.entries(verdicts).map(([name, found]) => earlyKey(protocol, name, found)),
     ...suspicions.map((trace) => suspicionKey(protocol, trace)),
   ].join()
@@ -27,8 +28,15 @@ export const failedCellBefore = (cell: NotebookCell): NotebookCell | undefined =
   cell.notebook.getCells().find(({ document }) => document.uri.toString() === failedCells.get(cell))
 
 export class CellExecution {
+  #onEnd!: () => void
   /** Has the run ended with an error, so that the kernel never had its variables? */
   hasFailed = false
+  /** That of the cell, when it was told to run. */
+  readonly text: string
+  /** Resolves when VS Code knows that the run has ended. */
+  readonly ended = new Promise<void>((resolve) => {
+    this.#onEnd = resolve
+  })
   #started = false
   /** Resolves when VS Code has the latest change of the outputs. */
   #sent: Thenable<void> | undefined
@@ -37,7 +45,7 @@ export class CellExecution {
   #progress: NotebookCellOutput | undefined
   /** Is the progress a live view? A live view receives progress by messages. */
   #isLive = false
-  /** Set if the progress shows the verdicts of a running check. */
+  /** Set if the progress shows what a running check knows. */
   #early: EarlyOutput | undefined
   /** True while VS Code has not yet acknowledged the latest progress update. */
   #isBehind = false
@@ -54,6 +62,7 @@ export class CellExecution {
     readonly execution: NotebookCellExecution,
     readonly sendToViewers: (command: ViewerCommand) => void,
   ) {
+    this.text = cell.document.getText()
     failedCells.delete(cell)
   }
 
@@ -83,7 +92,7 @@ export class CellExecution {
    * @returns `false` if the update was dropped
    */
   showProgress(progress: Progress): boolean {
-    if ('verdicts' in progress) return this.#showVerdicts(progress)
+    if ('verdicts' in progress || 'report' in progress) return this.#showCheck(progress)
     // Another call of the cell must not hide them.
     if (this.#early) return true
     const uri = this.cell.document.uri.toString()
@@ -103,25 +112,23 @@ export class CellExecution {
   }
 
   /** Renders again only for a new verdict, because the user may be stepping through a counterexample. */
-  #showVerdicts(progress: CheckProgress): true {
-    const { protocol, verdicts = {}, suspicions } = progress
+  #showCheck(progress: CheckProgress): true {
+    const { protocol, verdicts = {}, suspicions, report } = progress
     const known = this.#early
     if (known && known.protocol !== protocol) return true
     const [cell, status] = [this.cell.document.uri.toString(), statusText(progress)]
-    this.#early = { type: 'early', version: 1, cell, protocol, verdicts, ...(suspicions && { suspicions }), status }
+    this.#early = { type: 'early', version: 1, cell, protocol, verdicts, suspicions, report, status }
     this.#isLive = false
     if (!known || keysOf(known) !== keysOf(this.#early)) this.#setProgress(earlyItems(this.#early))
-    else this.sendToViewers({ type: 'status', cell, status })
+    else this.sendToViewers({ type: 'status', cell, status, report: report && { ...report, fixes: undefined } })
     return true
   }
 
-  /** The verdicts of a check that will have no report stay in the cell. */
+  /** What a check without a report has found out stays in the cell. */
   #keepVerdicts(): void {
     if (!this.#early) return
-    this.#add(
-      earlyItems({ ...this.#early, status: l10n.t('The check ended without a report, after these verdicts.') }),
-      true,
-    )
+    const status = l10n.t('The check ended without a report. This is what it knew by then.')
+    this.#add(earlyItems({ ...this.#early, status, hasEnded: true }), true)
   }
 
   #setProgress(items: NotebookCellOutputItem[]): void {
@@ -154,6 +161,7 @@ export class CellExecution {
     }
     this.execution.end(success, this.#started ? Date.now() : undefined)
     await Promise.allSettled([this.#sent])
+    this.#onEnd()
   }
 
   #add(items: NotebookCellOutputItem[], inPlaceOfProgress: boolean): NotebookCellOutput {

@@ -24,6 +24,7 @@ import {
   type ReadFile,
   restartKernel,
   runCells,
+  stopChecks,
 } from '../../server/common/wire/editor/messages.js'
 import { errorMessage } from '../../server/common/wire/errors.js'
 import type { Server } from '../client.js'
@@ -222,6 +223,25 @@ export class NotebookController implements Disposable {
     await this.#requestOrExplain(notebook, interruptKernel, (reason) =>
       l10n.t('Could not interrupt the kernel: {0}', reason),
     )
+  }
+
+  async stopChecks(notebook: NotebookDocument): Promise<void> {
+    await this.#requestOrExplain(notebook, stopChecks, (reason) =>
+      l10n.t('Could not interrupt the kernel: {0}', reason),
+    )
+  }
+
+  /** The text with which a cell has begun to run; `undefined` if it is not running. */
+  runningTextOf(cell: NotebookCell): string | undefined {
+    return this.#executions.get(this.server.uriOf(cell.document.uri))?.text
+  }
+
+  /** Interrupts the notebook if the cell is running, and waits until it can run again. */
+  async endRunOf(cell: NotebookCell): Promise<void> {
+    const execution = this.#executions.get(this.server.uriOf(cell.document.uri))
+    if (!execution) return
+    await this.interrupt(cell.notebook)
+    await execution.ended
   }
 
   async restart(notebook: NotebookDocument): Promise<void> {

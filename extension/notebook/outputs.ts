@@ -8,6 +8,7 @@ import { type PrintedText, printedMime } from '../../server/common/wire/editor/r
 import { type CellOutput, liveMime, outputKinds } from '../../server/common/wire/output.js'
 import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
 import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
+import { headlineOf } from '../../server/common/wire/text/headline.js'
 import { displayed, valueMime } from '../../server/common/wire/value/display.js'
 import { firstLinesOf } from './cellPlaces.js'
 import { progressText } from './progressText.js'
@@ -41,10 +42,11 @@ export function liveItems(cell: string, progress: SimulationProgress): NotebookC
   ]
 }
 
-/** Output items of a running check that has some verdicts. */
+/** Output items of a running check. */
 export function earlyItems(output: EarlyOutput): NotebookCellOutputItem[] {
-  const { protocol, verdicts, suspicions = [], status } = output
+  const { protocol, verdicts, suspicions = [], status, report } = output
   const lines = [
+    ...(report ? [headlineOf(report).text] : []),
     ...Object.entries(verdicts).map(([name, found]) => earlyHeading(protocol, name, found).text),
     ...suspicions.map((trace) => suspicionHeading(protocol, trace).text),
   ]

@@ -13,38 +13,21 @@ import {
 } from '../../server/common/wire/progress.js'
 import type { CheckProgress } from '../../server/common/wire/report.js'
 import { compact } from '../../server/common/wire/text/amounts.js'
-import { establishedLines } from '../../server/common/wire/text/established.js'
 import { l10n } from '../../server/common/wire/text/l10n.js'
 
 /** Number of survivors that are listed while a doubt runs. */
 const maxSurvivors = 10
 
-/**
- * Text below a running cell: what a check has established and when it will end, or a doubt's latest survivors. The rest is
- * in its status bar.
- */
+/** Text below a running doubt: its latest survivors. The rest is in the status bar of its cell. */
 export function interimText(progress: Progress): string {
-  if (isSimulating(progress) || isFollowing(progress)) return ''
-  const { stage, endsBy, distinct } = progress
-  if (stage?.doing === 'doubting') {
-    const survivors = stage.survivors.slice(-maxSurvivors)
-    return survivors.length > 0 ? [l10n.t('Survived so far:'), ...survivors].join('\n  ') : ''
-  }
-  const known = establishedLines(progress).join('\n  ')
-  if (!endsBy) return known
-  return [known || l10n.t('No verdict yet, after {0}.', l10n.count(distinct, 'state')), ...outlookOf(progress)].join(
-    '\n',
-  )
+  const stage = 'stage' in progress ? progress.stage : undefined
+  const survivors = stage?.doing === 'doubting' ? stage.survivors.slice(-maxSurvivors) : []
+  return survivors.length > 0 ? [l10n.t('Survived so far:'), ...survivors].join('\n  ') : ''
 }
 
-function outlookOf(progress: CheckProgress): string[] {
-  const ending = endingText(progress)
-  return ending ? [ending, l10n.t('Interrupt the cell to get a report of what is known.')] : []
-}
-
-/** Text above the verdicts of a check that runs on. */
+/** Text beside the report of a check that runs on. */
 export const statusText = (progress: CheckProgress): string =>
-  [l10n.t('The check is still running.'), ...establishedLines(progress), ...outlookOf(progress)].join(' ')
+  [l10n.t('The check is still running.'), endingText(progress)].filter(Boolean).join(' ')
 
 export function progressText(progress: Progress): string {
   if (isSimulating(progress)) return simulatingText(progress)

@@ -59,6 +59,9 @@ export class ExtensionHost {
       exploreFrom: (protocol, trace, steps) => postMessage({ type: 'exploreFrom', protocol, trace, steps, origin }),
       followAdvice: ({ protocol, statistics: { seconds } }, code) =>
         postMessage({ type: 'followAdvice', code, protocol, seconds, origin }),
+      dropExpect: ({ protocol, statistics: { seconds } }, names) =>
+        postMessage({ type: 'dropExpect', names, protocol, seconds, origin }),
+      stopCheck: () => postMessage({ type: 'stopCheck' }),
       steer: (asked) =>
         this.#liveRuns.askWithin(liveTimeoutMs, { gone: true }, (id) => postMessage({ type: 'steerAsked', id, asked })),
       keepRun: (session, { options }) => postMessage({ type: 'keepRun', session, options, origin }),
@@ -67,7 +70,7 @@ export class ExtensionHost {
       onProgress: (cell, listen) =>
         this.#listen((command) => command.type === 'progress' && command.cell === cell && listen(command.progress)),
       onStatus: (cell, listen) =>
-        this.#listen((command) => command.type === 'status' && command.cell === cell && listen(command.status)),
+        this.#listen((command) => command.type === 'status' && command.cell === cell && listen(command)),
       layoutGraph: (request) => this.#graphs.ask((id) => postMessage({ type: 'graphWanted', id, request })),
       layoutChart: (request) => this.#charts.ask((id) => postMessage({ type: 'chartWanted', id, request, origin })),
     }

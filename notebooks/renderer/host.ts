@@ -13,7 +13,7 @@ import type {
 } from '../../server/common/wire/chart/chart.js'
 import type { GraphRequest, LaidGraph } from '../../server/common/wire/chart/graph.js'
 import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
-import type { TraceMoment, WalkFormat } from '../../server/common/wire/editor/viewer.js'
+import type { RunningCheck, TraceMoment, WalkFormat } from '../../server/common/wire/editor/viewer.js'
 import type { Exploration, WalkAnswer, WalkRequest } from '../../server/common/wire/exploring/exploring.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
 import type { LiveAnswer, LiveRequest, LiveRequests } from '../../server/common/wire/simulation/playback.js'
@@ -59,6 +59,10 @@ export interface Host {
   exploreFrom?(protocol: string, trace: Trace, steps: number): void
   /** Inserts an advised change into the call of a check, and runs it again. If absent, there is no button for it. */
   followAdvice?(report: CheckReport, code: string): void
+  /** Removes what a check expects of some properties, and runs it again. If absent, there is no button for it. */
+  dropExpect?(report: CheckReport, names: readonly string[]): void
+  /** Ends the running check with its report. */
+  stopCheck?(): void
   /** Sends a request about a live cluster to the kernel. If absent, only its recording can be played. */
   steer?(asked: LiveRequest): Promise<LiveAnswer>
   /** Adds a cell that repeats the run of a live cluster. */
@@ -70,7 +74,7 @@ export interface Host {
   /** Calls `listen` with the progress of the simulation in a cell. @returns a function that stops the calls */
   onProgress?(cell: string, listen: (progress: SimulationProgress) => void): () => void
   /** The same for the status of the check in a cell. */
-  onStatus?(cell: string, listen: (status: string) => void): () => void
+  onStatus?(cell: string, listen: (running: RunningCheck) => void): () => void
   /** Calls `show` when a view must show a step. @returns a function that stops the calls */
   onShowStep?(show: (moment: TraceMoment) => void): () => void
 }

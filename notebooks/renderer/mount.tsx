@@ -18,6 +18,7 @@ import { LazyPlots } from './plots/LazyPlots.js'
 import { CheckView } from './report/CheckView.js'
 import { Linked } from './report/Code.js'
 import { AgeNote, ageStyle } from './report/frame/AgeNote.js'
+import { RunningView } from './report/RunningView.js'
 import { style } from './style.js'
 
 export interface Mounted {
@@ -108,7 +109,11 @@ const views: { readonly [Type in keyof Shown]: (value: Shown[Type]) => JSX.Eleme
     </pre>
   ),
   value: onDemand,
-  early: onDemand,
+  early: (output) => (
+    <RunningView output={output}>
+      {(Object.keys(output.verdicts).length > 0 || output.suspicions) && onDemand(output)}
+    </RunningView>
+  ),
   live: (value) => <Lazy load={loadScenes} value={value} />,
   playback: (value) => <Lazy load={loadScenes} value={value} />,
 }

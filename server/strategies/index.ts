@@ -13,7 +13,8 @@ import { refineTick } from '../engine/checker/attempts/rules/finerTicks.js'
 import { drawFiner, roundLess } from '../engine/checker/attempts/rules/lessRounding.js'
 import { reuseIds } from '../engine/checker/attempts/rules/reuseIds.js'
 import type { ExtensionLoader } from '../engine/search/index.js'
-import { drawStarts, hunt, mishaps } from './hunts/strategy.js'
+import { drawStarts, hunt, mishaps, sample } from './hunts/strategy.js'
+import { ladder } from './ladder/strategy.js'
 import { deadMessages, macroSteps } from './macroSteps/strategy.js'
 import { ignoreMessageBound } from './messageSets/ignoreMessageBound.js'
 import { proofs } from './messageSets/proofs/strategy.js'
@@ -39,6 +40,8 @@ export const strategies = {
   hunt,
   mishaps,
   variants,
+  sample,
+  ladder,
 }
 
 /** Partial order takes no turns: the author or `chooseReductions` asks for it. */
@@ -72,6 +75,8 @@ const ofCheck: Purpose['rules'] = [
   roundLess, // A run may exist only because drift was rounded: search with finer ticks.
   'variants', // Their verdicts come from whole checks, so no finer tick has to confirm them.
   'counters', // So do these.
+  'sample', // No verdict: how often the random runs have met the bug of an earlier version.
+  'rungs', // Checks under ever wider bounds, which may include that bug.
   forReader(sayWhy), // No search: say what has ruled out each stronger one.
   forReader(showEveryFailure), // `everyFailure`: probe for the other places that throw, hang or break an invariant.
   reuseIds, // A node makes ids without end: search with ids that come again.

@@ -1,10 +1,11 @@
 /**
  * Who gets how much of a check's work. The next turn goes to the first of these that has done less than its share:
  *
- * 1. The hunt, which has its first runs unless the check is short, and then keeps up with all other searches.
- * 2. The survey, unless the check is short, and until it knows what grows.
- * 3. The search for mishaps, which keeps up in the same way.
- * 4. The strategies that can give `holds`. Each has a weight, for each unit of the full search's work.
+ * 1. The sample of a faulty version, and the ladder of bounds. They follow the hunt, and so have nothing before it.
+ * 2. The hunt, which has its first runs unless the check is short, and then keeps up with all other searches.
+ * 3. The survey, unless the check is short, and until it knows what grows.
+ * 4. The search for mishaps, which keeps up in the same way.
+ * 5. The strategies that can give `holds`. Each has a weight, for each unit of the full search's work.
  *
  * When all have had their shares, the full search goes on.
  */
@@ -44,6 +45,8 @@ export function sharesOf(survey: Survey, race: Race): Shares {
   )
   return {
     work: Object.fromEntries([
+      shareOf('sample', ({ stage }) => (stage === 'confirming' ? 2 : 1 / 2) * (race.strategies.hunt?.work ?? 0)),
+      shareOf('ladder', (own) => ofLadder(own, race)),
       shareOf('hunt', ofHunt),
       ['survey', ofSurvey()],
       shareOf('mishaps', ofMishaps),
@@ -53,6 +56,15 @@ export function sharesOf(survey: Survey, race: Race): Shares {
     hopeful,
     isLeftToOthers: doValuesRise(survey) || leader === 'messageSets' || leader === 'links',
   }
+}
+
+/** A check that has no fix to support first looks for bugs, which runs find sooner than rungs. */
+function ofLadder({ stage }: Progress, { strategies: { hunt, mishaps }, effort, isOfFix, thresholds }: Race): number {
+  const others = effort + (hunt?.work ?? 0) + (mishaps?.work ?? 0)
+  const headStart = headStartOf(thresholds)
+  // After their first seconds, more runs add little to the evidence.
+  if (stage === 'belowBug') return even * others + good * Math.max(0, others - 8 * headStart)
+  return (stage === 'timed' ? slight : fair) * (others - (isOfFix ? 0 : headStart))
 }
 
 /** The shares of all that takes runs. With `fair` for the hunt and for mishaps, they have a third of all work. */
@@ -77,6 +89,8 @@ function sharesOfRuns(survey: Survey, race: Race, { weights, leader, hopeful }: 
   function ofBugs(): number {
     if (isDeep) return slight
     if (leader === 'rising') return even
+    // The runs are the evidence for a fix, unless another search is about to prove it.
+    if (race.isOfFix && !isShort && !race.isEndNear && (isOpenEnded || !leader)) return good
     // Whoever limits the states does not expect many times their cost.
     if ((valuesRise || isEndless) && options.states !== undefined) return options.states > many ? good : fair
     if (valuesRise || isEndless) return isEndless && states > some ? best : good

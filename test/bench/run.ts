@@ -13,6 +13,7 @@ const parts: Record<string, () => unknown> = {
   designs: () => import('./checks/designs.js'),
   bugs: () => import('./checks/bugs.js'),
   studies: () => import('./checks/studies.js'),
+  fixes: () => import('./checks/fixes.js'),
   retries: () => import('./checks/retries.js'),
   hunts: () => import('./checks/hunts.js'),
   everyday: () => import('./checks/everyday.js'),

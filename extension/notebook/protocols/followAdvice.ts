@@ -1,6 +1,7 @@
-/** The button below an `unknown`: inserts the advised change into the call of the check, and runs the cell again. */
-import { type Disposable, env, l10n, WorkspaceEdit, window, workspace } from 'vscode'
-import { insertionsForAdvice } from '../../../server/common/wire/editor/advice.js'
+/** The buttons of a check's output: each stops the check, or changes the code as the report advises and runs it again. */
+import { type Disposable, env, l10n, type NotebookCell, Range, WorkspaceEdit, window, workspace } from 'vscode'
+import { insertionsForAdvice, type ReportedCheck, removalsOfExpect } from '../../../server/common/wire/editor/advice.js'
+import type { ReportId } from '../../../server/common/wire/editor/viewer.js'
 import { outputKinds } from '../../../server/common/wire/output.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 import type { Server } from '../../client.js'
@@ -11,23 +12,61 @@ import { valuesIn } from '../outputs.js'
 import { runAndReveal } from './protocolCall.js'
 
 export function registerFollowAdvice(server: Server, controller: NotebookController, viewers: Viewers): Disposable {
-  return viewers.onMessage(async ({ notebook, message }) => {
-    if (message.type !== 'followAdvice') return
-    const { code, protocol, seconds, origin } = message
-    const cell = notebook.getCells().find(({ document }) => document.uri.toString() === cellOf(origin))
-    // The calls of an edited cell may no longer be those that have reported.
-    if (!cell || controller.results.ageOf(cell)?.state === 'stale') return offerCopy(code)
-    const { document, outputs } = cell
-    const { version } = document
-    const all = valuesIn<CheckReport>(outputs, outputKinds.check.mime)
+  /** @returns `undefined` if the cell has been edited, so that its calls may no longer be those that have reported */
+  function reportedIn(cell: NotebookCell, { protocol, seconds }: ReportId): ReportedCheck | undefined {
+    const text = cell.document.getText()
+    const all = valuesIn<CheckReport>(cell.outputs, outputKinds.check.mime)
     const report = all.findIndex((each) => each.protocol === protocol && each.statistics.seconds === seconds)
-    const asked = { text: document.getText(), code, report, reports: all.length }
-    const insertions = await server.request(insertionsForAdvice, asked)
-    if (document.version !== version || insertions?.length === 0) return
+    const running = controller.runningTextOf(cell)
+    if (running !== undefined) return running === text ? { text, report: report < 0 ? all.length : report } : undefined
+    return controller.results.ageOf(cell)?.state === 'stale' ? undefined : { text, report, reports: all.length }
+  }
+
+  async function applyAndRun(cell: NotebookCell, edit: WorkspaceEdit): Promise<void> {
+    if (!(await workspace.applyEdit(edit))) return
+    await controller.endRunOf(cell)
+    await runAndReveal(controller, cell)
+  }
+
+  async function insert(cell: NotebookCell, id: ReportId, code: string): Promise<void> {
+    const reported = reportedIn(cell, id)
+    const versions = () =>
+      cell.notebook
+        .getCells()
+        .map(({ document }) => document.version)
+        .join()
+    const before = versions()
+    const insertions = reported && (await server.request(insertionsForAdvice, { ...reported, code }))
+    if (versions() !== before) return
     if (!insertions) return offerCopy(code)
     const edit = new WorkspaceEdit()
-    for (const { offset, text } of insertions) edit.insert(document.uri, document.positionAt(offset), text)
-    if (await workspace.applyEdit(edit)) await runAndReveal(controller, cell)
+    for (const { cell: other, offset, text } of insertions) {
+      const { document } = cell.notebook.getCells().find((each) => server.uriOf(each.document.uri) === other) ?? cell
+      edit.insert(document.uri, document.positionAt(offset), text)
+    }
+    if (insertions.length > 0) await applyAndRun(cell, edit)
+  }
+
+  async function dropExpect(cell: NotebookCell, id: ReportId, names: readonly string[]): Promise<void> {
+    const { document } = cell
+    const reported = reportedIn(cell, id)
+    const removals = reported && (await server.request(removalsOfExpect, { ...reported, names }))
+    if (!removals || reported.text !== document.getText()) {
+      const text = l10n.t('It is not certain where this check gets its `expect`. Remove it yourself.')
+      return void window.showInformationMessage(text)
+    }
+    const edit = new WorkspaceEdit()
+    for (const { offset, length } of removals)
+      edit.delete(document.uri, new Range(document.positionAt(offset), document.positionAt(offset + length)))
+    await applyAndRun(cell, edit)
+  }
+
+  return viewers.onMessage(async ({ notebook, message }) => {
+    if (message.type === 'stopCheck') return controller.stopChecks(notebook)
+    if (message.type !== 'followAdvice' && message.type !== 'dropExpect') return
+    const cell = notebook.getCells().find(({ document }) => document.uri.toString() === cellOf(message.origin))
+    if (message.type === 'followAdvice') await (cell ? insert(cell, message, message.code) : offerCopy(message.code))
+    else if (cell) await dropExpect(cell, message, message.names)
   })
 }
 

@@ -15,7 +15,7 @@ import { LogView } from '../log/LogView.js'
 import { ProtocolView } from '../protocol/ProtocolView.js'
 import { protocolStyle } from '../protocol/protocolStyle.js'
 import { Blocks } from '../report/Blocks.js'
-import { EarlyView, earlyStyle } from '../report/EarlyView.js'
+import { EarlyView } from '../report/EarlyView.js'
 import { ProofFacts, type ShownProofs } from '../report/ProofFacts.js'
 import { stateSpaceStyle } from '../report/stateSpaceStyle.js'
 import { campaignStyle } from '../simulation/campaignStyle.js'
@@ -47,6 +47,6 @@ const views = {
 
 export type FurtherReport = Shown[keyof typeof views]
 
-const style = campaignStyle + doubtStyle + earlyStyle + frontierStyle + protocolStyle + stateSpaceStyle + valueStyle
+const style = campaignStyle + doubtStyle + frontierStyle + protocolStyle + stateSpaceStyle + valueStyle
 
 export const drawing = drawingOf(style, (report: FurtherReport) => views[report.type](report as never))

@@ -8,9 +8,9 @@ import {
   traceNameOf,
   verdicts,
   whatRan,
-  whyUnknown,
 } from '../../../server/common/wire/blocks/check.js'
 import { headingIn } from '../../../server/common/wire/exercise.js'
+import { asFixed, fixedIn } from '../../../server/common/wire/fixes.js'
 import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
 import { scopeNotes } from '../../../server/common/wire/scope.js'
 import { storedDistanceText } from '../../../server/common/wire/storedReports.js'
@@ -28,11 +28,11 @@ import { unknownSummaries } from '../../../server/common/wire/text/unknown/summa
 import { distanceText } from '../../../server/common/wire/trace/reason.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { Statecharts } from '../chart/Statecharts.js'
+import { useHost } from '../host.js'
 import { Lazy } from '../Lazy.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { type Traces, useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
-import { AdviceButton } from './AdviceButton.js'
 import { Blocks } from './Blocks.js'
 import { Code } from './Code.js'
 import { Assumptions } from './frame/Assumptions.js'
@@ -41,9 +41,11 @@ import { Heading } from './frame/Heading.js'
 import { Warnings } from './frame/Warnings.js'
 import { PropertyLine } from './PropertyLine.js'
 import { TraceButton } from './TraceButton.js'
+import { Fixes, Unknowns } from './Unknowns.js'
 import { WhyItHolds } from './WhyItHolds.js'
 
-export function CheckView({ report }: { report: CheckReport }) {
+export function CheckView({ report: given }: { report: CheckReport }) {
+  const report = useMemo(() => asFixed(given), [given])
   const traceId = useOwnId('check')
   const limited = withOpenLimits(report)
   const { protocol, properties, limits } = limited
@@ -70,12 +72,7 @@ export function CheckView({ report }: { report: CheckReport }) {
   // Without a trace or a summary, show the verdict's text as the reason.
   const reason =
     !trace && !isSummarised && (verdict === 'violated' || verdict === 'unknown') && properties[names[0]].text
-  const unknowns = summaries.map((summary) => (
-    <>
-      <Blocks of={[whyUnknown(summary, summary.names.join() === names.join() ? undefined : report)]} />
-      <AdviceButton report={report} code={summary.code} />
-    </>
-  ))
+  const unknowns = <Unknowns report={report} />
   const warnings = <Warnings texts={warningsOf(report)} />
   const offered = isGood || !hasLine ? (traced.find((name) => name === opened.open) ?? traced.at(0)) : undefined
   const assumed = briefAssumptions(report).join(' · ')
@@ -131,9 +128,8 @@ export function CheckView({ report }: { report: CheckReport }) {
           <Code text={reason} />
         </p>
       )}
-      {report.fixes?.map((fix) => (
-        <Lazy load={() => import('../trace/comparison/entry.js')} value={fix} />
-      ))}
+      <Fixes report={report} />
+      <StaleExpectation report={report} />
       {hasSmallPrint && unknowns}
       {hasLine && !isGood && <PropertyLine report={report} {...shown} open={openProperty} />}
       {hasSmallPrint && (
@@ -170,6 +166,23 @@ export function CheckView({ report }: { report: CheckReport }) {
         />
       </div>
     </article>
+  )
+}
+
+/** After a fix, `expect` still fails the notebook in a terminal and in the Testing view. */
+function StaleExpectation({ report }: { report: CheckReport }) {
+  const { dropExpect } = useHost()
+  const names = fixedIn(report)
+  if (names.length === 0) return null
+  return (
+    <p class="pn-fix">
+      {l10n.t('The cell still expects a violation, so it fails as a test.')}{' '}
+      {dropExpect && (
+        <button type="button" class="pn-advice" onClick={() => dropExpect(report, names)}>
+          {l10n.t('Remove the expectation')}
+        </button>
+      )}
+    </p>
   )
 }
 

@@ -1,23 +1,18 @@
-/** View of a running check: the verdicts that are final already, with their counterexamples. The report replaces it. */
-import { useEffect, useMemo, useState } from 'preact/hooks'
+/** The verdicts of a running check that are final already, with their counterexamples. */
+import { useMemo } from 'preact/hooks'
 import { traceNameOf } from '../../../server/common/wire/blocks/check.js'
 import { counterexampleOf, earlyHeading, suspicionHeading } from '../../../server/common/wire/blocks/early.js'
 import type { EarlyOutput } from '../../../server/common/wire/progress.js'
 import { byUrgency } from '../../../server/common/wire/text/headline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { useHost } from '../host.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { useOpenTrace } from '../trace/useOpenTrace.js'
 import { useOwnId } from '../useOwnId.js'
-import { Code } from './Code.js'
 import { Heading } from './frame/Heading.js'
 import { TraceButton } from './TraceButton.js'
 
 export function EarlyView({ output }: { output: EarlyOutput }) {
-  const { cell, protocol, verdicts, suspicions = [] } = output
-  const host = useHost()
-  const [status, setStatus] = useState(output.status)
-  useEffect(() => host.onStatus?.(cell, setStatus), [host, cell])
+  const { protocol, verdicts, suspicions = [] } = output
   const names = byUrgency(verdicts)
   const traces = useMemo(
     () =>
@@ -32,10 +27,7 @@ export function EarlyView({ output }: { output: EarlyOutput }) {
   const shown = { open: opened.open, onOpen: opened.setOpen, traceId }
   const isChoice = Object.keys(traces).length > 1
   return (
-    <article class="pn-check">
-      <p class="pn-running">
-        <Code text={status} />
-      </p>
+    <>
       {suspicions.map((trace) => {
         const { tone, text, notes } = suspicionHeading(protocol, trace)
         return (
@@ -71,11 +63,6 @@ export function EarlyView({ output }: { output: EarlyOutput }) {
       <div id={traceId}>
         <OpenedTrace protocol={protocol} opened={opened} charted={undefined} />
       </div>
-    </article>
+    </>
   )
 }
-
-export const earlyStyle = `
-.pn .pn-running { margin: 0 0 4px; font-size: 12px; color: var(--pn-muted); }
-.pn-running ~ .pn-headline { padding-left: 26px; }
-`

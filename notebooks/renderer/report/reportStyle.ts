@@ -16,8 +16,11 @@ export const reportStyle = `
 .pn .pn-unknown h4 { margin: 6px 0 0; font-weight: 600; }
 .pn-unknown dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 2px 12px; align-items: baseline; }
 .pn-unknown dt { color: var(--pn-muted); } .pn-unknown dd { grid-column: 2; overflow-wrap: anywhere; }
-.pn .pn-advice { margin: 0 0 8px 26px; } .pn .pn-trace > .pn-advice { margin: 6px 0 0; }
+.pn .pn-advice { margin-left: 6px; padding: 1px 8px; white-space: nowrap; }
+.pn .pn-fix { margin: 2px 0 4px 26px; } .pn .pn-fix .pn-aftermath { margin: 0; }
 .pn-age-stale ~ * .pn-advice { display: none; }
+.pn .pn-running { margin: 0 0 4px; font-size: 12px; color: var(--pn-muted); }
+.pn-running ~ div .pn-headline { padding-left: 26px; } .pn .pn-running ~ .pn-assumed { margin-bottom: 6px; }
 .pn-limits { max-width: 900px; line-height: 20px; } .pn .pn-limits p + p { margin-top: 6px; }
 .pn-limit { display: flex; gap: 8px; padding: 6px 0 !important; }
 .pn-limit svg { color: var(--pn-open); margin-top: 1px; }

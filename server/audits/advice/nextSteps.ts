@@ -1,5 +1,5 @@
 /** What to try after a search has run out of states, time or memory. */
-import { ProtocolError } from '../../../protocols/model/index.js'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import type { Hint } from '../../common/wire/hints.js'
@@ -101,12 +101,16 @@ function deadLetters({ search }: Outcome): Hint | undefined {
 }
 
 function fewerNodes({ search: { model }, properties }: Outcome): Hint | undefined {
-  const roles = Object.entries(model.protocol.nodes).map(([role, { count = 1 }]) => ({ role, count }))
+  const open = Object.keys(properties).filter((name) => properties[name].verdict === 'unknown')
+  return fewerNodesOf(model.protocol, open)
+}
+
+/** @param open names of the properties that are not decided */
+export function fewerNodesOf({ nodes, faults, properties }: Protocol, open: readonly string[]): Hint | undefined {
+  const roles = Object.entries(nodes).map(([role, { count = 1 }]) => ({ role, count }))
   const [most] = roles.sort((one, other) => other.count - one.count)
-  const { max = 0, restart } = model.protocol.faults.crash ?? {}
-  const awaitsPaths = Object.values(properties).some(
-    ({ kind, verdict }) => verdict === 'unknown' && traitsOf(kind).decidedBy === 'path',
-  )
+  const { max = 0, restart } = faults.crash ?? {}
+  const awaitsPaths = open.some((name) => traitsOf(properties[name].kind).decidedBy === 'path')
   // The advice is to halve them. Without a majority that stays up, a right design may stall too.
   const losesQuorum = awaitsPaths && restart === false && Math.ceil(most.count / 2) <= 2 * Number(max)
   // One node has nobody to race with.

@@ -2,85 +2,61 @@
  * Changes to a protocol under which a search might end. None of them is advice until it has been tried. They make the
  * model smaller, but leave its network and its timing alone: a bug that needs a late message must stay.
  */
-import { compileFunction } from 'node:vm'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
-import { baseName, type Hint } from '../../common/wire/hints.js'
+import type { Hint } from '../../common/wire/hints.js'
 import { keyText } from '../../common/wire/text/source.js'
-import type { Rises } from '../../engine/search/index.js'
+import { type Change, type Condition, ValueBounds, withinOf } from '../../engine/search/growth/valueBounds.js'
 import type { Model } from '../../engine/semantics/index.js'
-import { type Condition, ValueBounds } from './valueBounds.js'
 
 /** Rises of a value, or firings of a timer: enough for a second leader, or for a retry that races with another. */
 const rounds = 2
-/** The numbers of rises that are tried in turn. With terms, each further one multiplies the states. */
-const risesToTry = [1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
 
-export interface Change {
-  /** The argument of `with`, and its source text without the braces. */
-  readonly fields: object
-  readonly code: string
+export interface SmallerModel extends Change {
   /** Does it cut runs short? Then it seldom decides a liveness property. */
   readonly cuts?: boolean | undefined
 }
 
-/** Changes that give ever larger models. */
-export type Series = readonly Change[]
-
 const fewMessages: Condition = { member: 'messages', test: '.length <= 5' }
 
-export const noSleeps: Change = {
+export const noSleeps: SmallerModel = {
   fields: { timers: { sleep: { max: 0 } } },
   code: 'timers: { sleep: { max: 0 } }',
   cuts: true,
 }
 
-/** What random runs have seen grow, and the model in whose tables they have left their steps. */
-export interface Surveyed extends Pick<Rises, 'growing' | 'copies'> {
-  readonly model: Model | undefined
-}
-
-/** A bound on the others also bounds the copies. */
-export function withoutCopies({ copies }: Surveyed, growing: readonly Growing[]): readonly Growing[] {
-  const others = growing.filter(({ of }) => !copies.includes(of))
-  return others.some(({ unit }) => unit === 'value') ? others : growing
-}
-
-/** Those that keep most of the question come first. */
+/**
+ * Those that keep most of the question come first. A bound on rising values alone is left to `strategies/ladder`.
+ *
+ * @param model the one in whose tables the survey has left its steps
+ */
 export function changesFor(
   declared: Protocol,
-  surveyed: Surveyed,
+  model: Model,
+  copies: readonly string[],
   growing: readonly Growing[],
   hints: readonly Hint[],
-): Series[] {
-  const { model, copies } = surveyed
-  if (!model) return []
+): SmallerModel[] {
   const pilesUp = growing.some(({ unit }) => unit === 'messages')
-  const own = new ValueBounds(model, copies, withoutCopies(surveyed, growing))
-  const all = new ValueBounds(model, copies, growing)
-  const rising = (bounds: ValueBounds, ...more: Condition[]): Series =>
-    (bounds.size === 0 ? [0] : bounds.differAtStart ? [0, ...risesToTry] : risesToTry).flatMap((rises) =>
-      withinOf(declared, [...bounds.conditions(rises), ...more]),
-    )
+  const conditions = new ValueBounds(model, copies, growing).conditions(rounds)
+  const within = (...all: Condition[]) =>
+    [withinOf(declared, all) ?? []].flat().map((each) => ({ ...each, cuts: true }))
   // With a timing, a budget for heartbeats would stop time before the first election.
   const timers = model.clock ? [] : recurringTimers(model, growing[0]?.endless?.with)
   const budgets = timers.length > 0 ? [budgetsFor(timers)] : []
-  const bounded = growing.length > 0 ? [...withinOf(declared, own.conditions(rounds)), ...budgets] : []
+  const bounded = growing.length > 0 ? [...within(...conditions), ...budgets] : []
   const fewerNodes = hints.flatMap((hint) =>
     hint.kind === 'nodes' ? setting(['nodes', hint.role, 'count'], Math.ceil(hint.count / 2)) : [],
   )
   return [
-    hints.some((hint) => hint.kind === 'loop' && hint.code) ? [noSleeps] : [],
-    rising(own),
-    all.size > own.size ? rising(all) : [],
-    pilesUp && !declared.within ? rising(own, fewMessages) : [],
-    budgets,
-    ...fewerNodes.map((fewer) => [combined([fewer, ...bounded])]),
-  ].filter((series) => series.length > 0)
+    ...(hints.some((hint) => hint.kind === 'loop' && hint.code) ? [noSleeps] : []),
+    ...(pilesUp && !declared.within ? within(...conditions, fewMessages) : []),
+    ...budgets,
+    ...fewerNodes.map((fewer) => combined([fewer, ...bounded])),
+  ]
 }
 
-const combined = (all: readonly Change[]): Change => ({
+const combined = (all: readonly SmallerModel[]): SmallerModel => ({
   fields: Object.assign({}, ...all.map(({ fields }) => fields)),
   code: all.map(({ code }) => code).join(', '),
   cuts: all.some(({ cuts }) => cuts),
@@ -96,23 +72,10 @@ const nested = (key: string, { fields, code }: Change): Change => ({
   code: `${keyText(key)}: { ${code} }`,
 })
 
-const budgetsFor = (timers: readonly string[]): Change => ({
+const budgetsFor = (timers: readonly string[]): SmallerModel => ({
   ...nested('timers', combined(timers.map((name) => setting([name, 'max'], rounds)))),
   cuts: true,
 })
-
-/** A `within` that keeps the author's. The trial runs the very code that is advised. */
-function withinOf(declared: Protocol, all: readonly Condition[]): Change[] {
-  if (all.length === 0) return []
-  const tests = (owner: string) => all.map(({ member, test }) => `${owner}${member}${test}`).join(' && ')
-  const source = (nonNull: string) =>
-    declared.within
-      ? `(state) => ${baseName}.within${nonNull}(state) && ${tests('state.')}`
-      : `({ ${all.map(({ member }) => member).join(', ')} }) => ${tests('')}`
-  // The name of a role may be a reserved word.
-  const within = unlessThrown(() => compileFunction(`return ${source('')}`, [baseName])(declared))
-  return within ? [{ fields: { within }, code: `within: ${source('!')}`, cuts: true }] : []
-}
 
 /**
  * Names of the timers without a budget that set themselves again, also through other timers, and add states when they do.

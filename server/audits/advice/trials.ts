@@ -1,36 +1,28 @@
-/** After a limit, random runs name what grows, and short checks try smaller models. No `holds` rests on them. */
+/** Short checks try smaller models: once while a long check runs, or else after its limit. No `holds` rests on them. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Growing } from '../../common/wire/estimate.js'
-import type { Hint } from '../../common/wire/hints.js'
+import { type Hint, withHints } from '../../common/wire/hints.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { neverTaken } from '../../common/wire/text/transitions.js'
-import { type Attempt, only, type Proposal, type Proposals, type Rule } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import type { Attempt, Proposals, Rule, Scheduling } from '../../engine/checker/attempts/attempt.js'
 import { isHarmless } from '../../engine/checker/attempts/extraSearches.js'
 import { isFound } from '../../engine/checker/attempts/scheduler/survey.js'
-import { Surveying } from '../../engine/checker/attempts/scheduler/surveying.js'
 import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
+import { acceptsRuns, trialOf, triedHint, withRunsOf } from '../../engine/checker/attempts/trialRuns.js'
 import { isLimitOfSize } from '../../engine/checker/limits.js'
 import { now } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
-import { graceAfter, prepared, type Search, workOf } from '../../engine/search/index.js'
-import { withGrowth } from './nextSteps.js'
-import { changesFor, type Series, type Surveyed, withoutCopies } from './smallerModels.js'
-import { acceptsRuns, withRunOf } from './trialRuns.js'
+import { graceAfter, type Search, withoutCopies, workOf } from '../../engine/search/index.js'
+import { fewerNodesOf, withGrowth } from './nextSteps.js'
+import { changesFor, type SmallerModel } from './smallerModels.js'
 
 /** The survey or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
-const portions = { min: 1, minOfSurvey: 4, ofClimb: 100, max: 32, share: 1 / 16 }
-/** A search with a limit on time takes the survey once it has used this much of it. */
-const surveyAfter = { seconds: 1, share: 0.2 }
-/** If it shows growth, the trials then get this share of the time. */
+const portions = { min: 1, minOfSurvey: 4, max: 32, share: 1 / 16 }
+/** A check tries them while it runs once it has done so many portions of work, or has used this much of `seconds`. */
+const triesAfter = { portions: 1000, seconds: 1, share: 0.2 }
+/** They then get this share of `seconds`. */
 const shareOfTrials = 0.2
-/** A series of rising bounds may do the work of this many trials. */
-const trialsPerSeries = 4
-
-/** The survey ends once a value has risen so often. */
-const enoughRecords = 100
 
 export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
@@ -38,14 +30,17 @@ export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
   // Given steps and serial orders belong to the protocol as it is.
   if (attempt.isSpeculative || isSample || from || baselineOf(attempt.declared.properties)) return undefined
   const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
-  const trials = new Trials(attempt)
-  // The grace may be too short for the survey and trials.
+  const trials = new Trials(attempt, scheduler)
+  // An interruption leaves no time for them, and the grace after `seconds` may be too short.
   function* anticipateIfDue(search: Search): Proposals<void> {
-    if (scheduler.mayGiveUp) return
-    if (seconds && seconds - secondsLeft()! > Math.max(surveyAfter.seconds, surveyAfter.share * seconds))
-      yield* trials.anticipate(search, shareOfTrials * seconds, deadline!)
+    const isDue = seconds
+      ? seconds - secondsLeft()! > Math.max(triesAfter.seconds, triesAfter.share * seconds)
+      : scheduler.totalWork > triesAfter.portions * attempt.thresholds.portion
+    if (isDue && !scheduler.mayGiveUp)
+      yield* trials.anticipate(search, seconds && Math.min(deadline!, now() + 1000 * shareOfTrials * seconds))
   }
   scheduler.afterTurn = anticipateIfDue
+  scheduler.hintsOfRule = (name) => trials.hintsOn(name)
   return {
     *onPause(search) {
       yield* anticipateIfDue(search)
@@ -65,66 +60,64 @@ class Trials {
   readonly #tried = new Map<string, Hint>()
   /** By property, the trial whose counterexample is a run of the declared protocol, too. */
   readonly #violations = new Map<string, CheckReport>()
-  #surveyed: Surveyed | undefined
+  #hasSurveyed = false
 
-  constructor(readonly attempt: Attempt) {}
+  constructor(
+    readonly attempt: Attempt,
+    readonly scheduler: Scheduling,
+  ) {}
+
+  hintsOn(name: string): Hint[] {
+    return this.#tried.has(name) && !this.#violations.has(name) ? [this.#tried.get(name)!] : []
+  }
 
   /** Surveys and tries once, while the search pauses. */
-  *anticipate(search: Search, seconds: number, latest: number): Proposals<void> {
-    if (this.#surveyed) return
-    const { declared, protocol, thresholds } = this.attempt
+  *anticipate(search: Search, deadline: number | undefined): Proposals<void> {
+    if (this.#hasSurveyed) return
+    const { protocol, thresholds } = this.attempt
     const maxWork = portions.max * thresholds.portion
-    this.#surveyed = yield* this.#survey(maxWork)
-    const { growing } = this.#surveyed
-    if (growing.length === 0) return
-    const deadline = Math.min(latest, now() + 1000 * seconds)
+    yield* this.#survey(maxWork)
     const open = declaredNames(protocol).filter((name) => !isFound(search, name))
-    for (const series of changesFor(declared, this.#surveyed, growing, []))
-      yield* this.#try(series, open, { maxWork, deadline })
+    const fewerNodes = fewerNodesOf(protocol, open)
+    yield* this.#tryAll(this.#surveyed, fewerNodes ? [fewerNodes] : [], open, { maxWork, deadline })
   }
 
   *advise(report: CheckReport, deadline: number | undefined): Proposals {
-    const { attempt } = this
-    const limit = report.limits.find(isLimitOfSize) ?? (report.growing && report.limits.at(-1))
-    const open = declaredNames(attempt.protocol).filter((name) => report.properties[name]?.verdict === 'unknown')
+    const { protocol, thresholds } = this.attempt
+    const limit = report.limits.find(isLimitOfSize) ?? report.limits.at(-1)
+    const open = declaredNames(protocol).filter((name) => report.properties[name]?.verdict === 'unknown')
     const hints = limit?.hints ?? []
     const loops = hints.some(({ kind }) => kind === 'loop' || kind === 'ids')
+    const isEndless = report.growing !== undefined || loops
     // After so few states, a higher limit is the thing to try.
-    const isTiny = !report.growing && !loops && report.statistics.distinct < attempt.thresholds.first
-    if (!limit || isTiny || open.length === 0 || (this.#isOver(deadline) && !this.#surveyed)) return report
+    const isWorthIt = limit && (isEndless || (isLimitOfSize(limit) && report.statistics.distinct >= thresholds.first))
+    if (open.length === 0 || !(isWorthIt || this.#hasSurveyed)) return report
     const maxWork = this.#workAfter(report)
-    const surveyWork = Math.max(maxWork, portions.minOfSurvey * attempt.thresholds.portion)
-    const surveyed = this.#surveyed ?? (yield* this.#survey(surveyWork))
-    const growing = joined(report.growing, surveyed.growing)
-    const isLarge = loops || growing.length > 0 || report.statistics.distinct > attempt.thresholds.few
-    for (const series of isLarge ? changesFor(attempt.declared, surveyed, growing, hints) : [])
-      yield* this.#try(series, open, { maxWork, deadline })
-    const properties = { ...report.properties }
-    for (const [name, hint] of this.#tried)
-      if (open.includes(name) && !this.#violations.has(name))
-        properties[name] = { ...properties[name], hints: [...(properties[name].hints ?? []), hint] }
-    const [first, ...others] = withoutCopies(surveyed, growing)
-    let advised: CheckReport = { ...report, properties }
-    for (const [name, trial] of this.#violations) if (open.includes(name)) advised = withRunOf(advised, trial, name)
-    // The advice about the limits of a search is of no use once its properties are decided.
-    if (open.every((name) => this.#violations.has(name)))
-      return { ...advised, limits: [], estimate: undefined, large: undefined, growing: undefined }
-    return first ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) }) : advised
+    if (!this.#isOver(deadline)) yield* this.#survey(Math.max(maxWork, portions.minOfSurvey * thresholds.portion))
+    const growing = joined(report.growing, this.#surveyed)
+    if (loops || growing.length > 0 || report.statistics.distinct > thresholds.few)
+      yield* this.#tryAll(growing, hints, open, { maxWork, deadline })
+    const advised = withRunsOf(
+      withHints(report, (name) => this.hintsOn(name)),
+      this.#violations,
+    )
+    const [first, ...others] = withoutCopies(growing, this.scheduler.surveying.rises.copies)
+    return first && advised.limits.length > 0
+      ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) })
+      : advised
   }
 
-  /** Its runs take general steps, so that the advice can read their contexts and timers in the tables. */
-  *#survey(maxWork: number): Proposals<Surveyed> {
-    const surveying = new Surveying(this.attempt.protocol, false)
+  get #surveyed(): readonly Growing[] {
+    const { rises, surveyor } = this.scheduler.surveying
+    return [...rises.growing, ...(surveyor?.pile ? [surveyor.pile] : [])]
+  }
+
+  *#survey(maxWork: number): Proposals<void> {
+    if (this.#hasSurveyed) return
+    this.#hasSurveyed = true
+    const { surveying } = this.scheduler
+    yield* surveying.complete(maxWork, this.attempt.thresholds.portion)
     yield* surveying.probe((surveyor) => surveyor.seekPile())
-    const { portion } = this.attempt.thresholds
-    const isOwed = () => surveying.work < Math.max(maxWork, surveying.rises.isClimbing ? portions.ofClimb * portion : 0)
-    while (isOwed() && !surveying.isDone) {
-      const { work, rises } = surveying
-      yield* surveying.probe((surveyor) => surveyor.run(portion))
-      if (surveying.work === work || rises.records > enoughRecords) break
-    }
-    const { rises, surveyor } = surveying
-    return { ...rises, growing: [...rises.growing, ...(surveyor?.pile ? [surveyor.pile] : [])], model: surveyor?.model }
   }
 
   #workAfter({ statistics, limits }: CheckReport): number {
@@ -141,52 +134,57 @@ class Trials {
     return this.attempt.options.signal?.aborted || now() >= deadline
   }
 
-  /** Tries ever larger models, and keeps the verdicts of the largest one in which the check has ended. */
-  *#try(series: Series, open: readonly string[], { maxWork, deadline }: Budget): Proposals<void> {
-    const traits = (name: string) => traitsOf(this.attempt.protocol.properties[name].kind)
-    let names = open.filter((name) => !this.#tried.has(name) && (!series[0].cuts || traits(name).decidedBy !== 'path'))
-    let workLeft = maxWork * Math.min(series.length, trialsPerSeries)
-    for (const { fields, code } of series) {
-      if (names.length === 0 || this.#isOver(deadline)) return
-      // A fault may name a node that the change removes.
-      const declared = unlessThrown(() => this.attempt.declared.with(fields), ProtocolError)
-      if (!declared || !names.every((name) => name in declared.properties)) return
-      const turns = new Turns(this.attempt, this.#proposalFor(declared, names, deadline), isHarmless)
-      while (!turns.hasEnded && turns.work < workLeft) yield* turns.give()
-      const found = turns.report
-      yield* turns.stop()
-      if (!found) return
-      // A short search never pauses, and so has told its turns nothing.
-      const work = Math.max(turns.work, workOf(found.statistics))
-      workLeft -= work
-      // A transition that always leaves the bound is taken, but nothing is known of what follows it.
-      const untaken = [
-        ...new Set([...neverTaken(found), ...(found.bounds ?? []).flatMap((each) => each.alwaysCuts ?? [])]),
-      ]
-      const isKnown = found.statistics.complete && (found.exercised || untaken.length > 0)
-      for (const name of names) {
-        const { verdict, trace } = found.properties[name]
-        // A goal that the smaller model cannot reach is no answer.
-        if (verdict === 'unknown' || (verdict === 'violated' && traits(name).isGoal)) continue
-        const isDeclaredRun = trace && Object.keys(fields).join() === 'within' && acceptsRuns(this.attempt)
-        if (verdict === 'violated' && isDeclaredRun) this.#violations.set(name, found)
-        this.#tried.set(name, { kind: 'tried', code: `.with({ ${code} })`, verdict, ...(isKnown && { untaken }) })
-      }
-      if (found.limits.length > 0 || work > workLeft) return
-      // A run needs no larger model.
-      names = names.filter((name) => !found.properties[name].trace)
+  *#tryAll(
+    growing: readonly Growing[],
+    hints: readonly Hint[],
+    open: readonly string[],
+    budget: Budget,
+  ): Proposals<void> {
+    const { surveying } = this.scheduler
+    const model = this.#isOver(budget.deadline) ? undefined : yield* surveying.tables()
+    if (!model) return
+    for (const change of changesFor(this.attempt.declared, model, surveying.rises.copies, growing, hints))
+      yield* this.#try(change, open, budget)
+  }
+
+  /** A rung of the ladder keeps more of the question, so a property that has one needs no other advice. */
+  *#try(change: SmallerModel, open: readonly string[], budget: Budget): Proposals<void> {
+    const { attempt, scheduler } = this
+    const isOfPaths = (name: string) => traitsOf(attempt.protocol.properties[name].kind).decidedBy === 'path'
+    const isTried = (name: string) =>
+      this.#tried.has(name) || scheduler.hintsOn(name).some(({ kind }) => kind === 'tried')
+    const names = open.filter((name) => !isTried(name) && !(change.cuts && isOfPaths(name)))
+    const found = yield* this.#check(attempt.declared, change, names, budget)
+    for (const name of found ? names : []) {
+      const hint = triedHint(found!, name, change.code)
+      const faulty = hint?.verdict === 'holds' ? attempt.earlier?.versionOf(name) : undefined
+      const old = faulty && (yield* this.#check(faulty, change, [name], budget))
+      // A model in which the faulty version holds too says nothing about its fix.
+      if (!hint || (faulty && old?.properties[name].verdict !== 'violated')) continue
+      this.#tried.set(name, hint)
+      const isDeclaredRun = Object.keys(change.fields).join() === 'within' && acceptsRuns(attempt)
+      if (hint.verdict === 'violated' && isDeclaredRun) this.#violations.set(name, found!)
     }
   }
 
-  #proposalFor(declared: Protocol, names: string[], deadline: number | undefined): Proposal {
-    const { signal, memory } = this.attempt.options
-    const protocol = prepared(only(declared, names), declared, [])
+  /** @returns `undefined` if the check of the smaller model does not end within the budget */
+  *#check(
+    protocol: Protocol,
+    { fields }: SmallerModel,
+    names: readonly string[],
+    { maxWork, deadline }: Budget,
+  ): Proposals<CheckReport | undefined> {
+    if (names.length === 0 || this.#isOver(deadline)) return undefined
+    // A fault may name a node that the change removes.
+    const smaller = unlessThrown(() => protocol.with(fields), ProtocolError)
+    if (!smaller || !names.every((name) => name in smaller.properties)) return undefined
     // A quarter of the time stays for the other trials.
     const seconds = deadline && (0.75 * Math.max(1, deadline - now())) / 1000
-    const options = { signal, memory, seconds, only: names, threads: 1, storage: 'exact' } as const
-    // What happens in another protocol must not count for this one.
-    const audits = this.attempt.audits.map(({ read }) => ({ read }))
-    return { purpose: 'variant', declared, protocol, options, evidence: noEvidence(protocol), audits }
+    const turns = new Turns(this.attempt, trialOf(this.attempt, smaller, names, { seconds }), isHarmless)
+    while (!turns.hasEnded && turns.work < maxWork) yield* turns.give()
+    const { report } = turns
+    yield* turns.stop()
+    return report
   }
 }
 

@@ -1,8 +1,8 @@
 /** A check's report as the editor first shows it: the verdict, its reason, and the diagram. */
 
 import { foundAssumptions } from '../wire/assumptions.js'
-import type { Heading, Some } from '../wire/blocks/block.js'
-import { holdingNotes, whyUnknown } from '../wire/blocks/check.js'
+import { type Heading, type Some, section } from '../wire/blocks/block.js'
+import { fixLines, holdingNotes, whyUnknown } from '../wire/blocks/check.js'
 import { headingIn } from '../wire/exercise.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { scopeNotes } from '../wire/scope.js'
@@ -44,6 +44,7 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
     const isTooLong = all.length === 2 && headingOf(text).length > 1
     blocks.push([
       ...headingOf(isTooLong ? 'Both properties hold' : text),
+      ...draw([section('fixes', fixLines(report, all))], layout),
       ...extent,
       ...summaries.flatMap((each) => draw([whyUnknown(each)], layout)),
     ])
@@ -81,6 +82,7 @@ function findingLines(
   const accepting = acceptLines(name, property, layout)
   return [
     ...draw([headingIn(report, heading)], layout),
+    ...draw([section('fixes', fixLines(report, summary?.names ?? [name]))], layout),
     ...(summary ? draw([whyUnknown(summary)], layout) : wrap(reasonText(property), layout.width, '  ')),
     ...(trace ? (printedAbove(trace, layout) ?? indentedRun(trace, layout)) : []),
     ...otherRunLines(property, layout, (other) => indentedRun(other, layout)),

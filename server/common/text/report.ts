@@ -1,8 +1,8 @@
 /** A check's report as text. */
 
 import { rankedTexts } from '../wire/assumptions.js'
-import { line, muted } from '../wire/blocks/block.js'
-import { reachedLimits, verdicts, whatRan, whyUnknown } from '../wire/blocks/check.js'
+import { line, muted, section } from '../wire/blocks/block.js'
+import { fixLines, reachedLimits, verdicts, whatRan, whyUnknown } from '../wire/blocks/check.js'
 import { stateSpace } from '../wire/blocks/stateSpace.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { scopeNotes } from '../wire/scope.js'
@@ -26,6 +26,7 @@ export function reportText(report: CheckReport, layout: Layout = plainLayout): s
   const blocks = [
     [...headline(report, layout), ...draw([assuming(rankedTexts(report))], layout)],
     draw([properties.length > 0 ? verdicts(report, verdictText) : line('No properties were declared.')], layout),
+    draw([section('fixes', fixLines(report, Object.keys(report.properties)))], layout),
     ...unknownSummaries(report).map((summary) => draw([whyUnknown(summary, report)], layout)),
     warningLines(report, layout),
     ...[reachedLimits(report), ...stateSpace(report)].map((block) => draw([block], layout)),

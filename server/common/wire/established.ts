@@ -32,6 +32,11 @@ export interface Established extends MishapScope {
   readonly properties: readonly string[]
   /** Number of random runs beyond that scope. */
   readonly randomRuns: number
+  /**
+   * Those of the random runs that the sample of a faulty version takes, too. `unconfirmed` counts, by property, those that
+   * have only seemed to violate it.
+   */
+  readonly sample?: { readonly runs: number; readonly unconfirmed: { readonly [name: string]: number } }
   /** What has happened in the random runs. */
   readonly inRandomRuns?: RunEvents
   /** In a report with `mishaps`: sentences on what was counted, the horizon, and what was fixed. */
@@ -59,10 +64,17 @@ export function joinEstablished(all: readonly Established[], open: readonly stri
   const properties = open.filter((name) => all.length > 0 && all.every((each) => each.properties.includes(name)))
   if (properties.length === 0) return undefined
   const events = all.flatMap(({ inRandomRuns }) => inRandomRuns ?? [])
+  const samples = all.flatMap(({ sample }) => sample ?? [])
+  const unconfirmed = properties.map((name) => [name, sumOf(samples, (each) => each.unconfirmed[name] ?? 0)] as const)
+  const sample = {
+    runs: sumOf(samples, ({ runs }) => runs),
+    unconfirmed: Object.fromEntries(unconfirmed.filter(([, count]) => count > 0)),
+  }
   return {
     properties,
     ...joinScopes(all),
     randomRuns: sumOf(all, ({ randomRuns }) => randomRuns),
+    ...(sample.runs > 0 && { sample }),
     ...(events.length > 0 && { inRandomRuns: sumOfEvents(events) }),
   }
 }

@@ -89,8 +89,7 @@ function endlessGrowth(growing: Growing): string {
 /** Says in general what ends a growth. A particular bound is advised only after a trial. */
 export function growthRemedyText(growing: Growing): string | undefined {
   if (growing.isUnread) return unreadText('context')
-  if (growing.hidesLiveness) return 'Stop the growth with a guard in the machine, or with a `max` on an input.'
-  return growing.endless && 'Bound it with `within`, or stop it with a guard in the machine.'
+  return growing.endless && !growing.hidesLiveness ? 'Bound it with `within`.' : undefined
 }
 
 function unitOf(largest: number): [number, string] {

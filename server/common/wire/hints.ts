@@ -1,9 +1,32 @@
 /** What a check has learnt about an `unknown` that its numbers do not show. `text/unknown` ranks and words it. */
 
+import type { CheckReport } from './report.js'
+
 /** In the code of a `tried` hint, the name of the protocol whose `within` the code extends. */
 export const baseName = 'base'
 
 export const extendsBound = (code: string): boolean => code.includes(`=> ${baseName}.within!(`)
+
+/** Adds hints to the properties that are unknown. */
+export function withHints(report: CheckReport, hintsOn: (name: string) => readonly Hint[]): CheckReport {
+  const properties = Object.entries(report.properties).map(([name, property]) => {
+    const more = property.verdict === 'unknown' ? hintsOn(name) : []
+    return [name, more.length > 0 ? { ...property, hints: [...(property.hints ?? []), ...more] } : property]
+  })
+  return { ...report, properties: Object.fromEntries(properties) }
+}
+
+/** A bound on rising values that the check has chosen itself, and has searched completely. */
+export interface Rung {
+  /** The largest size of each value, by its expression, such as `term` or `log.length`. */
+  readonly limits: { readonly [name: string]: number }
+  /** True if messages may pile up inside the bound. */
+  readonly anyMessages?: true
+  /** The largest sizes in the counterexample of an earlier version, and in its steps after the fix. */
+  readonly needed?: { readonly [name: string]: number }
+  /** Are all those sizes inside the bound? `undefined` without `needed`. */
+  readonly includesBug?: boolean
+}
 
 /** A cause of an `unknown`, or a change that may lead to a verdict. */
 export type Hint =
@@ -20,8 +43,11 @@ export type Hint =
    * `isOfDraws` if what lies between them is the value of a random delay.
    */
   | { readonly kind: 'tick'; readonly tick: number; readonly next?: number; readonly isOfDraws?: true }
-  /** Code depends on ages beyond the timing's horizon. `horizon` is the one to try. */
-  | { readonly kind: 'horizon'; readonly horizon: number }
+  /**
+   * Code depends on ages beyond the timing's horizon. `horizon` suffices for the ages that it compares. `isGuess` if it
+   * computes with them, so that no horizon is known to suffice.
+   */
+  | { readonly kind: 'horizon'; readonly horizon: number; readonly isGuess?: true }
   /** Nodes of these roles make ids in a loop. */
   | { readonly kind: 'ids'; readonly roles: readonly string[] }
   /** A run of a handler of this role sleeps and makes this call, again and again. */
@@ -30,14 +56,20 @@ export type Hint =
   | { readonly kind: 'readIds' }
   /**
    * A short check of the protocol with `code` appended has given the property this verdict. `untaken` lists the
-   * transitions that it never took, if it could tell.
+   * transitions that it never took, if it could tell. `rung` is set if the code only bounds rising values.
    */
   | {
       readonly kind: 'tried'
       readonly code: string
       readonly verdict: 'holds' | 'violated'
       readonly untaken?: readonly string[]
+      readonly rung?: Rung
     }
+  /**
+   * So many of the random runs of a faulty version have violated the property. `of` is its name, if the option `fixes`
+   * has given it. `Established.sample` counts the same runs of the checked version.
+   */
+  | { readonly kind: 'sampled'; readonly runs: number; readonly violating: number; readonly of?: string }
   /** Timers set themselves again. `code` gives each a budget. Only stored reports of earlier releases have it. */
   | { readonly kind: 'timers'; readonly code: string }
   /** A run that raises counters for ever violates the property, so it leaves every `within` that bounds them. */

@@ -27,7 +27,7 @@ export interface LiveOutput {
   readonly progress: SimulationProgress
 }
 
-/** Output of a cell whose check has some verdicts, and runs on. A new `status` reaches the viewer as a message. */
+/** Output of a cell whose check runs on. A new `status` and `report` reach the viewer as a message. */
 export interface EarlyOutput {
   readonly type: 'early'
   readonly version: 1
@@ -36,8 +36,12 @@ export interface EarlyOutput {
   readonly protocol: string
   readonly verdicts: NonNullable<CheckProgress['verdicts']>
   readonly suspicions?: CheckProgress['suspicions']
-  /** Sentences about the other properties. */
+  /** On the other properties. */
+  readonly report?: CheckProgress['report']
+  /** Says when the check will end. */
   readonly status: string
+  /** Set if it has ended without a report. */
+  readonly hasEnded?: true
 }
 
 export const isSimulating = (progress: Progress): progress is SimulationProgress => 'eventsPerSecond' in progress

@@ -50,6 +50,8 @@ export interface PropertyReport {
    */
   readonly expected?: Verdict
   readonly asExpected: boolean
+  /** Only in the editor: an edit has made the property hold, and `expect` still says `violated`. */
+  readonly isFixed?: true
   /** The counterexample of a violation, or the witness of a `reachable` that holds. */
   readonly trace?: Trace
   /** Runs to other dead ends; with `everyFailure`, to the other places that throw, hang or break an invariant. */
@@ -314,7 +316,7 @@ export interface CheckReport<P extends string = string> extends MayBeInExercise 
   readonly bounds?: readonly BoundReport[]
   /** Runs that leave a declared bound, and violate a property that holds within it. Each has one of the `warnings`. */
   readonly beyondBound?: readonly (Trace & { readonly warning: string })[]
-  /** Only in the editor: what has become of the counterexamples that this call had before its code was edited. */
+  /** What has become of the counterexamples of the option `fixes`, or of this call before its code was edited. */
   readonly fixes?: readonly Fix[]
   /** Runs after which a system seems stuck, although no loop was proved. Each has its sentence in `warnings`. */
   readonly suspicions?: readonly (Trace & { readonly warning: string })[]
@@ -402,6 +404,11 @@ export interface CheckProgress {
   readonly verdicts?: { readonly [name: string]: PropertyReport }
   /** The runs that may be stuck, of the properties that are still open. They come together with `verdicts`. */
   readonly suspicions?: CheckReport['suspicions']
+  /**
+   * The report on the properties that are still open, as an interruption would give it, once the check has run for two
+   * seconds or has `fixes`. Of the numbers in its `statistics`, only those are counted that the progress has, too.
+   */
+  readonly report?: CheckReport
   /** What is known so far about the properties that are still open. */
   readonly established?: Established
   /** What ends the check unless it finishes first, once it has run for two seconds. Empty if nothing does. */
@@ -445,6 +452,10 @@ export interface Fix {
   readonly text: string
   /** Number of that step. */
   readonly step: number
+  /** True if these steps no longer violate the property. For liveness, only a `holds` shows that. */
+  readonly isGone?: true
+  /** Name of the faulty protocol, if the option `fixes` has given it. */
+  readonly of?: string
   readonly before: Trace
   /** Its steps in the edited protocol, without those that are no longer possible. */
   readonly after: Trace

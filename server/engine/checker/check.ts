@@ -5,11 +5,12 @@ import { reportText } from '../../common/text/report.js'
 import { withText } from '../../common/text/style.js'
 import { heedingInvariants } from '../../common/wire/invariant.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { holdingPatches, isLateFor, watchLateEvents } from '../confinement/index.js'
+import { holdingPatches, inTask, isLateFor, watchLateEvents } from '../confinement/index.js'
 import { fromFields } from '../following/writtenSteps.js'
 import { type CheckOptions, checkFields, type SearchOptions } from '../search/index.js'
 import { placed } from '../semantics/index.js'
 import type { Attempt } from './attempts/attempt.js'
+import { type EarlierBug, earlierBugsOf } from './attempts/earlierBugs.js'
 import { firstAttempt, runFirst } from './attempts/first.js'
 import { AttemptLoop, type Helpers, type RemoteSearch } from './attempts/loop.js'
 import { noteInterruption } from './attempts/merge.js'
@@ -19,7 +20,7 @@ import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
 import { withEstablishedTexts } from './stalls.js'
 
-export type { CheckOptions }
+export type { CheckOptions, EarlierBug }
 
 /**
  * Checks a protocol.
@@ -37,7 +38,10 @@ export async function check<R extends Machines, P extends string>(
 export async function checkWith<R extends Machines, P extends string>(
   helpers: Partial<Helpers> &
     Pick<SearchOptions, 'untilViolation'> &
-    Partial<Pick<Attempt, 'isSpeculative' | 'thresholds' | 'pool'>>,
+    Partial<Pick<Attempt, 'isSpeculative' | 'thresholds' | 'pool'>> & {
+      /** By property, the last version that this call has found violated, before its code was edited. */
+      readonly edited?: ReadonlyMap<string, EarlierBug> | undefined
+    },
   typed: Protocol<R, P>,
   given: CheckOptions<NoInfer<P>>,
 ): Promise<CheckReport<P>> {
@@ -51,7 +55,8 @@ export async function checkWith<R extends Machines, P extends string>(
   try {
     const first = firstAttempt(protocol, { ...options, untilViolation }, helpers.thresholds ?? thresholds)
     const loop = new AttemptLoop({ ...helpers, cluster: cluster.connect, warnings })
-    const run = () => searchAndAudit(loop, { ...first, isSpeculative, pool })
+    const earlier = await earlierBugsOf(first, helpers.edited, warnings)
+    const run = () => searchAndAudit(loop, { ...first, isSpeculative, pool, earlier })
     report = await heedingInvariants(() => holdingPatches(run))
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
@@ -67,18 +72,41 @@ function validated(protocol: Protocol, options: CheckOptions): CheckOptions {
   validateOptions<CheckOptions>(subject, options, { ...checkFields(protocol), ...fromFields })
   if (options.milestones && options.order !== 'hunt')
     throw new ProtocolError(`${subject}: only a hunt follows \`milestones\`. Set \`order: 'hunt'\`.`)
+  const other = options.fixes && optionsWithoutSample.find((name) => isSet(options, name))
+  if (other)
+    throw new ProtocolError(
+      `${subject}: \`fixes\` needs the random runs of a default check. Remove it, or \`${other}\`.`,
+    )
   return options
 }
+
+const optionsWithoutSample = [
+  'order',
+  'from',
+  'complete',
+  'everyFailure',
+  'checkpoint',
+  'cluster',
+  'reductions',
+] as const
+
+const isSet = (options: CheckOptions, name: keyof CheckOptions): boolean =>
+  name === 'reductions'
+    ? options.reductions === 'none' || options.reductions === 'verify'
+    : Boolean(options[name]) && options[name] !== 'breadth-first'
 
 async function searchAndAudit(loop: AttemptLoop, first: Attempt): Promise<CheckReport> {
   const { untilViolation, folded, signal } = first.options
   const audits = auditsOf(first.declared, !untilViolation)
   const refuseLateEvents = watchLateEvents(first.declared)
+  const { earlier } = first
+  for (const { trace } of earlier?.bugs.values() ?? []) if (trace) await inTask(() => earlier!.replay(trace))
   let report = await runFirst(loop, { ...first, audits })
   await refuseLateEvents()
   // Audits are given up only when they are late.
   if (isLateFor(signal)) report = noteInterruption(report)
   if (!untilViolation) for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
+  report = earlier?.addTo(report) ?? report
   return folded ? { ...report, repeated: true } : report
 }
 

@@ -145,7 +145,12 @@ function nextFor(
 }
 
 /** Expands only the node that acts, if there is one, so that few steps are computed that no checked run takes. */
-function candidatesFor(space: StateSpace, state: number, { action }: TraceStep, given: Branch['messages']) {
+export function candidatesFor(
+  space: StateSpace,
+  state: number,
+  { action }: TraceStep,
+  given: Branch['messages'],
+): { coded: CodedAction; to: number }[] {
   const { successors, model } = space
   const id = 'message' in action ? given.get(action.message)?.to : 'to' in action ? action.to : Object(action).node
   const node = model.nodes.findIndex((each) => each.id === id)

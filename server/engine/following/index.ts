@@ -1,5 +1,6 @@
 /** Follows given steps through a model: those that an author has written, those of a log, and those of a trace. */
 
+export { type EditedRun, followInEdited } from './edited.js'
 export { EntriesAbout } from './entriesAbout.js'
 export { EntryPaths, type PathStep, type WrittenInput } from './entryPaths.js'
 export { fitsAction, fitsChoices, fitsEvent, fitsState, messageOf, nodeKeys } from './fits.js'

@@ -18,7 +18,7 @@ export { judgesSuccessors } from './core/coreJudging.js'
 export { isOutOfMemory } from './core/coreMemory.js'
 export { CoreStore } from './core/coreStore.js'
 export { recordsOfSearch } from './growth/growth.js'
-export { doValuesRise, type Rises, unknownRises } from './growth/rises.js'
+export { doValuesRise, type Rises, unknownRises, withoutCopies } from './growth/rises.js'
 export {
   assertPrepared,
   assertPreparedFor,

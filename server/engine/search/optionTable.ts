@@ -26,6 +26,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   milestones: ['checkOnly'],
   checkpoint: ['checkOnly'],
   folded: ['checkOnly'],
+  fixes: ['checkOnly'],
   threads: [],
   signal: [],
   progress: [],
@@ -41,6 +42,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   task: [],
   takesTurns: [],
   isSystematic: [],
+  firstRuns: [],
   spentSeconds: [],
 }
 

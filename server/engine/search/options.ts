@@ -1,4 +1,4 @@
-import type { Protocol, RunStep } from '../../../protocols/model/index.js'
+import { isProtocol, type Protocol, type RunStep } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../../protocols/model/simulation/validation.js'
 import {
   byName,
@@ -167,6 +167,14 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
   readonly everyFailure?: boolean
   /** Names of the properties to judge, for example the one that a wrong variant should violate. Default: all. */
   readonly only?: readonly P[]
+  /**
+   * The faulty variant that this protocol corrects, with the same nodes, faults and inputs. If the check does not end at
+   * once, the variant gets the same random runs, and the report says how often they violated it, where its counterexample
+   * parts from the fix, and whether a bound that the check has tried includes it. The editor does so by itself after an edit.
+   *
+   * Throws a `ProtocolError` with options that rule out random runs, such as `order`, `from` and `complete`.
+   */
+  readonly fixes?: { readonly name: string; readonly nodes: object }
   /** Expected verdict of each property. Default: `holds`. */
   readonly expect?: { readonly [K in P]?: Verdict }
   /**
@@ -248,6 +256,7 @@ export function checkFields(protocol: Protocol): Fields<Omit<CheckOptions, 'from
     complete: flag,
     everyFailure: flag,
     folded: flag,
+    fixes: that('a protocol', isProtocol),
     expect: byName(propertiesOf(protocol), verdict),
   }
 }

@@ -4,12 +4,14 @@ import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
 import { sumOf } from '../../common/wire/collections.js'
 import type { CheckProgress } from '../../common/wire/report.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
 import { propertiesOf, propertyOf, seesLivingKeys } from '../properties/index.js'
 import { type Model, mayJump, prefixOf } from '../semantics/index.js'
 import { incidentsOf } from './incidents.js'
 import type { SearchOrder } from './limits.js'
 import type { CheckOptions, Reductions } from './options.js'
 import { ReductionRefused, symmetricRoles } from './reductions/refusal.js'
+import type { Proposal } from './runs/runs.js'
 
 export interface Plan {
   /** The store and the expander: those of the WebAssembly core, or those in TypeScript. */
@@ -52,6 +54,8 @@ export interface SearchOptions extends CheckOptions {
   readonly takesTurns?: true
   /** Makes a sample cover all runs of a stated scope, in place of random ones. That needs all starts and real states. */
   readonly isSystematic?: true
+  /** Runs that a hunt takes before its own: traces, or random runs of another model of the same protocol. */
+  readonly firstRuns?: readonly (Trace | Proposal)[] | undefined
   /** The part of `seconds` that earlier searches of the check have used up. */
   readonly spentSeconds?: number
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */

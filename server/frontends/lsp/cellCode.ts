@@ -3,13 +3,14 @@
  * answers its questions about what cells declare and call. Nothing is evaluated.
  */
 
-import { insertionsForAdvice } from '../../common/wire/editor/advice.js'
+import { insertionsForAdvice, removalsOfExpect } from '../../common/wire/editor/advice.js'
 import { cellFacts } from '../../common/wire/editor/cellFacts.js'
 import { cellCode, keptRun, type NotebookCode } from '../../common/wire/editor/messages.js'
 import { unattendedCells } from '../../runtime/execution/compile/unattended.js'
 import { codeKeys } from '../../runtime/execution/freshness.js'
 import { typedInsertions } from '../../runtime/language/adviceInsertions.js'
 import { factsOf } from '../../runtime/language/cellFacts.js'
+import { expectRemovals } from '../../runtime/language/expectRemovals.js'
 import { keptRunText } from '../../runtime/language/keptRun.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
@@ -30,6 +31,7 @@ export function register({ connection, notebooks, texts, types }: Server): void 
       ? null
       : typedInsertions(types, { uri, path: notebooks.pathOf(uri), cells: notebooks.cellsOf(uri) }, advised)
   })
+  answer(connection, removalsOfExpect, expectRemovals)
   answer(connection, keptRun, keptRunText)
   notebooks.onChange(report)
   texts.onChange((where) => {

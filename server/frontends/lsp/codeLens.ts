@@ -24,6 +24,7 @@ import {
   type DeclaredProperty,
   type DeclaredProtocol,
   inherits,
+  withoutBound,
 } from '../../runtime/language/machines/reading/declaredProtocol.js'
 import { isAt, type Place } from '../../runtime/language/machines/reading/place.js'
 import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
@@ -83,12 +84,12 @@ export function register(server: Server, translations: Translations = {}): void 
       ...typed.of(notebook).flatMap(({ cell, reports }) => reports.map((report) => ({ cell, report }))),
     ]
       .filter(({ report }) => report.verdict === 'holds' && Object.keys(report.properties).length > 0)
-      .map(({ cell, report }) => reportedProtocol(index, cell, report.protocol))
+      .flatMap(({ cell, report }) => reportedProtocol(index, cell, report.protocol) ?? [])
     const [unsavedFile] = properties.size > 0 ? unsaved.of(notebook) : []
     // Translate only within this call, because the files that the server writes must be the same in all languages.
     return l10n.within(translations, () => [
       ...onePerPlace(index.protocols.filter(isHere)).flatMap((protocol) =>
-        actionsOf(protocol, index, holding.includes(protocol)).map((command) => lens(protocol, command)),
+        actionsOf(protocol, index, holding).map((command) => lens(protocol, command)),
       ),
       ...[...properties.values()]
         .filter(({ name }) => isHere(name))
@@ -120,8 +121,12 @@ function lensesInFile(machines: Machines, uri: string): CodeLens[] | null {
   })
 }
 
-/** Actions for a protocol. They run the cells that check or simulate it, or add such a cell. */
-function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holds: boolean): Command[] {
+/**
+ * Actions for a protocol. They run the cells that check or simulate it, or add such a cell.
+ *
+ * @param holding the protocols whose checks hold
+ */
+function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holding: readonly DeclaredProtocol[]): Command[] {
   const { variable, title } = protocol
   // True if a new cell can refer to the protocol by a variable. It cannot if there is no variable, or if a function
   // makes the protocol.
@@ -130,13 +135,14 @@ function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holds: boole
     protocol.node.parent &&
     variable.end < protocol.start &&
     index.protocols.filter((each) => placeKey(each) === placeKey(protocol)).length === 1
+  const isThis = (other: DeclaredProtocol) => placeKey(other) === placeKey(protocol)
   const run = (
     icon: string,
     name: 'check' | 'simulate',
     calls: readonly { source: string; protocol?: DeclaredProtocol }[],
   ) => {
     const cells = calls.flatMap((call) =>
-      call.protocol && placeKey(call.protocol) === placeKey(protocol) ? [call.source] : [],
+      call.protocol && [call.protocol, withoutBound(call.protocol)].some(isThis) ? [call.source] : [],
     )
     const options = isPlain && name === 'simulate' && optionsWithFaults(protocol, variable.name)
     const add =
@@ -160,18 +166,24 @@ function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holds: boole
   const chosen: ChosenProtocol | undefined = isPlain
     ? { cell: protocol.source, variable: variable.name, ...(title && { protocol: title.name }) }
     : undefined
-  const call = (command: string, title: string, tooltip: string) =>
-    chosen ? [{ title, tooltip, command, arguments: [chosen] }] : []
+  const call = (command: string, title: string, tooltip: string, subject = chosen) =>
+    subject ? [{ title, tooltip, command, arguments: [subject] }] : []
+  // A doubt needs the bound under which the check holds.
+  const bounded = holding.find((each) => !isThis(each) && isThis(withoutBound(each)))
+  const doubted = holding.includes(protocol)
+    ? chosen
+    : bounded && { cell: bounded.source, variable: bounded.node.getText() }
   return [
     ...run('play', 'check', index.checks),
     ...run('pulse', 'simulate', index.simulations),
     ...call(playProtocol, `$(play-circle) ${l10n.t('Play')}`, l10n.t('Watch a live cluster, and break it')),
     ...call(exploreProtocol, `$(type-hierarchy) ${l10n.t('Explore')}`, l10n.t('Choose what happens, step by step')),
-    ...(holds
+    ...(doubted
       ? call(
           doubtProtocol,
           `$(beaker) ${l10n.t('Doubt')}`,
           l10n.t('Find the mistakes and faults that the check misses'),
+          doubted,
         )
       : []),
   ]
@@ -205,12 +217,14 @@ function verdictLens(
   const { name } = property.name
   const has = ({ properties }: DeclaredProtocol) => properties.some((each) => isAt(each.name, property.name))
   const owns = (protocol: DeclaredProtocol) => has(protocol) && !inherits(protocol, property)
-  const checkedIn = (cell: string) => index.checks.flatMap((check) => (check.source === cell && check.protocol) || [])
+  const checkedIn = (cell: string) =>
+    index.checks.flatMap((check) => (check.source === cell && check.protocol ? withoutBound(check.protocol) : []))
   // While the user types, protocols that no cell checks are checked where they are declared.
   const triedIn = (cell: string) => [
     ...checkedIn(cell),
     ...index.protocols.filter(
-      (each) => each.source === cell && !index.checks.some(({ protocol }) => protocol === each),
+      (each) =>
+        each.source === cell && !index.checks.some(({ protocol }) => protocol && withoutBound(protocol) === each),
     ),
   ]
   const saidBy = (report: CheckReport, candidates: readonly DeclaredProtocol[]): Said[] => {

@@ -16,6 +16,7 @@ import {
   runCells,
   staleCells,
   steer,
+  stopChecks,
   walk,
 } from '../../common/wire/editor/messages.js'
 import { heedingTypes } from '../../runtime/execution/mistyped.js'
@@ -63,6 +64,10 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
   })
   answer(connection, interruptKernel, async ({ notebook }) => {
     await sessions.get(notebook)?.interrupt()
+    return null
+  })
+  answer(connection, stopChecks, ({ notebook }) => {
+    sessions.get(notebook)?.stopChecks()
     return null
   })
   answer(connection, restartKernel, async ({ notebook }) => {

@@ -31,7 +31,6 @@ import {
 import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
 import type { SimulationReport } from '../../common/wire/simulation/simulation.js'
 import { bytes, number, plural } from '../../common/wire/text/amounts.js'
-import { establishedLines } from '../../common/wire/text/established.js'
 import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { identityOf } from '../../common/wire/trace/traceIdentity.js'
@@ -66,7 +65,9 @@ function searchText(progress: CheckProgress): string {
 function progressText(progress: Progress): string {
   if (isSimulating(progress)) return simulatingText(progress)
   if (isFollowing(progress)) return followingText(progress)
-  return checkingText(progress, `${number(progress.distinct)} states`, () => searchText(progress))
+  const runs = progress.established?.randomRuns
+  const text = checkingText(progress, `${number(progress.distinct)} states`, () => searchText(progress))
+  return runs ? `${text}, ${plural(runs, 'random run')}` : text
 }
 
 const errorText = ({ file, line, column, name, message }: ErrorResult, { bad }: Layout['style']): string =>
@@ -93,6 +94,9 @@ const lineUp = '\x1b[A'
 
 const minColumns = 60
 
+/** By then, a check has most of its evidence. */
+const reportAfterSeconds = 8
+
 export class Terminal {
   readonly #out: Output
   readonly #errors: Output
@@ -110,8 +114,8 @@ export class Terminal {
   #progressLines = 0
   /** Latest progress; `undefined` if there was none since the last output or the last call of {@link running}. */
   #latest: string | undefined
-  /** What the running check has established. It stays on the screen while the kernel is too busy to report. */
-  #established = ''
+  /** The protocols of the running checks whose reports so far are printed. */
+  readonly #reported = new Set<string>()
   /** The verdicts of running checks that are printed, by their `earlyKey`. */
   readonly #early = new Map<string, { readonly protocol: string; readonly trace: Trace | undefined }>()
 
@@ -172,12 +176,22 @@ export class Terminal {
     this.#print(this.#out, `${this.#style.dim(`${place}: the check is still running`)}\n${texts.join('\n\n')}\n\n`)
   }
 
+  /** Prints the report of a long check once. It depends on the clock, so it goes where the progress does. */
+  reportSoFar(place: string, report: CheckReport): void {
+    if (report.statistics.seconds < reportAfterSeconds || this.#reported.has(report.protocol)) return
+    this.#reported.add(report.protocol)
+    const text = textOfReport('check', report, { ...this.#layout(), style: this.#errorStyle, verbose: false })
+    this.#print(this.#errors, `${this.#errorStyle.dim(`${place}: the check is still running. So far:`)}\n${text}\n\n`)
+  }
+
   /** Forgets the verdicts of checks that have ended without a report. */
   cellEnded(): void {
     this.#early.clear()
+    this.#reported.clear()
   }
 
   #checkText(report: CheckReport): string {
+    this.#reported.delete(report.protocol)
     const own = [...this.#early].filter(([, { protocol }]) => protocol === report.protocol)
     for (const [key] of own) this.#early.delete(key)
     const isPrinted = (other: Trace) =>
@@ -228,8 +242,7 @@ export class Terminal {
   progress(progress: Progress): void {
     this.#release()
     const text = printable(`${progress.protocol}: ${progressText(progress)}`)
-    this.#established = 'established' in progress ? printable(establishedLines(progress).join(' ')) : ''
-    this.#latest = this.#established ? `${text}. ${this.#established}` : text
+    this.#latest = text
     if (this.#errors.isTTY) this.#showProgress(text, 'endsBy' in progress ? endingText(progress) : undefined)
   }
 
@@ -238,8 +251,10 @@ export class Terminal {
     // A line that the terminal wraps would not be erased in full.
     const width = (this.#errors.columns || Number.POSITIVE_INFINITY) - 1
     const lines = [this.#errorStyle.dim(cut(text, width))]
-    for (const more of [this.#established, ending && `${ending} Press Ctrl-C for a report of what is known.`])
-      if (more) lines.push(...wrap(more, width, '  ').map((line) => cut(line, width)))
+    if (ending)
+      lines.push(
+        ...wrap(`${ending} Press Ctrl-C for a report of what is known.`, width, '  ').map((line) => cut(line, width)),
+      )
     this.#errors.write(this.#eraseProgress + lines.join('\n'))
     this.#progressLines = lines.length
   }
@@ -338,7 +353,6 @@ export class Terminal {
     this.#release()
     if (this.#progressLines > 0) this.#errors.write(this.#eraseProgress)
     this.#progressLines = 0
-    this.#established = ''
     to.write(text)
   }
 }

@@ -168,6 +168,11 @@ export class NotebookSession {
     if (this.#running) await this.#kernel?.interrupt(this.#running.ended)
   }
 
+  /** Ends the running checks with their reports. Their cell goes on, and so do the cells after it. */
+  stopChecks(): void {
+    this.#kernel?.send({ type: 'stopChecks' })
+  }
+
   /** Sends the kernel a request about an `explore` session. The answer waits while a cell blocks the event loop. */
   walk(asked: WalkRequest): Promise<WalkAnswer> {
     const kernel = this.#kernel

@@ -1,17 +1,56 @@
-/** Finds where a cell takes the advice of one of its checks. It only inserts text, and only at the right call. */
+/** Finds where a notebook takes the advice of one of its checks. It only inserts text, and only for the right call. */
 import ts from 'typescript'
-import type { AdvisedCheck, Insertion } from '../../common/wire/editor/advice.js'
+import type { AdvisedCheck, Insertion, ReportedCheck } from '../../common/wire/editor/advice.js'
 import { baseName, extendsBound } from '../../common/wire/hints.js'
 import { parseCell } from './cells.js'
-import { calledName } from './syntax.js'
+import { calledName, nodesIn, plainName } from './syntax.js'
 import type { NotebookSource } from './types/typeService.js'
 import type { TypeService } from './types/typeServiceThread.js'
 
-/** @returns `null` if the reports cannot be matched with the calls, as when a loop or a function makes them */
-export function adviceInsertions({ text, code, report, reports }: AdvisedCheck): Insertion[] | null {
+/** @returns `undefined` if the reports cannot be matched with the calls, as when a loop or a function makes them */
+export function reportingCall({ text, report, reports }: ReportedCheck): ts.CallExpression | undefined {
   const { tree } = parseCell({ id: 'cell', text })
   const calls = awaitedCalls(tree, 'check')
-  const subject = calls.length === reports ? calls[report]?.arguments[0] : undefined
+  const call = calls[report]
+  if (!call || reports !== undefined) return calls.length === reports ? call : undefined
+  // Whatever else the cell has awaited so far may have reported, too.
+  const awaits = nodesIn(tree).filter((node) => ts.isAwaitExpression(node) && node.pos < call.pos)
+  return awaits.length === report + 1 ? call : undefined
+}
+
+/**
+ * A bound belongs in the declaration of the protocol, so that its lenses and all other calls have it too. A check of only
+ * some properties keeps it to itself, because it may cut the runs that decide the others.
+ */
+function intoDeclaration(cells: NotebookSource['cells'], advised: AdvisedCheck): Insertion[] | undefined {
+  const [subject, options] = reportingCall(advised)?.arguments ?? []
+  const [, member] = /^\.with\(\{ (within: \(\{.*) \}\)$/.exec(advised.code) ?? []
+  const own = cells.findIndex(({ text }) => text === advised.text)
+  if (!member || !subject || !ts.isIdentifier(subject) || (options && mayHave(options, 'only'))) return undefined
+  const declarations = cells.slice(0, own + 1).flatMap((cell) =>
+    parseCell(cell)
+      .tree.statements.flatMap((each) => (ts.isVariableStatement(each) ? [...each.declarationList.declarations] : []))
+      .flatMap(({ name, initializer }) => (name.getText() === subject.text ? { cell: cell.id, initializer } : [])),
+  )
+  const { cell, initializer: made } = declarations.at(-1) ?? {}
+  const isProtocol = made && ts.isCallExpression(made) && /(^|\.)(protocol|with)$/.test(made.expression.getText())
+  const fields = isProtocol ? made.arguments[0] : undefined
+  if (!fields || !ts.isObjectLiteralExpression(fields) || mayHave(fields, 'within')) return undefined
+  const last = fields.properties.at(-1)
+  if (!last) return undefined
+  const [gap] = /(?:\r?\n[ \t]*)?$/.exec(last.getSourceFile().text.slice(last.pos, last.getStart()))!
+  const isBefore = last.name && plainName(last.name) === 'properties'
+  const [offset, text] = isBefore ? [last.getStart(), `${member},${gap || ' '}`] : [last.end, `,${gap || ' '}${member}`]
+  return [{ cell, offset, text }]
+}
+
+const mayHave = (object: ts.Expression, key: string): boolean =>
+  !ts.isObjectLiteralExpression(object) ||
+  object.properties.some(({ name }) => !name || (plainName(name) ?? key) === key)
+
+/** Changes the call of the check. @returns `null` if that is not known */
+export function adviceInsertions({ code, ...reported }: AdvisedCheck): Insertion[] | null {
+  const subject = reportingCall(reported)?.arguments[0]
   if (!subject || ts.isSpreadElement(subject)) return null
   const around = (before: string, after: string) =>
     subject.getText().includes(after)
@@ -40,21 +79,24 @@ function spellingsOf(code: string): string[] {
   return [...new Set([code, asserted, untyped])]
 }
 
-/** Like {@link adviceInsertions}, in the first spelling that adds no type error to the cell of a notebook. */
+/** Changes the declaration of the protocol, or else the call, in the first spelling that adds no type error. */
 export async function typedInsertions(
   types: TypeService,
   { uri, path, cells }: NotebookSource,
   advised: AdvisedCheck,
 ): Promise<Insertion[] | null> {
-  const all = spellingsOf(advised.code).map((code) => adviceInsertions({ ...advised, code }))
+  const all = spellingsOf(advised.code).map(
+    (code) => intoDeclaration(cells, { ...advised, code }) ?? adviceInsertions({ ...advised, code }),
+  )
   if (all.some((each) => each?.length === 0)) return []
-  const id = cells.find(({ text }) => text === advised.text)?.id
+  const changed = cells.find(({ id, text }) => (all[0]?.[0].cell ? id === all[0][0].cell : text === advised.text))
+  const id = changed?.id
   if (!all[0] || all.length === 1 || id === undefined) return all[0]
   const draft = `${uri}#advice`
   const errorsWith = async (insertions: readonly Insertion[]) => {
     const text = insertions.reduceRight(
       (all, { offset, text }) => all.slice(0, offset) + text + all.slice(offset),
-      advised.text,
+      changed!.text,
     )
     types.update({ uri: draft, path, cells: cells.map((cell) => (cell.id === id ? { id, text } : cell)) })
     return ((await types.diagnostics(draft, id)) ?? []).filter(({ severity }) => severity === 'error').length

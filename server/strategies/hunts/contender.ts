@@ -5,6 +5,7 @@ import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions
 import { sumOf } from '../../common/wire/collections.js'
 import type { Established } from '../../common/wire/established.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
 import type { Attempt, Proposals } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
 import type { Contender, Known, LastTurns, Stage } from '../../engine/checker/attempts/scheduler/strategy.js'
@@ -22,6 +23,9 @@ const notes = [
   'Horizon: unless a time is given, each run was followed until it repeated itself or came to rest. A pending goal is awaited for three times the longest timer, and at least 200 timeouts.',
   'Fixed: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
 ]
+
+/** The work that it may have done after a limit. */
+const lastPortions = { usual: 5, ofFix: 100 }
 
 export class Hunts implements Contender {
   /** A hunt ends at its first violation or witness. Then the next one looks for the other properties. */
@@ -49,7 +53,7 @@ export class Hunts implements Contender {
 
   get stage(): Stage | undefined {
     const mishaps = this.established.at(-1)?.mishaps
-    if (this.turns.at(-1)?.isConcluding) return 'concluding'
+    if (this.turns.at(-1)?.isConcluding || this.#suspects.length > 0) return 'concluding'
     return mishaps === undefined ? 'goodWeather' : mishaps === 0 ? 'oneMishap' : undefined
   }
 
@@ -71,7 +75,14 @@ export class Hunts implements Contender {
   }
 
   *takeTurn({ isOpen, survey }: Known): Proposals<void> {
-    yield* waitingIn(this.turns, () => this.#begin(this.#nextPlan(isOpen))).takeTurn()
+    const firstRuns = this.#suspects.splice(0).filter(({ property }) => isOpen(property))
+    const last = this.turns.at(-1)
+    if (firstRuns.length > 0 && last && !last.hasEnded) {
+      yield* last.stop()
+      last.isSpent = true
+    }
+    const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
+    yield* waitingIn(this.turns, begin).takeTurn()
     // Elsewhere the search of all states has a better use for the processors.
     const isEndless = survey && (doValuesRise(survey) || survey.network === 'piling')
     const isWorthThreads = isEndless && sumOf(this.turns, ({ work }) => work) > this.attempt.thresholds.leg / 4
@@ -83,13 +94,20 @@ export class Hunts implements Contender {
     const { options, thresholds, evidence } = this.attempt
     const isCut = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
     const { model } = evidence.borders
-    // Where no mishap can happen, random runs look beyond the limit.
-    if (!model || this.countsMishaps !== isDistributed(model)) return undefined
-    if (!isCut || options.untilViolation || statistics.distinct < thresholds.few) return undefined
+    if (!model || !isCut || options.untilViolation) return undefined
+    // Where no mishap can happen, random runs look beyond the limit. They are also the evidence for a fix.
+    const isOfFix = !this.countsMishaps && this.attempt.earlier !== undefined
+    if (!isOfFix && (this.countsMishaps !== isDistributed(model) || statistics.distinct < thresholds.few))
+      return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
     const isWanted = () =>
       this.scopeIn().some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
-    return { share: 5 * thresholds.portion, isOpen, hasRun: () => false, isWanted }
+    return {
+      share: (isOfFix ? lastPortions.ofFix : lastPortions.usual) * thresholds.portion,
+      isOpen,
+      hasRun: () => false,
+      isWanted,
+    }
   }
 
   merge(report: CheckReport): CheckReport {
@@ -106,6 +124,11 @@ export class Hunts implements Contender {
     const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
     // The advice about the limits of a search is of no use once its properties are decided.
     return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  /** The old counterexamples that no leg has taken yet. */
+  get #suspects(): Trace[] {
+    return (!this.countsMishaps && this.attempt.earlier?.suspects) || []
   }
 
   #nextPlan(isOpen: Known['isOpen']): LegPlan {

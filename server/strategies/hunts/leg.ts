@@ -23,6 +23,7 @@ export interface LegPlan {
   readonly seed: number
   /** Does it search all runs with few mishaps, in place of random ones? */
   readonly countsMishaps: boolean
+  readonly firstRuns?: SearchOptions['firstRuns']
 }
 
 export class Leg extends Turns {
@@ -34,7 +35,7 @@ export class Leg extends Turns {
     readonly plan: LegPlan,
     isHarmless: (error: unknown) => boolean,
   ) {
-    const { seed, countsMishaps } = plan
+    const { seed, countsMishaps, firstRuns } = plan
     const protocol = only(plan.protocol, plan.names)
     const memory = Math.min(
       maxMemory[countsMishaps ? 'mishaps' : 'hunt'],
@@ -42,8 +43,15 @@ export class Leg extends Turns {
     )
     // Its turns limit it. The default limit of a hunt would also count the time in which it waits.
     const own = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
-    const options: SearchOptions = countsMishaps ? { ...own, isSystematic: true } : own
-    super(attempt, { purpose: 'sharedHunt', protocol, options, evidence: noEvidence(protocol) }, isHarmless)
+    const options: SearchOptions = countsMishaps ? { ...own, isSystematic: true } : { ...own, firstRuns }
+    const proposal = {
+      purpose: 'sharedHunt',
+      declared: attempt.declared,
+      protocol,
+      options,
+      earlier: undefined,
+    } as const
+    super(attempt, { ...proposal, evidence: noEvidence(protocol) }, isHarmless)
   }
 
   get established(): Established | undefined {

@@ -4,9 +4,9 @@ import { Hunt } from './hunt/hunt.js'
 import { MishapSearch } from './mishaps/mishapSearch.js'
 
 export const hunts: Extension = {
-  extend: (_successors, _plan, { isSystematic, seed = 1, milestones, takesTurns }) => ({
+  extend: (_successors, _plan, options) => ({
     schedule: (search, expander) =>
-      isSystematic ? new MishapSearch(search, expander) : new Hunt(search, expander, seed, milestones, takesTurns),
+      options.isSystematic ? new MishapSearch(search, expander) : new Hunt(search, expander, options),
     chooseRun: shorterRun,
   }),
 }

@@ -4,7 +4,7 @@ import { dropPremise } from '../../engine/checker/attempts/rules/beginAgain.js'
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { prepared, unprepared } from '../../engine/search/index.js'
 import { TooManyStarts } from '../../engine/semantics/index.js'
-import { inheritedOptions } from './shared.js'
+import { inheritedOptions, sampledIn } from './shared.js'
 
 function isHuntRuledOut({ options, turns }: Attempt): boolean {
   const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
@@ -43,6 +43,16 @@ export const hunt: Strategy<'sharedHunt'> = {
     isNeeded: (plan) => plan.order === 'hunt',
     load: async () => (await import('./search.js')).hunts,
   },
+}
+
+/** Measures the hunt by the bug of an earlier version. */
+export const sample: Strategy = {
+  isRuledOut: (attempt) =>
+    isHuntRuledOut(attempt) || attempt.options.from !== undefined || sampledIn(attempt).length === 0,
+  from: (attempt) => hunt.from(attempt),
+  gives: 'runs',
+  begin: async (attempt) => new (await import('./sample.js')).Sample(attempt),
+  joins: 'sample',
 }
 
 /** No search of all states can begin if the initial ones are too many to list. A hunt draws some of them. */

@@ -2,6 +2,5 @@
 
 export { readGoal } from './condition.js'
 export { type ExploreOptions, explore, walkOf } from './explore.js'
-export { fixOf } from './fixes.js'
 export { Inspection, type Scope } from './inspection.js'
 export { Walk } from './walk.js'

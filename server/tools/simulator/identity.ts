@@ -3,7 +3,7 @@ import { unlessThrown } from '../../common/wire/errors.js'
 import { strictDigestOf } from '../../engine/code/digest.js'
 
 /** Options that only say where and how long the work is done. They may depend on the computer or the clock. */
-const ignoredOptions = ['signal', 'progress', 'threads', 'cluster', 'memory', 'seconds']
+const ignoredOptions = ['signal', 'progress', 'threads', 'cluster', 'memory', 'seconds', 'fixes']
 
 /**
  * Digest of the arguments of a call, down to the values that their functions use. An equal first run is not enough: a

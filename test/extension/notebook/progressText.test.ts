@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { interimText, progressText } from '../../../extension/notebook/progressText.js'
+import { interimText, progressText, statusText } from '../../../extension/notebook/progressText.js'
 import type { CheckProgress } from '../../../server/common/wire/report.js'
 
 const progress = (
@@ -19,7 +19,7 @@ test('a running doubt lists its latest survivors', () => {
   assert.equal(interimText({ protocol: 'Raft', ...counts }), '')
 })
 
-test('a long check says what is known, when it will end, and how to stop it', () => {
+test('a long check says when it will end', () => {
   const counts = {
     protocol: 'Raft',
     distinct: 21_582,
@@ -29,12 +29,8 @@ test('a long check says what is known, when it will end, and how to stop it', ()
     statesPerSecond: 0,
     memoryBytes: 0,
   }
-  const linesOf = (more: Partial<CheckProgress>) => interimText({ ...counts, endsBy: {}, ...more }).split('\n')
-  assert.deepEqual(linesOf({}), [
-    'No verdict yet, after 21,582 states.',
-    'No end is in sight yet, and the check has no time limit.',
-    'Interrupt the cell to get a report of what is known.',
-  ])
+  const statusOf = (more: Partial<CheckProgress>) => statusText({ ...counts, endsBy: {}, ...more })
+  assert.equal(statusOf({}), 'The check is still running. No end is in sight yet, and the check has no time limit.')
   const estimate = { growth: 0.5, states: [1, 2], seconds: [10, 39.2] } as const
   const endings: [Partial<CheckProgress>, RegExp][] = [
     [{ estimate }, /should end within 40 s/],
@@ -45,10 +41,8 @@ test('a long check says what is known, when it will end, and how to stop it', ()
     [{ endsBy: { states: 30_000 } }, /limit of 30,000 states/],
     [{ endsBy: { givingUp: 95 } }, /gives up in 95 s/],
   ]
-  for (const [more, ending] of endings) assert.match(linesOf(more)[1], ending)
-  const established = { properties: ['safe'], mishaps: 0, randomRuns: 0 }
-  assert.deepEqual(linesOf({ established }).slice(0, 2), ['So far, for “safe”:', '  No violation without mishaps.'])
-  assert.equal(linesOf({ queue: 0, stage: { doing: 'minimising' } }).length, 1)
+  for (const [more, ending] of endings) assert.match(statusOf(more), ending)
+  assert.equal(statusOf({ queue: 0, stage: { doing: 'minimising' } }), 'The check is still running.')
   assert.equal(progressText(counts), '22 k states, depth 8, queue 9')
 })
 

@@ -11,6 +11,7 @@
  */
 import { chance } from './planted/chance.mjs'
 import { compiledSteps } from './planted/compiledSteps.mjs'
+import { fixes } from './planted/fixes.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
@@ -30,6 +31,7 @@ const areas = {
   chance,
   compiledSteps,
   ownedContexts,
+  fixes,
   forEach,
   handlers,
   liveness,

@@ -11,6 +11,7 @@ import { declaredFaults } from './declaredFaults.js'
 import { doubts } from './doubts.js'
 import { drawnStarts } from './drawnStarts.js'
 import { fairness } from './fairness.js'
+import { fixes } from './fixes.js'
 import { from } from './from.js'
 import { goodWeather } from './goodWeather.js'
 import { idleTime } from './idleTime.js'
@@ -57,6 +58,7 @@ export const laws = {
   retries: { law: retries, perSeed: 15 },
   regressionCells: { law: regressionCells, perSeed: 20 },
   randomRuns: { law: randomRuns, perSeed: 25 },
+  fixes: { law: fixes, perSeed: 8 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

@@ -44,7 +44,7 @@ function raceOf(survey: Survey, strategies: Changes, rest: Partial<Race> = {}): 
     name,
     { ...fresh, ...own },
   ])
-  const quiet = { surveyed: 0, isEndNear: false, surveyNeeded: undefined, options: {} }
+  const quiet = { surveyed: 0, isEndNear: false, isOfFix: false, surveyNeeded: undefined, options: {} }
   return { strategies: Object.fromEntries(all), effort: survey.work, thresholds, ...quiet, ...rest }
 }
 
@@ -85,6 +85,13 @@ test('the searches for bugs get most of the work while values rise, and little o
 test('with timers, the hunt keeps ahead of the search for mishaps', () => {
   const sets = { messageSets: {} }
   assert.equal(nextOf(heartbeats, { ...sets, hunt: { work: 1e6 }, mishaps: { work: 1e6 } }), 'hunt')
+})
+
+test('after a fix, the sample and the ladder keep up with the hunt; otherwise the ladder lets it go first', () => {
+  const [rising, hunt] = [{ ...heartbeats, values: 'endless' as const }, { work: 100_000 }]
+  assert.equal(nextOf(rising, { hunt, ladder: {} }), 'hunt')
+  assert.equal(nextOf(rising, { hunt, sample: {}, ladder: { stage: 'belowBug' } }, { isOfFix: true }), 'sample')
+  assert.equal(nextOf(rising, { hunt, sample: hunt, ladder: { stage: 'belowBug' } }, { isOfFix: true }), 'ladder')
 })
 
 test('a run that is being confirmed waits for nobody', () => {

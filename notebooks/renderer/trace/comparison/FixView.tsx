@@ -7,7 +7,12 @@ import { useMeasure, useWidth } from '../../useSize.js'
 import { readingOf } from '../reading/reading.js'
 import { Comparison } from './Comparison.js'
 
-export function FixView({ fix: { property, text, step, before, after } }: { fix: Fix }) {
+export interface ShownFix extends Fix {
+  /** The words before its text. */
+  readonly lead: string
+}
+
+export function FixView({ fix: { lead, of, text, step, before, after } }: { fix: ShownFix }) {
   const root = useRef<HTMLElement>(null)
   const [width, measure] = [useWidth(root), useMeasure(root)]
   const [isOpen, setOpen] = useState(false)
@@ -15,14 +20,14 @@ export function FixView({ fix: { property, text, step, before, after } }: { fix:
   return (
     <section class="pn-trace" ref={root}>
       <p class="pn-aftermath">
-        {l10n.t('In the last counterexample of “{0}”:', property)} <Code text={text} />{' '}
+        {lead} <Code text={text} />{' '}
         <button type="button" class="pn-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {l10n.t('Compare the runs')}
         </button>
       </p>
       {isOpen && width && (
         <Comparison
-          titles={[l10n.t('Before the edit'), l10n.t('Now')]}
+          titles={[of ?? l10n.t('Before the edit'), l10n.t('Now')]}
           compared={after}
           {...{ reading, step, width, measure }}
         />

@@ -2,6 +2,7 @@
 
 import { estimateText, growthRemedyText, growthText } from '../estimate.js'
 import { toneIn } from '../exercise.js'
+import { fixLead, shownFixes } from '../fixes.js'
 import type { CheckReport, FunctionReport, LimitReport, PropertyReport } from '../report.js'
 import { scopeNotes } from '../scope.js'
 import { bytes, capital } from '../text/amounts.js'
@@ -51,18 +52,26 @@ export const verdicts = (report: CheckReport, textOf: (property: PropertyReport,
 export const traceNameOf = ({ kind, verdict }: PropertyReport): string =>
   verdict === 'violated' ? l10n.t('counterexample') : l10n.t(kind === 'run' ? 'trace' : 'witness')
 
-/** How far the search got, the main cause, and the next step. With `report`, a title names the properties. */
-export function whyUnknown(summary: UnknownSummary, report?: CheckReport): Block {
-  const { names, established, extent, cause, step, trial, link } = summary
-  const terms: Terms['terms'] = [
-    { label: l10n.t('So far'), labelAt: 'nowhere', text: established || extent },
-    established && { label: '', labelAt: 'nowhere', text: extent },
-    { label: l10n.t('Cause'), text: cause, link },
-    { label: l10n.t('Next'), text: step },
-    trial && { label: l10n.t('Tried'), text: trial },
-  ]
-  return section('unknown', [{ type: 'terms', terms }], report && headlineOf(reportAbout(report, names)).text)
-}
+/** With `report`, a title names the properties. */
+export const whyUnknown = (summary: UnknownSummary, report?: CheckReport): Block =>
+  section('unknown', [{ type: 'terms', terms: termsOf(summary) }], report && titleOf(summary, report))
+
+export const titleOf = ({ names }: UnknownSummary, report: CheckReport): string =>
+  headlineOf(reportAbout(report, names)).text
+
+/** The evidence, the main cause, and the next step. */
+export const termsOf = ({ evidence, cause, step, trial, link }: UnknownSummary): Terms['terms'] => [
+  ...evidence.map((text, index) => ({ label: index === 0 ? l10n.t('So far') : '', labelAt: 'nowhere' as const, text })),
+  { label: l10n.t('Cause'), text: cause, link },
+  { label: l10n.t('Next'), text: step },
+  trial && { label: l10n.t('Tried'), text: trial },
+]
+
+/** What has become of the old counterexamples of some properties. */
+export const fixLines = (report: CheckReport, names: readonly string[]): Line[] =>
+  shownFixes({ ...report, fixes: report.fixes?.filter(({ property }) => names.includes(property)) }).map((fix) =>
+    line(`${fixLead(fix, report)} ${fix.text}`),
+  )
 
 /** An unbounded value is named first, because raising a limit cannot fix it. */
 export function reachedLimits(report: CheckReport): Block {

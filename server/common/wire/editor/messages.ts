@@ -74,6 +74,8 @@ export const runCells: RequestOf<{ notebook: string; cells: string[]; lines?: Re
 }
 /** Stops the running cells. Answers within a second, and kills the kernel if necessary. */
 export const interruptKernel: RequestOf<{ notebook: string }, null> = { method: 'protocolNotebook/interrupt' }
+/** Ends the running checks with their reports. Their cell goes on, and so do the cells after it. */
+export const stopChecks: RequestOf<{ notebook: string }, null> = { method: 'protocolNotebook/stopChecks' }
 /** Ends the kernel. All cells are then stale, and the next run starts a new kernel. */
 export const restartKernel: RequestOf<{ notebook: string }, null> = { method: 'protocolNotebook/restart' }
 

@@ -5,6 +5,7 @@
 import type { Chart, ChartRequest, MachineOfRole, MachineRef, StatechartAt } from '../chart/chart.js'
 import type { GraphRequest, LaidGraph } from '../chart/graph.js'
 import type { Exploration, WalkAnswer, WalkRequest } from '../exploring/exploring.js'
+import type { EarlyOutput } from '../progress.js'
 import type { CheckReport } from '../report.js'
 import type { LiveAnswer, LiveRequest, LiveRequests } from '../simulation/playback.js'
 import type { SimulationProgress } from '../simulation/simulation.js'
@@ -96,14 +97,12 @@ export type ViewerMessage =
       readonly steps: number
       readonly origin?: unknown
     }
-  /** The reader wants to make the advised change. `protocol` and the check's `seconds` tell the reports of a cell apart. */
-  | {
-      readonly type: 'followAdvice'
-      readonly code: string
-      readonly protocol: string
-      readonly seconds: number
-      readonly origin?: unknown
-    }
+  /** The reader wants to make the advised change. */
+  | ({ readonly type: 'followAdvice'; readonly code: string; readonly origin?: unknown } & ReportId)
+  /** The reader no longer expects a violation of these properties. */
+  | ({ readonly type: 'dropExpect'; readonly names: readonly string[]; readonly origin?: unknown } & ReportId)
+  /** The reader has seen enough of a running check. */
+  | { readonly type: 'stopCheck' }
   /** A request about a live cluster. The answer is a `steered` with the same `id`. */
   | { readonly type: 'steerAsked'; readonly id: number; readonly asked: LiveRequest }
   /** The reader wants a cell that repeats the run of a live cluster. */
@@ -114,15 +113,25 @@ export type ViewerMessage =
   | { readonly type: 'keepWalk'; readonly exploration: Exploration; readonly how: WalkFormat }
   | RasterAnswer
 
+/** Tells the reports of a cell apart. */
+export interface ReportId {
+  readonly protocol: string
+  /** Those of its statistics. */
+  readonly seconds: number
+}
+
 /** Form in which a walk's trace is saved: a cell that replays it, or a file. */
 export type WalkFormat = 'regression' | 'export'
+
+/** The report has no `fixes`, which are large, and are in the output. */
+export type RunningCheck = Pick<EarlyOutput, 'status' | 'report'>
 
 /** Messages to the viewer. */
 export type ViewerCommand =
   /** Progress of the simulation that a cell runs. */
   | { readonly type: 'progress'; readonly cell: string; readonly progress: SimulationProgress }
   /** What the check that a cell runs knows about its open properties. */
-  | { readonly type: 'status'; readonly cell: string; readonly status: string }
+  | ({ readonly type: 'status'; readonly cell: string } & RunningCheck)
   /** Shows a moment of a trace. A viewer that does not show this trace ignores the message. */
   | { readonly type: 'showStep'; readonly moment: TraceMoment }
   /** Scrolls the notebook to the first result among the outputs of a cell. */

@@ -2,12 +2,9 @@
 import type { Established, MishapCounts } from '../established.js'
 import type { Growing } from '../estimate.js'
 import { eventsText } from '../hunt.js'
-import type { CheckProgress, CheckReport } from '../report.js'
+import type { CheckReport } from '../report.js'
 import { timeSpan } from './amounts.js'
 import { l10n } from './l10n.js'
-
-/** A running check only counts its open properties if it has more. */
-const maxNamed = 3
 
 /**
  * "No violation with at most 1 mishap in the first 16 s, or in 40,000 random runs. `epoch` rises without end."
@@ -53,19 +50,18 @@ function growthSentence({ of, site, unit, endless }: Growing): string {
   return endless ? l10n.t('`{0}` grows without end.', name) : l10n.t('`{0}` keeps growing.', name)
 }
 
-/** The sentence for one property. A complete search says more, and a hunt that was asked for has its own words. */
-export function establishedAbout({ established, growing, statistics }: CheckReport, name: string): string | undefined {
+/**
+ * The sentence for one property. A complete search says more, and a hunt that was asked for has its own words.
+ *
+ * @param isSampled does another sentence count the random runs?
+ */
+export function establishedAbout(
+  { established, growing, statistics }: CheckReport,
+  name: string,
+  isSampled = false,
+): string | undefined {
   if (!established?.properties.includes(name) || statistics.complete || statistics.hunt) return undefined
-  return establishedText(established, growing)
-}
-
-/** The sentence for a running check, below the properties that it is about: others may be violated already. */
-export function establishedLines({ established, growing }: CheckProgress): string[] {
-  const sentence = established && establishedText(established, growing)
-  if (!sentence) return []
-  const names = established.properties.map((name) => `“${name}”`)
-  const subject = names.length > maxNamed ? l10n.t('{0} open properties', names.length) : names.join(', ')
-  return [l10n.t('So far, for {0}:', subject), sentence]
+  return isSampled ? establishedText({ ...established, randomRuns: 0 }) : establishedText(established, growing)
 }
 
 /** For the details of a report: what was counted, the horizon, and what was fixed. */

@@ -1,12 +1,15 @@
 /** An attempt is one search, as plain data. Rules propose attempts, and only the loop runs them. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { Pool } from '../../../common/threads/pool.js'
+import type { Hint } from '../../../common/wire/hints.js'
 import type { CheckReport, SearchKind } from '../../../common/wire/report.js'
 import { type Hurriable, hurriedBy, type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
 import type { Search, SearchOptions } from '../../search/index.js'
 import type { Audit } from '../audit.js'
+import type { EarlierBugs } from './earlierBugs.js'
 import type { Evidence } from './evidence.js'
 import type { Orders } from './orders.js'
+import type { Surveying } from './scheduler/surveying.js'
 import type { Thresholds } from './scheduler/thresholds.js'
 
 export interface Attempt {
@@ -22,6 +25,8 @@ export interface Attempt {
   readonly thresholds: Thresholds
   /** The same for the whole check. */
   readonly audits: readonly SearchingAudit[]
+  /** The same for the whole check. */
+  readonly earlier?: EarlierBugs | undefined
   /** Threads that can load the declared protocol. The same for the whole check, which ends them. */
   readonly pool?: Pool<never, unknown>
   /** Set if it belongs to a strategy. The attempts that follow it up share these turns. */
@@ -40,7 +45,16 @@ export interface Purposes {}
  * A place among the rules of a purpose, at which the verdicts of strategies join the report. Only the strategies of
  * these places take turns with an attempt of that purpose.
  */
-export type Place = 'reduced' | 'anyMessages' | 'withinSets' | 'fewMishaps' | 'randomRuns' | 'variants' | 'counters'
+export type Place =
+  | 'reduced'
+  | 'anyMessages'
+  | 'withinSets'
+  | 'fewMishaps'
+  | 'randomRuns'
+  | 'variants'
+  | 'counters'
+  | 'rungs'
+  | 'sample'
 
 /** What all attempts with one purpose have in common. */
 export interface Purpose {
@@ -127,6 +141,12 @@ export interface Scheduling {
   readonly isLeftToOthers: boolean
   /** May it end the search soon, because of an unexpected violation? Then nobody needs advice on its size. */
   readonly mayGiveUp: boolean
+  readonly surveying: Surveying
+  /** The work of the search and of all strategies, in the units of a search for bugs. */
+  readonly totalWork: number
+  hintsOn(name: string): readonly Hint[]
+  /** Set by a rule that has hints before the check ends. */
+  hintsOfRule?: (name: string) => readonly Hint[]
   /** Runs after each turn of a strategy, for a rule that cannot wait: one pause may last most of the time. */
   afterTurn?: (search: Search) => Proposals<void>
 }

@@ -3,10 +3,11 @@
  * would change the numbers and the work of the search. So a second search finds the counterexample again.
  */
 import { mapValues, omit } from 'es-toolkit'
+import type { Hint } from '../../../common/wire/hints.js'
 import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import type { CheckProgress, CheckReport, PropertyReport } from '../../../common/wire/report.js'
 import { now } from '../../confinement/index.js'
-import { awaitedNames } from '../../properties/index.js'
+import { awaitedNames, declaredNames } from '../../properties/index.js'
 import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
 import { type Attempt, only } from './attempt.js'
 import { noEvidence } from './evidence.js'
@@ -15,6 +16,7 @@ import { areRunsFinal, isAbsenceFinal } from './finality.js'
 import { isUnknownIn, mergeVerdicts } from './merge.js'
 import type { PathJudging } from './pathJudging.js'
 import type { Scheduler } from './scheduler/scheduler.js'
+import { isFound } from './scheduler/survey.js'
 
 /** A search is repeated once the check has done this many times its work, so that repeating adds little. */
 const repeatFactor = 3
@@ -45,6 +47,9 @@ export class EarlyVerdicts {
   #sightings = new Map<string, Sighting>()
   #main: MainSearch | undefined
   #hasWorked = false
+  /** The properties that a main search has decided, if only for the time being. */
+  readonly #decided = new Set<string>()
+  #scheduler: Scheduler | undefined
 
   /** @param repeat runs an attempt apart from all others */
   constructor(
@@ -63,6 +68,30 @@ export class EarlyVerdicts {
     }
   }
 
+  /** The properties that no search has decided, with what is known about each. */
+  get open(): Map<string, Hint[]> {
+    const { protocol, options } = this.first
+    const search = this.#main?.runner.search
+    const isSample = options.order !== undefined && !options.order.endsWith('-first')
+    const isOpen = (name: string) =>
+      !this.#verdicts[name] &&
+      !this.#decided.has(name) &&
+      !this.#scheduler?.hasVerdictOn(name) &&
+      // The threads of a hunt do not say which goals they have reached.
+      (search ? !isFound(search, name) : !(isSample && traitsOf(protocol.properties[name].kind).isGoal))
+    const hintsOn = (name: string): Hint[] => {
+      if (isSample) return [{ kind: 'walks' }]
+      const isOfPaths = traitsOf(protocol.properties[name].kind).decidedBy === 'path'
+      const judged: Hint[] = isOfPaths ? [{ kind: 'partlyJudged', states: this.#main?.paths.judgedStates ?? 0 }] : []
+      return [...judged, ...(this.#scheduler?.hintsOn(name) ?? [])]
+    }
+    return new Map(
+      declaredNames(protocol)
+        .filter(isOpen)
+        .map((name) => [name, hintsOn(name)]),
+    )
+  }
+
   get #isLong(): boolean {
     return this.#hasWorked && now() - this.#started >= 1000 * this.first.thresholds.earlySeconds
   }
@@ -72,7 +101,9 @@ export class EarlyVerdicts {
     // A search without the declared bound may find runs that do not count.
     const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
     this.#main = isDeclared ? main : undefined
+    this.#scheduler = main?.scheduler ?? this.#scheduler
     this.#sightings = new Map()
+    if (main) this.#decided.clear()
   }
 
   /** Collects what has become known. No search may be in the middle of a slice. */
@@ -95,6 +126,7 @@ export class EarlyVerdicts {
 
   /** Takes the report of the main search, which other searches may follow for a long time. */
   conclude({ properties }: CheckReport): void {
+    for (const [name, { verdict }] of Object.entries(properties)) if (verdict !== 'unknown') this.#decided.add(name)
     if (!this.#main) return
     const { attempt, runner } = this.#main
     const isFinal = ([, found]: [string, PropertyReport]) =>

@@ -252,6 +252,7 @@ export class AttemptLoop {
     try {
       return yield* this.#searchWith(open, attempt, {
         ...searchOptionsOf(attempt),
+        ...(open.isMain && attempt.options.order === 'hunt' && { firstRuns: attempt.earlier?.suspects }),
         progress: this.#progress.begin(attempt),
       })
     } finally {

@@ -1,10 +1,12 @@
 /** The searches of a check take turns, and each reports its own progress. A reader gets one line for all of them. */
 import { clearInterval, setInterval } from 'node:timers'
-import type { CheckProgress, SearchKind } from '../../../common/wire/report.js'
+import type { CheckProgress, CheckReport, SearchKind } from '../../../common/wire/report.js'
 import { now } from '../../confinement/index.js'
 import { optionNamesFor, progressOf, type Search, secondsOf } from '../../search/index.js'
 import { isLoosened } from '../../semantics/index.js'
 import type { Attempt, Purposes } from './attempt.js'
+import type { EarlyVerdicts } from './earlyVerdicts.js'
+import { runningReport } from './runningReport.js'
 
 /** The originals, because a check patches the timers. */
 const timers = { setInterval, clearInterval }
@@ -28,7 +30,7 @@ const strongestFirst: readonly SearchKind[] = [
 export class JointProgress {
   /** What the check knows apart from the counts. */
   answer: Pick<CheckProgress, 'established' | 'growing'> = {}
-  early: { readonly progress: Pick<CheckProgress, 'verdicts' | 'suspicions'> } | undefined
+  early: Pick<EarlyVerdicts, 'progress' | 'open'> | undefined
   /** The searches that are running or waiting for their turn, each with its latest report. */
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, which stay when all searches have ended. */
@@ -98,7 +100,7 @@ export class JointProgress {
     const searches = strongestFirst.filter((kind) => open.includes(kind))
     const isPlain = searches.every((kind) => kind === 'allStates')
     const endsBy = this.#first && this.#endsBy(this.#first, Boolean(this.#largest!.growing ?? growing))
-    return {
+    const joint = {
       ...(growing && { growing }),
       ...this.#largest!,
       // The largest search may be a trial of advice, which has another name.
@@ -108,6 +110,19 @@ export class JointProgress {
       ...(!isPlain && { searches }),
       ...(endsBy && { endsBy }),
     }
+    const report = this.#reportOf(joint)
+    return report ? { ...joint, report } : joint
+  }
+
+  /** A short check needs none, unless it has something to say about an old counterexample. */
+  #reportOf(progress: CheckProgress): CheckReport | undefined {
+    const [first, open] = [this.#first, this.early?.open]
+    if (!first || !open?.size) return undefined
+    const seconds = (now() - this.#startedAt) / 1000
+    const isLong = seconds >= first.thresholds.earlySeconds
+    if (!isLong && !first.earlier) return undefined
+    const report = runningReport(first, open, progress, seconds)
+    return isLong || report.fixes ? report : undefined
   }
 
   #endsBy(first: Attempt, isGrowing: boolean): CheckProgress['endsBy'] {

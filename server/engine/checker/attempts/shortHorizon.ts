@@ -35,12 +35,15 @@ export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short
   const horizon = tick * (Math.floor((short.isCompared ? age : 2 * age - 1) / tick) + 1)
   const advice = [
     `${capital(shortHorizonText(protocol, short))}.`,
-    `So every moment is a state of its own. Set \`horizon: ${horizon}\` in the timing.`,
+    'So every moment is a state of its own.',
+    short.isCompared
+      ? `Set \`horizon: ${horizon}\` in the timing.`
+      : 'A longer horizon helps only if the code drops such times before they are that old.',
     ...(short.states >= manyStates && tick > 1
       ? ['A `holds` then needs searches with finer ticks, which may be too large.', coarseClocksText(tick)]
       : []),
   ].join(' ')
-  const hints = [{ kind: 'horizon', horizon }] as const
+  const hints = [{ kind: 'horizon', horizon, ...(!short.isCompared && { isGuess: true as const }) }] as const
   const limits = report.limits.map((limit) =>
     ['states', 'seconds', 'memory', 'cancelled'].includes(limit.limit) ? { ...limit, advice, hints } : limit,
   )

@@ -40,3 +40,9 @@ export const unknownRises: Rises = {
 }
 
 export const doValuesRise = ({ values }: Rises): boolean => values === 'rising' || values === 'endless'
+
+/** A bound on the other values also bounds the copies. @param copies see {@link Rises.copies} */
+export function withoutCopies(growing: readonly Growing[], copies: readonly string[]): readonly Growing[] {
+  const others = growing.filter(({ of }) => !copies.includes(of))
+  return others.some(({ unit }) => unit === 'value') ? others : growing
+}

@@ -4,7 +4,8 @@
  * often, and further runs go on from near there. All of this is a guess, on which no verdict rests.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake, groupBy, runToEnd } from '../../../common/wire/collections.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
 import type { Growing } from '../../../common/wire/estimate.js'
 import { ActionKind, isDelivery, Model, type Step } from '../../semantics/index.js'
 import { Growth, type Rise } from '../growth/growth.js'
@@ -54,7 +55,7 @@ interface Peak {
 }
 
 /** In steps of machines. */
-const lengths = { fresh: 200, gust: 60, hasty: 150, most: 150_000 }
+const lengths = { fresh: 200, gust: 60, hasty: 150, listed: 2000, most: 150_000 }
 
 /** The first runs begin at the start, as do those that starve a type, and every nth later one until there are enough. */
 const freshRuns = { first: 4, types: 12, every: 4, enough: 20 }
@@ -104,13 +105,11 @@ export class Surveyor implements Onlooker {
   readonly #types = new Set<string>()
   #starvedTypes = 0
 
-  /** @param mayOwn `false` to leave all contexts that the runs meet in the tables of the model */
-  constructor(protocol: Protocol, mayOwn = true) {
+  constructor(protocol: Protocol) {
     this.model = new Model({ ...protocol, properties: {} })
     this.model.starts.sampling = { count: drawnStarts, random: this.#random }
     this.#runs = new Runs(this.model, this.#random)
     this.#runs.world.onlooker = this
-    this.#runs.world.nodes.mayOwn &&= mayOwn
   }
 
   /** See `workOf`. Measuring costs half as much as a step. */
@@ -175,6 +174,28 @@ export class Surveyor implements Onlooker {
     }
   }
 
+  /**
+   * A model in whose tables the first rises of each value, and some other runs, have left their contexts and timers.
+   * Those of the survey's own model have been changed in place.
+   */
+  tables(): Model {
+    const [model, random] = [new Model(this.model.protocol), new Random(1, 'survey')]
+    model.starts.sampling = { count: drawnStarts, random }
+    const runs = new Runs(model, random)
+    runs.world.nodes.mayOwn = false
+    const scripts = this.#risen.map(({ script, slope: { marks } }) => {
+      return { ...script, moves: script.moves.slice(0, Math.min(lengths.listed, marks[records.toRise])) }
+    })
+    unlessThrown(() => {
+      for (const script of scripts) runToEnd(runs.replay(script))
+      for (let count = 0; count < freshRuns.first; count++) {
+        runs.world.begin(runs.drawSetting())
+        runs.stormOf(lengths.gust).blow(lengths.gust)
+      }
+    }, ProtocolError)
+    return model
+  }
+
   begin(): void {
     this.#slopes = new Map()
     this.#message = undefined
@@ -224,7 +245,19 @@ export class Surveyor implements Onlooker {
     slope.marks.push(moves)
     // The entries of a list mostly record a counter, too.
     if (moves > 0 && slope.isCopy)
-      slope.isCopy = rise.site.path.includes(eachEntry) || carries(this.#message, rise.largest)
+      slope.isCopy = rise.site.path.includes(eachEntry) || carries(this.#message, rise.largest) || this.#isOfCopy(rise)
+  }
+
+  /** Does the role have the same value in another copy? */
+  #isOfCopy({ key, site, largest, isInMessage }: Rise): boolean {
+    const hasSame = ({ rise, isCopy, marks }: Slope) =>
+      isCopy &&
+      marks.at(-1)! > 0 &&
+      rise.key !== key &&
+      rise.unit === 'value' &&
+      rise.site.role === site.role &&
+      rise.largest === largest
+    return !isInMessage && [...this.#slopes.values()].some(hasSame)
   }
 
   /** Other counters rise along with the first, though perhaps not each time. */

@@ -84,6 +84,7 @@ export async function runNotebooks(
       progress: (progress, place) =>
         turns.printNow(index, () => {
           if ('verdicts' in progress && texts.includes(screen)) screen.earlyVerdicts(place, progress)
+          if ('report' in progress && progress.report) screen.reportSoFar(place, progress.report)
           screen.progress(progress)
         }),
       updated: (update) => toAll(terminals, (text) => text.updated(file, update)),

@@ -13,6 +13,7 @@ import type { Exports } from '../modules/packages.js'
 import type { KernelXState } from '../modules/projectXState.js'
 import type { Recorded } from '../modules/sources.js'
 import type { NotebookLayout } from '../placeNames.js'
+import type { LastBugs } from './counterexamples.js'
 import type { Report } from './display.js'
 import type { CompiledCell, Trial } from './kernelMessages.js'
 
@@ -43,8 +44,8 @@ export interface RunSettings {
   readonly folder: string
   /** Limit for the tables of a check, in bytes. */
   readonly memoryBytes: number
-  /** Adds to a report what has become of the call's earlier counterexamples. Not set where a cell is not shown. */
-  readonly withFixes?: ((call: number, protocol: Protocol, report: CheckReport) => Promise<CheckReport>) | undefined
+  /** Returns what a call has found before its code was edited. Not set where a cell is not shown. */
+  readonly lastBugs?: ((call: number) => LastBugs) | undefined
   /** Returns the variables of the cells that have run, the latest cell first. */
   readonly variables: () => readonly Exports[]
   /** Limits for the short checks that run while the user types. */
@@ -77,6 +78,8 @@ export class Call {
     readonly workers: Workers,
     /** Aborts when the cell is interrupted. */
     readonly signal: AbortSignal,
+    /** Aborts when the user has seen enough of a check. The cell then goes on. */
+    readonly enough: AbortSignal,
     /** Shows a report, and fails the cell if the report is not as expected. */
     readonly show: <T extends Report>(report: T) => T,
   ) {}
@@ -115,7 +118,7 @@ export class Call {
   searchOptions(options: Controls<CheckProgress> & { readonly memory?: number }): Required<typeof options> {
     const { trial, memoryBytes } = this.settings
     // During check-as-you-type, the work after the search may take no longer than the search itself.
-    const end = trial && AbortSignal.timeout(Math.ceil(2 * trial.milliseconds))
+    const end = trial ? AbortSignal.timeout(Math.ceil(2 * trial.milliseconds)) : this.enough
     return { memory: Math.min(options.memory ?? memoryBytes, memoryBytes), ...this.controls(options, end) }
   }
 

@@ -7,6 +7,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
 import { printable } from '../../../common/text/index.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
+import { asFixed } from '../../../common/wire/fixes.js'
 import { type ToolName, toolsWith } from '../../../common/wire/tools.js'
 import { identityOf } from '../../../tools/simulator/index.js'
 import type { Exports } from '../modules/packages.js'
@@ -25,6 +26,7 @@ export class CellRun {
   readonly #calls: Promise<unknown>[] = []
   readonly #shownReports = new Set<Report>()
   readonly #checked = new WeakSet<Protocol>()
+  #enough = new AbortController()
   #exports: Exports = {}
   #count = 0
   #unexpected = false
@@ -44,7 +46,7 @@ export class CellRun {
     // No helper threads: they evaluate only this notebook's cells, so they cannot reach a call in an imported notebook.
     const noThreads = { maxThreads: 1, start: () => [], end: ignore }
     const nobody = { threads: () => noThreads, cluster: async () => undefined }
-    return new CellRun(sink, { ...this.#settings, workers: () => nobody, withFixes: undefined }, this.#stop)
+    return new CellRun(sink, { ...this.#settings, workers: () => nobody, lastBugs: undefined }, this.#stop)
   }
 
   /** Calls a tool. The cell ends only after this call, even if it does not wait for the result. */
@@ -56,7 +58,16 @@ export class CellRun {
     const workers = this.#settings.workers(index, () => (identity ??= identityOf(subject, options)))
     const caller = toolsWith('expects').includes(name) ? new Error() : undefined
     const show: Call['show'] = (report) => this.#shown(report, caller)
-    const call = new Call(name, index, this.#sink, this.#settings, workers, this.#stop.signal, show)
+    const call = new Call(
+      name,
+      index,
+      this.#sink,
+      this.#settings,
+      workers,
+      this.#stop.signal,
+      this.#enough.signal,
+      show,
+    )
     const run = (tool: Tool) => tool.run(call, ...(args as never[]))
     const result = tools[name] ? run(tools[name]) : loadTool(name).then(run)
     const settled = result.then(
@@ -109,6 +120,12 @@ export class CellRun {
     this.#stop.abort()
   }
 
+  /** Ends the running checks with their reports. The cell goes on. */
+  stopChecks(): void {
+    this.#enough.abort()
+    this.#enough = new AbortController()
+  }
+
   /** Waits for the calls that the cell did not await, including any that start in the meantime. */
   async end(): Promise<Outcome> {
     do {
@@ -126,7 +143,7 @@ export class CellRun {
     const calledAt = isUnexpected && caller && cellErrorOf(caller).frames[0]?.position
     this.#shownReports.add(report)
     this.#sink.output({ ...outputOf(report), ...(calledAt && { calledAt }) })
-    this.#unexpected ||= isUnexpected
+    this.#unexpected ||= isUnexpected && !(report.type === 'check' && asFixed(report).asExpected)
     if (this.isInterrupted) throw new Interrupted()
     return printable(report)
   }

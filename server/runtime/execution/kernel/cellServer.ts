@@ -94,6 +94,9 @@ export class CellServer {
         this.#run?.interrupt()
         this.#walks.interrupt()
         break
+      case 'stopChecks':
+        this.#run?.stopChecks()
+        break
       case 'walk':
         void this.#walks
           .answer(message.asked)
@@ -234,7 +237,7 @@ export class CellServer {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
       trial,
-      withFixes: trial ? undefined : (call, ...given) => this.#counterexamples.withFixes(`${id} ${call}`, ...given),
+      lastBugs: trial ? undefined : (call) => this.#counterexamples.of(`${id} ${call}`),
       variables: () => [...this.#cells.values()].map(({ exports }) => exports).reverse(),
       workers,
     })

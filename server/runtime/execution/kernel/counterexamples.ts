@@ -1,29 +1,29 @@
-/** Remembers the last counterexamples of each call of `check`, to show what an edit has changed about them. */
+/** Remembers the last counterexamples of each call of `check`, by which the check after an edit measures the fix. */
+import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { CheckReport, Fix } from '../../../common/wire/report.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
-import { briefTimeoutMs, inTask, withTimeout } from '../../../engine/confinement/index.js'
-import { fixOf } from '../../../tools/explorer/index.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import type { EarlierBug } from '../../../engine/checker/index.js'
+
+/** By property. */
+export type LastBugs = Map<string, EarlierBug>
 
 export class Counterexamples {
-  /** By the place of a call, and by property. */
-  readonly #last = new Map<string, Map<string, Trace>>()
+  readonly #last = new Map<string, LastBugs>()
 
   /** @param place names the cell, and the call among its calls */
-  async withFixes(place: string, protocol: Protocol, report: CheckReport): Promise<CheckReport> {
-    const last = getOrMake(this.#last, place, () => new Map())
-    const fixes: Fix[] = []
-    for (const [name, { verdict, trace }] of Object.entries(report.properties)) {
-      if (trace?.purpose === 'violation') last.set(name, trace)
-      const before = last.get(name)
-      if (!before || verdict === 'violated') continue
-      // The edited code may fail in the old run, which the check need not have reached.
-      const compare = () => unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => fixOf(protocol, before)))
-      const fix = await inTask(compare)
-      if (fix) fixes.push(fix)
-    }
-    return fixes.length > 0 ? { ...report, fixes } : report
+  of(place: string): LastBugs {
+    return getOrMake(this.#last, place, () => new Map())
   }
+}
+
+/** Notes the counterexamples of a report. @returns the report, in which the properties that an edit has fixed are marked */
+export function remember(last: LastBugs, protocol: Protocol, report: CheckReport): CheckReport {
+  const properties = mapValues(report.properties, (property, name: string) => {
+    const { verdict, expected, trace } = property
+    if (trace?.purpose === 'violation') last.set(name, { protocol, trace })
+    const isFixed = verdict === 'holds' && expected === 'violated' && last.has(name)
+    return isFixed ? { ...property, isFixed } : property
+  })
+  return { ...report, properties }
 }

@@ -68,6 +68,8 @@ export type ToKernel =
   /** `isLast`: the kernel ends after this cell, which therefore waits for delayed calls. */
   | { readonly type: 'run'; readonly cell: CompiledCell; readonly trial?: Trial; readonly isLast?: boolean }
   | { readonly type: 'interrupt' }
+  /** Ends the running checks with their reports. Their cell goes on. */
+  | { readonly type: 'stopChecks' }
   /** Asks the kernel to stop all calls, to send their reports, and to exit. */
   | { readonly type: 'end' }
   | { readonly type: 'walk'; readonly request: number; readonly asked: WalkRequest }

@@ -22,6 +22,7 @@ import {
   threadPoolOf,
 } from '../../../tools/simulator/index.js'
 import type { Call, Tool } from './call.js'
+import { remember } from './counterexamples.js'
 import type { Trial } from './kernelMessages.js'
 
 export const loadCluster = kernelFeatures.cluster
@@ -32,8 +33,10 @@ export const tools: { [Name in ToolName]?: Tool } = {
     async run(call, protocol: Protocol, options: CheckOptions = {}) {
       call.admit(protocol)
       const { settings, workers } = call
+      const edited = settings.lastBugs?.(call.index)
       const found = await checkWith(
         {
+          edited,
           hunters: huntTogether.bind(undefined, workers.threads('hunt')),
           pool: workers.threads(),
           cluster: async () => (await workers.cluster())?.forCheck(),
@@ -42,7 +45,7 @@ export const tools: { [Name in ToolName]?: Tool } = {
         { ...(settings.trial ? tried(options, settings.trial) : options), ...call.searchOptions(options) },
       )
       const report = call.withMemoryAdvice(found, options.memory)
-      return call.show((await settings.withFixes?.(call.index, protocol, report)) ?? report)
+      return call.show(edited ? remember(edited, protocol, report) : report)
     },
     serve: async (protocol, options: CheckOptions) =>
       options.cluster && loadCluster ? (await loadCluster()).serve(protocol, options) : serveHunter(protocol, options),
@@ -109,7 +112,10 @@ const embeddingOf = ({ workers }: Call): EmbeddingOptions => ({
 })
 
 /** Options for check-as-you-type: a short time, one thread, no cluster, no checkpoint and no second search. */
-function tried({ checkpoint: _, reductions, ...options }: CheckOptions, { milliseconds }: Trial): CheckOptions {
+function tried(
+  { checkpoint: _, fixes: __, reductions, ...options }: CheckOptions,
+  { milliseconds }: Trial,
+): CheckOptions {
   const seconds = Math.min(options.seconds ?? Number.POSITIVE_INFINITY, milliseconds / 1000)
   return { ...options, seconds, threads: 1, cluster: false, ...(typeof reductions === 'object' && { reductions }) }
 }

@@ -1,10 +1,15 @@
 /** Lets the semantics take the moves of a random run, in the states of a search, which judges them. */
+import { ProtocolError } from '../../../../protocols/model/index.js'
 import { firstResult } from '../../../common/wire/collections.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
+import { runsLike } from '../../../engine/following/alongTrace.js'
 import type { Script } from '../../../engine/search/runs/runs.js'
 import type { Move } from '../../../engine/search/runs/world/moves.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, type Choice, slot } from '../../../engine/semantics/index.js'
 import type { Moment, Moments, Wanted } from '../mishaps/moments.js'
+import type { StuckRuns } from '../mishaps/stuckRuns.js'
 
 /** How far the semantics has followed a script. */
 export interface Followed {
@@ -127,6 +132,20 @@ export class Follower {
     }
     return moment
   }
+}
+
+/** Takes the steps of a trace. Yields often. @returns `undefined` if the model has no such run */
+export function* followTrace(stuck: StuckRuns, trace: Trace): Generator<void, Moment | undefined> {
+  const { moments } = stuck
+  const [run] = unlessThrown(() => runsLike(moments.model, [trace], trace.tick), ProtocolError) ?? []
+  let moment = run && moments.first(run.start)
+  for (const action of moment ? run.actions : []) {
+    const next: Moment | undefined = stuck.follow(moment!, action)
+    if (!next) break
+    moment = next
+    yield* moments.breakOff()
+  }
+  return moment
 }
 
 /** Options may come in another order, if the search ignores that of a Set. */

@@ -6,6 +6,7 @@ import { type Finding, propertiesOf, propertyOf, type StatePredicate } from '../
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import type { Schedule } from '../../../engine/search/parts.js'
+import type { SearchOptions } from '../../../engine/search/plan.js'
 import { Random } from '../../../engine/search/random.js'
 import { doubleRunSteps, maxValuesPerStep, newStepWork, workPerSlice } from '../../../engine/search/schedules/slices.js'
 import { maxStepsWithoutNew, walkLength } from '../../../engine/search/schedules/walks.js'
@@ -42,6 +43,9 @@ export class Hunt implements Schedule {
   readonly queue = 0
   /** `undefined` with a reduction, because good weather needs the states as they are. */
   readonly stuck: StuckRuns | undefined
+  /** The same seed gives the same hunt. */
+  readonly seed: number
+  readonly takesTurns: boolean
   readonly #runs: RandomRuns | undefined
   readonly #discoveries: Discoveries
   readonly #hunters: readonly Hunter[]
@@ -74,14 +78,13 @@ export class Hunt implements Schedule {
   #statesBefore = 0
   #passedBefore = 0
 
-  /** @param seed the same seed gives the same hunt */
   constructor(
     readonly search: Search,
     readonly expander: DirectExpander,
-    readonly seed: number,
-    milestones: CheckOptions['milestones'],
-    readonly takesTurns = false,
+    { seed = 1, milestones, takesTurns, firstRuns = [] }: SearchOptions,
   ) {
+    this.seed = seed
+    this.takesTurns = takesTurns === true
     const { model, limits } = search
     model.localStates.runs.twice = doubleRunSteps
     this.#discoveries = new Discoveries(model)
@@ -109,7 +112,7 @@ export class Hunt implements Schedule {
       this.#discoveries.meet(this.search.successors.configuration, undefined)
     }
     const stuck = search.reducers.length === 0 ? new StuckRuns(new Moments(hunt)) : undefined
-    const runs = stuck ? [(this.#runs = new RandomRuns(hunt, stuck, seed, milestones))] : []
+    const runs = stuck ? [(this.#runs = new RandomRuns(hunt, stuck, seed, milestones, firstRuns))] : []
     const needsOnlyRuns =
       takesTurns && stuck?.hasGoals && propertiesOf(model.protocol).every(([, { decidedBy }]) => decidedBy === 'path')
     // A reduction would rename or shift the states between the steps of a plan.
@@ -143,7 +146,12 @@ export class Hunt implements Schedule {
   }
 
   get scope(): Schedule['scope'] {
-    return { randomRuns: this.#covered.runs, inRandomRuns: this.#covered.inRuns! }
+    const { runs, inRuns } = this.#covered
+    return {
+      randomRuns: runs,
+      inRandomRuns: inRuns!,
+      ...(this.takesTurns && this.#runs && { sample: this.#runs.sample }),
+    }
   }
 
   unknownText(isGoal: boolean): string {

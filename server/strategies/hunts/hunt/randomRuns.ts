@@ -1,13 +1,17 @@
 /** The member of a hunt that takes runs which store nothing, and lets the search take those that seem to decide something. */
+import type { Protocol } from '../../../../protocols/model/index.js'
 import { countIn } from '../../../common/wire/collections.js'
+import type { Established } from '../../../common/wire/established.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
 import { assertPrepared } from '../../../engine/search/incidents.js'
+import type { Luck } from '../../../engine/search/luck.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import { Random } from '../../../engine/search/random.js'
-import { type Proposal, Runs, stepWork } from '../../../engine/search/runs/runs.js'
+import { type Proposal, type RunOptions, Runs, stepWork } from '../../../engine/search/runs/runs.js'
 import { Model } from '../../../engine/semantics/index.js'
-import { withoutDelays } from '../mishaps/moments.js'
+import { type Moment, withoutDelays } from '../mishaps/moments.js'
 import type { StuckRuns } from '../mishaps/stuckRuns.js'
-import { Follower } from './confirm.js'
+import { Follower, followTrace } from './confirm.js'
 import { type HuntContext, look, type Member } from './member.js'
 
 /**
@@ -19,17 +23,32 @@ const samples = { after: 20_000, stepsPerStep: 400, maxMoves: 200 }
 /** A stuck run that is not confirmed is tried again with so many moves of its calm, and then with twice as many. */
 const firstOfCalm = 100
 
+/** The same seed gives the same runs. @param sampling how a model draws its initial states, if they are too many to list */
+export function runsWith(
+  protocol: Protocol,
+  seed: number,
+  { depth, inFlight, milestones }: RunOptions,
+  sampling?: Model['starts']['sampling'],
+): Runs {
+  const model = new Model(protocol)
+  model.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }
+  return new Runs(model, new Random(seed, 'runs'), { depth, inFlight, milestones })
+}
+
 export class RandomRuns implements Member {
   readonly name = 'random runs'
   readonly weight: number
   /** Is it shrinking or confirming a run? */
-  isConcluding = false
+  isConcluding: boolean
   readonly #runs: Runs
+  /** See `SearchOptions.firstRuns`. */
+  readonly #first: (Trace | Proposal)[]
   readonly #follower: Follower
   /** By property: how many runs have claimed to decide it. */
   readonly #claims = new Map<string | undefined, number>()
   #run: Generator<void, void> | undefined
   #isOver = false
+  #ended = 0
   #charged = 0
   #sampled = 0
 
@@ -38,14 +57,14 @@ export class RandomRuns implements Member {
     readonly stuck: StuckRuns,
     seed: number,
     milestones: CheckOptions['milestones'],
+    firstRuns: readonly (Trace | Proposal)[],
   ) {
     const { model, limits } = hunt.expander.search
     // Inside a bound, steps recur, and the members that remember them are as fast.
     this.weight = model.protocol.within ? 8 : 24
-    const own = new Model(model.protocol)
-    const { sampling } = model.starts
-    own.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }
-    this.#runs = new Runs(own, new Random(seed, 'runs'), { depth: limits.depth, inFlight: limits.inFlight, milestones })
+    this.#runs = runsWith(model.protocol, seed, { ...limits, milestones }, model.starts.sampling)
+    this.#first = [...firstRuns]
+    this.isConcluding = firstRuns.length > 0
     this.#follower = new Follower(stuck.moments)
   }
 
@@ -54,12 +73,18 @@ export class RandomRuns implements Member {
     return this.#runs.world.events
   }
 
+  /** A claim that has been confirmed decides its property, and is then of no interest. */
+  get sample(): NonNullable<Established['sample']> {
+    const claims = [...this.#claims].filter(([name]) => name !== undefined)
+    return { runs: this.#ended, unconfirmed: Object.fromEntries(claims) }
+  }
+
   get bytes(): number {
     return this.#runs.model.bytes
   }
 
   begin(): number {
-    this.#run = this.#take()
+    this.#run = this.#first.length > 0 ? this.#takeFirst() : this.#take()
     return 0
   }
 
@@ -80,18 +105,23 @@ export class RandomRuns implements Member {
     runs.watch.ignored = [...findings.map(({ property }) => property), ...violatedOnPaths]
     const found = yield* runs.next()
     assertPrepared(runs.model)
+    this.#ended++
     if (found.claim === 'nothing') return yield* this.#sampleIfDue(found)
     // A claim that the search has not confirmed is likely to come again and again.
     const isDue = found.claim === 'milestone' || Number.isInteger(Math.log2(countIn(this.#claims, found.property)) / 2)
     if (!isDue) return
     this.isConcluding = true
-    const shrunk = yield* runs.shrink(found)
-    yield* this.#confirm(shrunk)
-    if (shrunk.calm) yield* this.#confirmLater(shrunk, shrunk.calm)
+    yield* this.#confirmWhole(yield* runs.shrink(found))
     this.isConcluding = false
     // A property may compare parts of contexts by identity, which only interned values get right.
     if (found.claim === 'decides' && !findings.some(({ property }) => property === found.property))
       runs.world.nodes.mayOwn = false
+  }
+
+  *#takeFirst(): Generator<void, void> {
+    const run = this.#first.shift()!
+    yield* 'claim' in run ? this.#confirmWhole(run) : this.#judge(yield* followTrace(this.stuck, run), true)
+    this.isConcluding = this.#first.length > 0
   }
 
   *#sampleIfDue(run: Proposal): Generator<void, void> {
@@ -104,7 +134,9 @@ export class RandomRuns implements Member {
   }
 
   /** Where chance decides, good weather may only be sure to fail once the trouble has spread. */
-  *#confirmLater(proposal: Proposal, calm: Proposal['moves']): Generator<void, void> {
+  *#confirmWhole(proposal: Proposal): Generator<void, void> {
+    const { calm = [] } = proposal
+    yield* this.#confirm(proposal)
     const { violations, inDoubt } = this.stuck
     const isSettled = () => violations.has(proposal.property!) || inDoubt.has(proposal.property!)
     for (let count = firstOfCalm; count < 2 * calm.length && !isSettled(); count *= 2)
@@ -112,12 +144,16 @@ export class RandomRuns implements Member {
   }
 
   *#confirm(proposal: Proposal): Generator<void, void> {
-    const { stuck } = this
     const { moment } = yield* this.#follower.follow(proposal)
-    if (!moment || this.hunt.expander.search.stopped) return
-    stuck.moments.load(moment)
-    stuck.judgeDeadlock(moment)
-    if (proposal.claim === 'stuck' || proposal.claim === 'nothing')
-      yield* stuck.seekAfter(withoutDelays(moment), proposal.setting.luck)
+    yield* this.#judge(moment, proposal.claim === 'stuck' || proposal.claim === 'nothing', proposal.setting.luck)
+  }
+
+  /** The search has judged the states on the way. This judges the end of a run. */
+  *#judge(end: Moment | undefined, mayBeStuck: boolean, luck?: Luck): Generator<void, void> {
+    const { stuck } = this
+    if (!end || this.hunt.expander.search.stopped) return
+    stuck.moments.load(end)
+    stuck.judgeDeadlock(end)
+    if (mayBeStuck) yield* stuck.seekAfter(withoutDelays(end), luck)
   }
 }

@@ -28,8 +28,10 @@ const newborn: Age = [0, 0]
  * last disturbance, or from its start if the ladder has a `duration`.
  */
 export class Ladder {
-  /** The most milliseconds that a timer has had left at a quiet moment. */
+  /** The most milliseconds that a timer or a deadline has had left at a quiet moment. */
   longestTimer = 0
+  /** The same for the deadlines alone, which nodes compare with their clocks. */
+  longestDeadline = 0
   readonly moments: Moments
   readonly #keys = new Lists()
   /** By the number of a moment, from 1: its first run, and the least age with which it was met, in waits and in time. */
@@ -160,7 +162,8 @@ export class Ladder {
   *#expandQuiet(moment: Moment, id: number): Generator<void, void> {
     const { moments } = this
     this.stuck.judgeDeadlock(moment)
-    this.longestTimer = Math.max(this.longestTimer, moments.agenda.longest(moment.dues))
+    this.longestDeadline = Math.max(this.longestDeadline, this.#deadlineIn(moment))
+    this.longestTimer = Math.max(this.longestTimer, moments.agenda.longest(moment.dues), this.longestDeadline)
     for (const { take } of disturbancesOf('free', moments, moment, undefined))
       for (const next of take()) this.#visit(next, this.#ageAfterDisturbing(id))
     const [[waits, milliseconds], later] = [this.#ageOf(id), wait(moments, moment)]
@@ -171,6 +174,15 @@ export class Ladder {
     else if (later) this.#visit(later, [waits + 1, milliseconds + later.now - moment.now])
     // A calm begins by ending the delays. That is a free event, so a later moment gets that calm.
     if (moment.cut === 0 && !moment.queue.some(isHeld)) yield* this.stuck.seekAfter(moment)
+  }
+
+  /** A node may keep the end of a lease, or its start. The declared `horizon` is the greatest age that it compares. */
+  #deadlineIn({ trail }: Moment): number {
+    const { model, search } = this.moments
+    if (!model.times) return 0
+    const state = pairOf(search, trail.state)
+    const ahead = Math.max(...model.times.parts.ofState(state)) - model.times.now(state)
+    return Math.max(ahead, model.clock!.timing.horizon ?? 0)
   }
 
   #ageOf(id: number): Age {

@@ -170,15 +170,15 @@ export class MishapSearch implements Schedule {
 
   #complete(ladder: Ladder, count: number, horizon: Horizon | undefined): void {
     const { stuck } = this
-    const { counted, duration, longestTimer } = ladder
+    const { counted, duration, longestTimer, longestDeadline } = ladder
     if (duration > 0 && horizon && horizon.milliseconds >= duration) {
-      const missesTimer = longestTimer > duration && horizon.timers.length > 0
+      const missesTimer = (longestTimer > duration && horizon.timers.length > 0) || longestDeadline > duration
       const mayGrow = count > 0 && duration < timesLongestTimer.most * longestTimer
       if (missesTimer || mayGrow) this.#beginTimed(counted, 2 * Math.max(duration, longestTimer))
     }
     if (counted === 'mishaps') this.#hasGoodWeather = true
     const isClean = !this.#hasViolation && stuck.violations.size + stuck.inDoubt.size === 0
-    const isTooShort = horizon && horizon.milliseconds < (duration > 0 ? 1 : Math.max(1, longestTimer))
+    const isTooShort = horizon && horizon.milliseconds < Math.max(1, duration > 0 ? longestDeadline : longestTimer)
     // A ladder that has not completed one mishap would not get there with longer runs.
     if (isTooShort && count > 0 && longestTimer > 0 && !this.#timed[counted])
       this.#beginTimed(counted, timesLongestTimer.first * longestTimer)

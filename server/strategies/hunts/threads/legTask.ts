@@ -44,7 +44,7 @@ export function taskOf({ declared, options, thresholds }: Attempt, plan: LegPlan
   const isDeclared =
     fields.every((field) => field === 'properties' || plain[field] === declared[field]) &&
     checked.every((name) => plain.properties[name] === declared.properties[name])
-  if (!isDeclared || baselineOf(declared.properties)) return undefined
+  if (!isDeclared || plan.firstRuns || baselineOf(declared.properties)) return undefined
   const inherited = [...inheritedOptions, 'memory' as const].filter((name) => name !== 'signal')
   return {
     names: plan.names,

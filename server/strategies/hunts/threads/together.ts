@@ -177,8 +177,8 @@ function joinedRoles([first, ...others]: readonly (readonly ExercisedRole[])[]):
 
 /** Hunts for another thread, or runs legs for its check. If that cancels the task, the report keeps what was found. */
 export function serveHunter(protocol: Protocol, options: CheckOptions): Handler<HuntTask | LegTask, object> {
-  // The first thread reports the progress.
-  const { progress: _, ...own } = options
+  // The first thread reports the progress, and samples the faulty version.
+  const { progress: _, fixes: __, ...own } = options
   return async (task, controls) =>
     'names' in task
       ? (await import('./serveLegs.js')).serveLegs(protocol)(task, controls)

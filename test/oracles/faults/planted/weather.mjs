@@ -101,7 +101,7 @@ export const weather = {
   },
   stuckRunHasNoCalm: {
     file: 'server/strategies/hunts/hunt/randomRuns.ts',
-    replace: 'yield* stuck.seekAfter(withoutDelays(moment), proposal.setting.luck)',
+    replace: 'yield* stuck.seekAfter(withoutDelays(end), luck)',
     by: 'void 0',
     trap,
     test: 'runs find a loop in which messages pile up before a partition',

@@ -40,6 +40,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   retries: [0, 2],
   regressionCells: [0, 4],
   randomRuns: [seedOfConnections, 4],
+  fixes: [0, 1],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -65,6 +66,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   retries: ['runs', { 0: 12, [seedOfConnections]: 4, [seedOfHandlers]: 3 }],
   regressionCells: ['runs', { 0: 20, [seedOfConnections]: 6, [seedOfHandlers]: 4 }],
   randomRuns: ['runs', { 0: 30, [seedOfConnections]: 8, [seedOfSyncs]: 6, [seedOfWrites]: 4, [seedOfHandlers]: 4 }],
+  fixes: ['searches', { 0: 8, [seedOfHandlers]: 2 }],
 }
 
 export function testSamples(): void {

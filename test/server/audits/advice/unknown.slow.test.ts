@@ -134,32 +134,32 @@ const cases: Record<string, Case> = {
   },
   'an interruption': {
     report: () => checked(vast, { ...safety, signal: AbortSignal.abort() }),
-    says: [/\nRun the check again, and let it finish\.$/],
+    says: [/\nLet the check run longer\.$/],
   },
   'a growing value': {
     report: () => checked(endless, { only: ['natural', 'stays'], states: 300 }),
     says: [
       /infinite: `total` of `counter`.*\nCheck it `.with\({ within: \({ counter }\) => counter.every\(.* <= 100\) }\)`/,
-      /infinite: `total` of `counter`.*\nNo smaller model is known.*Stop the growth with a guard/,
+      /infinite: `total` of `counter`.*\nNo smaller model is known.*To accept this in CI/,
     ],
     next: () => checked(bounded, safety),
   },
   'a growing network': {
     report: () => checked(beats, { states: 300 }),
-    says: [/infinite: timer `10` piles up messages\.\nNo smaller model is known.*Stop the growth/],
+    says: [/infinite: timer `10` piles up messages\.\nNo smaller model is known.*To accept this in CI/],
   },
   'a bound, beside a violation': {
     // With its strategies, the check would show that `stays` holds without the bound.
     report: () => checked(bounded, { reductions: 'none' }),
     says: [
       /^Not reached in 5 states inside the bound\.\n.*`total ≤ 4`\.\nWiden that bound\.$/,
-      /\nThe bound `total ≤ 4` cuts runs short.*\nReplace that bound with a guard/,
+      /\nThe bound `total ≤ 4` cuts runs short.*\nCheck this property without that bound/,
     ],
   },
   'a bound on messages': {
     // A limit on messages keeps message sets from deciding it.
     report: () => checked(beats.with({ within: ({ messages }) => messages.length <= 2 }), { inFlight: 100 }),
-    says: [/\nReplace that bound with a guard/],
+    says: [/\nCheck this property without that bound/],
   },
   'the budget of a timer': {
     report: () => checked(beats.with({ timers: { 10: { max: 2 } } }), {}),

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assign, setup } from 'xstate'
-import { interimText } from '../../../../extension/notebook/progressText.js'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { briefReportText } from '../../../../server/common/text/briefReport.js'
 import { reportText } from '../../../../server/common/text/report.js'
@@ -188,23 +187,22 @@ test('`folded` marks the report for the renderer', async () => {
   assert.equal((await check(epochs(1, 2))).repeated, undefined)
 })
 
-test('a cell, a terminal and a log show the sentence, and a terminal erases all its lines', () => {
-  const sentence = 'No violation with at most 1 mishap, or in 20 random runs.'
-  assert.equal(interimText(progress), `So far, for “natural”:\n  ${sentence}`)
+test('a terminal prints the report so far once, then short lines, and erases all lines of progress', async () => {
+  const stopped = await check(epochs(1, 2), { signal: AbortSignal.abort() })
+  const after = (seconds: number) => ({ ...stopped, statistics: { ...stopped.statistics, seconds } })
   const [screen, log] = [true, false].map((isTTY) => {
     const written: string[] = []
     const output = { isTTY, columns: 60, write: (text: string) => written.push(text) }
     const terminal = new Terminal(output, output, false)
-    terminal.progress(progress)
+    for (const seconds of [3, 9, 20]) terminal.reportSoFar('a.md:1', after(seconds))
+    terminal.progress({ ...progress, endsBy: {} })
     terminal.running('a.md:1', 10)
-    terminal.running('a.md:1', 12)
     terminal.line('done')
     return written
   })
-  assert.ok(log[0].endsWith(`${sentence}\n`))
-  assert.ok(screen[0].replace(/\s+/g, ' ').endsWith(sentence))
-  assert.match(screen[1], /running for 12 s\n.*at most 1\s+mishap/s)
-  assert.deepEqual([screen[0].split('\n').length, screen[2].split('\x1b[A').length], [3, 3])
+  assert.match(log[0], /^a\.md:1: the check is still running\. So far:\n\? .* unknown/)
+  assert.match(log[1], /^a\.md:1: running for 10 s; .*, 20 random runs\n$/)
+  assert.deepEqual([log.length, screen[1].split('\n').length, screen[2].split('\x1b[A').length], [3, 3, 3])
 })
 
 test('a suspicion is shown with its run', async () => {

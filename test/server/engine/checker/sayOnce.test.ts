@@ -64,7 +64,7 @@ test('a report leaves it to the caller to say that it has interrupted the check'
   assert.doesNotMatch(briefReportText(report, plainLayout), /stopped|cancelled|interrupted/)
   const { growing } = await check(counter, { only: ['natural'], depth: 5 })
   const text = briefReportText({ ...report, growing }, plainLayout)
-  assert.deepEqual([text.includes('Stop the growth'), text.includes(report.limits[0]!.advice)], [true, false])
+  assert.deepEqual([text.includes('To accept this in CI'), text.includes(report.limits[0]!.advice)], [true, false])
 })
 
 test('progress names all searches that take turns, with the numbers of the largest', () => {

@@ -7,7 +7,6 @@ import { rowsOf } from '../../../../server/common/text/traceRows.js'
 import { messagesOf } from '../../../../server/common/wire/trace/actions.js'
 import { payloadLabels } from '../../../../server/common/wire/trace/notes/payloads.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { fixOf } from '../../../../server/tools/explorer/index.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 import { seedOr } from '../../../seeded.js'
 
@@ -86,14 +85,6 @@ for (const [how, [ask, condition]] of Object.entries(refusing))
     const refused = messagesOf(trace).get(Object(trace.steps[trace.reasonSteps!.at(-1)! - 1].action).message)!
     for (const label of payloadLabels(trace, refused)) assert.match(label, /epoch 1/)
   })
-
-test('after an edit, the old counterexample says where the runs part', async () => {
-  const before = await traceOf(staleAsker({ guard: isCurrent, actions: grant }))
-  const fix = fixOf(staleAsker({ actions: grant }), before)!
-  assert.equal(fix.text, `voter1 now sends \`grant\` to asker1 in step ${fix.step}.`)
-  assert.ok(before.steps[fix.step - 1].refusal)
-  assert.equal(fixOf(staleAsker({ guard: isCurrent, actions: grant }), before), undefined)
-})
 
 /** A lease runs out after an input, while heartbeats go on. */
 const leasing = (beatMs: number, leaseMs: number): Protocol =>

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { adviceInsertions } from '../../../../server/runtime/language/adviceInsertions.js'
+import { expectRemovals } from '../../../../server/runtime/language/expectRemovals.js'
 
 function advised(text: string, report = 0, reports = 1, code = '.with({ within })'): string | undefined {
   const insertions = adviceInsertions({ text, code, report, reports })
@@ -27,4 +28,26 @@ test('nothing is inserted if the call is not certain', () => {
   assert.equal(advised('await Promise.all([check(a), check(b)])', 0, 2), undefined)
   assert.equal(advised('await check(...given)'), undefined)
   assert.equal(advised('await check(a)', -1), undefined)
+})
+
+test('while a cell runs, the call is certain only if nothing else has been awaited', () => {
+  const insertions = (text: string) => adviceInsertions({ text, code: '.with({ within })', report: 1 })
+  assert.equal(insertions('await check(a)\nawait check(b)\nawait checkMore()')?.length, 1)
+  assert.equal(insertions('await checkMore()\nawait check(a)\nawait check(b)'), null)
+})
+
+test('an expectation is removed with all that it leaves empty', () => {
+  const removed = (options: string, ...names: string[]) => {
+    const text = `await check(raft, ${options})`
+    return expectRemovals({ text, names, report: 0, reports: 1 })
+      ?.reduceRight((all, { offset, length }) => all.slice(0, offset) + all.slice(offset + length), text)
+      .slice('await check('.length, -1)
+  }
+  assert.equal(removed("{ expect: { 'a b': 'violated' } }", 'a b'), 'raft')
+  assert.equal(removed("{ expect: { a: 'violated' }, threads: 1 }", 'a'), 'raft, { threads: 1 }')
+  assert.equal(
+    removed("{ expect: { a: 'violated', b: 'unknown', c: 'violated' } }", 'a', 'c'),
+    "raft, { expect: { b: 'unknown' } }",
+  )
+  assert.equal(removed('{ ...common }', 'a'), undefined)
 })

@@ -165,7 +165,7 @@ test('a property that reads dead letters gets no verdict without them, and the a
   const [{ cause, step }] = unknownSummaries(report)
   assert.match(cause, /server1, which has crashed and never restarts/)
   // With `losesMessages` they only may be lost, and so still pile up.
-  assert.match(step, /Stop the growth with a guard/)
+  assert.match(step, /To accept this in CI/)
 })
 
 test('a message to a node that may still join is no dead letter', async () => {

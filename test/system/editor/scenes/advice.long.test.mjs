@@ -17,7 +17,7 @@ const terms = protocol({
   inputs: { server: [{ event: { type: 'elect' }, max: 'unbounded' }] },
   properties: ({ always }) => ({ natural: always(({ server }) => server[0].context.term >= 0) }),
 })`
-const checks = 'await check(terms, { depth: 2, only: [] })\nawait check(terms, { states: 2000 })'
+const checks = 'await check(terms, { depth: 2, only: [] })\nawait check(terms, { states: 2000, only: ["natural"] })'
 
 scene('the advised bound is inserted', async (code, page) => {
   await code.open(
@@ -31,7 +31,7 @@ scene('the advised bound is inserted', async (code, page) => {
     await code.setTheme(theme)
     await screenshot(page, `advice/unknown-${theme}`)
   }
-  await outputs.getByRole('button', { name: 'Insert and check again' }).click()
+  await outputs.getByRole('button', { name: 'Use this bound' }).click()
   await outputs.getByText(/only for term ≤ \d+/).waitFor()
   await screenshot(page, 'advice/holds')
   const text = await code.evaluate(({ window }) => window.activeNotebookEditor.notebook.cellAt(1).document.getText())

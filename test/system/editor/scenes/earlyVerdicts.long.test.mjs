@@ -55,7 +55,7 @@ scene('verdicts of a running check', async (code, page) => {
   await trace.locator('.pn-reason').waitFor()
   assert.equal(await outputs.locator('.pn-headline.pn-good').count(), 0)
   await trace.evaluate((element) => element.setAttribute('data-seen', ''))
-  const status = () => outputs.locator('.pn-running').textContent()
+  const status = () => outputs.locator('.pn-running').first().textContent()
   const before = await status()
   await until('the status changes', async () => (await status()) !== before)
   assert.equal(await outputs.locator('.pn-trace[data-seen]').count(), 1, 'the trace is not drawn again')

@@ -3,11 +3,16 @@ import { type Growing, growthClause } from '../../estimate.js'
 import { listed } from '../amounts.js'
 import { l10n } from '../l10n.js'
 import { causeAt, type Diagnosis, type Rule, type Situation } from './situation.js'
-import { triedStep } from './tried.js'
+import { nextStep, triedStep } from './tried.js'
 
-export const shortHorizon: Rule = ({ hint }) => {
-  const found = hint('horizon')
+export const shortHorizon: Rule = (situation) => {
+  const found = situation.hint('horizon')
   if (!found) return undefined
+  if (found.isGuess)
+    return {
+      cause: l10n.t('The code computes with ever older times, so every moment is a new state.'),
+      ...nextStep(situation),
+    }
   return {
     cause: l10n.t('The code uses times that are older than the horizon, so every moment is a new state.'),
     step: l10n.t('Set `horizon: {0}` in the timing.', found.horizon),
@@ -54,8 +59,5 @@ export const growth: Rule = (situation) => {
 function stepAgainst({ unit, isUnread }: Growing, situation: Situation): Pick<Diagnosis, 'step' | 'trial' | 'code'> {
   if (isUnread) return { step: l10n.t('Remove it: nothing reads it, so no verdict changes.') }
   if (unit === 'age') return { step: l10n.t('Give the timing a `horizon`: the greatest age that the code compares.') }
-  return triedStep(situation) ?? { step: stopGrowthText() }
+  return nextStep(situation)
 }
-
-export const stopGrowthText = (): string =>
-  l10n.t('No smaller model is known to finish. Stop the growth with a guard in the machine.')

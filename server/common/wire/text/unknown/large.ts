@@ -5,9 +5,8 @@ import { unfinished } from '../../obstacles.js'
 import type { LimitReport } from '../../report.js'
 import { rounded } from '../amounts.js'
 import { l10n } from '../l10n.js'
-import { stopGrowthText } from './endless.js'
 import { causeAt, type Diagnosis, maxLineChars, type Rule, type Situation } from './situation.js'
-import { triedStep } from './tried.js'
+import { nextStep } from './tried.js'
 
 /** A search below these limits is short enough to be repeated with higher ones. */
 const modest = { states: 100_000, seconds: 10 }
@@ -23,7 +22,7 @@ export const largeSpace: Rule = (situation) => {
   if (!situation.isLiveness || !countersRise) return firstStep(limit, situation)
   return {
     cause: l10n.t('Counters rise without end, and a second search, with relative counters, did not finish.'),
-    ...(triedStep(situation) ?? { step: stopGrowthText() }),
+    ...nextStep(situation),
   }
 }
 
@@ -46,8 +45,9 @@ const freeSaving: Rule = ({ report: { large } }) => {
   return { ...causeOf(part), step }
 }
 
-function isWorthRaising({ limit, value = 0 }: LimitReport, { report, hint }: Situation): boolean {
+function isWorthRaising({ limit, value = 0 }: LimitReport, { report, hint, property }: Situation): boolean {
   const { statistics } = report
+  if (property?.expected === 'unknown' && hint('sampled')) return false
   // A search that was stopped has met no limit at all.
   if (limit === 'cancelled' && statistics.seconds < modest.seconds) return true
   if (statistics.complete || hint('memory')) return true
@@ -57,7 +57,7 @@ function isWorthRaising({ limit, value = 0 }: LimitReport, { report, hint }: Sit
 function higherLimit(limit: LimitReport, situation: Situation): Diagnosis | undefined {
   const { limit: name, value = 0 } = limit
   const cause = remainderText(limit, situation)
-  if (name === 'cancelled') return { cause, step: l10n.t('Run the check again, and let it finish.') }
+  if (name === 'cancelled') return { cause, step: l10n.t('Let the check run longer.') }
   const raised =
     name === 'states' || name === 'seconds' ? Math.max(raise * value, modest[name]) : situation.hint('memory')?.bytes
   if (!raised) return undefined
@@ -82,14 +82,9 @@ function remainderText({ limit, cut }: LimitReport, { report: { estimate, statis
 function smallerModel(limit: LimitReport, situation: Situation): Diagnosis {
   const part = situation.report.large?.parts[0]
   const asymmetry = situation.hint('nodes') && asymmetryText(situation)
-  // An interrupted check has had no time to try smaller models.
-  const step =
-    limit.limit === 'cancelled'
-      ? l10n.t('Set `seconds`: at that limit, the check also looks for a smaller model.')
-      : l10n.t('No smaller model is known to finish. Give it more time or room, or simplify the model.')
   return {
     ...(part ? causeOf(part) : { cause: asymmetry ?? remainderText(limit, situation) }),
-    ...(triedStep(situation) ?? { step }),
+    ...nextStep(situation),
   }
 }
 

@@ -79,7 +79,7 @@ const bound: Rule = ({ report: { statistics, limits }, property, isLiveness }) =
   }
   const cause = l10n.t('The bound `{0}` cuts runs short, and liveness depends on how they go on.', text)
   if (kind === 'timer') return { cause, step: l10n.t('Remove that budget from `timers`.') }
-  return { cause, step: l10n.t('Replace that bound with a guard in the machine, or with a `max` on an input.') }
+  return { cause, step: l10n.t('Check this property without that bound.') }
 }
 
 const disk: Rule = ({ limit }) => {

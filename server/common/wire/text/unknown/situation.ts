@@ -22,6 +22,8 @@ export interface Situation {
   readonly report: CheckReport
   /** `undefined` if the protocol has no properties. */
   readonly name: string | undefined
+  /** All properties that share its lines. */
+  readonly names: readonly string[]
   readonly property: PropertyReport | undefined
   /** A bound leaves a liveness property unknown if it cuts a run that owes something, as most bounds do. */
   readonly isLiveness: boolean
@@ -33,12 +35,13 @@ export interface Situation {
 /** @returns `undefined` if its cause is not present, or if its step would not help */
 export type Rule = (situation: Situation) => Diagnosis | undefined
 
-export function situationOf(report: CheckReport, name: string | undefined): Situation {
+export function situationOf(report: CheckReport, name: string | undefined, names: readonly string[] = []): Situation {
   const property = name === undefined ? undefined : report.properties[name]
   const hints = [property, ...report.limits].flatMap((each) => each?.hints ?? [])
   return {
     report,
     name,
+    names,
     property,
     isLiveness: traitsOf(property?.kind ?? '').decidedBy === 'path',
     limit: (...kinds) => report.limits.find(({ limit }) => kinds.includes(limit)),

@@ -8,17 +8,25 @@ import { establishedAbout } from '../established.js'
 import { byUrgency } from '../headline.js'
 import { l10n } from '../l10n.js'
 import { limitName } from '../smallPrint.js'
+import { rungEvidence, sampleEvidence } from './evidence.js'
 import { diagnose } from './ranking.js'
-import { type Diagnosis, situationOf } from './situation.js'
+import { type Diagnosis, type Situation, situationOf } from './situation.js'
 
 export interface UnknownSummary extends Diagnosis {
   /** The properties that it is about. Empty if the protocol has none. */
   readonly names: readonly string[]
-  /** What the searches for bugs have established, if they have run. It comes first. */
+  /** The bound that the check has chosen and searched completely. */
+  readonly rung?: string
+  /** What the searches for bugs have established, if they have run. */
   readonly established?: string
   /** How far the search got. */
   readonly extent: string
+  /** The strongest of these lines, and that on the random runs of a faulty version: as many as there is room for. */
+  readonly evidence: readonly string[]
 }
+
+/** Of a summary, together with the line on the old counterexample. */
+const maxLines = 5
 
 /**
  * One summary for each cause, the most urgent first. An `unknown` that is not the result of a search, such as that of
@@ -29,18 +37,39 @@ export function unknownSummaries(report: CheckReport): UnknownSummary[] {
   const open = byUrgency(properties).filter((name) => properties[name].verdict === 'unknown')
   const subjects = open.length === 0 && verdict === 'unknown' ? [undefined] : open
   const diagnosed = subjects.flatMap((name) => {
-    const situation = situationOf(report, name)
-    const diagnosis = diagnose(situation)
-    const established = name && establishedAbout(report, name)
-    const own = [situation.property?.expected, situation.hint('partlyJudged'), established]
-    return diagnosis ? { name, diagnosis, established, own } : []
+    const summary = summaryOf(situationOf(report, name))
+    const { expected, hints = [] } = properties[name!] ?? {}
+    return summary
+      ? { name, key: JSON.stringify([summary, expected, hints.find(({ kind }) => kind === 'partlyJudged')]) }
+      : []
   })
-  const alike = groupBy(diagnosed, ({ diagnosis, own }) => JSON.stringify([diagnosis, own]))
-  return [...alike.values()].map((all) => {
+  return [...groupBy(diagnosed, ({ key }) => key).values()].map((all) => {
     const names = all.flatMap(({ name }) => name ?? [])
-    const [{ established, diagnosis }] = all
-    return { names, ...(established && { established }), extent: extentText(report, names), ...diagnosis }
+    return summaryOf(situationOf(report, all[0].name, names))!
   })
+}
+
+function summaryOf(situation: Situation): UnknownSummary | undefined {
+  const { report, name, names } = situation
+  const diagnosis = diagnose(situation)
+  if (!diagnosis) return undefined
+  const [rung, sample] = [rungEvidence(situation), sampleEvidence(situation)]
+  const established = name && establishedAbout(report, name, sample !== undefined)
+  const extent = extentText(report, names)
+  const textsOf = (isStrong: boolean) =>
+    [rung, sample].flatMap((each) => (each?.isStrong === isStrong ? each.text : []))
+  // A warning that the evidence is weak must not give way to a scope that may be no better.
+  const all = [...textsOf(true), ...textsOf(false), ...(established ? [established] : []), extent]
+  const hasFix = report.fixes?.some(({ property }) => property === name)
+  const evidence = all.slice(0, maxLines - 2 - Number(hasFix === true) - Number(diagnosis.trial !== undefined))
+  return {
+    names,
+    ...(rung && { rung: rung.text }),
+    ...(established && { established }),
+    extent,
+    evidence,
+    ...diagnosis,
+  }
 }
 
 /** The report with only these properties. */
@@ -49,9 +78,8 @@ export const reportAbout = (report: CheckReport, names: readonly string[]): Chec
   properties: Object.fromEntries(names.map((name) => [name, report.properties[name]])),
 })
 
-export const linesOf = ({ established, extent, cause, step, trial }: UnknownSummary): string[] => [
-  ...(established ? [established] : []),
-  extent,
+export const linesOf = ({ evidence, cause, step, trial }: UnknownSummary): string[] => [
+  ...evidence,
   cause,
   step,
   ...(trial ? [trial] : []),
@@ -70,7 +98,7 @@ function foundText(report: CheckReport, names: readonly string[]): string {
   const judged = situationOf(report, names[0]).hint('partlyJudged')?.states
   if (establishedAbout(report, names[0])) {
     if (judged === undefined) return l10n.t('Also searched {0}.', searched)
-    if (judged === 0) return l10n.t('The full search found {0}, and ended before it judged liveness.', searched)
+    if (judged === 0) return l10n.t('The full search found {0}, but judged no runs.', searched)
   }
   if (judged === 0) return l10n.t('Searched {0}, but judged no runs.', searched)
   if (judged) {

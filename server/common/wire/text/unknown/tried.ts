@@ -1,22 +1,32 @@
 /** The advice that a short check has tried. */
 import { baseName, extendsBound } from '../../hints.js'
 import { l10n } from '../l10n.js'
+import { acceptText } from './evidence.js'
 import type { Diagnosis, Situation } from './situation.js'
 
 const maxListed = 3
 /** Stored reports of earlier releases advise another timing or network, which can hide the bug. */
 const changesKind = /^\.with\(\{ (timing|network):/
 
-export function triedStep({ hint }: Situation): Pick<Diagnosis, 'step' | 'trial' | 'code'> | undefined {
+type Next = Pick<Diagnosis, 'step' | 'trial' | 'code'>
+
+/** Advice that has been tried, or else how to live with the `unknown`. */
+export const nextStep = (situation: Situation): Next => triedStep(situation) ?? { step: acceptText(situation) }
+
+export function triedStep({ hint }: Situation): Next | undefined {
   const found = hint('tried')
   if (!found || changesKind.test(found.code)) return undefined
-  const { code } = found
+  const { code, rung } = found
+  // Under such a bound, the faulty version would hold too.
+  if (rung?.includesBug === false) return undefined
   return {
     step: extendsBound(code)
       ? l10n.t('Check it `{0}`, where `{1}` is the protocol.', code, baseName)
       : l10n.t('Check it `{0}`.', code),
     code,
-    trial: found.verdict === 'violated' ? l10n.t('It is violated in that model.') : holdsText(found.untaken),
+    ...(!rung && {
+      trial: found.verdict === 'violated' ? l10n.t('It is violated in that model.') : holdsText(found.untaken),
+    }),
   }
 }
 

@@ -33,7 +33,8 @@ const maxPlainLoop = 100
 
 export const seeksBugs = ({ strategy }: Entry): boolean => strategy.gives === 'runs'
 
-export const workOf = ({ contender }: Entry): number => sumOf(contender.turns, ({ work }) => work)
+export const workOf = ({ contender }: Entry): number =>
+  (contender.ownWork ?? 0) + sumOf(contender.turns, ({ work }) => work)
 
 export function verdictsOf({ strategy: { gives }, contender }: Entry): Record<string, PropertyReport> {
   const mayGive = ({ verdict, trace }: PropertyReport) =>

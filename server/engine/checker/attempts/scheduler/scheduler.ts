@@ -6,11 +6,19 @@
 import { getOrMake, sumOf } from '../../../../common/wire/collections.js'
 import { type Established, joinEstablished } from '../../../../common/wire/established.js'
 import type { Growing } from '../../../../common/wire/estimate.js'
+import type { Hint } from '../../../../common/wire/hints.js'
 import { traitsOf } from '../../../../common/wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
 import { now } from '../../../confinement/index.js'
 import { awaitedNames } from '../../../properties/index.js'
-import { doValuesRise, isUnlimited, recordsOfSearch, type Search, type SearchOptions } from '../../../search/index.js'
+import {
+  doValuesRise,
+  isUnlimited,
+  recordsOfSearch,
+  type Search,
+  type SearchOptions,
+  withoutCopies,
+} from '../../../search/index.js'
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt, FollowUp, Proposals, Scheduling } from '../attempt.js'
 import { areRunsFinal } from '../finality.js'
@@ -40,6 +48,8 @@ interface Rules {
 export class Scheduler implements Scheduling {
   isLeftToOthers = false
   afterTurn: Scheduling['afterTurn']
+  hintsOfRule: Scheduling['hintsOfRule']
+  readonly surveying: Surveying
   /** Was some strategy getting somewhere at the last pause? */
   hasLeader = false
   /** Has it ended an endless search after an unexpected violation? */
@@ -48,7 +58,6 @@ export class Scheduler implements Scheduling {
   readonly finalVerdicts: Record<string, PropertyReport> = {}
   readonly #started = now()
   readonly #afterViolation: AfterViolation | undefined
-  readonly #surveying: Surveying
   readonly #enlisted: string[] = []
   /** In the order of the table. Empty until the strategies are needed. */
   readonly #entries: Entry[] = []
@@ -71,7 +80,7 @@ export class Scheduler implements Scheduling {
     isMain: boolean,
   ) {
     this.#afterViolation = isMain ? new AfterViolation(attempt) : undefined
-    this.#surveying = new Surveying(attempt.protocol)
+    this.surveying = new Surveying(attempt.protocol)
   }
 
   get mayGiveUp(): boolean {
@@ -83,12 +92,17 @@ export class Scheduler implements Scheduling {
     return sumOf(this.#entries, workOf)
   }
 
+  get totalWork(): number {
+    return this.#paused ? this.#effortOf([]) + this.work : 0
+  }
+
   get growing(): Growing | undefined {
-    return this.#surveying.rises.growing[0]
+    const { growing, copies } = this.surveying.rises
+    return withoutCopies(growing, copies)[0]
   }
 
   get capped(): readonly string[] {
-    return this.#surveying.rises.capped
+    return this.surveying.rises.capped
   }
 
   /** What is known about the properties that are open at present. */
@@ -104,10 +118,21 @@ export class Scheduler implements Scheduling {
 
   /** Has a value risen more often than an unlimited search has levels, so that this has no end in sight? */
   get isOutgrown(): boolean {
-    const { rises, isDone, work } = this.#surveying
+    const { rises, isDone, work } = this.surveying
     if (!this.#paused || !isUnlimited(this.#paused.search, this.attempt.options)) return false
     const isSurveyed = isDone || (this.#surveyNeeded === 'whole' && work >= this.#sharesNow().work.survey)
     return isSurveyed && rises.records > Math.max(recordsOfSearch, this.#paused.search.levelEnds.length)
+  }
+
+  /** Has a strategy decided a property? */
+  hasVerdictOn(name: string): boolean {
+    return this.#entries.some((entry) => verdictsOf(entry)[name])
+  }
+
+  /** What is known so far about a property that is open. */
+  hintsOn(name: string): Hint[] {
+    const own = this.#entries.flatMap(({ contender }) => contender.hintsOn?.(name) ?? [])
+    return [...own, ...(this.hintsOfRule?.(name) ?? [])]
   }
 
   /** What the searches for bugs have covered so far. @param open names of the properties that are not decided */
@@ -172,7 +197,7 @@ export class Scheduler implements Scheduling {
         return false
       }
       last = this.#entryOf(next)
-      yield* last ? this.#takeTurn(last) : this.#surveying.takeTurn(searched)
+      yield* last ? this.#takeTurn(last) : this.surveying.takeTurn(searched)
       if (this.afterTurn) yield* this.afterTurn(search)
     }
   }
@@ -180,7 +205,7 @@ export class Scheduler implements Scheduling {
   async #beginAll(): Promise<void> {
     for (const [name, strategy] of Object.entries(this.rules.strategies))
       if (this.#enlisted.includes(name))
-        this.#entries.push({ name, strategy, contender: await strategy.begin(this.attempt, this.#surveying) })
+        this.#entries.push({ name, strategy, contender: await strategy.begin(this.attempt, this.surveying) })
   }
 
   #entryOf(name: string): Entry | undefined {
@@ -189,7 +214,7 @@ export class Scheduler implements Scheduling {
 
   #workOf(name: string): number {
     const entry = this.#entryOf(name)
-    return entry ? workOf(entry) : this.#surveying.work
+    return entry ? workOf(entry) : this.surveying.work
   }
 
   *#takeTurn(entry: Entry): Proposals<void> {
@@ -232,8 +257,7 @@ export class Scheduler implements Scheduling {
     const isViolated = (name: string) =>
       !traitsOf(properties[name].kind).isGoal && (isFound(search, name) || this.finalVerdicts[name]?.trace)
     const open = this.#open
-    const work = this.#effortOf([]) + this.work
-    if (!this.#afterViolation?.isDue(Object.keys(properties).filter(isViolated), open, work)) return false
+    if (!this.#afterViolation?.isDue(Object.keys(properties).filter(isViolated), open, this.totalWork)) return false
     const hopeful = this.#sharesNow().hopeful.map((name) => this.#entryOf(name)!)
     if (!areRunsFinal(attempt, search) || hopeful.some(({ strategy }) => strategy.shiftsCounters)) return false
     if (hopeful.length > 0 || survey.network !== 'piling') {
@@ -241,7 +265,7 @@ export class Scheduler implements Scheduling {
       if (within || search.isRelative) return false
       // The first runs may not get to a ceiling, and a narrow search may get to a very high one.
       this.#surveyNeeded = survey.keepsWidening ? (this.#surveyNeeded ?? 'some') : 'whole'
-      if (this.#surveying.work < this.#sharesNow().work.survey) return false
+      if (this.surveying.work < this.#sharesNow().work.survey) return false
       if (survey.keepsWidening ? !doValuesRise(survey) : survey.values !== 'endless') return false
     }
     // The searches for bugs may not have had a turn yet.
@@ -267,7 +291,7 @@ export class Scheduler implements Scheduling {
 
   get #pause(): Pause {
     const { search, attempt, signs } = this.#paused!
-    const { rises } = this.#surveying
+    const { rises } = this.surveying
     // The survey leaves out the counters that the author has declared.
     const hasCounters = this.#entries.some(
       ({ strategy, contender }) => strategy.shiftsCounters && contender.turns.length,
@@ -297,14 +321,16 @@ export class Scheduler implements Scheduling {
     const isNear = (each: Search) =>
       nearsEnd(each) && effort <= endFactor * getOrMake(this.#nearSince, each, () => effort)
     const wanted = this.#entries.filter((entry) => this.#isWanted(entry))
-    const isSurveyed =
-      this.#entries.some((each) => seeksBugs(each) || each.strategy.shiftsCounters) || this.#surveyNeeded
+    const needsSurvey = ({ strategy }: Entry) =>
+      strategy.shiftsCounters || (strategy.gives === 'runs' && Number.isFinite(strategy.from(attempt)))
+    const isSurveyed = this.#entries.some(needsSurvey) || this.#surveyNeeded
     return this.rules.sharesOf(survey, {
       strategies: Object.fromEntries(wanted.map((entry) => [entry.name, progressOf(entry)])),
-      surveyed: isSurveyed && !this.#surveying.isDone ? this.#surveying.work : undefined,
+      surveyed: isSurveyed && !this.surveying.isDone ? this.surveying.work : undefined,
       effort,
       isEndNear: [...searches, ...(doMessagesGrow(survey) ? [] : [search])].some(isNear),
       surveyNeeded: this.#surveyNeeded,
+      isOfFix: open.some((name) => attempt.earlier?.versionOf(name)),
       options: attempt.options,
       thresholds: attempt.thresholds,
     })
@@ -328,10 +354,9 @@ export class Scheduler implements Scheduling {
 
   get #known(): Known {
     const { search, survey } = this.#pause
-    const verdictsOn = (name: string) => this.#entries.flatMap((entry) => verdictsOf(entry)[name] ?? [])
     return {
-      hasRun: (name) => isFound(search, name) || verdictsOn(name).some(({ trace }) => trace),
-      isOpen: (name) => !isFound(search, name) && verdictsOn(name).length === 0,
+      hasRun: (name) => isFound(search, name) || this.#entries.some((entry) => verdictsOf(entry)[name]?.trace),
+      isOpen: (name) => !isFound(search, name) && !this.hasVerdictOn(name),
       survey,
     }
   }

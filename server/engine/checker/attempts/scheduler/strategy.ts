@@ -1,5 +1,6 @@
 /** What the scheduler needs to know of a search that may decide properties sooner than the asked one. */
 import type { Established } from '../../../../common/wire/established.js'
+import type { Hint } from '../../../../common/wire/hints.js'
 import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
 import type { ExtensionLoader, Search } from '../../../search/index.js'
 import type { Attempt, Place, Proposals, Purpose } from '../attempt.js'
@@ -42,6 +43,9 @@ export interface Strategy<Own extends string = never> {
  * - `onlyDeadLetters`: it can drop no other messages.
  * - `refining`: its first search has ended with suspects, or has had as much work as it usually needs.
  * - `searching`, `exploding`: it has guessed the counters; and its levels multiply too fast to get as deep as a loop.
+ * - `confirming`: the sample confirms a run of the faulty version, and has no count until then.
+ * - `belowBug`: no rung of the ladder includes the bug of an earlier version yet.
+ * - `timed`: its rungs have a timing, and so seldom end.
  */
 export type Stage =
   | 'concluding'
@@ -52,6 +56,9 @@ export type Stage =
   | 'refining'
   | 'searching'
   | 'exploding'
+  | 'confirming'
+  | 'belowBug'
+  | 'timed'
 
 /** How a strategy that may decide an open property is getting on. */
 export interface Progress {
@@ -78,6 +85,8 @@ export interface Race {
   readonly isEndNear: boolean
   /** How much of the survey the check needs, because it will soon ask whether its states have no end. */
   readonly surveyNeeded: 'some' | 'whole' | undefined
+  /** Is a faulty version known, so that the check is likely to be of its fix? */
+  readonly isOfFix: boolean
   readonly options: Pick<Attempt['options'], 'states' | 'complete'>
   readonly thresholds: Thresholds
 }
@@ -106,6 +115,8 @@ export interface Known {
 export interface Contender {
   /** Its attempts, ended or waiting. */
   readonly turns: readonly Turns[]
+  /** Work that none of its attempts has done. */
+  readonly ownWork?: number
   readonly verdicts: CheckReport['properties']
   readonly stage?: Stage | undefined
   /** Does this verdict of its own assume that a counter rises for ever, although the code may limit it? */
@@ -115,6 +126,8 @@ export interface Contender {
   /** Sentences that define what it has established, so that a stored report keeps its meaning. */
   readonly notes?: readonly string[]
   readonly suspicions?: CheckReport['suspicions']
+  /** What it knows about a property that stays unknown. */
+  hintsOn?(name: string): readonly Hint[]
   /** The properties that it may still decide. None once it has ended. @param search the full one, which is paused */
   scopeIn(search: Search, survey: Survey): readonly string[]
   /** Searches for about one portion of work. */

@@ -1,8 +1,12 @@
 /** Gives the random runs that look for growth their turns. */
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { loadSurveyor, type Rises, type Surveyor, unknownRises } from '../../../search/index.js'
+import type { Model } from '../../../semantics/index.js'
 import type { Attempt, Proposals } from '../attempt.js'
 import { isHarmless } from '../extraSearches.js'
+
+/** The survey after a limit ends once a value has risen so often. While it only climbs, it may do so many portions. */
+const afterLimit = { records: 100, climbing: 100 }
 
 export class Surveying {
   rises: Rises = unknownRises
@@ -11,11 +15,7 @@ export class Surveying {
   #make: (() => Surveyor) | undefined
   #hasFailed = false
 
-  /** @param mayOwn see {@link Surveyor} */
-  constructor(
-    readonly protocol: Protocol,
-    readonly mayOwn = true,
-  ) {}
+  constructor(readonly protocol: Protocol) {}
 
   get work(): number {
     return this.surveyor?.work ?? 0
@@ -28,6 +28,28 @@ export class Surveying {
 
   takeTurn({ thresholds }: Attempt): Proposals<void> {
     return this.probe((surveyor) => surveyor.run(thresholds.portion))
+  }
+
+  /** Catches up after a search that was too short for it. */
+  *complete(maxWork: number, portion: number): Proposals<void> {
+    const isOwed = () => this.work < Math.max(maxWork, this.rises.isClimbing ? afterLimit.climbing * portion : 0)
+    for (
+      let before = -1;
+      isOwed() && !this.isDone && this.work > before && this.rises.records <= afterLimit.records;
+    ) {
+      before = this.work
+      yield* this.probe((surveyor) => surveyor.run(portion))
+    }
+  }
+
+  /** See `Surveyor.tables`. @returns `undefined` if the survey has failed */
+  *tables(): Proposals<Model | undefined> {
+    let model: Model | undefined
+    yield* this.probe(function* (surveyor) {
+      model = surveyor.tables()
+      yield
+    })
+    return model
   }
 
   /** The runs may meet code that never ends. Their model is then lost, and what they have shown stays. */
@@ -44,7 +66,7 @@ export class Surveying {
 
   async #load(): Promise<void> {
     const loaded = await loadSurveyor()
-    this.#make = () => new loaded.Surveyor(this.protocol, this.mayOwn)
+    this.#make = () => new loaded.Surveyor(this.protocol)
   }
 
   *#run(work: (surveyor: Surveyor) => Iterable<void>): Iterable<void> {

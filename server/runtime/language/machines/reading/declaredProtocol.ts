@@ -1,4 +1,6 @@
 /** Types for what static analysis finds in a call of `protocol(...)` or `.with(...)`. */
+import ts from 'typescript'
+import { plainName } from '../../syntax.js'
 import type { Machine, SentMessage } from '../machine.js'
 import { type Code, isAt, type Name, type Place } from './place.js'
 
@@ -80,3 +82,12 @@ export interface DeclaredProperty {
 /** True if a protocol has this property from another one. */
 export const inherits = ({ base, lender }: DeclaredProtocol, { name }: DeclaredProperty): boolean =>
   (lender ?? base)?.properties.some((each) => isAt(each.name, name)) === true
+
+/** The protocol that a variant only bounds, as in `raft.with({ within })`; otherwise the protocol itself. */
+export function withoutBound(protocol: DeclaredProtocol): DeclaredProtocol {
+  const { node, base, variable } = protocol
+  const [changes] = ts.isCallExpression(node) ? node.arguments : []
+  const keys = changes && ts.isObjectLiteralExpression(changes) ? changes.properties : []
+  const isOnlyBound = keys.length === 1 && keys[0].name && plainName(keys[0].name) === 'within'
+  return base && isOnlyBound && !variable ? base : protocol
+}

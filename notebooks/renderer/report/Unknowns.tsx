@@ -1,0 +1,48 @@
+/** What is known about the properties that are not decided, in the same lines while a check runs and after it. */
+import { present } from '../../../server/common/wire/blocks/block.js'
+import { termsOf, titleOf } from '../../../server/common/wire/blocks/check.js'
+import { fixLead, shownFixes } from '../../../server/common/wire/fixes.js'
+import type { CheckReport } from '../../../server/common/wire/report.js'
+import { headlineOf } from '../../../server/common/wire/text/headline.js'
+import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { unknownSummaries } from '../../../server/common/wire/text/unknown/summary.js'
+import { useHost } from '../host.js'
+import { Lazy } from '../Lazy.js'
+import { Code } from './Code.js'
+
+export function Unknowns({ report }: { report: CheckReport }) {
+  const { followAdvice } = useHost()
+  const { names } = headlineOf(report)
+  const sections = unknownSummaries(report).map((summary) => {
+    const { code, rung } = summary
+    const button = followAdvice && code && (
+      <button type="button" class="pn-advice" title={code} onClick={() => followAdvice(report, code)}>
+        {rung ? l10n.t('Use this bound') : l10n.t('Insert and check again')}
+      </button>
+    )
+    return (
+      <section class="pn-unknown">
+        {summary.names.join() !== names.join() && <h4>{titleOf(summary, report)}</h4>}
+        <dl>
+          {present(termsOf(summary)).flatMap(({ label, text, link }) => [
+            label && <dt>{label}</dt>,
+            <dd>
+              <Code text={text} link={link} /> {text === (rung ?? summary.step) && button}
+            </dd>,
+          ])}
+        </dl>
+      </section>
+    )
+  })
+  return <>{sections}</>
+}
+
+const loadComparison = () => import('../trace/comparison/entry.js')
+
+/** What has become of the old counterexamples. */
+export function Fixes({ report }: { report: CheckReport }) {
+  const views = shownFixes(report).map((fix) => (
+    <Lazy class="pn-fix" load={loadComparison} value={{ ...fix, lead: fixLead(fix, report) }} />
+  ))
+  return <>{views}</>
+}

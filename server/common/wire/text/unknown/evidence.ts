@@ -1,0 +1,81 @@
+/** The evidence for a property that stays unknown: a bound that was searched, and random runs that an old bug measures. */
+import type { Rung } from '../../hints.js'
+import { listed, number } from '../amounts.js'
+import { l10n } from '../l10n.js'
+import { keyText } from '../source.js'
+import type { Situation } from './situation.js'
+
+export interface Evidence {
+  readonly text: string
+  /** Would it have shown the old bug? Without such a bug, a bound counts as strong. */
+  readonly isStrong: boolean
+}
+
+/** Random runs are strong evidence once they should have met the old bug so often. */
+const enoughMeetings = 10
+/** Below this share of violating runs, more of them are unlikely to help soon. */
+const rarely = 0.01
+
+/** The time that a check in CI needs for such evidence, and the limit of a check that has none of its own, in seconds. */
+const seconds = { inCi: 10, endless: 120 }
+
+/** "No violation for `token` ≤ 6, with any number of retries. The counterexample needed 2." */
+export function rungEvidence({ hint }: Situation): Evidence | undefined {
+  const { rung, untaken = [] } = hint('tried') ?? {}
+  if (!rung) return undefined
+  const limits = listed(Object.entries(rung.limits).map(([name, limit]) => `\`${name}\` ≤ ${number(limit)}`))
+  const scope = l10n.t(
+    rung.anyMessages ? 'No violation for {0}, with any number of retries.' : 'No violation for {0}.',
+    limits,
+  )
+  const gap = untaken.length > 0 && l10n.t('That leaves out {0}.', l10n.count(untaken.length, 'transition'))
+  return { text: [scope, neededText(rung) ?? gap].filter(Boolean).join(' '), isStrong: rung.includesBug !== false }
+}
+
+function neededText({ needed, includesBug }: Rung): string | undefined {
+  if (!needed) return undefined
+  const all = Object.entries(needed)
+  const sizes = listed(all.map(([name, size]) => (all.length > 1 ? `\`${name}\` ${number(size)}` : number(size))))
+  return l10n.t(includesBug ? 'The counterexample needed {0}.' : 'But the counterexample needed {0}.', sizes)
+}
+
+/** "Before your edit, 232 of 8,900 random runs violated it. Now none of 41,220 does." */
+export function sampleEvidence({ hint, name, report: { established } }: Situation): Evidence | undefined {
+  const [then, now] = [hint('sampled'), established?.properties.includes(name!) ? established.sample : undefined]
+  if (!then || !now) return undefined
+  const { of, violating } = then
+  const runs = l10n.count(then.runs, 'random run')
+  if (violating === 0)
+    return {
+      text: l10n.t('Random runs say little here: none of {0} met the old bug.', number(then.runs)),
+      isStrong: false,
+    }
+  const unconfirmed = now.unconfirmed[name!]
+  // The sample ends soon after a violation, so one of them may be luck.
+  const isStrong = !unconfirmed && ((violating - 1) * now.runs) / then.runs >= enoughMeetings
+  const why =
+    violating < rarely * then.runs
+      ? l10n.t('That says little, since they rarely met the old bug.')
+      : l10n.t('These are too few to say much.')
+  const sentences = [
+    of === undefined
+      ? l10n.t('Before your edit, {0} of {1} violated it.', number(violating), runs)
+      : l10n.t('Without the fix, {0} of {1} violated it.', number(violating), runs),
+    unconfirmed
+      ? l10n.t('Now {0} of {1} seem to, but none was confirmed.', number(unconfirmed), number(now.runs))
+      : l10n.t('Now none of {0} does.', number(now.runs)),
+    !isStrong && !unconfirmed && why,
+  ]
+  return { text: sentences.filter(Boolean).join(' '), isStrong }
+}
+
+/** What to do if the evidence is all that can be had. */
+export function acceptText({ names, property, limit, hint }: Situation): string {
+  if (property?.expected === 'unknown') return l10n.t('Nothing to change: this is the expected result.')
+  if (names.length === 0) return l10n.t('No smaller model is known to finish.')
+  const hasLimit = limit('states') || (limit('seconds')?.value ?? seconds.endless) !== seconds.endless
+  const expect = `expect: { ${names.map((name) => `${keyText(name)}: 'unknown'`).join(', ')} }`
+  const options = hasLimit ? expect : `seconds: ${seconds.inCi}, ${expect}`
+  const accept = l10n.t('To accept this in CI, add `{0}`.', options)
+  return hint('tried')?.rung ? accept : `${l10n.t('No smaller model is known.')} ${accept}`
+}

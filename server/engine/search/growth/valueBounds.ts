@@ -1,0 +1,200 @@
+/** Conditions for a `within` that lets the growing values rise a given number of times. */
+import { compileFunction } from 'node:vm'
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { groupBy } from '../../../common/wire/collections.js'
+import { unlessThrown } from '../../../common/wire/errors.js'
+import type { Growing } from '../../../common/wire/estimate.js'
+import { baseName, type Rung } from '../../../common/wire/hints.js'
+import { fromJson } from '../../../common/wire/text/json.js'
+import { quotedText } from '../../../common/wire/text/source.js'
+import type { Trace } from '../../../common/wire/trace/trace.js'
+import { pure } from '../../confinement/index.js'
+import { type Model, Successors } from '../../semantics/index.js'
+import { withoutCopies } from './rises.js'
+import { eachEntry, stepsOf, valuesAt } from './sites.js'
+
+/** A smaller model: the argument of `with`, and its source text without the braces. */
+export interface Change {
+  readonly fields: object
+  readonly code: string
+}
+
+/** A `within` that keeps the author's. The trial runs the very code that is advised. */
+export function withinOf(declared: Protocol, all: readonly Condition[]): Change | undefined {
+  if (all.length === 0) return undefined
+  const tests = (owner: string) => all.map(({ member, test }) => `${owner}${member}${test}`).join(' && ')
+  const source = (nonNull: string) =>
+    declared.within
+      ? `(state) => ${baseName}.within${nonNull}(state) && ${tests('state.')}`
+      : `({ ${all.map(({ member }) => member).join(', ')} }) => ${tests('')}`
+  // The name of a role may be a reserved word.
+  const within = unlessThrown(() => compileFunction(`return ${source('')}`, [baseName])(declared))
+  return within && { fields: { within }, code: `within: ${source('!')}` }
+}
+
+/** A part of a `within`. Its code is `member` followed by `test`. */
+export interface Condition {
+  /** A role, or `messages`. */
+  readonly member: string
+  readonly test: string
+}
+
+export class ValueBounds {
+  readonly #sites: readonly Site[]
+  readonly #given: readonly string[]
+
+  /** @param model one whose tables have some sizes of each value @param copies see `Rises.copies` */
+  constructor(model: Model, copies: readonly string[], growing: readonly Growing[]) {
+    const sources = withoutCopies(growing, copies)
+    const start = new Successors(model)
+    if (growing.length > 0) pure(() => start.initialise())
+    this.#given = sources.map(({ of }) => of)
+    this.#sites = sources.flatMap((each) => siteOf(model, start.configuration, copies, each) ?? [])
+  }
+
+  /** Was it made for all these values? */
+  covers(growing: readonly Growing[], copies: readonly string[]): boolean {
+    return withoutCopies(growing, copies).every(({ of }) => this.#given.includes(of))
+  }
+
+  get size(): number {
+    return this.#sites.length
+  }
+
+  /** Do nodes begin with different values, such as ballots? Then they compete even if no value rises. */
+  get differAtStart(): boolean {
+    return this.#sites.some(({ differsAtStart }) => differsAtStart)
+  }
+
+  /** One for each role. */
+  conditions(rises: number): Condition[] {
+    return [...groupBy(this.#sites, ({ role }) => role)].map(([role, own]) => ({
+      member: role,
+      test: `.every(({ context }) => ${own.map((site) => site.testUpTo(this.#limitOf(site, rises))).join(' && ')})`,
+    }))
+  }
+
+  limitsAt(rises: number): Rung['limits'] {
+    return this.#byName((site) => this.#limitOf(site, rises), Math.min)
+  }
+
+  /** How far the values rise in some runs. @returns `undefined` if one of the values is in none of them */
+  neededBy(runs: readonly Trace[], rises: number): Required<Pick<Rung, 'needed' | 'includesBug'>> | undefined {
+    const largest = new Map(this.#sites.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
+    if (![...largest.values()].every(Number.isFinite)) return undefined
+    return {
+      needed: this.#byName((site) => largest.get(site)!, Math.max),
+      includesBug: this.#sites.every((site) => largest.get(site)! <= this.#limitOf(site, rises)),
+    }
+  }
+
+  /** Terms are compared with each other, so a lower bound in one role would keep the others from using theirs. */
+  #limitOf({ family }: Site, rises: number): number {
+    const related = this.#sites.filter((each) => !family || each.family === family)
+    return Math.max(...related.map(({ first, by }) => first + rises * by))
+  }
+
+  #byName(sizeOf: (site: Site) => number, join: typeof Math.max): Rung['limits'] {
+    const named = [...groupBy(this.#sites, ({ name }) => name)]
+    return Object.fromEntries(named.map(([name, alike]) => [name, join(...alike.map(sizeOf))]))
+  }
+}
+
+/** The sizes of a value in all states of a run. */
+function sizesIn({ nodes, initial, steps }: Trace, { role, steps: path }: Site): number[] {
+  const ids = nodes.flatMap((node) => (node.role === role ? node.id : []))
+  const states = [initial, ...steps].flatMap((step) => ids.flatMap((id) => step.nodes[id] ?? []))
+  const values = states.flatMap(({ context }) => valuesAt(fromJson(context), path))
+  const sizes = values.flatMap((value) => sizeOf(value) ?? [])
+  // A list may have no entries yet.
+  return path.includes(eachEntry) ? [0, ...sizes] : sizes
+}
+
+interface Site {
+  readonly role: string
+  /** Its path in the context, and what a reader calls its size. */
+  readonly steps: readonly string[]
+  readonly name: string
+  /** Counters of the same name get the same limit. A copy has no family, because it may be of any counter. */
+  readonly family: string | undefined
+  /** The largest size in the initial state, and the smallest difference between two sizes. */
+  readonly first: number
+  readonly by: number
+  readonly differsAtStart: boolean
+  testUpTo(limit: number): string
+}
+
+const isIdentifier = (name: string): boolean => /^[a-z_$][\w$]*$/i.test(name)
+
+/** @returns `undefined` if no condition can be written for it */
+function siteOf(
+  model: Model,
+  start: Int32Array,
+  copies: readonly string[],
+  { of, site, unit }: Growing,
+): Site | undefined {
+  if (!site?.path || unit === 'age' || !isIdentifier(site.role)) return undefined
+  const { role } = site
+  const steps = stepsOf(site.path)
+  // The parts of a handler's runs are not for properties to read.
+  if (steps.length > 1 && model.nodes.some((node) => node.role === role && node.kind.isReplayed)) return undefined
+  const contextsIn = (locals: typeof model.localStates.all) =>
+    locals.filter(({ node }) => model.nodes[node].role === role).map(({ context }) => context)
+  const seen = contextsIn(model.localStates.all)
+  const valuesIn = (contexts: readonly unknown[], depth = steps.length) =>
+    contexts.flatMap((context) => valuesAt(context, steps.slice(0, depth)))
+  const sizesOf = (contexts: readonly unknown[]) => valuesIn(contexts).flatMap((value) => sizeOf(value) ?? [])
+  const sizes = [...new Set(sizesOf(seen))].sort((one, other) => one - other)
+  if (sizes.length === 0) return undefined
+  const initial = sizesOf(contextsIn([...start.slice(0, model.nodes.length)].map((at) => model.localStates.all[at])))
+  const first = initial.length > 0 ? Math.max(...initial) : sizes[0]
+  const by = sizes.slice(1).reduce((least, size, at) => Math.min(least, size - sizes[at]), sizes.at(-1) || 1)
+  const mayLack = (depth: number) => valuesIn(seen, depth).some((value) => value === undefined || value === null)
+  const values = valuesIn(seen).filter((value) => sizeOf(value) !== undefined)
+  const testFrom = (at: number, holder: string, isOptional: boolean, limit: number): string => {
+    const lacks = at > 0 && mayLack(at)
+    if (at === steps.length) return `${sizeText(holder, values, isOptional || lacks)} <= ${limit}`
+    if (steps[at] === eachEntry) {
+      const list = isOptional || lacks ? `(${holder} ?? [])` : holder
+      return `${list}.every((each) => ${testFrom(at + 1, 'each', false, limit)})`
+    }
+    const member = isIdentifier(steps[at]) ? `${lacks ? '' : '.'}${steps[at]}` : `[${quotedText(steps[at])}]`
+    return testFrom(at + 1, `${holder}${lacks ? '?.' : ''}${member}`, isOptional || lacks, limit)
+  }
+  const family = unit !== 'value' ? of : copies.includes(of) ? undefined : steps.findLast(isIdentifier)
+  const differsAtStart = initial.some((size) => size < first)
+  const name = unit === 'value' ? site.path : sizeText(site.path, values, false)
+  return {
+    role,
+    steps,
+    name,
+    family,
+    first,
+    by,
+    differsAtStart,
+    testUpTo: (limit) => testFrom(0, 'context', false, limit),
+  }
+}
+
+function sizeOf(value: unknown): number | undefined {
+  // -1 often means "none yet", and is then no size.
+  if (value === -1) return undefined
+  if (typeof value === 'number' || typeof value === 'bigint')
+    return Number.isFinite(Number(value)) ? Math.abs(Number(value)) : undefined
+  if (typeof value === 'string' || Array.isArray(value)) return value.length
+  if (value instanceof Set || value instanceof Map) return value.size
+  return typeof value === 'object' && value !== null ? Object.keys(value).length : undefined
+}
+
+/** The code for {@link sizeOf}. @param values those that the expression has had */
+function sizeText(expression: string, values: readonly unknown[], isOptional: boolean): string {
+  const value = values.at(-1)
+  if (typeof value === 'number' || typeof value === 'bigint') {
+    const number = isOptional ? `(${expression} ?? 0)` : expression
+    return values.some((each) => typeof each === 'number' && each < 0) ? `Math.abs(${number})` : number
+  }
+  const isList = typeof value === 'string' || Array.isArray(value)
+  const member = isList ? 'length' : value instanceof Set || value instanceof Map ? 'size' : undefined
+  if (!member) return `Object.keys(${expression}${isOptional ? ' ?? {}' : ''}).length`
+  return isOptional ? `(${expression}?.${member} ?? 0)` : `${expression}.${member}`
+}
