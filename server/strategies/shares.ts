@@ -90,7 +90,7 @@ function sharesOfRuns(survey: Survey, race: Race, { weights, leader, hopeful }: 
     if (isDeep) return slight
     if (leader === 'rising') return even
     // The runs are the evidence for a fix, unless another search is about to prove it.
-    if (race.isOfFix && !isShort && !race.isEndNear && (isOpenEnded || !leader)) return good
+    if (race.isOfFix && isOpenEnded && !isShort && !race.isEndNear && (valuesRise || !leader)) return good
     // Whoever limits the states does not expect many times their cost.
     if ((valuesRise || isEndless) && options.states !== undefined) return options.states > many ? good : fair
     if (valuesRise || isEndless) return isEndless && states > some ? best : good

@@ -188,7 +188,7 @@ test('`folded` marks the report for the renderer', async () => {
 })
 
 test('a terminal prints the report so far once, then short lines, and erases all lines of progress', async () => {
-  const stopped = await check(epochs(1, 2), { signal: AbortSignal.abort() })
+  const stopped = await check(epochs(1, Number.POSITIVE_INFINITY), { depth: 1 })
   const after = (seconds: number) => ({ ...stopped, statistics: { ...stopped.statistics, seconds } })
   const [screen, log] = [true, false].map((isTTY) => {
     const written: string[] = []
