@@ -1,20 +1,9 @@
 /** What a check has learnt about an `unknown` that its numbers do not show. `text/unknown` ranks and words it. */
 
-import type { CheckReport } from './report.js'
-
 /** In the code of a `tried` hint, the name of the protocol whose `within` the code extends. */
 export const baseName = 'base'
 
 export const extendsBound = (code: string): boolean => code.includes(`=> ${baseName}.within!(`)
-
-/** Adds hints to the properties that are unknown. */
-export function withHints(report: CheckReport, hintsOn: (name: string) => readonly Hint[]): CheckReport {
-  const properties = Object.entries(report.properties).map(([name, property]) => {
-    const more = property.verdict === 'unknown' ? hintsOn(name) : []
-    return [name, more.length > 0 ? { ...property, hints: [...(property.hints ?? []), ...more] } : property]
-  })
-  return { ...report, properties: Object.fromEntries(properties) }
-}
 
 /** A bound on rising values that the check has chosen itself, and has searched completely. */
 export interface Rung {

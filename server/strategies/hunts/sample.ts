@@ -4,8 +4,9 @@
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { sumOf } from '../../common/wire/collections.js'
-import { type Hint, withHints } from '../../common/wire/hints.js'
+import type { Hint } from '../../common/wire/hints.js'
 import type { CheckReport } from '../../common/wire/report.js'
+import { withHints } from '../../common/wire/withHints.js'
 import { type Attempt, only, type Proposals } from '../../engine/checker/attempts/attempt.js'
 import type { EarlierBugs } from '../../engine/checker/attempts/earlierBugs.js'
 import { isHarmless } from '../../engine/checker/attempts/extraSearches.js'

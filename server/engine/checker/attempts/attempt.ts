@@ -4,12 +4,12 @@ import type { Pool } from '../../../common/threads/pool.js'
 import type { Hint } from '../../../common/wire/hints.js'
 import type { CheckReport, SearchKind } from '../../../common/wire/report.js'
 import { type Hurriable, hurriedBy, type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
-import type { Search, SearchOptions } from '../../search/index.js'
+import type { Rises, Search, SearchOptions, Surveyor } from '../../search/index.js'
+import type { Model } from '../../semantics/index.js'
 import type { Audit } from '../audit.js'
 import type { EarlierBugs } from './earlierBugs.js'
 import type { Evidence } from './evidence.js'
 import type { Orders } from './orders.js'
-import type { Surveying } from './scheduler/surveying.js'
 import type { Thresholds } from './scheduler/thresholds.js'
 
 export interface Attempt {
@@ -135,13 +135,22 @@ export interface FollowUp {
   onReport?(report: CheckReport): Proposals
 }
 
+/** The random runs that look for growth, as rules see them; see `scheduler/surveying.ts`. */
+interface SurveyOfRules {
+  readonly rises: Rises
+  readonly surveyor: Surveyor | undefined
+  complete(maxWork: number, portion: number): Proposals<void>
+  tables(): Proposals<Model | undefined>
+  probe(work: (surveyor: Surveyor) => Iterable<void>): Proposals<void>
+}
+
 /** The scheduler of an attempt, as rules see it. */
 export interface Scheduling {
   /** Does the search go on only for shorter runs, or without the hope of an end? Then no reduction of it is of use. */
   readonly isLeftToOthers: boolean
   /** May it end the search soon, because of an unexpected violation? Then nobody needs advice on its size. */
   readonly mayGiveUp: boolean
-  readonly surveying: Surveying
+  readonly surveying: SurveyOfRules
   /** The work of the search and of all strategies, in the units of a search for bugs. */
   readonly totalWork: number
   hintsOn(name: string): readonly Hint[]

@@ -9,7 +9,7 @@ import type { Trace } from '../../../common/wire/trace/trace.js'
 import { briefTimeoutMs, pure, withTimeout } from '../../confinement/index.js'
 import type { EditedRun, followInEdited } from '../../following/index.js'
 import { declaredNames } from '../../properties/index.js'
-import type { Attempt } from './attempt.js'
+import type { SearchOptions } from '../../search/index.js'
 
 /** A version that violates a property. A variant that the author has named has no trace until the check finds one. */
 export interface EarlierBug {
@@ -26,7 +26,7 @@ const maxSteps = 1000
  * @param edited the bugs of the same call before an edit
  */
 export async function earlierBugsOf(
-  { declared, protocol, options }: Attempt,
+  { declared, protocol, options }: { declared: Protocol; protocol: Protocol; options: SearchOptions },
   edited: ReadonlyMap<string, EarlierBug> | undefined,
   warnings: Set<string>,
 ): Promise<EarlierBugs | undefined> {

@@ -71,6 +71,18 @@ test('the lens of a protocol runs its checks, or adds a check if there is none; 
   assert.deepEqual(await lenses(notebook, 0), [check, ...others])
 })
 
+test('a check that only adds a bound counts as the check of its protocol, and is what a doubt doubts', async () => {
+  const bounded = "lights.with({ within: ({ light: [one] }) => one.matches('red') || one.matches('green') })"
+  const right = declaration.replace("!one.matches('green')", "!one.matches('green') || !one.matches('red')")
+  const notebook = await editor.open('bounded.protocol.md', [right, `await check(${bounded})`])
+  await run(notebook, 1)
+  const shown = await lenses(notebook, 0)
+  const argumentOf = (title: string) => shown.find((lens) => lens[1] === title)?.[2]
+  assert.deepEqual(argumentOf('$(play) Check'), { cells: [notebook.cell(1)], beside: notebook.cell(0) })
+  assert.deepEqual(argumentOf('$(beaker) Doubt'), { cell: notebook.cell(1), variable: bounded })
+  assert.match(String(shown.find(([line]) => line === 7)?.[1]), /^\$\(pass\) holds/)
+})
+
 test('a property with a type error gets no tick', async () => {
   const mistyped = `${declaration.replace("!one.matches('green')", 'one.up !== 1')}\nawait check(lights)`
   const notebook = await editor.open('mistyped.protocol.md', [mistyped])

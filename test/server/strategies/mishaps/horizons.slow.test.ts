@@ -2,7 +2,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign } from 'xstate'
-import { type Machines, type Protocol, protocol, type Role, send } from '../../../../protocols/model/index.js'
+import {
+  type Machines,
+  type Protocol,
+  protocol,
+  type Role,
+  readClock,
+  send,
+  synchronous,
+} from '../../../../protocols/model/index.js'
 import { joinScopes } from '../../../../server/common/wire/established.js'
 import { establishedText } from '../../../../server/common/wire/text/established.js'
 import { check } from '../../../../server/engine/checker/index.js'
@@ -74,6 +82,19 @@ test('a scope names its horizon, and a timer that it cannot outlast', async () =
     establishedText(established!)!,
     /^No violation with.* mishaps? in the first 500 s\. In that time, `after 3600000` never ran out\.$/,
   )
+})
+
+test('a scope outlasts a lease that no timer ends, whether a node keeps its end or its start', async () => {
+  const timing = { delta: 100 }
+  const keeping = (ahead: number) => node({ context: () => ({ lease: readClock() + ahead }) } as Config)
+  const models = [
+    { nodes: { a: keeping(30_000), b: beating(100) }, timing: synchronous(timing) },
+    { nodes: { a: keeping(0), b: beating(100) }, timing: synchronous({ ...timing, horizon: 30_000 }) },
+  ]
+  for (const model of models) {
+    const { established } = await searched(model, ({ always }) => always(() => true), 400_000)
+    assert.ok(established!.horizons!.mishaps!.milliseconds >= 30_000, establishedText(established!))
+  }
 })
 
 test('a scope of faults outlasts the slow timer, too', async () => {
