@@ -72,6 +72,9 @@ const ofFollowers = 1 / 8
  */
 const ceilings = { failures: 16, ofCounter: 128, streaks: 4, fewer: 5, steps: 20_000 }
 
+/** After so many failures, a climb begins anew, with a type of messages held back. */
+const failuresToStarve = 4
+
 /** Rivals outbid each other only while their messages cross. */
 const race = {
   order: 'any',
@@ -104,6 +107,8 @@ export class Surveyor implements Onlooker {
   /** The types of the messages that have arrived, and how many of them a run has starved. */
   readonly #types = new Set<string>()
   #starvedTypes = 0
+  /** For each value, the storm that has raised it most often of those that starve a type. */
+  readonly #starving = new Map<string, { readonly storm: Weather; readonly records: number }>()
 
   constructor(protocol: Protocol) {
     this.model = new Model({ ...protocol, properties: {} })
@@ -302,10 +307,12 @@ export class Surveyor implements Onlooker {
     const { script, slope } = peak
     let mark = slope.marks.length - 1
     if (peak.failures > 0) mark -= random.below(Math.min(mark + 1, 2 ** Math.ceil(peak.failures / 3)))
-    yield* runs.replay({ ...script, moves: script.moves.slice(0, slope.marks[mark]) })
+    // A run that works off a backlog is a dead end long before its last record, unlike one that holds the replies back.
+    const starving = peak.failures === failuresToStarve ? this.#starving.get(slope.rise.key) : undefined
+    yield* runs.replay({ ...script, moves: script.moves.slice(0, starving ? 0 : slope.marks[mark]) })
     const gust = Math.max(lengths.gust, Math.ceil((3 * slope.marks.at(-1)!) / slope.marks.length))
     const other = { starved: peak.storm.starved, ...(peak.failures % 4 === 3 && { rates: race }) }
-    const storm = this.#stormOf(gust, peak.failures % 2 === 0 ? peak.storm : other)
+    const storm = this.#stormOf(gust, starving?.storm ?? (peak.failures % 2 === 0 ? peak.storm : other))
     const height = () => this.#slopes.get(slope.rise.key)?.marks.length ?? 0
     for (let before = -1; height() > before && height() < 2 * slope.marks.length + records.toRise; yield) {
       before = height()
@@ -332,6 +339,9 @@ export class Surveyor implements Onlooker {
     const isLongest = isOvergrown || moves.length > lengths.most
     for (const [key, slope] of this.#slopes) {
       const peak = this.#peaks.get(key)
+      const { length } = slope.marks
+      if (this.#weather.starved && length > (this.#starving.get(key)?.records ?? records.toRise))
+        this.#starving.set(key, { storm: this.#weather, records: length })
       const isTop = isLongest && 3 * slope.marks.at(-1)! > 2 * moves.length
       if (peak && slope.marks.length <= peak.slope.marks.length) {
         peak.isTop ||= isTop

@@ -23,7 +23,7 @@ const designs = [
 for (const { design, role, key, options } of designs) {
   test(`under the advised bound on \`${key}\` the fix holds, and the bug is violated`, async () => {
     const { cause, code } = adviceOn(await check(design(true) as object as Protocol, { threads: 1, ...options }))
-    assert.match(cause, new RegExp(`infinite: \`${key}\` keeps growing`))
+    assert.match(cause, new RegExp(`infinite: .*\`${key}\` keeps growing`))
     assert.equal(
       code?.replace(/\d+/, 'N'),
       `.with({ within: ({ ${role} }) => ${role}.every(({ context }) => context.${key} <= N) })`,

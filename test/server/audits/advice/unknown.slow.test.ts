@@ -243,7 +243,7 @@ test('a large model gets no untried step, but a cause that the author can remove
   const small = await checked(writers, { states: 50 })
   const large = { ...small, estimate: undefined, limits: [{ ...small.limits[0], value: 1_000_000 }] }
   const said = (obstacles: CheckReport['obstacles']) => linesOf(unknownSummaries({ ...large, obstacles })[0]).slice(1)
-  const step = 'No smaller model is known to finish. Give it more time or room, or simplify the model.'
+  const step = "No smaller model is known. To accept this in CI, add `expect: { few: 'unknown' }`."
   const reason = 'writer puts an id into a string'
   assert.deepEqual(said([{ search: 'symmetry', reason }]), [`No symmetry: ${reason}.`, step])
   assert.doesNotMatch(said([{ search: 'symmetry', reason: unfinished }])[0], /symmetry/)

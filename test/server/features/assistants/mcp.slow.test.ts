@@ -209,5 +209,5 @@ test('a long check reports its progress, and ends with the assistant, as the ser
   }
   await assert.rejects(ask('check_protocol', { text: endlessNotebook, seconds }, { onprogress }), /closed/)
   await ended
-  assert.match(messages[0] ?? '', /^Counting: (trying a hunt; )?[\d,]+ states/)
+  assert.match(messages[0] ?? '', /^Counting: (trying [a-z, ]+; )?[\d,]+ states/)
 })

@@ -5,7 +5,7 @@ import ts from 'typescript'
 import * as xstate from 'xstate'
 import { planCall } from '../../../../extension/notebook/protocols/callPlan.js'
 import * as kit from '../../../../protocols/model/index.js'
-import { insertionsForAdvice } from '../../../../server/common/wire/editor/advice.js'
+import { type Insertion, insertionsForAdvice } from '../../../../server/common/wire/editor/advice.js'
 import { type CheckProtocol, exploringCell, keptRun } from '../../../../server/common/wire/editor/messages.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { factsOf } from '../../../../server/runtime/language/cellFacts.js'
@@ -156,13 +156,14 @@ const model = protocol({
     const tried = properties.fine.hints!.find((hint) => hint.kind === 'tried')!
     const text = 'await check(model)'
     await open([imports + code, text])
-    const [inserted] = await editor.connection.sendRequest<{ text: string }[]>(insertionsForAdvice.method, {
+    const [inserted] = await editor.connection.sendRequest<Insertion[]>(insertionsForAdvice.method, {
       text,
       code: tried.code,
       report: 0,
       reports: 1,
     })
     assert.match(inserted.text, spelling)
-    await assertTyped(code, [`await check(model${inserted.text})`])
+    const at = inserted.offset - imports.length
+    await assertTyped(code.slice(0, at) + inserted.text + code.slice(at), [text])
   })
 }

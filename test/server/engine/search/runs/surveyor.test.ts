@@ -4,6 +4,7 @@ import { assign } from 'xstate'
 import { type Machines, type Protocol, protocol, reply, send } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { Surveyor } from '../../../../../server/engine/search/runs/surveyor.js'
+import { fencedLock } from '../../../../models/fencedLock.js'
 import { type Config, events, node, type Trap } from '../../../../trap.js'
 
 function surveyed(model: Trap, work = 200_000): Surveyor {
@@ -25,6 +26,12 @@ test('a value rises only if it has no ceiling', () => {
   const [endless, capped] = [Number.POSITIVE_INFINITY, 100].map((most) => surveyed(counterUpTo(most)).rises)
   assert.deepEqual([endless.growing.map(({ of }) => of), endless.counters?.keys], [['count of a'], ['count']])
   assert.deepEqual([capped.values, capped.growing, capped.capped], ['bounded', [], ['count of a']])
+})
+
+test('a value has no ceiling merely because its highest run has worked off a backlog', () => {
+  const surveyor = pure(() => new Surveyor(fencedLock(true) as object as Protocol))
+  pure(() => Array.from(surveyor.run(400_000)))
+  assert.deepEqual([surveyor.rises.growing.map(({ of }) => of), surveyor.rises.capped], [['token of lock'], []])
 })
 
 /** A ticket rises only while the two outbid each other, which ends as soon as one of them is left in peace. */
