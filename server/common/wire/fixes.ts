@@ -22,6 +22,8 @@ export function fixLead({ property, of, isGone }: Fix, { properties }: CheckRepo
       ? l10n.t('The last counterexample of “{0}”', property)
       : l10n.t('The last counterexample')
   const subject = of === undefined ? last : l10n.t('The counterexample of “{0}”', of)
+  if (properties[property]?.verdict === 'violated')
+    return l10n.t('This violation is another one. {0} is gone:', subject)
   return l10n.t(isGone ? '{0} is gone:' : '{0} now goes another way:', subject)
 }
 

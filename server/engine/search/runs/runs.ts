@@ -192,6 +192,7 @@ export class Runs {
   /** @param milestones the number that it has to pass, if that is its claim */
   *#attempt(wanted: Proposal, maxMoves: number, milestones: number): Generator<void, Proposal | undefined> {
     const { world, watch } = this
+    const { crashes, timeouts } = world.events
     try {
       yield* this.replay(wanted, maxMoves + 1)
       yield
@@ -205,6 +206,9 @@ export class Runs {
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
       return undefined
+    } finally {
+      // A repetition is not counted as a run, so neither are its events.
+      Object.assign(world.events, { crashes, timeouts })
     }
   }
 

@@ -227,6 +227,9 @@ export class Hunt implements Schedule {
     const hunter = this.#hunter
     this.#lookAtFindings()
     hunter.state = hunter.member.next(this.#next)
+    const taken = this.#next.find(({ state }) => state === hunter.state)
+    if (taken?.kind === ActionKind.crash) this.#events.crashes++
+    if (taken?.kind === ActionKind.timer && taken.step?.transitions.length) this.#events.timeouts++
     // Long runs would be slow to make use of a new milestone.
     if (this.#milestones.passed > this.#passedBefore) for (const each of this.#hunters) each.state = -1
     // Only the other members can tell that no state is left.
@@ -242,8 +245,6 @@ export class Hunt implements Schedule {
     const { store } = this.expander
     const { size } = store
     if (!this.expander.admit(kind, a, b)) return false
-    if (kind === ActionKind.crash) this.#events.crashes++
-    if (kind === ActionKind.timer && step?.transitions.length) this.#events.timeouts++
     const isNew = store.size > size
     const state = isNew ? this.#enter(size) : store.selectedNumber
     if (isNew) this.#discoveries.meet(this.search.successors.configuration, step)

@@ -16,6 +16,6 @@ export const fixes = {
     replace: 'if (isViolation || isOfPaths)',
     by: 'if (isOfPaths)',
     trap,
-    test: 'a counterexample that still violates the property is the verdict',
+    test: 'a counterexample that no search would find again',
   },
 }

@@ -86,7 +86,7 @@ test('an interrupted check keeps what its progress has shown, and only for the o
   const [sentence] = linesOf(unknownSummaries(report)[0])
   assert.match(sentence, /^No violation with.* random runs? \(.* timeouts\)\. `epoch` /)
   assert.ok(report.properties.natural.text.startsWith(sentence))
-  assert.match(reportText(report), /Horizon: .*Fixed: /s)
+  assert.match(reportText(report), /Horizon: .*Not\s+varied: /s)
 })
 
 longTest('long runs end an endless model that the search is too shallow to notice, but no other check', async () => {

@@ -103,6 +103,27 @@ test('a counterexample that still violates the property is the verdict, even bey
   assert.deepEqual([properties.safe.verdict, properties.safe.trace?.steps.length, fixes], ['violated', 301, undefined])
 })
 
+test('a counterexample that no search would find again is still the verdict', async () => {
+  const code = [...'0110100110010110100101100110100101101001']
+  const hashOf = (hash: number, digit: string) => (31 * hash + Number(digit) + 1) % 999_999_937
+  const machine = createMachine({
+    context: { hash: 0 },
+    on: { type: { actions: assign({ hash: ({ context, event }) => hashOf(context.hash, event.digit) }) } },
+  })
+  const opening = code.reduce(hashOf, 0)
+  const lock = protocol({
+    name: 'A combination lock',
+    nodes: { lock: { machine } },
+    inputs: { lock: ['0', '1'].map((digit) => ({ event: { type: 'type', digit }, max: 'unbounded' as const })) },
+    properties: ({ always }) => ({ safe: always(({ lock }) => lock[0].context.hash !== opening) }),
+  }) as object as Protocol
+  const from = code.map((digit) => ({ input: { type: 'type', digit }, at: 'lock1' }))
+  const { trace } = (await check(lock, { from, threads: 1 })).properties.safe
+  const edited = new Map([['safe', { protocol: lock, trace: trace! }]])
+  assert.equal((await check(lock, { states: 50, threads: 1 })).verdict, 'unknown')
+  assert.equal((await checkWith({ edited }, lock, { states: 50, threads: 1 })).verdict, 'violated')
+})
+
 test('a bound below the old bug says so, and is not offered', async () => {
   const report = await checkAfter(counterUpTo(300), counterUpTo(300, true), { states: 700 })
   assert.match(linesIn(report).join('\n'), /`term` ≤ 100\. But the counterexample needed 300\./)

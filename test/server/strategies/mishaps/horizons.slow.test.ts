@@ -160,3 +160,10 @@ test('a hunt counts the crashes and timeouts of its runs', async () => {
   const { properties } = await check(model, { order: 'hunt', states: 2000, threads: 1 })
   assert.match(properties.goal.text, /on [\d,]+ runs? \([\d,]+ node crash(es)?, [\d,]+ timeouts\)/)
 })
+
+test('random runs count only the crashes that they take', async () => {
+  const model = { nodes: { a: { ...doneAfter(1000), count: 4 }, b: beating(100) }, faults: { crash: { max: 1 } } }
+  const safe = modelOf(model, ({ always }) => always(() => true))
+  const { runs, inRuns } = (await check(safe, { order: 'hunt', states: 3000, threads: 1 })).statistics.hunt!
+  assert.ok(inRuns!.crashes > 0 && inRuns!.crashes <= runs, `${inRuns!.crashes} crashes in ${runs} runs`)
+})

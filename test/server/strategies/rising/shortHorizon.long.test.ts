@@ -49,10 +49,11 @@ function cached(horizon: number, rule: Rule, renew?: (at: number) => number) {
   })
 }
 
-async function adviceOf(checked: unknown): Promise<string> {
+/** @param isKnown is a horizon known that suffices? A guess is no next step. */
+async function adviceOf(checked: unknown, isKnown = true): Promise<string> {
   const report = await check(checked as Protocol, { states: 100, threads: 1 })
   const { verdict, limits, growing } = report
-  assert.match(unknownSummaries(report)[0].step, /`horizon/)
+  assert.equal(/`horizon/.test(unknownSummaries(report)[0].step), isKnown)
   assert.equal(verdict, 'unknown')
   return `${limits[0].advice}${growing ? ` ${growthText(growing)}` : ''}`
 }
@@ -76,8 +77,11 @@ test('the advice names the age that a machine compares, its line, and a horizon 
 })
 
 test('the advice names the line that computes with an old time', async () => {
-  const advice = await adviceOf(cached(20, () => false, expiryOf))
-  assert.match(advice, /the machine computes with a time that is 20 ms old \(.*Set `horizon: 40`/)
+  const advice = await adviceOf(
+    cached(20, () => false, expiryOf),
+    false,
+  )
+  assert.match(advice, /the machine computes with a time that is 20 ms old \(.*A longer horizon helps only if/)
   assert.match(lineAt(advice), /^const expiryOf =/)
 })
 
