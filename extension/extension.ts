@@ -75,7 +75,7 @@ export function activate(context: ExtensionContext): void {
     registerOpenLog(server, controller),
     registerRegressionCell(server, traceEditor),
     registerOpenSource(viewers),
-    registerWalks(server, controller),
+    registerWalks(server, controller, viewers),
     registerLiveRuns(server, controller),
     ...registerProtocolCalls(server, controller),
     registerExplore(server, controller, viewers),

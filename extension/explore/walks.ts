@@ -1,7 +1,8 @@
-/** Starts walks, and serves those in the outputs of notebooks: passes their requests on to the notebook's kernel. */
-import { commands, type Disposable, l10n, notebooks } from 'vscode'
-import { exploringCell, notebookType, walk } from '../../server/common/wire/editor/messages.js'
-import { momentOf, type ViewerCommand, type ViewerMessage } from '../../server/common/wire/editor/viewer.js'
+/** Starts walks, and serves those in outputs and panels: passes their requests on to the notebook's kernel. */
+import { commands, type Disposable, l10n, Uri } from 'vscode'
+import { exploringCell, walk } from '../../server/common/wire/editor/messages.js'
+import { momentOf } from '../../server/common/wire/editor/viewer.js'
+import type { ProtocolCall } from '../../server/common/wire/exploring/exploring.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { addBelow, chooseProtocolOf, runAndReveal } from '../notebook/protocols/protocolCall.js'
@@ -9,29 +10,27 @@ import { cellOf, traceAt } from '../traces/selectedTrace.js'
 import { keepExploration, runsIn } from '../traces/shownTraces.js'
 import type { Viewers } from '../viewers/viewers.js'
 
-export function registerWalks(server: Server, controller: NotebookController): Disposable {
-  const messaging = notebooks.createRendererMessaging(notebookType)
-  return messaging.onDidReceiveMessage(async ({ editor, message }) => {
-    const request: ViewerMessage = message
-    const { notebook } = editor
-    if (request.type === 'walkAsked') {
+export function registerWalks(server: Server, controller: NotebookController, viewers: Viewers): Disposable {
+  return viewers.onMessage(async ({ notebook, message, reply }) => {
+    if (message.type === 'walkAsked') {
       const noAnswer = {
         gone: l10n.t('The language server is not responding. Reload the window, and run the cell again.'),
       }
+      const { cell, nth = 0 } = (message.origin ?? {}) as Partial<ProtocolCall>
+      const call = message.asked.do === 'adapt' && cell && { call: { cell: server.uriOf(Uri.parse(cell)), nth } }
       const answer = await server
-        .request(walk, { notebook: server.uriOf(notebook.uri), asked: request.asked })
+        .request(walk, { notebook: server.uriOf(notebook.uri), asked: { ...message.asked, ...call } })
         .catch(() => noAnswer)
-      const command: ViewerCommand = { type: 'walked', id: request.id, answer }
-      void messaging.postMessage(command, editor)
+      reply({ type: 'walked', id: message.id, answer })
     }
-    if (request.type === 'runAgain') {
-      const cell = notebook.getCells().find(({ document }) => document.uri.toString() === cellOf(request.origin))
+    if (message.type === 'runAgain') {
+      const cell = notebook.getCells().find(({ document }) => document.uri.toString() === cellOf(message.origin))
       if (cell) void controller.run(notebook, [cell])
     }
-    if (request.type === 'keepWalk') {
-      keepExploration(request.exploration)
-      const command = request.how === 'export' ? 'exportTrace' : 'addRegressionCell'
-      const context = { walk: request.exploration.walk, notebookEditor: { notebookUri: notebook.uri } }
+    if (message.type === 'keepWalk') {
+      keepExploration(message.exploration)
+      const command = message.how === 'export' ? 'exportTrace' : 'addRegressionCell'
+      const context = { walk: message.exploration.walk, notebookEditor: { notebookUri: notebook.uri } }
       void commands.executeCommand(`protocolNotebook.${command}`, context)
     }
   })

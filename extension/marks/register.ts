@@ -62,7 +62,9 @@ export function registerMarks(
     new CountMarks(server, selected),
     viewers.onMessage(({ message, notebook, source }) => {
       if (message.type === 'openBeside') void openBeside(selectionAt(notebook, message) ?? selected.current)
-      if (message.type === 'stepSelected' && 'webview' in source) void showLine(true)
+      // The cursor must not move while the author types.
+      const isByHand = message.type === 'stepSelected' || (message.type === 'runShown' && message.isByHand)
+      if (isByHand && 'webview' in source) void showLine(true)
     }),
     commands.registerCommand('protocolNotebook.clearTraceMarks', () => selected.clear()),
     commands.registerCommand('protocolNotebook.selectStep', goTo),

@@ -24,6 +24,8 @@ export interface Selection extends TracedMoment {
   readonly cell: NotebookCell
   /** For a branch of a debug session: the trace that the branch leaves, and the last common step. */
   readonly leaves?: { readonly title: string; readonly trace: Trace; readonly step: number }
+  /** For a run that only one stage shows: the trace from which it has come. */
+  readonly standsFor?: TraceMoment
 }
 
 /** Metadata of an output. The viewer sends it back, so that the extension finds the output. */
@@ -48,9 +50,13 @@ export class SelectedTrace implements Disposable {
       }),
       workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
         if (contentChanges.length > 0 || cellChanges.some(({ outputs }) => outputs)) offerCommands()
-        const { cell, protocol = '', trace, leaves } = this.#current ?? {}
+        const { cell, protocol = '', trace, leaves, standsFor } = this.#current ?? {}
         if (!trace || cell?.notebook !== notebook) return
-        if (cell.index < 0 || !shownAs({ cell, protocol, trace: leaves?.trace ?? trace })) this.clear()
+        // The stage keeps its run while the cell runs again, until there is a trace to take its place.
+        const isShown = standsFor
+          ? !cellChanges.some((change) => change.cell === cell && change.outputs && tracesInCell(cell).length > 0)
+          : shownAs({ cell, protocol, trace: leaves?.trace ?? trace })
+        if (cell.index < 0 || !isShown) this.clear()
       }),
     ]
   }
@@ -112,6 +118,12 @@ export class SelectedTrace implements Disposable {
       this.#set(selection)
       // Do not echo the step to the viewer that sent it, which may already have moved on.
       this.viewers.post(notebook, commandOf(selection), source)
+    } else if (message.type === 'runShown') {
+      const { moment, trace, origin } = message
+      const cell = notebook.getCells().find(({ document }) => document.uri.toString() === cellOf(origin))
+      const known = current && identityOf(current.trace) === identityOf(trace) ? current.trace : trace
+      const own = cell && { cell, protocol: moment.protocol, trace: known, step: moment.step, standsFor: moment }
+      this.#set((identityOf(trace) === moment.trace && selectionAt(notebook, message)) || own)
     } else if (message.type === 'traceClosed') {
       const { protocol, trace } = this.#current ?? {}
       if (protocol === message.protocol && trace?.property === message.property) this.clear()
@@ -133,7 +145,8 @@ function offerCommands(): void {
   void commands.executeCommand('setContext', 'protocolNotebook.hasTrace', hasTrace)
 }
 
-function commandOf({ protocol, trace, step, leaves }: Selection): ViewerCommand {
+function commandOf({ protocol, trace, step, leaves, standsFor }: Selection): ViewerCommand {
+  if (standsFor) return { type: 'showStep', moment: { ...standsFor, step } }
   const moment = leaves
     ? { ...momentOf(protocol, leaves.trace, leaves.step), branch: { title: leaves.title, trace, step } }
     : momentOf(protocol, trace, step)

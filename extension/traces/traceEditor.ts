@@ -1,17 +1,23 @@
-/** The editor that shows a trace beside its notebook. There is one, and it follows the selected trace and its reruns. */
+/** The editor that holds a run beside its notebook. There is one. It follows the selected trace, reruns and edits. */
 import {
+  commands,
   type Disposable,
   l10n,
   type NotebookCell,
+  NotebookCellKind,
   type NotebookDocument,
+  type NotebookDocumentCellChange,
   Uri,
   ViewColumn,
   type WebviewPanel,
   window,
   workspace,
 } from 'vscode'
-import type { TraceBeside } from '../../server/common/wire/editor/viewer.js'
+import { type TraceBeside, typingPauseMs, type ViewerCommand } from '../../server/common/wire/editor/viewer.js'
+import { outputKinds } from '../../server/common/wire/output.js'
+import type { CheckReport } from '../../server/common/wire/report.js'
 import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
+import { valuesIn } from '../notebook/outputs.js'
 import { showNotebook } from '../viewers/columns.js'
 import { render, type Viewers } from '../viewers/viewers.js'
 import type { SelectedTrace, Selection } from './selectedTrace.js'
@@ -49,6 +55,9 @@ export class TraceEditor implements Disposable {
    * focus.
    */
   #drawn: string | undefined
+  /** Does the page hold a run? It keeps it while the notebook shows none. */
+  #hasRun = false
+  #typing: NodeJS.Timeout | undefined
 
   constructor(
     readonly viewers: Viewers,
@@ -58,8 +67,19 @@ export class TraceEditor implements Disposable {
       window.registerWebviewPanelSerializer(viewType, {
         deserializeWebviewPanel: (panel, state: SavedState | undefined) => this.#restore(panel, state),
       }),
-      selected.onChange((selection) => this.#panel && selection && this.#follow(selection)),
-      workspace.onDidChangeNotebookDocument(({ notebook }) => notebook === this.#notebook && this.#refresh()),
+      selected.onChange((selection) => this.#panel && selection && !selection.standsFor && this.#follow(selection)),
+      viewers.onMessage(
+        ({ message }) =>
+          message.type === 'fillWindow' && commands.executeCommand('workbench.action.toggleMaximizeEditorGroup'),
+      ),
+      workspace.onDidSaveTextDocument(() => this.#edited()),
+      workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
+        if (notebook !== this.#notebook) return
+        this.#refresh()
+        const isCode = ({ cell, document }: NotebookDocumentCellChange) =>
+          document && cell.kind === NotebookCellKind.Code
+        if (contentChanges.length > 0 || cellChanges.some(isCode)) this.#edited()
+      }),
       workspace.onDidCloseNotebookDocument((notebook) => notebook === this.#notebook && this.#panel?.dispose()),
     ]
   }
@@ -91,6 +111,7 @@ export class TraceEditor implements Disposable {
 
   /** Leaves the panel open, so that VS Code restores it after a reload. */
   dispose(): void {
+    clearTimeout(this.#typing)
     for (const disposable of this.#disposables) disposable.dispose()
   }
 
@@ -98,8 +119,19 @@ export class TraceEditor implements Disposable {
     return this.#subject?.cell.notebook
   }
 
+  #edited(): void {
+    clearTimeout(this.#typing)
+    const command: ViewerCommand = { type: 'edited' }
+    this.#typing = setTimeout(() => this.#panel?.visible && this.#panel.webview.postMessage(command), typingPauseMs)
+  }
+
   #adopt(panel: WebviewPanel): void {
     this.#panel = panel
+    let wasVisible = panel.visible
+    panel.onDidChangeViewState(() => {
+      if (panel.visible && !wasVisible) this.#edited()
+      wasVisible = panel.visible
+    })
     panel.onDidDispose(() => {
       this.#panel = this.#subject = this.#drawn = undefined
     })
@@ -109,6 +141,7 @@ export class TraceEditor implements Disposable {
         // Reveal the panel again to focus it: the page could not take focus while it was loading.
         if (panel.active) panel.reveal()
         this.#drawn = undefined
+        this.#hasRun = false
         this.#draw()
       },
     })
@@ -154,6 +187,8 @@ export class TraceEditor implements Disposable {
   #draw(): boolean {
     if (!this.#panel || !this.#subject) return false
     const found = this.#find()
+    if (!found && this.#hasRun) return false
+    this.#hasRun = found !== undefined
     const { cell: own, ...name } = this.#subject
     const cell = found?.cell ?? own
     const { protocol, property } = name
@@ -161,7 +196,7 @@ export class TraceEditor implements Disposable {
     const isRunning = !found && cell.index >= 0 && executionOrder !== undefined && !timing
     // Pass on the age from a restored output's metadata, so that the first render already shows it.
     const age: unknown = cell.outputs[0]?.metadata?.age
-    const origin = { cell: cell.document.uri.toString(), age }
+    const origin = { cell: cell.document.uri.toString(), age, nth: found && nthOf(found) }
     const key = JSON.stringify([
       origin,
       protocol,
@@ -185,4 +220,14 @@ export class TraceEditor implements Disposable {
     render(this.#panel, value, origin, state)
     return true
   }
+}
+
+/** See `ProtocolCall`. */
+function nthOf({ cell, report }: ShownTrace): number {
+  const named = valuesIn<CheckReport>(cell.outputs, outputKinds.check.mime).filter(
+    ({ protocol }) => protocol === report.protocol,
+  )
+  // A check that is still running comes after those that have reported.
+  const index = named.findIndex(({ statistics }) => statistics.seconds === report.statistics.seconds)
+  return index < 0 ? named.length : index
 }

@@ -40,7 +40,7 @@ export function Lazy<Value>({ load, value, reserve = () => minHeightPx, ...attri
     const element = place.current!
     element.style.minHeight = drawing ? '' : `${reserve(element.clientWidth)}px`
     drawing?.draw(element, host, value)
-  }, [drawing, value])
+  }, [drawing, value, host])
   useLayoutEffect(() => () => drawing?.remove(place.current!), [drawing])
   return fault ? <p>{fault}</p> : <div {...attributes} ref={place} />
 }

@@ -43,6 +43,9 @@ export class ExtensionHost {
       age: () => this.#ages[cell ?? ''] ?? age,
       onAge: (listen) => this.#listen((command) => command.type === 'ages' && listen()),
       stepSelected: (moment) => postMessage({ type: 'stepSelected', moment, origin }),
+      runShown: (moment, trace, isByHand) => postMessage({ type: 'runShown', moment, trace, isByHand, origin }),
+      onEdit: (listen) => this.#listen((command) => command.type === 'edited' && listen()),
+      fillWindow: () => postMessage({ type: 'fillWindow' }),
       traceClosed: ({ protocol, property }) => postMessage({ type: 'traceClosed', protocol, property, origin }),
       openBeside: (protocol, trace, step) =>
         postMessage({ type: 'openBeside', moment: momentOf(protocol, trace, step), origin }),
@@ -55,7 +58,7 @@ export class ExtensionHost {
         this.#listen((command) => command.type === 'markParts' && mark(command.roles, command.parts)),
       onMachine: (show) => this.#listen((command) => command.type === 'machine' && show(command.machine)),
       nodeChosen: (node) => postMessage({ type: 'nodeChosen', ...(node !== undefined && { node }) }),
-      walk: (asked) => this.#walks.ask((id) => postMessage({ type: 'walkAsked', id, asked })),
+      walk: (asked) => this.#walks.ask((id) => postMessage({ type: 'walkAsked', id, asked, origin })),
       exploreFrom: (protocol, trace, steps) => postMessage({ type: 'exploreFrom', protocol, trace, steps, origin }),
       followAdvice: ({ protocol, statistics: { seconds } }, code) =>
         postMessage({ type: 'followAdvice', code, protocol, seconds, origin }),

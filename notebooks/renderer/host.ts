@@ -28,6 +28,12 @@ export interface Host {
   onAge?(listen: () => void): () => void
   /** Called when the user selects a step or opens a trace. */
   stepSelected?(moment: TraceMoment): void
+  /** Called when the stage shows a step of a run in place of the trace of `moment`. @param isByHand has the user selected it? */
+  runShown?(moment: TraceMoment, trace: Trace, isByHand: boolean): void
+  /** Calls `listen` when the author pauses after an edit. @returns a function that stops the calls */
+  onEdit?(listen: () => void): () => void
+  /** Lets the page's editor fill the window, or gives it back. */
+  fillWindow?(): void
   /** Called when the user closes the trace of a property. */
   traceClosed?(trace: Pick<TraceMoment, 'protocol' | 'property'>): void
   /** Opens a trace at a step, in an editor beside the notebook. If absent, there is no button for it. */

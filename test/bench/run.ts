@@ -24,6 +24,7 @@ const parts: Record<string, () => unknown> = {
   cluster: script('cluster.js'),
   live: script('../../../test/bench/live.mjs'),
   editing: () => import('./editing/editing.js'),
+  held: () => import('./editing/heldRun.js'),
   machines: () => import('./machines/machines.js'),
 }
 

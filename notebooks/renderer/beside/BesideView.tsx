@@ -1,4 +1,4 @@
-/** A trace in an editor of its own, or the reason why its cell has none. */
+/** A run in an editor of its own, or the reason why its cell has none. */
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import type { TraceBeside } from '../../../server/common/wire/editor/viewer.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
@@ -7,6 +7,11 @@ import { HostContext, useHost } from '../host.js'
 import { Heading } from '../report/frame/Heading.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { useOpenTrace } from '../trace/useOpenTrace.js'
+import type { ShownRun } from '../trace/useShownRun.js'
+import { useWidth } from '../useSize.js'
+
+/** In a larger editor, everything grows. */
+const usualPx = { width: 1240, height: 660 }
 
 export function BesideView({ value: { protocol, property, found, isRunning } }: { value: TraceBeside }) {
   const outer = useHost()
@@ -29,8 +34,8 @@ export function BesideView({ value: { protocol, property, found, isRunning } }: 
 
 function Found({ protocol, found }: { protocol: string; found: NonNullable<TraceBeside['found']> }) {
   const { trace, report } = found
-  const isViolation = trace.purpose === 'violation'
   const root = useRef<HTMLElement>(null)
+  const zoom = Math.max(1, Math.min(useWidth(root) / usualPx.width, innerHeight / usualPx.height))
   const traces = useMemo(() => ({ only: trace }), [trace])
   const charted = useMemo(() => report.machines && { protocol, machines: report.machines, report }, [protocol, report])
   const opened = useOpenTrace(protocol, traces, 'only')
@@ -51,10 +56,27 @@ function Found({ protocol, found }: { protocol: string; found: NonNullable<Trace
   }, [])
   return (
     <article class="pn-check pn-beside" ref={root}>
-      <Heading tone={isViolation ? 'bad' : undefined} notes={[protocol]}>
-        {isViolation ? l10n.t('{0} is violated', `“${trace.property}”`) : traceTitle(trace)}
-      </Heading>
-      <OpenedTrace protocol={protocol} opened={opened} charted={charted} />
+      <div style={{ zoom }}>
+        <OpenedTrace
+          {...{ protocol, opened, charted }}
+          staged="beside"
+          headingOf={(run) => <RunHeading protocol={protocol} run={run} />}
+        />
+      </div>
     </article>
+  )
+}
+
+function RunHeading({ protocol, run: { trace, changed, isSteered } }: { protocol: string; run: ShownRun }) {
+  const isViolation = trace.purpose === 'violation'
+  const title = changed
+    ? l10n.t('The same steps, on your new code')
+    : isSteered
+      ? l10n.t('Your run')
+      : traceTitle(trace)
+  return (
+    <Heading tone={isViolation ? 'bad' : undefined} notes={[protocol]}>
+      {isViolation ? l10n.t('{0} is violated', `“${trace.property}”`) : title}
+    </Heading>
   )
 }

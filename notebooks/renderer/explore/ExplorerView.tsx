@@ -4,11 +4,13 @@ import { useMemo, useState } from 'preact/hooks'
 import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
 import { listed } from '../../../server/common/wire/text/headline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { happeningText } from '../../../server/common/wire/trace/happening.js'
 import { useHost } from '../host.js'
 import { Lazy } from '../Lazy.js'
 import { Details } from '../report/frame/Details.js'
 import { Heading } from '../report/frame/Heading.js'
 import { ToneIcon } from '../report/ToneIcon.js'
+import { RunStage } from '../stage/RunStage.js'
 import { readingOf } from '../trace/reading/reading.js'
 import { stateSubjects } from '../trace/tables/stepSubjects.js'
 import { Bookmarks, Branches } from './branches/Branches.js'
@@ -16,14 +18,15 @@ import { PropertyList } from './PropertyList.js'
 import { ReachBar } from './ReachBar.js'
 import { useWalk, type WalkInView } from './useWalk.js'
 import { useWalkKeys, type WalkKeys } from './useWalkKeys.js'
+import { useWalkPlayer } from './useWalkPlayer.js'
 import { WalkScreen } from './WalkScreen.js'
-import { WalkStage } from './WalkStage.js'
 
 export function ExplorerView({ first }: { first: Exploration }) {
   const walk = useWalk(first)
   const keys = useWalkKeys(walk)
+  const player = useWalkPlayer(walk)
   const { exploration, message, busy, endReason, idle, step, ask, go } = walk
-  const { protocol, trace, at, moments, path, properties } = exploration
+  const { protocol, trace, at, moments, path, enabled, properties } = exploration
   const { machines } = first
   const reading = useMemo(() => readingOf(trace), [trace])
   const charted = useMemo(() => machines && { protocol, machines }, [protocol, first])
@@ -38,7 +41,11 @@ export function ExplorerView({ first }: { first: Exploration }) {
         {isViolated ? l10n.t('Violated here: {0}', listed(violated)) : title}
       </Heading>
       {endReason !== undefined && <Ended reason={endReason} />}
-      <WalkStage walk={walk} reading={reading} />
+      <RunStage {...{ reading, step, player, walk }}>
+        {player.next !== undefined && (
+          <span class="pn-muted">{l10n.t('Next: {0}', happeningText(trace, enabled[player.next].step))}</span>
+        )}
+      </RunStage>
       <WalkScreen walk={walk} keys={keys} reading={reading} />
       <InitialStates exploration={exploration} enabled={idle} onBegin={(start) => void ask({ do: 'begin', start })} />
       <ReachBar
@@ -49,7 +56,7 @@ export function ExplorerView({ first }: { first: Exploration }) {
         onStop={() => void ask({ do: 'stop' })}
       />
       <p class={`pn-said ${message?.failed ? 'pn-open' : 'pn-muted'}`} aria-live="polite">
-        {busy === 'reach' ? l10n.t('Searching…') : message?.text}
+        {busy === 'reach' || busy === 'break' ? l10n.t('Searching…') : message?.text}
       </p>
       <Details
         lead={<Buttons walk={walk} keys={keys} />}

@@ -11,8 +11,6 @@ export const exploreStyle = `
 }
 .pn-reach input::placeholder { color: var(--vscode-input-placeholderForeground, var(--pn-muted)); }
 .pn-reach .pn-tick { display: flex; gap: 4px; align-items: center; white-space: nowrap; } .pn-tick input { margin: 0; accent-color: var(--pn-focus); }
-.pn .pn-said { font-size: 12px; margin-bottom: 6px; }
-.pn-said.pn-open::before { content: '⚠ '; }
 .pn-actionlist { border: 1px solid var(--pn-border); border-radius: 4px; max-height: 260px; overflow: auto; }
 .pn-actionlist[aria-disabled=true] .pn-action { cursor: default; opacity: .6; }
 .pn-grouptitle { font-size: 11px; color: var(--pn-muted); padding: 5px 8px 1px; font-weight: 600; }

@@ -1,6 +1,6 @@
 /** State of a walk, with a function that sends requests to its kernel. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Exploration, StateMap, WalkRequest } from '../../../server/common/wire/exploring/exploring.js'
+import type { Exploration, StateMap, WalkAnswer, WalkRequest } from '../../../server/common/wire/exploring/exploring.js'
 import { useHost } from '../host.js'
 
 /** A request about the current walk. */
@@ -10,9 +10,13 @@ export type Asked = WalkRequest extends infer R
     : never
   : never
 
+export type Walked = Extract<WalkAnswer, { exploration: Exploration }>
+
 export interface WalkInView {
   readonly exploration: Exploration
   readonly map: StateMap | undefined
+  /** Last moment of the counterexample that the checker has found for the reader. */
+  readonly hintedEnd: number | undefined
   /** Message about the last request, if there is one. */
   readonly message: { readonly text: string; readonly failed: boolean } | undefined
   /** Type of the request that the kernel is working on. */
@@ -31,10 +35,11 @@ export interface WalkInView {
 }
 
 /** @param first the walk as stored in the cell's output; it may have moved on since */
-export function useWalk(first: Exploration): WalkInView {
+export function useWalk(first: Exploration, onAnswer?: (answer: Walked, asked: Asked) => void): WalkInView {
   const { walk } = useHost()
   const [exploration, setExploration] = useState(first)
   const [map, setMap] = useState<StateMap>()
+  const [hintedEnd, setHintedEnd] = useState<number>()
   const [message, setMessage] = useState<WalkInView['message']>()
   const [busy, setBusy] = useState<WalkRequest['do']>()
   const [endReason, setEndReason] = useState<string>()
@@ -49,6 +54,8 @@ export function useWalk(first: Exploration): WalkInView {
     else if ('fault' in answer) setMessage({ text: answer.fault, failed: true })
     else {
       setExploration(answer.exploration)
+      onAnswer?.(answer, asked)
+      if (answer.found) setHintedEnd(answer.exploration.path.at(-1))
       if (answer.map) setMap(answer.map)
       if (answer.said) setMessage({ text: answer.said, failed: answer.failed ?? false })
       else if (asked.do !== 'map') setMessage(undefined)
@@ -59,5 +66,5 @@ export function useWalk(first: Exploration): WalkInView {
   const step = exploration.path.indexOf(exploration.at)
   const idle = alive && busy === undefined
   const go = (moment: number) => void (idle && ask({ do: 'go', moment }))
-  return { exploration, map, message, busy, endReason, alive, idle, step, ask, go }
+  return { exploration, map, hintedEnd, message, busy, endReason, alive, idle, step, ask, go }
 }

@@ -3,13 +3,16 @@ import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Playback } from '../../../server/common/wire/simulation/playback.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { useHost } from '../host.js'
 import { Icon } from '../icons.js'
 import type { Steering } from '../stage/Stage.js'
+import { violatorsIn } from '../stage/traceFrames.js'
 import type { Start } from './cues.js'
 import { History } from './History.js'
 import { cutOf, excessText, offersOf } from './interventions.js'
 import { keptRuns } from './keptRuns.js'
+import { LooseTrace } from './LooseTrace.js'
 import type { Playhead } from './playhead.js'
 import { ScenePlayer } from './ScenePlayer.js'
 import type { Recording } from './sources.js'
@@ -37,6 +40,9 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
   const live = useLive(playhead, protocol, session, playback)
   /** One side of the split that the reader is preparing. */
   const [side, setSide] = useState<ReadonlySet<number>>()
+  /** A short run with the violation, and the run from which the checker has been asked to go on. */
+  const [explained, setExplained] = useState<Trace>()
+  const [hinted, setHinted] = useState<{ readonly trace: Trace; readonly key: string }>()
   const { frame, source } = playhead
   const { cast, pace } = source
   const isLive = live.state === 'live'
@@ -68,11 +74,18 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
     </>
   )
   const violation = frame.violations?.at(-1)
+  const breakIt = async () => {
+    playhead.change({ playing: false })
+    const moment = { at: playhead.shownTime, interventions: live.interventions }
+    const answer = await live.ask('trace', moment)
+    setHinted(answer && { trace: answer.trace, key: JSON.stringify(moment) })
+  }
   return (
     <div class="pn-cluster" data-hash={frame.hash} data-state={live.state}>
       <ScenePlayer
         {...{ playhead, end }}
         steering={isLive ? steering : undefined}
+        violators={violation && explained && violatorsIn(explained)}
         isHeld={live.isBusy || side !== undefined}
         status={choosing || (isLive ? statusOf(playhead, live) : undefined)}
       >
@@ -88,6 +101,15 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
             {l10n.t('Heal')}
           </button>
         )}
+        {isLive && !violation && Boolean(cast.watched?.length) && (
+          <button
+            type="button"
+            title={l10n.t('Let the checker look for a violation from this moment on')}
+            onClick={() => void breakIt()}
+          >
+            {l10n.t('Break it from here')}
+          </button>
+        )}
         {children}
       </ScenePlayer>
       <Connection protocol={protocol} playhead={playhead} live={live} />
@@ -101,10 +123,16 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
         </p>
       )}
       {isLive && <History protocol={protocol} session={session!} playhead={playhead} live={live} />}
+      {isLive && hinted && !violation && (
+        <section class="pn-hinted" key={hinted.key}>
+          <LooseTrace protocol={protocol} trace={hinted.trace} staged="broken" />
+        </section>
+      )}
       {violation && (
         <Violation
           key={`${violation.property} ${violation.at} ${JSON.stringify(live.interventions)}`}
           {...{ protocol, violation, live }}
+          onTrace={setExplained}
           hasDiagram={isLive && (playback !== undefined || live.interventions.length > 0)}
         />
       )}
@@ -114,6 +142,7 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
 
 function statusOf({ isAtEnd, isBehind, playing, frame }: Playhead, { said }: Live): ComponentChildren {
   if (said) return <span class="pn-open">{said}</span>
+  if (frame.violations?.length) return ''
   if (isBehind && !playing) return l10n.t('Catching up…')
   const hasInputs = frame.nodes.some(({ inputs }) => inputs?.length)
   const hint = hasInputs

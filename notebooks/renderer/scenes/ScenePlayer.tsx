@@ -6,7 +6,9 @@ import type { Cast, Frame, Pace } from '../../../server/common/wire/simulation/f
 import { clockTime } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { Picture } from '../../../server/common/wire/trace/picture.js'
+import { Narration } from '../stage/Narration.js'
 import { journeyText, Stage, type Steering } from '../stage/Stage.js'
+import { type Values, Watched } from '../stage/Watched.js'
 import { PictureView } from '../trace/picture/PictureView.js'
 import { useWidth } from '../useSize.js'
 import type { Playhead } from './playhead.js'
@@ -18,6 +20,8 @@ interface Props {
   /** The slider goes at least up to this time. */
   readonly end?: number | undefined
   readonly steering?: Steering | undefined
+  /** Ids of the nodes that a violation is about. */
+  readonly violators?: readonly string[] | undefined
   /** Takes the place of the sentence about the messages in flight. */
   readonly status?: ComponentChildren
   /** Does the reader choose what to do, so that the time must stand still? */
@@ -30,8 +34,11 @@ interface Props {
 
 /** From this width on, the protocol's picture stands beside the stage, not below it. */
 const sideBySidePx = 760
+/** A wider stage is magnified. */
+const usualWidthPx = 860
 
-export function ScenePlayer({ playhead, end: least = 0, steering, status, isHeld = false, onEnd, children }: Props) {
+export function ScenePlayer(props: Props) {
+  const { playhead, end: least = 0, steering, violators, status, isHeld = false, onEnd, children } = props
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
   const [hasMenu, setHasMenu] = useState(false)
@@ -58,7 +65,9 @@ export function ScenePlayer({ playhead, end: least = 0, steering, status, isHeld
         >
           {width > 0 && (
             <Stage
-              {...{ cast, frame, colourOf, steering }}
+              {...{ cast, frame, colourOf, steering, violators }}
+              zoom={Math.max(1, (width - pictureWidth) / usualWidthPx)}
+              onPoint={(isPointing) => (playhead.isPointing = isPointing)}
               time={playhead.shownTime}
               width={width - pictureWidth}
               onHold={setHasMenu}
@@ -74,11 +83,22 @@ export function ScenePlayer({ playhead, end: least = 0, steering, status, isHeld
           />
         )}
       </div>
+      {cast.watched && (
+        <>
+          <Narration lead={frame.event ? clockTime(frame.acted) : ''} event={frame.event} isSilent={playing} />
+          <Watched values={valuesIn(cast.watched, frame)} />
+        </>
+      )}
       <p class="pn-scenetext" aria-live={playing && !status ? 'off' : 'polite'}>
         {status ?? description}
       </p>
     </div>
   )
+}
+
+function valuesIn(watched: readonly string[], { violations = [] }: Frame): Values {
+  const violated = violations.map(({ property }) => property)
+  return [...new Set([...watched, ...violated])].map((name) => [name, violated.includes(name) ? 'violated' : 'holds'])
 }
 
 /** A live run has no end, so its slider doubles whenever the time gets there. */

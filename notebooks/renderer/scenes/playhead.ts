@@ -10,6 +10,8 @@ import type { Source } from './sources.js'
 const microsecond = 0.001
 /** In real seconds: a typical timer, the longest wait for any timer, and a wait in which no timer is shown. */
 const quietSeconds = { timer: 2.5, most: 4, unexplained: 0.4 }
+/** The longest real time in which only delayed messages are under way, and the share of the speed under the pointer. */
+const flight = { mostSeconds: 3, whilePointing: 0.1 }
 /** Real seconds by which the time may be ahead of its frame. A slow kernel then slows the playback down. */
 const maxLeadSeconds = 0.25
 
@@ -18,6 +20,8 @@ export class Playhead {
   playing = false
   /** Multiple of the base pace. */
   speed = 1
+  /** Is the pointer on the way of a message? */
+  isPointing = false
   /** The latest time that it has been at. */
   furthest: number
   #asking: Promise<void> | undefined
@@ -95,9 +99,15 @@ export class Playhead {
     const { time, speed, frame } = this
     const { since, next = time, messages } = frame
     const { timer } = this.source.pace
-    const usual = this.pace * speed
-    if (time >= next || messages.some(({ due = 0 }) => due > time))
-      return void this.seek(Math.max(time, Math.min(time + usual * seconds, next + usual * maxLeadSeconds)), true)
+    const share = this.isPointing ? flight.whilePointing : 1
+    const usual = this.pace * speed * share
+    const flying = messages.flatMap(({ sent, due = 0 }) => (due > time ? due - sent : []))
+    if (time >= next || flying.length > 0) {
+      const shortest = time < next ? Math.min(...flying) : 0
+      const hurried = Math.min(next, time + (shortest / flight.mostSeconds) * speed * share * seconds)
+      const ahead = Math.min(time + usual * seconds, next + usual * maxLeadSeconds)
+      return void this.seek(Math.max(time, ahead, hurried), true)
+    }
     const wait = next - since
     const quiet = timer
       ? Math.max(timer / quietSeconds.timer, wait / quietSeconds.most)

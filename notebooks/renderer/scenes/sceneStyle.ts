@@ -1,6 +1,6 @@
 /** Style sheet for playbacks. */
 export const sceneStyle = `
-.pn-scene { margin-top: 8px; max-width: 860px; } .pn-scene:has(.pn-picture) { max-width: 1200px; }
+.pn-scene { margin-top: 8px; max-width: 1300px; } .pn-scene:has(.pn-picture) { max-width: 1700px; }
 .pn-scene .pn-withpicture { margin: 2px 0 4px; border-top: 0; }
 .pn-scene .pn-stacked > .pn-picture { border-bottom: 0; border-top: 1px solid var(--pn-border); }
 .pn-scene .pn-withpicture > section:first-child { padding: 4px 0; align-self: center; }
@@ -18,5 +18,5 @@ export const sceneStyle = `
 .pn-history li.pn-isahead { border-style: dashed; opacity: .7; }
 .pn .pn-history li button { color: inherit; background: none; border: 0; border-radius: 0; padding: 1px 7px; white-space: normal; text-align: left; }
 .pn-scene .pn-withpicture > .pn-picture { max-height: 440px; }
-.pn-broken { margin-top: 10px; }
+.pn-broken, .pn-hinted { margin-top: 10px; }
 `

@@ -19,15 +19,15 @@ interface Props {
   readonly at: Point
   /** Size of the stage, in which it stays if it can. */
   readonly room: { readonly width: number; readonly height: number }
+  /** Distance from `at`. */
+  readonly asidePx: number
   /** @param isByReader false if the focus has gone elsewhere */
   readonly onClose: (isByReader: boolean) => void
 }
 
 const widthPx = 260
-/** Distance from the middle of the node or message. */
-const asidePx = 34
 
-export function Menu({ title, lines, moves, at, room, onClose }: Props) {
+export function Menu({ title, lines, moves, at, room, asidePx, onClose }: Props) {
   const root = useRef<HTMLDivElement>(null)
   const buttons = () => [...root.current!.querySelectorAll('button')]
   useLayoutEffect(() => {

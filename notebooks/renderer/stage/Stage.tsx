@@ -1,11 +1,12 @@
 /** Draws a frame of any run, be it simulated, stored or explored: the nodes on a ring, and the messages between them. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { countIn, numberIn } from '../../../server/common/wire/collections.js'
+import { countIn } from '../../../server/common/wire/collections.js'
 import type { Cast, Frame, FrameMessage } from '../../../server/common/wire/simulation/frame.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { Point } from '../trace/geometry/box.js'
 import { between, layoutOf } from './layout.js'
 import { Menu, type Move } from './Menu.js'
+import { marksOfTypes, shortNamesOf } from './names.js'
 import { Marker, MessageShape, NodeShape } from './shapes.js'
 
 /** A node by its index, or a message by its id. */
@@ -27,6 +28,12 @@ interface Props {
   readonly width: number
   readonly colourOf: (node: number) => number | undefined
   readonly steering?: Steering | undefined
+  /** Ids of the nodes that a violation is about. */
+  readonly violators?: readonly string[] | undefined
+  /** How much larger than usual everything is drawn. */
+  readonly zoom?: number | undefined
+  /** Called when the pointer reaches or leaves the way of a message. */
+  readonly onPoint?: (isPointing: boolean) => void
   /** Called when a menu opens or closes. Time has to stand still in between. */
   readonly onHold?: (isHeld: boolean) => void
 }
@@ -37,24 +44,36 @@ const maxLinked = 12
 /** Share of the way at which a lost message ends. */
 const lostAt = 0.6
 
-export function Stage({ cast, frame, time, width, colourOf, steering, onHold }: Props) {
+export function Stage(props: Props) {
+  const { cast, frame, time, colourOf, steering, violators = [], zoom = 1, onHold, onPoint } = props
+  const width = props.width / zoom
   const root = useRef<HTMLDivElement>(null)
   const most = Math.max(0, ...cast.nodes.map(({ keys, count }) => keys?.length ?? (count ? 3 : 0)))
   // The protocol's picture has the values that its author has chosen.
   const values = frame.picture ? Math.min(most, 2) : most
   const layout = useMemo(() => layoutOf(cast, width, values), [cast, width])
-  const types = useMemo(() => new Map<string, number>(), [cast])
+  const shortNames = useMemo(() => shortNamesOf(cast.nodes.map(({ id }) => id)), [cast])
+  const types = useMemo(() => new Set<string>(), [cast])
+  for (const { type } of frame.messages) types.add(type)
+  const marks = useMemo(() => marksOfTypes(types), [types, types.size])
+  const [pointed, setPointed] = useState<string>()
   const [target, setTarget] = useState<Target>()
   const { places, radius, height } = layout
   const flights = flightsOf(frame, time).map(({ message, progress }) => ({
     message,
     progress,
     place: between(places[message.from], places[message.to], progress, radius),
-    type: numberIn(types, message.type),
   }))
   const flight = flights.find(({ message }) => message.id === target)
   const place = typeof target === 'number' ? places[target] : flight?.place
   useEffect(() => onHold?.(place !== undefined), [place !== undefined])
+  // A message that arrives leaves the pointer without an event.
+  const isPointing = flights.some(({ message }) => message.id === pointed)
+  useEffect(() => onPoint?.(isPointing), [isPointing])
+  const pointing = (id: string) => ({
+    onPointerEnter: () => setPointed(id),
+    onPointerLeave: () => setPointed(undefined),
+  })
   const handleOf = (own: Target) => {
     const choosing = typeof own === 'number' ? steering?.choosing : undefined
     const act = (event: Event) => {
@@ -82,12 +101,22 @@ export function Stage({ cast, frame, time, width, colourOf, steering, onHold }: 
     const back = typeof own === 'number' ? own : flight?.message.to
     if (isByReader) root.current?.querySelector<SVGElement>(`[data-target="${back}"]`)?.focus({ preventScroll: true })
   }
+  // A node that is down has its own cross.
+  const running = violators.filter((id) => !frame.nodes[cast.nodes.findIndex((node) => node.id === id)]?.condition)
+  const marked = running.length > 0 ? running : violators
   const isCut = cutOffIn(frame)
   const sides = sidesOf(flights, places)
   return (
     <div class="pn-stagebox" ref={root}>
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing with buttons in it */}
-      <svg class="pn-stage" width={width} height={height} role="group" aria-label={l10n.t('Nodes and messages')}>
+      <svg
+        class="pn-stage"
+        width={props.width}
+        height={height * zoom}
+        viewBox={`0 0 ${width} ${height}`}
+        role="group"
+        aria-label={l10n.t('Nodes and messages')}
+      >
         {cast.nodes.length <= maxLinked &&
           frame.cuts?.map(([from, to]) => {
             const [start, end] = [0, 0.45].map((progress) => between(places[from], places[to], progress, radius, 0))
@@ -101,29 +130,42 @@ export function Stage({ cast, frame, time, width, colourOf, steering, onHold }: 
               />
             )
           })}
-        {flights.map(({ message: { from, to } }) => {
+        {flights.map(({ message: { id, from, to } }) => {
           const [start, end] = [0, 1].map((progress) => between(places[from], places[to], progress, radius))
-          return from !== to && <path class="pn-way" d={`M${start.x} ${start.y}L${end.x} ${end.y}`} />
+          const way = `M${start.x} ${start.y}L${end.x} ${end.y}`
+          return (
+            from !== to && (
+              // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard reaches the message itself
+              <g key={id} {...pointing(id)} onMouseDown={handleOf(id).onMouseDown}>
+                <path class="pn-way" d={way} />
+                <path class="pn-waytarget" d={way} />
+              </g>
+            )
+          )
         })}
         {cast.nodes.map((each, node) => (
           <NodeShape
             key={each.id}
             {...{ cast: each, node: frame.nodes[node], place: places[node], layout, time }}
             colour={colourOf(node)}
+            shortName={shortNames[node]}
+            namedStates={cast.namedStates}
+            isViolator={marked.includes(each.id)}
             isCut={isCut(node)}
             isChosen={target === node || steering?.choosing?.chosen.has(node) === true}
             hasOffer={steering?.hasOffer(node) ?? false}
             handle={handleOf(node)}
           />
         ))}
-        {flights.map(({ message, progress, place, type }, index) => (
+        {flights.map(({ message, progress, place }, index) => (
           <MessageShape
             key={message.id}
-            {...{ message, place, type }}
+            {...{ message, place }}
+            mark={marks.get(message.type)!}
             side={sides[index]}
             isGone={message.isLost === true && progress > 0.75 * lostAt}
             hasOffer={steering?.hasOffer(message.id) ?? false}
-            handle={{ ...handleOf(message.id), 'aria-label': journeyText(cast, message) }}
+            handle={{ ...handleOf(message.id), ...pointing(message.id), 'aria-label': journeyText(cast, message) }}
           />
         ))}
       </svg>
@@ -132,18 +174,19 @@ export function Stage({ cast, frame, time, width, colourOf, steering, onHold }: 
           key={target}
           {...(flight ? aboutMessage(cast, flight.message) : aboutNode(cast, frame, target as number))}
           moves={steering?.movesOf(target) ?? []}
-          at={place}
-          room={layout}
+          at={{ x: place.x * zoom, y: place.y * zoom }}
+          room={{ width: props.width, height: height * zoom }}
+          asidePx={(radius + 14) * zoom}
           onClose={(isByReader) => close(target, isByReader)}
         />
       )}
       <ul class="pn-stagekey">
-        {[...types].map(([name, type]) => (
+        {[...marks].map(([type, mark]) => (
           <li>
             <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-              <Marker type={type} />
+              <Marker mark={mark} />
             </svg>
-            {name}
+            {type}
           </li>
         ))}
       </ul>

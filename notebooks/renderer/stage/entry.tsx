@@ -1,8 +1,6 @@
-/** Entry of the file that plays a trace on the stage. */
+/** Entry of the file that puts a trace on the stage. */
 import { drawingOf } from '../Lazy.js'
+import { HeldRun, type HeldRunProps } from './HeldRun.js'
 import { stageStyle } from './stageStyle.js'
-import { TraceStage, type TraceStageProps } from './TraceStage.js'
 
-export const drawing = drawingOf(stageStyle, (props: TraceStageProps & { readonly caption: string }) => (
-  <TraceStage {...props}>{props.caption}</TraceStage>
-))
+export const drawing = drawingOf(stageStyle, (props: HeldRunProps) => <HeldRun {...props} />)

@@ -14,10 +14,10 @@ export interface Layout {
   readonly chars: number
 }
 
-export const linePx = 14
+export const linePx = 15
 /** Between a node and its label. The arcs of its timers are there. */
 export const gapPx = 14
-const charPx = 5.9
+const charPx = 6.4
 /** The gap between two roles, if that between two nodes of a role is 1. */
 const roleGap = 1.5
 

@@ -3,7 +3,7 @@ import type { SVGAttributes } from 'preact'
 import type { CastNode, FrameMessage, FrameNode } from '../../../server/common/wire/simulation/frame.js'
 import { number, shortened } from '../../../server/common/wire/text/amounts.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { markOf } from '../plots/charts/markStyles.js'
+import { type Mark, markOf } from '../plots/charts/markStyles.js'
 import type { Point } from '../trace/geometry/box.js'
 import { gapPx, type Layout, linePx } from './layout.js'
 
@@ -20,6 +20,11 @@ interface NodeProps {
   readonly time: number
   /** Palette index of its state's colour. */
   readonly colour: number | undefined
+  readonly shortName: string
+  /** See `Cast`. */
+  readonly namedStates: readonly string[] | undefined
+  /** Is a violation about it? */
+  readonly isViolator: boolean
   readonly isCut: boolean
   readonly isChosen: boolean
   /** Does it wait for the reader? */
@@ -27,24 +32,28 @@ interface NodeProps {
   readonly handle: Handle
 }
 
-export function NodeShape({ cast, node, place, layout, time, colour, isCut, isChosen, hasOffer, handle }: NodeProps) {
+export function NodeShape(props: NodeProps) {
+  const { cast, node, place, layout, time, colour, shortName, isViolator, isCut, isChosen, hasOffer, handle } = props
   const { radius, lines, chars } = layout
   const { state, condition, values, timers } = node
   const keys = (cast.keys ?? Object.keys(values)).filter((key) => key in values).slice(0, Math.max(0, lines - 1))
   const spans = timers.flatMap(({ span }) => (span ? [span] : [])).sort(([, one], [, other]) => one - other)
   const first = place.isLabelAbove ? -radius - gapPx - keys.length * linePx - 2 : radius + gapPx + 10
   const name = cast.count ? `${cast.id} × ${number(cast.count)}` : cast.id
-  const shownState = cast.count ? '' : fittedState(state, Math.max(12, chars - name.length))
+  const named = condition ? undefined : state.split(/[\s.|]+/).find((key) => props.namedStates?.includes(key))
+  const text = named && !state.includes('|') && state.startsWith(`${named}.`) ? named : state
+  const shownState = cast.count ? '' : fittedState(text, Math.max(12, chars - name.length))
   return (
     <g
-      class={`pn-actor pn-c${colour ?? 'none'}${condition ? ` pn-actor-${condition}` : ''}`}
+      class={`pn-actor pn-c${colour ?? 'none'}${condition ? ` pn-actor-${condition}` : ''}${named ? ' pn-standsout' : ''}`}
       transform={`translate(${place.x} ${place.y})`}
     >
-      <g aria-label={`${name} ${state}`.trim()} {...handle}>
+      <g aria-label={`${name} ${state}`.trim()} aria-invalid={isViolator || undefined} {...handle}>
         <circle r={radius + gapPx - 2} class={`pn-target${isChosen ? ' pn-ischosen' : ''}`} />
+        {isViolator && <circle r={radius + gapPx - 3} class="pn-violator" />}
         {isCut && <circle r={radius + gapPx - 2} class="pn-cutoff" />}
         {cast.count && <circle r={radius} cx={4} cy={-4} class="pn-disc" />}
-        <circle r={radius} class="pn-disc" stroke-dasharray={markOf(colour ?? 0).dash || undefined} />
+        <circle r={radius} class="pn-disc" stroke-dasharray={(lines === 0 && markOf(colour ?? 0).dash) || undefined} />
         {spans.slice(0, maxArcs).map(([set, due], ring) => (
           <circle
             class="pn-arc"
@@ -56,8 +65,14 @@ export function NodeShape({ cast, node, place, layout, time, colour, isCut, isCh
         ))}
         {condition === 'down' && <path d="M-8 -8l16 16M8 -8l-16 16" class="pn-crossed" />}
         <text dy="0.34em" class="pn-actorname">
-          {radius >= 14 ? initials(cast.id) : cast.id.replace(/\D+/, '')}
+          {radius >= 14 ? shortName : cast.id.replace(/\D+/, '')}
         </text>
+        {isViolator && (
+          <g class="pn-alarm" transform={`translate(${-radius} ${radius - 3})`}>
+            <circle r={8} />
+            <path d="M-3 -3l6 6M3 -3l-6 6" />
+          </g>
+        )}
         {hasOffer && (
           <path d="M-3 -4.5L5 0L-3 4.5z" class="pn-offer" transform={`translate(${radius} ${radius - 3})`} />
         )}
@@ -76,9 +91,6 @@ export function NodeShape({ cast, node, place, layout, time, colour, isCut, isCh
   )
 }
 
-/** Short name of a node, which keeps its number: `s12` for `server12`. */
-const initials = (id: string): string => (id.length <= 3 ? id : id.replace(/^(.).*?(\d*)$/, '$1$2'))
-
 /** Of long paths, only the innermost states are left. */
 const fittedState = (text: string, chars: number): string =>
   shortened(text.length > chars ? text.replace(/[^\s|]*\./g, '') : text, chars)
@@ -89,8 +101,7 @@ const fitted = (text: string, chars: number): string =>
 
 interface MessageProps {
   readonly message: FrameMessage
-  /** Index of its type, which decides its marker. */
-  readonly type: number
+  readonly mark: Mark
   readonly place: Point
   /** The side on which its type is written; `undefined` if it is not. */
   readonly side: Point | undefined
@@ -100,13 +111,14 @@ interface MessageProps {
   readonly handle: Handle
 }
 
-export function MessageShape({ message, type, place, side, isGone, hasOffer, handle }: MessageProps) {
+export function MessageShape({ message, mark, place, side, isGone, hasOffer, handle }: MessageProps) {
   return (
     <g class="pn-flight" style={{ transform: `translate(${place.x}px, ${place.y}px)` }}>
       <g {...handle}>
         <title>{message.text}</title>
         <circle r={12} class={`pn-target${hasOffer ? ' pn-isoffered' : ''}`} />
-        <Marker type={isGone ? undefined : type} />
+        <Marker mark={isGone ? undefined : mark} />
+        {message.isRefused && <path d="M8 -8A11.3 11.3 0 1 0 -8 8A11.3 11.3 0 1 0 8 -8L-8 8" class="pn-refusedmark" />}
       </g>
       {side && (
         <text
@@ -116,17 +128,17 @@ export function MessageShape({ message, type, place, side, isGone, hasOffer, han
           style={{ textAnchor: side.x < 0 ? 'end' : 'start' }}
         >
           {message.type}
-          {message.isLost ? ` (${l10n.t('lost')})` : ''}
+          {message.isLost ? ` (${l10n.t('lost')})` : message.isRefused ? ` (${l10n.t('refused')})` : ''}
         </text>
       )}
     </g>
   )
 }
 
-/** @param type `undefined` for a lost message */
-export const Marker = ({ type }: { type: number | undefined }) =>
-  type === undefined ? (
-    <path d="M-5 -5L5 5M5 -5L-5 5" class="pn-lostmark" />
+/** @param mark `undefined` for a lost message */
+export const Marker = ({ mark }: { mark: Mark | undefined }) =>
+  mark ? (
+    <path d={mark.marker} style={{ fill: mark.colour }} class="pn-marker" transform="scale(1.8)" />
   ) : (
-    <path d={markOf(type).marker} style={{ fill: markOf(type).colour }} class="pn-marker" transform="scale(1.5)" />
+    <path d="M-5 -5L5 5M5 -5L-5 5" class="pn-lostmark" />
   )

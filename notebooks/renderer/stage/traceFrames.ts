@@ -1,6 +1,7 @@
 /** The states of a trace as frames of the stage, whose time is the number of the step. */
 import type { Cast, Frame, FrameMessage } from '../../../server/common/wire/simulation/frame.js'
 import { eventText, isStateless, nodeText, valueText } from '../../../server/common/wire/text/values.js'
+import type { NodeId, Trace } from '../../../server/common/wire/trace/trace.js'
 import type { Reading } from '../trace/reading/reading.js'
 import { contextOf } from '../trace/reading/states.js'
 import { fieldsOf, tellingKeys } from '../trace/step/summary.js'
@@ -16,7 +17,7 @@ export function castOf(reading: Reading): Cast {
 }
 
 /** A message that the step delivers or loses is still there, at the end of its way. */
-export function frameOf({ states, journeys }: Reading, cast: Cast, step: number): Frame {
+export function frameOf({ trace, states, journeys }: Reading, cast: Cast, step: number): Frame {
   const { nodes, blocked } = states[step]
   const placeOf = (id: string) => cast.nodes.findIndex((node) => node.id === id)
   const messages = journeys.flatMap(({ message, sent, removed, arrivals }): FrameMessage[] => {
@@ -24,8 +25,21 @@ export function frameOf({ states, journeys }: Reading, cast: Cast, step: number)
     if (sent > step || (removed ?? step) < step || from < 0 || to < 0) return []
     const { id, type, event } = message
     const isLost = removed === step && arrivals.at(-1)!.kind === 'lost'
+    const isRefused = removed === step && trace.steps[step - 1].refusal !== undefined
     // One that never arrives creeps on, so that older messages are further ahead.
-    return [{ id, from, to, type, text: eventText(event), sent: sent - headStart, due: removed ?? step + 1.5, isLost }]
+    return [
+      {
+        id,
+        from,
+        to,
+        type,
+        text: eventText(event),
+        sent: sent - headStart,
+        due: removed ?? step + 1.5,
+        isLost,
+        isRefused,
+      },
+    ]
   })
   return {
     since: step,
@@ -44,4 +58,12 @@ export function frameOf({ states, journeys }: Reading, cast: Cast, step: number)
     messages,
     cuts: blocked.map(([from, to]) => [placeOf(from), placeOf(to)]),
   }
+}
+
+/** The nodes that a violation is about: those that its reason names, or else all that decide the property. */
+export function violatorsIn({ nodes, cone, reason = '' }: Trace): readonly NodeId[] {
+  const words = new Set(reason.split(/[^\w-]+/))
+  const deciding = cone?.nodes ?? nodes.map(({ id }) => id).filter((id) => words.has(id))
+  const named = deciding.filter((id) => words.has(id))
+  return named.length > 0 ? named : deciding
 }

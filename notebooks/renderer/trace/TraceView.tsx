@@ -1,16 +1,14 @@
 /** Viewer for a trace, on one screen: the reason, the space-time diagram and the selected step. The rest is folded. */
 import type { ComponentChildren } from 'preact'
-import { useRef, useState } from 'preact/hooks'
+import { useMemo, useRef, useState } from 'preact/hooks'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { happeningText } from '../../../server/common/wire/trace/happening.js'
 import { causeLines } from '../../../server/common/wire/trace/mishaps.js'
 import { errorLinkOf, reasonOf } from '../../../server/common/wire/trace/reason.js'
 import { hasSchedule } from '../../../server/common/wire/trace/schedule/hasSchedule.js'
-import { startOf, stepOf } from '../../../server/common/wire/trace/stepNumbers.js'
 import { isRepeatable, type Trace } from '../../../server/common/wire/trace/trace.js'
 import { traceTitle } from '../../../server/common/wire/trace/traceTexts.js'
 import type { Charted } from '../chart/charted.js'
-import { useHost } from '../host.js'
+import { HostContext, useHost } from '../host.js'
 import { Lazy } from '../Lazy.js'
 import { Code } from '../report/Code.js'
 import { Details } from '../report/frame/Details.js'
@@ -21,13 +19,13 @@ import { useMeasure, useWidth } from '../useSize.js'
 import { Cycle } from './cycle/Cycle.js'
 import type { ScheduleView } from './diagram/scheduleView.js'
 import { KeyHelp } from './navigation/KeyHelp.js'
-import { OptionsBar } from './options/OptionsBar.js'
 import { pageTraces, titleOf } from './pageTraces.js'
 import { clockText } from './reading/causality.js'
 import { Screen } from './Screen.js'
 import { StepPanel } from './step/StepPanel.js'
 import { stepSubjects } from './tables/stepSubjects.js'
 import { TraceTable } from './tables/TraceTable.js'
+import { type Showing, type ShownRun, useShownRun } from './useShownRun.js'
 import { useViewer, type Viewer } from './useViewer.js'
 
 export interface Surroundings {
@@ -35,6 +33,10 @@ export interface Surroundings {
   readonly warnings?: ComponentChildren
   /** Details of the report, which follow those of the trace. */
   readonly subjects?: Subjects
+  /** Goes above the run. */
+  readonly headingOf?: (run: ShownRun) => ComponentChildren
+  /** Puts the trace on the stage at once. `beside`: it follows edits. `broken`: the checker goes on from its end. */
+  readonly staged?: 'beside' | 'broken'
 }
 
 interface Props extends Surroundings {
@@ -46,10 +48,27 @@ interface Props extends Surroundings {
   readonly charted?: Charted
 }
 
-export const TraceView = (props: Props) => (hasSchedule(props.trace) ? <Scheduled {...props} /> : <Viewed {...props} />)
+export function TraceView(props: Props) {
+  const showing = useShownRun(props.protocol, props.trace, props.at)
+  const View = hasSchedule(props.trace) ? Scheduled : Viewed
+  return (
+    <HostContext.Provider value={showing.host}>
+      {props.headingOf?.(showing.run)}
+      <View {...props} showing={showing} />
+    </HostContext.Provider>
+  )
+}
+
+type ViewedProps = Props & { readonly showing: Showing }
+
+/** From this width on, an editor of its own has the stage and the diagram side by side. */
+const sideBySide = { widthPx: 1000, gapPx: 20 }
+
+const loadOptions = () => import('./options/entry.js')
+const loadStage = () => import('../stage/entry.js')
 
 /** If the code for schedules cannot be loaded, the trace is drawn like any other. */
-function Scheduled(props: Props) {
+function Scheduled(props: ViewedProps) {
   const { drawing, fault } = useLoaded(() => import('./schedule/entry.js'))
   if (!drawing) return fault ? <Viewed {...props} /> : null
   return (
@@ -60,55 +79,76 @@ function Scheduled(props: Props) {
   )
 }
 
-function Viewed(props: Props & { readonly scheduleOf?: (trace: Trace) => ScheduleView }) {
-  const { protocol, trace, at, charted, warnings, subjects, scheduleOf } = props
+function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => ScheduleView }) {
+  const { protocol, charted, warnings, subjects, staged, scheduleOf } = props
+  const { run, at, show } = props.showing
+  const { trace } = run
   const root = useRef<HTMLElement>(null)
   const width = useWidth(root)
   const measure = useMeasure(root)
   const viewer = useViewer(protocol, trace, at, scheduleOf)
   const [other, setOther] = useState<Trace>()
-  const [isStaged, setStaged] = useState(false)
+  const [isStaged, setStaged] = useState(staged !== undefined && trace.purpose !== 'record')
   const title = traceTitle(trace)
   // Nothing is drawn until the width is known, because it would be drawn again at once.
   if (!width) return <section class="pn-trace" ref={root} aria-label={title} />
   const compared = other && pageTraces().find((each) => each.trace === other)
+  const isWide = staged === 'beside' && isStaged && !compared && width >= sideBySide.widthPx
+  const { reading, step, player } = viewer
+  const stage = { protocol, trace: props.trace, run, show, reading, step, player }
+  const place = { isBeside: staged === 'beside', breaks: staged === 'broken' }
+  const toggleStage = () => {
+    if (isStaged && run.trace !== props.trace) show({ trace: props.trace }, props.trace.steps.length)
+    setStaged(!isStaged)
+  }
   return (
     <section class={`pn-trace pn-${trace.purpose}`} ref={root} aria-label={title}>
       {trace.cycle ? (
         <Cycle cycle={trace.cycle} />
       ) : (
-        <p class="pn-reason">
-          <Code text={reasonOf(trace)} link={errorLinkOf(trace)} />
-        </p>
+        (trace === props.trace || trace.purpose === 'violation') && (
+          <p class="pn-reason">
+            <Code text={reasonOf(trace)} link={errorLinkOf(trace)} />
+          </p>
+        )
       )}
       {causeLines(trace).map((text) => (
         <p class="pn-aftermath">
           <Code text={text} />
         </p>
       ))}
-      {isStaged && !compared && <Staged viewer={viewer} />}
-      {compared ? (
-        <Lazy
-          load={() => import('./comparison/entry.js')}
-          value={{
-            reading: viewer.reading,
-            compared: compared.trace,
-            titles: [titleOf({ protocol, trace }), titleOf(compared)],
-            width,
-            measure,
-          }}
-        />
-      ) : (
-        <SingleTrace protocol={protocol} viewer={viewer} width={width} measure={measure} />
-      )}
+      <div class={isWide ? 'pn-sidebyside' : undefined} style={{ gap: `${sideBySide.gapPx}px` }}>
+        {isStaged && <Lazy load={loadStage} value={{ ...stage, ...place }} />}
+        {compared ? (
+          <Lazy
+            load={() => import('./comparison/entry.js')}
+            value={{
+              reading,
+              compared: compared.trace,
+              titles: [titleOf({ protocol, trace }), titleOf(compared)],
+              width,
+              measure,
+            }}
+          />
+        ) : (
+          <SingleTrace
+            {...{ protocol, viewer, measure }}
+            width={isWide ? Math.floor((width - sideBySide.gapPx) / 2) : width}
+            parting={run.changed?.step}
+            lanesLike={isStaged ? props.trace : undefined}
+          />
+        )}
+      </div>
       {warnings}
       {viewer.keys && <KeyHelp />}
       <Details
-        lead={<TraceButtons {...{ protocol, viewer, isStaged, setStaged }} />}
+        lead={<TraceButtons {...{ protocol, viewer, isStaged }} toggleStage={staged ? undefined : toggleStage} />}
         subjects={{
           ...(!compared && stepSubjects(viewer, charted)),
           [l10n.t('Steps')]: <TraceTable trace={trace} />,
-          [l10n.t('Options')]: <OptionsBar protocol={protocol} viewer={viewer} compared={other} onCompare={setOther} />,
+          [l10n.t('Options')]: (
+            <Lazy load={loadOptions} value={{ protocol, viewer, compared: other, onCompare: setOther }} />
+          ),
           ...subjects,
         }}
       />
@@ -122,21 +162,27 @@ interface SingleTraceProps {
   /** Available width, in CSS pixels. */
   readonly width: number
   readonly measure: Measure
+  /** The first step that an edit has changed. */
+  readonly parting: number | undefined
+  /** See `View`. */
+  readonly lanesLike: Trace | undefined
 }
 
 /** One trace: its diagram, and the selected step. */
-function SingleTrace({ protocol, viewer, width, measure }: SingleTraceProps) {
-  const { reading, view, row, pinned, chain, emphasis, clocks, pickRow, toggleRow, onKeyDown } = viewer
+function SingleTrace({ protocol, viewer, width, measure, parting, lanesLike }: SingleTraceProps) {
+  const view = useMemo(() => ({ ...viewer.view, lanesLike }), [viewer.view, lanesLike])
+  const { reading, row, pinned, chain, emphasis, clocks, pickRow, toggleRow, onKeyDown } = viewer
   const clockNote = (at: number) => {
     const clock = reading.causality.clockOf(at)
     return clock ? clockText(clock, reading.trace.nodes) : ''
   }
+  const partingNote = (at: number) => (at === parting ? `◂ ${l10n.t('changed')}` : '')
   return (
     <Screen
       {...{ reading, view, width, measure, pinned, chain, emphasis, onKeyDown }}
       schedule={viewer.schedule}
       selected={row}
-      note={clocks ? clockNote : undefined}
+      note={clocks ? clockNote : parting === undefined ? undefined : partingNote}
       onSelect={pickRow}
       onOpen={toggleRow}
     >
@@ -145,46 +191,34 @@ function SingleTrace({ protocol, viewer, width, measure }: SingleTraceProps) {
   )
 }
 
-const loadStage = () => import('../stage/entry.js')
-
-/** The selected step on the stage. */
-function Staged({ viewer: { reading, step, player } }: { viewer: Viewer }) {
-  const { trace } = reading
-  const caption = step > 0 ? `${stepOf(trace, step)}: ${happeningText(trace, trace.steps[step - 1])}` : startOf(trace)
-  return <Lazy load={loadStage} value={{ reading, step, player, caption }} />
-}
-
 interface TraceButtonsProps {
   readonly protocol: string
   readonly viewer: Viewer
   readonly isStaged: boolean
-  readonly setStaged: (isStaged: boolean) => void
+  /** `undefined` if the trace is always on the stage. */
+  readonly toggleStage: (() => void) | undefined
 }
 
 /** Buttons that open a trace in another view. They are visible without expanding the details. */
-function TraceButtons({ protocol, viewer: { reading, step, player }, isStaged, setStaged }: TraceButtonsProps) {
+function TraceButtons({ protocol, viewer: { reading, step }, isStaged, toggleStage }: TraceButtonsProps) {
   const { openBeside, debugTrace } = useHost()
   const { trace } = reading
-  const toggleStage = () => {
-    if (player.playing === isStaged) player.toggle()
-    setStaged(!isStaged)
-  }
   return (
     <>
-      {trace.purpose !== 'record' && (
+      {toggleStage && trace.purpose !== 'record' && (
         <button
           type="button"
           aria-pressed={isStaged}
-          title={l10n.t('Watch the nodes and messages move')}
+          title={l10n.t('Put this run on the stage: play it, or go another way')}
           onClick={toggleStage}
         >
-          {l10n.t('Animate')}
+          {l10n.t('Take Over')}
         </button>
       )}
       {openBeside && (
         <button
           type="button"
-          title={l10n.t('Open the trace next to the notebook, and follow its steps in the source')}
+          title={l10n.t('Hold this run beside the code, where it follows your edits')}
           onClick={() => openBeside(protocol, trace, step)}
         >
           {l10n.t('Open Beside')}

@@ -7,6 +7,7 @@ import { stepStyle } from './step/stepStyle.js'
 
 export const traceStyle = `
 .pn-trace { min-width: 0; container-type: inline-size; }
+.pn .pn-beside { max-width: none; }
 .pn .pn-iconbutton { padding: 3px 5px; line-height: 0; background: none; color: inherit; border-color: var(--vscode-contrastBorder, transparent); }
 .pn select {
   font: inherit; font-size: 12px; color: var(--vscode-dropdown-foreground, inherit); padding: 1px 2px; max-width: 100%; min-width: 0;
@@ -74,10 +75,4 @@ ${pictureStyle}${stepStyle}${cycleStyle}
 @container (max-width: 620px) { .pn .pn-truth tbody th, .pn .pn-truth tbody th .pn-link { white-space: normal; overflow-wrap: anywhere; } }
 .pn-truth td.pn-current, .pn-truth th.pn-current { background: var(--pn-selection); box-shadow: inset 2px 0 var(--pn-focus), inset -2px 0 var(--pn-focus); }
 .pn-pages { padding: 4px 0 !important; }
-.pn-beforehand { padding: 6px 0 !important; font-size: 12px !important; }
-.pn-twofold { display: flex; align-items: flex-start; } .pn-side { flex: 1 0 auto; } .pn-side + .pn-side { border-left: 3px double var(--pn-border); }
-.pn-sidehead { position: sticky; top: 0; z-index: 2; background: var(--pn-bg); }
-.pn-sidehead .pn-heads { position: relative; }
-.pn-sidehead > p { padding: 2px 8px !important; font-size: 12px !important; font-weight: 600; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; width: 0; min-width: 100%; }
-.pn .pn-differences { margin: 6px 0; }
 `

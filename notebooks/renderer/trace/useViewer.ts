@@ -95,7 +95,9 @@ interface Mark {
 
 /** The step that the user has marked, to see how it and the selected one are related. */
 function useMark({ trace, causality }: Reading, selected: number): Mark {
-  const [pinned, pin] = useState<number>()
+  const [mark, setMark] = useState<{ readonly trace: Trace; readonly step: number | undefined }>()
+  const pinned = mark?.trace === trace ? mark.step : undefined
+  const pin = (step: number | undefined) => setMark({ trace, step })
   const chain = useMemo(
     () => (pinned === undefined ? undefined : causality.chain(Math.min(pinned, selected), Math.max(pinned, selected))),
     [causality, pinned, selected],

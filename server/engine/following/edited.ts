@@ -32,7 +32,8 @@ interface Candidate {
 export function followInEdited(edited: Protocol, before: Trace): EditedRun {
   const { property } = before
   const all = withImpliedProperty(withNumbersOf(withTick(edited, before.tick), before))
-  const protocol = { ...all, within: undefined, properties: { [property]: all.properties[property] } }
+  const properties = property in all.properties ? { [property]: all.properties[property] } : {}
+  const protocol = { ...all, within: undefined, properties }
   const model = new Model(protocol, undefined, undefined, true)
   narrowStartsToTraces(model, [before])
   const space = new StateSpace(model)

@@ -14,7 +14,7 @@ export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
 export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
 export { narratorOf } from './narrator.js'
-export { lanesOf, machinesOf, outlineOf } from './outline.js'
+export { lanesOf, machinesOf, namedStatesOf, outlineOf } from './outline.js'
 export { findPlacesWith, placeIn, placeOf } from './sourcePlaces.js'
 
 let writer: typeof Writer | undefined

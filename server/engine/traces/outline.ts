@@ -5,13 +5,14 @@ import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { combinedLabel, expressionLabel } from '../../common/wire/chart/labels.js'
 import { stateOrderOf } from '../../common/wire/chart/stateColours.js'
 import type { StateOutline } from '../../common/wire/outline.js'
+import { traitsOf } from '../../common/wire/propertyKinds.js'
 import { anonymousGuard } from '../../common/wire/text/transitions.js'
 import { valueText } from '../../common/wire/text/values.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { isFunction, sourceOf, syntaxOf } from '../code/functions.js'
 import { kindOf } from '../code/nodeKind.js'
 import { memoize, writtenText } from '../code/syntax.js'
-import { type AnyStateNode, transitionsOf } from '../confinement/index.js'
+import { type AnyStateNode, stateNodes, transitionsOf } from '../confinement/index.js'
 import { type Fitted, guardText, operatorOf, transitionParts } from '../semantics/index.js'
 import { actionTexts } from './actionTexts.js'
 
@@ -110,4 +111,13 @@ function servicesOf(protocol: Pick<Fitted, 'nodes'>): Pick<Trace, 'services'> {
     kindOf(machine).methods || machine.events.length + Object.keys(machine.states).length === 0
   const fits = others.length < all.length && others.every(({ machine }) => isService(machine))
   return fits ? { services: others.map(({ id }) => id) } : {}
+}
+
+/** The keys of the states that the code of the properties names, by their keys or their tags. Goals do not count. */
+export function namedStatesOf({ nodes, properties }: Pick<Fitted, 'nodes' | 'properties'>): string[] {
+  const demands = Object.values(properties).filter(({ kind }) => !traitsOf(kind).isGoal)
+  const code = demands.flatMap((each) => Object.values(each).filter(isFunction).map(sourceOf))
+  const words = new Set(code.flatMap((text) => text.match(/(?<=['"`.])[\w-]+(?=['"`])/g) ?? []))
+  const states = Object.values(nodes).flatMap(({ machine }) => stateNodes((machine as AnyStateMachine).root).slice(1))
+  return [...new Set(states.flatMap(({ key, tags }) => ([key, ...tags].some((word) => words.has(word)) ? key : [])))]
 }

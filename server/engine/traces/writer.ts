@@ -1,6 +1,7 @@
 /** Turns a finding into a trace with an explanation. A check loads this on demand, through `index.ts`. */
 
 export { withRefusals } from './data/decidingData.js'
+export { refusalOf } from './data/refusals.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
 export { attachRun, failureIn, runTo } from './failure.js'

@@ -1,6 +1,7 @@
 /** Code lenses: actions above a protocol, verdicts above a property, and the statechart of a machine in a file. */
 
 import { basename } from 'node:path'
+import ts from 'typescript'
 import type { CodeLens, Command } from 'vscode-languageserver/node'
 import { distinctBy, groupBy } from '../../common/wire/collections.js'
 import {
@@ -166,8 +167,12 @@ function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holding: rea
   const chosen: ChosenProtocol | undefined = isPlain
     ? { cell: protocol.source, variable: variable.name, ...(title && { protocol: title.name }) }
     : undefined
-  const call = (command: string, title: string, tooltip: string, subject = chosen) =>
-    subject ? [{ title, tooltip, command, arguments: [subject] }] : []
+  const call = (
+    command: string,
+    title: string,
+    tooltip: string,
+    subject: Partial<ChosenProtocol> | undefined = chosen,
+  ) => (subject ? [{ title, tooltip, command, arguments: [subject] }] : [])
   // A doubt needs the bound under which the check holds.
   const bounded = holding.find((each) => !isThis(each) && isThis(withoutBound(each)))
   const doubted = holding.includes(protocol)
@@ -176,7 +181,13 @@ function actionsOf(protocol: DeclaredProtocol, index: MachineIndex, holding: rea
   return [
     ...run('play', 'check', index.checks),
     ...run('pulse', 'simulate', index.simulations),
-    ...call(playProtocol, `$(play-circle) ${l10n.t('Play')}`, l10n.t('Watch a live cluster, and break it')),
+    // If a function makes the protocol, the user chooses among the calls of the notebook.
+    ...call(
+      playProtocol,
+      `$(play-circle) ${l10n.t('Play')}`,
+      l10n.t('Watch a live cluster, and break it'),
+      chosen ?? (ts.findAncestor(protocol.node, ts.isFunctionLike) && {}),
+    ),
     ...call(exploreProtocol, `$(type-hierarchy) ${l10n.t('Explore')}`, l10n.t('Choose what happens, step by step')),
     ...(doubted
       ? call(

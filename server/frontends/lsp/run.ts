@@ -17,12 +17,12 @@ import {
   staleCells,
   steer,
   stopChecks,
-  walk,
 } from '../../common/wire/editor/messages.js'
 import { heedingTypes } from '../../runtime/execution/mistyped.js'
-import { kernelGone, NotebookSession, type SessionListener } from '../../runtime/execution/session.js'
+import { NotebookSession, type SessionListener } from '../../runtime/execution/session.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'
+import { registerWalks } from './walks.js'
 
 /** How long background work waits for a run's first output. A longer run must not starve the diagnostics. */
 const firstOutputMs = 10_000
@@ -76,7 +76,7 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
   })
   answer(connection, inspect, async ({ notebook, cell, inquiry }) => sessionOf(notebook).inspect(cell, inquiry))
 
-  answer(connection, walk, async ({ notebook, asked }) => (await sessions.get(notebook)?.walk(asked)) ?? kernelGone)
+  const endWalks = registerWalks(server, sessions)
   answer(
     connection,
     steer,
@@ -100,7 +100,7 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
   notebooks.onClose(end)
   return async () => {
     for (const notebook of [...sessions.keys()]) end(notebook)
-    await ending
+    await Promise.all([ending, endWalks()])
   }
 }
 

@@ -39,8 +39,8 @@ import {
   withNumbersOf,
   withTick,
 } from '../../engine/semantics/index.js'
-import { lanesOf, machinesOf, type Replayed } from '../../engine/traces/index.js'
-import { Replay } from '../../engine/traces/writer.js'
+import { lanesOf, machinesOf, namedStatesOf, type Replayed } from '../../engine/traces/index.js'
+import { Replay, withRefusals } from '../../engine/traces/writer.js'
 import { traceOf } from '../replay/index.js'
 import { describes, type Enabled, enabledIn, initialStatesOf, isStuck } from './enabled.js'
 import { type Moved, PropertyValues, type ValueWithReason } from './propertyValues.js'
@@ -88,6 +88,8 @@ export class Walk {
   readonly #starts: readonly InitialState[]
   /** Actions that are possible at one moment, stored once they are computed. */
   #enabled: { readonly at: number; readonly actions: readonly Enabled[] } | undefined
+  /** The trace that was shown last. Stepping along it does not change it. */
+  #shown: { readonly end: number; readonly trace: Trace } | undefined
 
   /**
    * Begins at the initial state; if there are several, at the first one.
@@ -312,6 +314,21 @@ export class Walk {
   }
 
   /**
+   * Lets `redo` follow a trace that passes through the current moment.
+   *
+   * @returns `false` if its steps are not possible; the walk is then as before
+   */
+  foresee(trace: Trace): boolean {
+    const [at, end] = [this.#at, this.#end()]
+    const { state } = this.#places[this.pathTo()[0]]
+    const isPossible = this.follow(trace, undefined, state) === trace.steps.length && this.pathTo().includes(at)
+    if (isPossible) delete this.#present.next
+    else this.goTo(end)
+    this.#at = at
+    return isPossible
+  }
+
+  /**
    * Takes the shortest path from the current state to one that satisfies a condition or violates a property.
    *
    * @returns number of steps taken, or the reason why no path was found; in that case the walk does not move
@@ -393,7 +410,7 @@ export class Walk {
       return pure(() => traceOf(this.#states, steps, { purpose: 'violation', property, text: why }))
     }
     const length = plural(steps.length, 'step')
-    return {
+    const plain: Trace = {
       purpose: 'witness',
       property: walked,
       text: steps.length === 0 ? 'The initial state.' : `A walk of ${length}.`,
@@ -402,6 +419,7 @@ export class Walk {
       initial: places[0].initial!,
       steps: places.flatMap(({ step }) => step ?? []),
     }
+    return pure(() => withRefusals(plain, this.#places[end].replay))
   }
 
   /** The replayed path to a moment, with the values of all properties in each state. */
@@ -422,6 +440,7 @@ export class Walk {
     const end = this.#end()
     const { properties } = this
     const { values } = this.#present
+    if (this.#shown?.end !== end) this.#shown = { end, trace: this.trace(end) }
     return {
       type: 'exploration',
       version: 1,
@@ -429,12 +448,13 @@ export class Walk {
       walk,
       moments: this.#places.map((place) => this.#momentOf(place, properties.length)),
       at: this.#at,
-      trace: this.trace(end),
+      trace: this.#shown.trace,
       path: this.pathTo(end),
       ...this.#enabledOrFault(),
       ...(this.#starts.length > 0 && { starts: this.#starts }),
       properties,
       machines: machinesOf(this.protocol),
+      namedStates: namedStatesOf(this.protocol),
       why: Object.fromEntries(properties.map(({ name }, index) => [name, values[index].why])),
     }
   }

@@ -6,6 +6,8 @@ import type { CheckReport } from '../../../server/common/wire/report.js'
 
 import { thresholds } from '../../../server/engine/checker/attempts/scheduler/thresholds.js'
 import { type CheckOptions, checkWith } from '../../../server/engine/checker/index.js'
+import { holdingPatches, inTask } from '../../../server/engine/confinement/index.js'
+import { adapted, breakFrom } from '../../../server/tools/explorer/index.js'
 import { replay } from '../../../server/tools/replay/index.js'
 import { withAdvice } from '../../server/audits/advice/withAdvice.js'
 import { stepsOf } from './counterexamples.js'
@@ -59,6 +61,23 @@ async function assertStillThere(faulty: Protocol, bug: CheckReport): Promise<voi
   }
 }
 
+/** Without an edit, a held run does not change. From any of its steps, the adversary does not deny its violation. */
+async function assertHeld(faulty: Protocol, { properties }: CheckReport, choice: number): Promise<void> {
+  const [trace] = Object.values(properties).flatMap(({ trace }) => (trace?.purpose === 'violation' ? trace : []))
+  if (!trace || trace.part || trace.tick) return
+  const { walk, changed } = await holdingPatches(() => inTask(() => adapted(faulty, trace)))
+  assert.equal(changed, undefined, `Nothing was edited, but the run of "${trace.property}" has changed.`)
+  if (!(trace.property in faulty.properties) || trace.steps.length === 0) return
+  const moment = walk.pathTo()[choice % trace.steps.length]
+  walk.goTo(moment)
+  const attack = await unlessRefused(() => holdingPatches(() => breakFrom(walk, new AbortController().signal)))
+  assert.doesNotMatch(attack?.text ?? '', /^No run from here/)
+  assert.equal(walk.at, moment)
+  if (!attack?.found) return
+  while (walk.redo());
+  assert.equal(walk.pathTo().length - 1, attack.found.steps.length)
+}
+
 export const fixes: Law = {
   protocols: fc.oneof({ weight: 3, arbitrary: protocolSpec }, { weight: 1, arbitrary: electionSpec }),
   async verify({ spec: drawn, choice }) {
@@ -71,6 +90,7 @@ export const fixes: Law = {
     const bug = await checked(faulty, { reductions: 'none' })
     if (!bug) return undefined
     await assertStillThere(faulty, bug)
+    await assertHeld(faulty, bug, choice)
     const plain = await checked(edited, { reductions: 'none' })
     const isNamed = choice % 3 === 0
     const report = isNamed

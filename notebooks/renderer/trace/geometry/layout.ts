@@ -88,7 +88,9 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
   const textsOf = messageTextsOf(trace)
   const declared = lanesOfNodes(trace, view.nodes)
   // The lanes of a walk stay where they are while it grows.
-  const ordered = isWalk || size.fixedRowHeight ? declared : untangled(declared, journeys, trace)
+  const own = () => (isWalk || size.fixedRowHeight ? declared : untangled(declared, journeys, trace))
+  const like = trace.services ? undefined : view.lanesLike
+  const ordered = like ? untangled(declared, journeysOf(like), like) : own()
   const lanes = spaced(ordered, size.width, { trace, view, journeys, textsOf, measure })
   const states = statesOf(trace)
   const stretches = stretchesOf(lanes.lanes, states, view.laneText, coloursOf(trace, states, view.laneText))

@@ -33,11 +33,17 @@ export function useSelection(protocol: string, reading: Reading, at: { readonly 
   const host = useHost()
   const { trace } = reading
   const [options, setOptions] = useState(() => optionsFor(trace))
-  const view = useMemo(() => viewOf(reading, options), [reading, options])
+  const [known, setKnown] = useState(trace)
+  const view = useMemo(() => viewOf(reading, known === trace ? options : optionsFor(trace)), [reading, options])
   const { slots } = view
   const slotOf = useMemo(() => slotOfSteps(slots), [slots])
   const [chosen, setChosen] = useState(trace.shown?.at(-1) ?? trace.steps.length)
-  const row = slotOf[chosen]
+  if (known !== trace) {
+    setKnown(trace)
+    setOptions({ ...options, scope: optionsFor(trace).scope, opened: new Set() })
+    setChosen(at?.step ?? trace.steps.length)
+  }
+  const row = slotOf[Math.min(chosen, trace.steps.length)]
   const step = slots[row].last
   useEffect(() => {
     if (!at) return

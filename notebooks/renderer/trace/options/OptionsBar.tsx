@@ -10,7 +10,7 @@ import { colourKeysOf, coneOf } from '../reading/options.js'
 import type { Viewer } from '../useViewer.js'
 import { Filter } from './Filter.js'
 
-interface Props {
+export interface OptionsProps {
   readonly protocol: string
   readonly viewer: Viewer
   /** Trace that is compared with this one; `undefined` if there is none. */
@@ -18,7 +18,7 @@ interface Props {
   readonly onCompare: (trace: Trace | undefined) => void
 }
 
-export function OptionsBar({ protocol, viewer, compared, onCompare }: Props) {
+export function OptionsBar({ protocol, viewer, compared, onCompare }: OptionsProps) {
   const { exploreFrom, exportTrace } = useHost()
   const { reading, step, keys, toggleKeys } = viewer
   const { trace } = reading

@@ -7,6 +7,8 @@ import { type Slot, slotsOf } from './slots.js'
 export interface View {
   readonly slots: readonly Slot[]
   readonly nodes: Trace['nodes']
+  /** The trace that decides the order of the lanes, so that they stay in place while the run changes. */
+  readonly lanesLike?: Trace | undefined
   /** Is a message drawn? */
   readonly shows: (message: TraceMessage) => boolean
   /** Text for a node, which also decides the colour of its lane. */

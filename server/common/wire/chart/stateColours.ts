@@ -12,12 +12,15 @@ export type Palette = ReadonlyMap<string, number>
 
 /**
  * Gives each state of a picture a colour of its own. A state has the colour of its position in its machine, so that it
- * looks the same in other pictures, unless a state of an earlier machine has taken that colour.
+ * looks the same in other pictures, unless a state of an earlier machine has taken that colour. If there are enough
+ * colours, the states that a picture lacks keep theirs, so that all runs of a protocol agree.
  *
  * @param states as `stateText` writes them
  */
 export function paletteOf(states: Iterable<string>, order: StateOrder = {}): Palette {
-  const shown = new Set(states)
+  const wanted = new Set(states)
+  const all = new Set([...wanted, ...Object.values(order).flat()])
+  const shown = all.size <= colours ? all : new Set(wanted)
   const palette = new Map<string, number>()
   const uses = new Array<number>(colours).fill(0)
   const assign = (state: string, colour: number) => {
@@ -31,7 +34,7 @@ export function paletteOf(states: Iterable<string>, order: StateOrder = {}): Pal
   // Sorted, so that pictures of the same machines agree. Without machines, the order of appearance counts.
   for (const state of Object.keys(order).length > 0 ? [...shown].sort() : shown)
     assign(state, uses.indexOf(Math.min(...uses)))
-  return palette
+  return new Map([...palette].filter(([state]) => wanted.has(state)))
 }
 
 /** Paths of the leaf states. @param states all states of a machine, in declaration order */

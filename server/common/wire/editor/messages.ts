@@ -79,7 +79,7 @@ export const stopChecks: RequestOf<{ notebook: string }, null> = { method: 'prot
 /** Ends the kernel. All cells are then stale, and the next run starts a new kernel. */
 export const restartKernel: RequestOf<{ notebook: string }, null> = { method: 'protocolNotebook/restart' }
 
-/** Sends a request about an `explore` session (a walk) to the kernel of a notebook. It does not start a kernel. */
+/** Sends a request about an `explore` session (a walk) to the kernel of a notebook. Only `adapt` starts a kernel. */
 export const walk: RequestOf<{ notebook: string; asked: WalkRequest }, WalkAnswer> = { method: 'protocolNotebook/walk' }
 
 /** Likewise for a live cluster. */

@@ -44,6 +44,9 @@ export const momentOf = (protocol: string, trace: Trace, step: number): TraceMom
   step,
 })
 
+/** Time without a keystroke after which the editor of a trace replays its run. */
+export const typingPauseMs = 200
+
 /** What the editor of a trace shows. */
 export interface TraceBeside {
   readonly type: 'trace'
@@ -64,6 +67,19 @@ export type ViewerMessage =
   | { readonly type: 'rendered'; readonly origin?: unknown }
   /** The reader selected a step, or opened a trace. */
   | { readonly type: 'stepSelected'; readonly moment: TraceMoment; readonly origin?: unknown }
+  /**
+   * The stage shows a run in place of the trace of `moment`, because the reader has steered it or edited its code.
+   * `isByHand` if the reader has selected the step.
+   */
+  | {
+      readonly type: 'runShown'
+      readonly moment: TraceMoment
+      readonly trace: Trace
+      readonly isByHand: boolean
+      readonly origin?: unknown
+    }
+  /** The reader wants the editor of the trace to fill the window, or to give it back. */
+  | { readonly type: 'fillWindow' }
   /** The reader closed the trace. */
   | { readonly type: 'traceClosed'; readonly protocol: string; readonly property: string; readonly origin?: unknown }
   /** The reader wants to see a trace in an editor beside the notebook. */
@@ -88,7 +104,7 @@ export type ViewerMessage =
   /** The viewer needs the layout of a graph. The answer is a `graph` with the same `id`. */
   | { readonly type: 'graphWanted'; readonly id: number; readonly request: GraphRequest }
   /** A request about an `explore` session. The answer is a `walked` with the same `id`. */
-  | { readonly type: 'walkAsked'; readonly id: number; readonly asked: WalkRequest }
+  | { readonly type: 'walkAsked'; readonly id: number; readonly asked: WalkRequest; readonly origin?: unknown }
   /** The reader wants to explore interactively, starting after a step of a trace. */
   | {
       readonly type: 'exploreFrom'
@@ -134,6 +150,8 @@ export type ViewerCommand =
   | ({ readonly type: 'status'; readonly cell: string } & RunningCheck)
   /** Shows a moment of a trace. A viewer that does not show this trace ignores the message. */
   | { readonly type: 'showStep'; readonly moment: TraceMoment }
+  /** The author has paused after an edit of the code. */
+  | { readonly type: 'edited' }
   /** Scrolls the notebook to the first result among the outputs of a cell. */
   | { readonly type: 'revealResult'; readonly cell: string }
   /** Draws a machine. */

@@ -2,6 +2,7 @@
 import type { StateOutline } from '../outline.js'
 import type { PropertyKind } from '../report.js'
 import { l10n } from '../text/l10n.js'
+import type { Parting } from '../trace/parting.js'
 import type { JsonValue, NodeId, Trace, TraceStep } from '../trace/trace.js'
 
 /** An action that is possible in the current state. */
@@ -76,6 +77,8 @@ export interface Exploration {
   readonly properties: readonly { readonly name: string; readonly kind: PropertyKind }[]
   /** Outline of each role's machine, for drawing. */
   readonly machines?: { readonly [role: string]: StateOutline }
+  /** The states that the properties name, such as `leader`. They stand out on the stage. */
+  readonly namedStates?: readonly string[]
   /** Explanation of each property's value at the current moment. */
   readonly why: { readonly [property: string]: string }
 }
@@ -135,6 +138,11 @@ export type WalkRequest =
    * Default: all of them.
    */
   | { readonly do: 'open'; readonly protocol: string; readonly trace?: Trace; readonly steps?: number }
+  /**
+   * Starts a walk along a run, in the protocol as the present text of its cell makes it. Steps that are no longer possible
+   * are left out. The editor adds the `call`.
+   */
+  | { readonly do: 'adapt'; readonly protocol: string; readonly trace: Trace; readonly call?: ProtocolCall }
   | { readonly do: 'show'; readonly walk: string }
   /** `action`: index among the enabled actions. */
   | { readonly do: 'choose'; readonly walk: string; readonly at: number; readonly action: number }
@@ -160,9 +168,17 @@ export type WalkRequest =
    * state.
    */
   | { readonly do: 'goToState'; readonly walk: string; readonly state: number; readonly faults: boolean }
-  /** Stops the search for a state. */
+  /** Searches for a violation from the current moment. The walk stays there, and *redo* follows the run that is found. */
+  | { readonly do: 'break'; readonly walk: string }
+  /** Stops a search. */
   | { readonly do: 'stop'; readonly walk: string }
   | { readonly do: 'close'; readonly walk: string }
+
+/** The call that has got a protocol. `nth` counts the cell's calls with protocols of the same name, from 0. */
+export interface ProtocolCall {
+  readonly cell: string
+  readonly nth: number
+}
 
 export type WalkAnswer =
   | {
@@ -173,6 +189,10 @@ export type WalkAnswer =
       readonly failed?: boolean
       /** Map of the state space. Only if the request asked for one. */
       readonly map?: StateMap
+      /** The counterexample that `break` has found. */
+      readonly found?: Trace
+      /** Set if the run that `adapt` was given goes another way now, or no longer violates its property. */
+      readonly changed?: Partial<Parting>
     }
   /** The request is not valid. `fault` says why. */
   | { readonly fault: string }

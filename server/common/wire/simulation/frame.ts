@@ -4,12 +4,16 @@
  */
 import type { StateOrder } from '../chart/stateColours.js'
 import type { Picture } from '../trace/picture.js'
-import type { JsonValue, NodeId } from '../trace/trace.js'
+import type { JsonValue, NodeId, TraceRefusal } from '../trace/trace.js'
 
 /** What all frames of a run share. */
 export interface Cast {
   readonly nodes: readonly CastNode[]
   readonly stateOrder?: StateOrder | undefined
+  /** The states that the properties name, such as `leader`. */
+  readonly namedStates?: readonly string[] | undefined
+  /** Names of the properties that a single state or step can violate. */
+  readonly watched?: readonly string[] | undefined
 }
 
 export interface CastNode {
@@ -34,11 +38,21 @@ export interface Frame {
   /** The faults that are in force, in words. */
   readonly faults?: readonly string[]
   readonly picture?: Picture | undefined
+  readonly event?: FrameEvent | undefined
   /** All violations so far. */
   readonly violations?: readonly FrameViolation[]
   readonly excesses?: readonly Excess[]
   /** Hash of the run so far. */
   readonly hash?: string
+}
+
+/** The latest step or fault. */
+export interface FrameEvent {
+  /** "server2 receives vote(term 1) from server1". */
+  readonly text: string
+  /** The transitions that it took, as in a trace. */
+  readonly transitions?: readonly string[]
+  readonly refusal?: TraceRefusal
 }
 
 export interface FrameNode {
@@ -75,6 +89,8 @@ export interface FrameMessage {
   readonly due?: number | undefined
   /** Set if it is lost on the way. */
   readonly isLost?: boolean
+  /** Set if its receiver has just turned it down. */
+  readonly isRefused?: boolean
   /** How an intervention names it. `undefined` if it can be neither lost nor delayed. */
   readonly name?: { readonly from: NodeId; readonly to: NodeId; readonly type: string; readonly index?: number }
 }

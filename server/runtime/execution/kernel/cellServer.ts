@@ -247,6 +247,7 @@ export class CellServer {
     }
     this.#run = run
     this.#inspections.ran(id, subjects)
+    this.#walks.ran(id, subjects)
     this.#streams = { stdout: new CellStream('stdout', printed), stderr: new CellStream('stderr', printed) }
     return run
   }

@@ -48,6 +48,8 @@ async function perform(live: LiveRun, request: LiveRequest): Promise<LiveAnswer>
       return live.intervene(request)
     case 'keep':
       return { options: live.keep(request) }
+    case 'trace':
+      return { trace: await live.trace(request) }
     case 'explain':
       return { trace: await live.explain(request) }
   }

@@ -3,8 +3,8 @@
 import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
 import { errorMessage } from '../../../common/wire/errors.js'
 import type { WalkAnswer, WalkRequest } from '../../../common/wire/exploring/exploring.js'
-import { inTask } from '../../../engine/confinement/index.js'
-import { readGoal, Walk } from '../../../tools/explorer/index.js'
+import { holdingPatches, inTask } from '../../../engine/confinement/index.js'
+import { adapted, breakFrom, readGoal, Walk } from '../../../tools/explorer/index.js'
 import type { Exports } from '../modules/packages.js'
 
 /** Largest number of remembered protocols. The latest protocols of the notebook are among them. */
@@ -21,6 +21,8 @@ interface Open {
 export class Walks {
   /** Remembered protocols, the newest last. */
   #protocols: Protocol[] = []
+  /** What the calls of each cell have got in its latest run, until a walk has been adapted to that. */
+  readonly #subjects = new Map<string, readonly unknown[]>()
   readonly #open = new Map<string, Open>()
   /** Prefix of the ids of `explore` sessions. It differs from kernel to kernel. */
   readonly #kernel = `${process.pid.toString(36)}${Date.now().toString(36)}`
@@ -33,6 +35,11 @@ export class Walks {
   remember(value: unknown): void {
     if (!isProtocol(value)) return
     this.#protocols = [...this.#protocols.filter((known) => known !== value), value].slice(-maxProtocols)
+  }
+
+  /** @param subjects the list may still grow */
+  ran(cell: string, subjects: readonly unknown[]): void {
+    this.#subjects.set(cell, subjects)
   }
 
   /** Registers an `explore` session. @returns the id by which requests refer to it */
@@ -50,7 +57,10 @@ export class Walks {
 
   async answer(request: WalkRequest): Promise<WalkAnswer> {
     try {
-      return await inTask(() => (request.do === 'open' ? this.#begin(request) : this.#perform(request)))
+      return await inTask(() => {
+        if (request.do === 'adapt') return this.#adapt(request)
+        return request.do === 'open' ? this.#begin(request, this.#protocols) : this.#perform(request)
+      })
     } catch (error) {
       // Return errors from machines and conditions as an answer, so that the author sees them.
       return { fault: errorMessage(error) }
@@ -61,9 +71,12 @@ export class Walks {
    * Begins a walk along a trace. If several protocols have the name, the walk uses the one that can take most steps of
    * the trace, and the newest of these.
    */
-  #begin({ protocol: name, trace, steps = trace?.steps.length ?? 0 }: WalkRequest & { do: 'open' }): WalkAnswer {
+  #begin(
+    { protocol: name, trace, steps = trace?.steps.length ?? 0 }: Omit<WalkRequest & { do: 'open' }, 'do'>,
+    protocols: readonly Protocol[],
+  ): WalkAnswer {
     let best: { walk: Walk; taken: number } | undefined
-    for (const protocol of this.#protocols.filter((known) => known.name === name).reverse()) {
+    for (const protocol of protocols.filter((known) => known.name === name).reverse()) {
       const { walk, taken } = trace ? Walk.following(protocol, trace, steps) : { walk: new Walk(protocol), taken: 0 }
       if (!best || taken > best.taken) best = { walk, taken }
       if (taken === steps) break
@@ -73,14 +86,27 @@ export class Walks {
     const exploration = walk.exploration(this.add(walk))
     if (taken === steps) return { exploration }
     const { text } = trace!.steps[taken]
-    return {
-      exploration,
-      said: `Step ${taken + 1} of the trace is no longer possible, because the protocol has changed: ${text}.`,
-      failed: true,
-    }
+    const why = trace!.simulated
+      ? 'goes beyond the declared model'
+      : 'is no longer possible, because the protocol has changed'
+    return { exploration, said: `Step ${taken + 1} of the trace ${why}: ${text}.`, failed: true }
   }
 
-  async #perform(request: Exclude<WalkRequest, { do: 'open' }>): Promise<WalkAnswer> {
+  #adapt({ protocol: name, trace, call }: WalkRequest & { do: 'adapt' }): WalkAnswer {
+    const all = (this.#subjects.get(call!.cell) ?? []).filter(isProtocol)
+    // The only protocol of a cell may have been renamed.
+    const named = all.length === 1 ? all : all.filter((each) => each.name === name)
+    // The next run of the cell may fail before it gets here.
+    this.#subjects.delete(call!.cell)
+    const protocol = named[call!.nth] ?? named.at(-1)
+    if (!protocol) return { gone: `The cell no longer has the protocol "${name}".` }
+    // A simulated step that the model lacks would look like the effect of an edit.
+    if (trace.simulated) return this.#begin({ protocol: protocol.name, trace }, [protocol])
+    const { walk, changed } = adapted(protocol, trace)
+    return { exploration: walk.exploration(this.add(walk)), ...(changed && { changed }) }
+  }
+
+  async #perform(request: Extract<WalkRequest, { walk: string }>): Promise<WalkAnswer> {
     const id = request.walk
     const open = this.#open.get(id)
     if (!open) return { gone: 'The kernel no longer knows this walk. Run the cell again.' }
@@ -107,12 +133,14 @@ export class Walks {
         walk.bookmark(request.moment, request.name.trim())
         break
       case 'reach': {
-        open.stop?.abort()
-        const stop = new AbortController()
-        open.stop = stop
+        const signal = beginSearch(open)
         const goal = readGoal(request.condition, walk.protocol, this.names())
-        const { steps, text } = await walk.reach(goal, { faults: request.faults, signal: stop.signal })
+        const { steps, text } = await walk.reach(goal, { faults: request.faults, signal })
         return { exploration: await inTask(() => walk.exploration(id)), said: text, failed: steps === undefined }
+      }
+      case 'break': {
+        const { found, text } = await holdingPatches(() => breakFrom(walk, beginSearch(open)))
+        return { exploration: await inTask(() => walk.exploration(id)), said: text, ...(found && { found }) }
       }
       case 'map':
         return { exploration: walk.exploration(id), map: walk.map(request.depth, request.faults) }
@@ -131,4 +159,11 @@ export class Walks {
     }
     return { exploration: walk.exploration(id) }
   }
+}
+
+/** Stops the search that is running. */
+function beginSearch(open: Open): AbortSignal {
+  open.stop?.abort()
+  open.stop = new AbortController()
+  return open.stop.signal
 }

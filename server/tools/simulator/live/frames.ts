@@ -8,6 +8,7 @@ import { hasTransition } from '../../../engine/semantics/index.js'
 import { Pictures } from '../../../engine/traces/writer.js'
 import type { Run } from '../run/run.js'
 import { toMillis } from '../run/time.js'
+import { lastEventOf } from './events.js'
 
 /** With more nodes in all, each role that has more than a few is one group. */
 const maxNodes = { inAll: 50, ofRole: 8 }
@@ -47,6 +48,7 @@ export class Frames {
       messages: this.#messagesOf(run),
       cuts: [...new Map(cuts.map((link) => [String(link), link])).values()],
       faults: run.faults.inForce,
+      event: lastEventOf(run),
       ...pictures.next({ of: () => run.view }, { locals: run.state, network: nothing }),
       violations: run.violations.map(({ property, at, text }) => ({ property, at: toMillis(at), text })),
       hash: run.log.hash,

@@ -8,12 +8,14 @@ import type { Frame } from '../../../common/wire/simulation/frame.js'
 import type { Intervention, LiveMoment, LiveRequests } from '../../../common/wire/simulation/playback.js'
 import { fromJson, toJson } from '../../../common/wire/text/json.js'
 import type { JsonValue, Trace } from '../../../common/wire/trace/trace.js'
-import { now, pure } from '../../../engine/confinement/index.js'
+import { inTask, now, pure } from '../../../engine/confinement/index.js'
+import { walkOf } from '../../explorer/index.js'
 import { Run } from '../run/run.js'
 import { toMicros, toMillis } from '../run/time.js'
 import { type Options, Setting } from '../setting.js'
 import { simulate } from '../simulate.js'
 import { validateSimulation } from '../validation.js'
+import { writtenOf } from './events.js'
 import { excessesOf } from './excesses.js'
 import { Frames } from './frames.js'
 
@@ -23,6 +25,8 @@ const endless = 100 * 24 * 60 * 60 * 1000
 const sliceMs = 200
 /** Steps for shrinking a violation while the reader waits. */
 const shrink = 200_000
+/** The checker goes on from a run of at most so many actions. A longer one keeps only that many and its latest one. */
+const maxRecorded = 1000
 
 export class LiveRun {
   #setting: Setting | undefined
@@ -111,6 +115,22 @@ export class LiveRun {
     return properties[property]?.causes[0]?.trace
   }
 
+  /** @throws Error if the run is too long, or has more than the model declares */
+  async trace(moment: LiveMoment): Promise<Trace> {
+    const from = this.#guarded(() => {
+      const run = this.#runAt(moment)
+      advance(run, toMicros(moment.at))
+      const actions = run.log.recorded!
+      if (actions.length > maxRecorded) throw new Error('This run is too long for a hint. Drag the slider back.')
+      return actions.flatMap((action) => writtenOf(run, action) ?? [])
+    })
+    const walk = await walkOf(this.protocol, { from }).catch((error: Error) => {
+      const step = error.message.split(' Possible instead')[0]
+      throw new Error(`This run has left the declared model. Drag the slider back. ${step}`)
+    })
+    return inTask(() => walk.trace())
+  }
+
   /** The same run with a cache of its own. */
   copy(): LiveRun {
     return new LiveRun(this.protocol, this.options, this.added)
@@ -137,7 +157,7 @@ export class LiveRun {
     if (this.#run && known === this.#known && this.#run.now <= toMicros(at)) return this.#run
     const options = { ...this.options, until: endless, interventions: faultsOf(interventions) }
     this.#setting = new Setting(this.protocol, options, this.#setting)
-    this.#run = new Run(this.#setting, options.seed ?? 1, false, { isPaced: true, isWatched: true })
+    this.#run = new Run(this.#setting, options.seed ?? 1, false, { isPaced: true, isWatched: true, recorded: [] })
     this.#known = known
     return this.#run
   }
@@ -165,5 +185,6 @@ function advance(run: Run, to: number, known = Number.POSITIVE_INFINITY, deadlin
     if (run.next === Number.POSITIVE_INFINITY) run.finish()
     else if (run.next > Math.min(to, run.violations[known]?.at ?? to)) return
     else run.advance(1)
+    run.log.recorded!.splice(maxRecorded, run.log.recorded!.length - maxRecorded - 1)
   }
 }

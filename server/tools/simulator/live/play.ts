@@ -5,14 +5,16 @@ import {
   ProtocolError,
   type SimulationOptions,
 } from '../../../../protocols/model/index.js'
+import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import type { Frame, Pace } from '../../../common/wire/simulation/frame.js'
 import { Packing } from '../../../common/wire/simulation/parts.js'
 import type { Intervention, Playback } from '../../../common/wire/simulation/playback.js'
 import type { SimulationReport } from '../../../common/wire/simulation/simulation.js'
 import { toJson } from '../../../common/wire/text/json.js'
 import { holdingPatches, inTask } from '../../../engine/confinement/index.js'
+import { declaredNames } from '../../../engine/properties/index.js'
 import { placed } from '../../../engine/semantics/index.js'
-import { lanesOf } from '../../../engine/traces/index.js'
+import { lanesOf, namedStatesOf } from '../../../engine/traces/index.js'
 import { mergedOptions, type Options } from '../setting.js'
 import { validateSimulation } from '../validation.js'
 import { LiveRun } from './liveRun.js'
@@ -107,12 +109,16 @@ export function playbackOf(live: LiveRun, session: string): Playback {
     const places = [...all.keys()].filter((place) => all[place].role === node.role)
     return node.count ? node : { ...node, keys: tellingKeys(protocol, frames, places) }
   })
+  const watched = declaredNames(protocol).filter((name) => {
+    const { isGoal, decidedBy } = traitsOf(protocol.properties[name].kind)
+    return !isGoal && decidedBy !== 'path'
+  })
   return {
     type: 'playback',
     version: 1,
     protocol: protocol.name,
     session,
-    cast: { nodes, stateOrder: lanesOf(protocol).stateOrder },
+    cast: { nodes, stateOrder: lanesOf(protocol).stateOrder, namedStates: namedStatesOf(protocol), watched },
     pace: paceOf(protocol, frames),
     interventions,
     recording: { parts: packing.parts, frames: packed },

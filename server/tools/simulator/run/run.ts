@@ -118,6 +118,8 @@ export class Run {
   readonly start: Start
   /** The steps of `from` with which this run begins. */
   readonly prefix: FirstSteps | undefined
+  /** The latest step of a machine. */
+  lastStep: Step | undefined
   isInPrefix = false
   /** Number of recorded actions that belong to the prefix. */
   prefixLength = 0
@@ -387,6 +389,7 @@ export class Run {
 
   protected takeStep(node: number, step: Step, kind: number, a: number, b: number): void {
     this.memory.steps++
+    this.lastStep = step
     const chooses = step.choices !== undefined
     if (chooses) this.log.noteChoices(picksOf(step))
     this.#coverage?.stepped(this.memory, node, this.state[node], step, kind, a, b, this.steps.isCounted(node))

@@ -1,60 +1,44 @@
-/** Records the README's animation. It moves the slider for each picture, so a slow machine records the same film. */
+/** Records the README's animation. It waits for each picture, so a slow machine records the same film. */
 import fs from 'node:fs'
 import path from 'node:path'
 import gifenc from 'gifenc'
 import { PNG } from 'pngjs'
 import { repository } from '../../../../scripts/locations.mjs'
-import { openLiveRaft } from './liveRaft.mjs'
+import { guard, holdLease, placeCursor } from './lease.mjs'
 
-const file = path.join(repository, 'extension', 'media', 'live-cluster.gif')
-/** Virtual milliseconds between two pictures. */
-const steps = { busy: 0.5, quiet: 7 }
-const pictureMs = 70
+const file = path.join(repository, 'extension', 'media', 'held-run.gif')
+/** The shortest time for which a picture is shown. */
+const pictureMs = 90
 const transparentIndex = 127
+const hidden = '.cell-title-toolbar, .suggest-widget, .monaco-hover, .parameter-hints-widget { opacity: 0 !important }'
 
 export async function recordAnimation(code) {
   const { page } = code
-  await page.setViewportSize({ width: 1080, height: 800 })
-  const { cluster, button, leader, choice } = await openLiveRaft(code)
-  const box = await cluster.boundingBox()
-  const clip = { x: box.x - 8, y: box.y - 4, width: box.width + 16, height: box.height + 32 }
+  await page.setViewportSize({ width: 1300, height: 960 })
+  await code.command('workbench.action.closeSidebar')
+  const pane = await holdLease(code)
+  const clip = await page.locator('.part.editor').boundingBox()
   const pictures = []
   const take = async (delay = pictureMs) => {
-    await page.waitForTimeout(150)
-    pictures.push({ png: await page.screenshot({ clip, style: '.cell-title-toolbar { opacity: 0 }' }), delay })
+    await page.mouse.move(0, 0)
+    await page.waitForTimeout(delay > pictureMs ? 700 : 0)
+    pictures.push({ png: await page.screenshot({ clip, style: hidden }), delay })
   }
-  const slider = cluster.getByRole('slider')
-  const isBusy = async () => (await cluster.locator('.pn-flight').count()) > 0
-  const moveTo = async (time) => {
-    await slider.evaluate((input, value) => {
-      input.value = value
-      input.dispatchEvent(new Event('input'))
-    }, time)
-    await page.waitForTimeout(120)
+  const steps = pane.getByRole('listbox')
+  await steps.press('Home')
+  while ((await pane.locator('.pn-isviolated').count()) === 0) {
+    await steps.press('ArrowDown')
+    await take(800)
   }
-  const playUntil = async (isDone) => {
-    while (!(await isDone())) {
-      const [before, hash] = [Number(await slider.inputValue()), await cluster.getAttribute('data-hash')]
-      const wasBusy = await isBusy()
-      await moveTo(before + (wasBusy ? steps.busy : steps.quiet))
-      if (!wasBusy && hash !== (await cluster.getAttribute('data-hash'))) {
-        // A quiet step must not skip the start of the next messages.
-        await moveTo(before)
-        await button('Next event').dispatchEvent('click')
-      }
-      await take()
-    }
+  await code.evaluate(placeCursor, 'actions: assign({ last')
+  await take(1800)
+  for (const part of guard.match(/.{1,5}/g)) {
+    await page.keyboard.insertText(part)
+    await take()
   }
-  const hasLeader = async () => (await leader.count()) > 0 && !(await isBusy())
-  await playUntil(hasLeader)
-  await leader.click()
-  await choice('Crash').hover()
-  await take(1400)
-  await choice('Crash').click()
-  await page.mouse.move(0, 0)
-  await take(700)
-  await playUntil(hasLeader)
-  await take(2500)
+  await pane.locator('.pn-parting', { hasText: 'refuses' }).waitFor()
+  await pane.locator('.pn-said.pn-open').waitFor({ state: 'detached' })
+  await take(5000)
   fs.writeFileSync(file, gifOf(pictures))
 }
 

@@ -2,42 +2,9 @@
 import assert from 'node:assert/strict'
 import { screenshot } from '../../../support/host/browser.mjs'
 import { frameWith } from '../../../support/host/looking.mjs'
+import { guard, model } from './lease.mjs'
 import { scene } from './scene.mjs'
 
-const guard = 'guard: ({ context, event }) => event.token >= context.last, '
-const model = `import { check, type Message, protocol, reply, send } from 'protocol-notebook'
-import { assign, setup } from 'xstate'
-
-const client = setup({ types: { events: {} as Message<{ type: 'grant'; token: number }> } }).createMachine({
-  entry: send('server1', { type: 'request' }),
-  initial: 'on',
-  states: { on: { after: { 100: { target: 'on', reenter: true, actions: send('server1', { type: 'request' }) } } } },
-  on: { grant: { actions: send('store1', ({ event }) => ({ type: 'write', token: event.token })) } },
-})
-const server = setup({ types: { context: {} as { token: number } } }).createMachine({
-  context: { token: 0 },
-  on: {
-    request: {
-      actions: [
-        assign({ token: ({ context }) => context.token + 1 }),
-        reply(({ context }) => ({ type: 'grant', token: context.token })),
-      ],
-    },
-  },
-})
-const store = setup({
-  types: { context: {} as { last: number }, events: {} as Message<{ type: 'write'; token: number }> },
-}).createMachine({
-  context: { last: 0 },
-  on: { write: { actions: assign({ last: ({ event }) => event.token }) } },
-})
-const lease = protocol({
-  name: 'Lease',
-  nodes: { client: { machine: client, count: 2 }, server: { machine: server }, store: { machine: store } },
-  properties: ({ step }) => ({
-    fenced: step((before, after) => after.store[0].context.last >= before.store[0].context.last),
-  }),
-})`
 const cells = [model, "await check(lease, { expect: { fenced: 'violated' } })", "console.log('the next cell')"]
 
 const textOf = (code, cell) =>

@@ -1,0 +1,55 @@
+/** Lets the checker play the adversary from the current moment of a walk. */
+import { walked } from '../../common/wire/exploring/exploring.js'
+import { traitsOf } from '../../common/wire/propertyKinds.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { plural } from '../../common/wire/text/amounts.js'
+import { establishedText } from '../../common/wire/text/established.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import { checkWith } from '../../engine/checker/index.js'
+import { inTask } from '../../engine/confinement/index.js'
+import { declaredNames } from '../../engine/properties/index.js'
+import type { Walk } from './walk.js'
+
+/** The reader is waiting. */
+const limits = { seconds: 5, threads: 1, cluster: false } as const
+
+export interface Attack {
+  /** The counterexample. It begins with the steps of the walk. */
+  readonly found?: Trace
+  /** What was found, or how much was tried. */
+  readonly text: string
+}
+
+/**
+ * The walk stays where it is. If there is a counterexample, `redo` follows it.
+ *
+ * @throws ProtocolError if the code fails, or if the walk has left `within`
+ */
+export async function breakFrom(walk: Walk, signal: AbortSignal): Promise<Attack> {
+  const { protocol } = walk
+  const from = { ...(await inTask(() => walk.trace())), property: walked }
+  const only = declaredNames(protocol).filter((name) => !traitsOf(protocol.properties[name].kind).isGoal)
+  if (only.length === 0) return { text: 'The protocol has no property that a run can violate.' }
+  const report = await checkWith({ untilViolation: true }, protocol, { ...limits, from, only, signal })
+  const traces = Object.values(report.properties).flatMap(({ trace }) => (trace?.purpose === 'violation' ? trace : []))
+  const [found] = traces.sort((one, other) => one.steps.length - other.steps.length)
+  if (!found) return { text: triedText(report) }
+  if (await inTask(() => walk.foresee(found))) return { found, text: foundText(found, from.steps.length) }
+  return {
+    text: `“${found.property}” can be violated, but not with the steps of this walk. Check the protocol to see how.`,
+  }
+}
+
+function foundText({ property, steps, loop }: Trace, taken: number): string {
+  const repeated = steps.length - (loop ?? steps.length)
+  const ending = repeated > 0 ? `, if the last ${plural(repeated, 'step')} repeat for ever` : ''
+  return `“${property}” is violated after ${plural(steps.length - taken, 'more step')}${ending}.`
+}
+
+function triedText({ verdict, properties, established, statistics }: CheckReport): string {
+  const states = plural(statistics.distinct, 'state')
+  const bound = Object.values(properties).some(({ bounds }) => bounds) ? ' within the bounds' : ''
+  if (verdict === 'holds') return `No run from here violates a property${bound} (${states}).`
+  const scope = established && establishedText(established)
+  return `Nothing was found in ${states}, but there may be more.${scope ? ` ${scope}` : ''}`
+}

@@ -1,0 +1,106 @@
+/** Holds a counterexample beside its code and edits that, and takes a run over. */
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import { screenshot } from '../../../support/host/browser.mjs'
+import { frameWith, until } from '../../../support/host/looking.mjs'
+import { guard, holdLease, notebookOf, placeCursor } from './lease.mjs'
+import { galleryText, scene } from './scene.mjs'
+
+/** Runs in the extension host. */
+const runOrders = ({ workspace }) =>
+  workspace.notebookDocuments
+    .find(({ uri }) => uri.path.includes('held'))
+    .getCells()
+    .map(({ executionSummary }) => executionSummary?.executionOrder)
+
+scene('the run beside the code follows a guard as it is typed', async (code, page) => {
+  const pane = await holdLease(code)
+  const orders = await code.evaluate(runOrders)
+  assert.equal(await pane.locator('[aria-invalid]').getAttribute('aria-label'), 'store1')
+  await screenshot(page, 'held/violated')
+
+  await code.evaluate(placeCursor, 'actions: assign({ last')
+  const [half, rest] = [guard.slice(0, 30), guard.slice(30)]
+  await page.keyboard.insertText(half)
+  await pane.getByText('This run has not followed your edit.').waitFor()
+  await pane.getByRole('heading', { name: '“fenced” is violated' }).waitFor()
+  await page.keyboard.insertText(rest)
+  await pane.locator('.pn-narration', { hasText: /Refused: event\.token \(1\) < context\.last \(2\)/ }).waitFor()
+  await pane.locator('.pn-parting', { hasText: 'store1 now refuses write' }).waitFor()
+  assert.equal(await pane.locator('.pn-isviolated, [aria-invalid], .pn-said.pn-open').count(), 0)
+  assert.deepEqual(await code.evaluate(runOrders), orders)
+  await screenshot(page, 'held/refused')
+
+  for (const _ of guard) await page.keyboard.press('Backspace')
+  await pane.getByRole('heading', { name: '“fenced” is violated' }).waitFor()
+  await pane.locator('.pn-parting').waitFor({ state: 'detached' })
+})
+
+const raftCells = () =>
+  [...galleryText('raft.protocol.md').matchAll(/^```ts protocol\n(.*?)\n```/gms)].map(([, text]) => text)
+
+async function openRaft(code, name, cells) {
+  fs.writeFileSync(path.join(code.workspace, 'raft.ts'), galleryText('raft.ts'))
+  await code.open(name, notebookOf(cells))
+  await code.runAll()
+}
+
+/** Asks for hints, and takes their steps until the property is violated. */
+async function followHints(view) {
+  const lead = () => view.locator('.pn-narration b').textContent()
+  await view.locator('.pn-hint').waitFor()
+  while ((await view.locator('.pn-hint').count()) > 0) {
+    const before = await lead()
+    await until('the step is taken', async () => {
+      if ((await lead()) !== before) return true
+      await view
+        .getByRole('button', { name: 'Take this step' })
+        .press('Enter', { timeout: 1000 })
+        .catch(() => {})
+    })
+  }
+  await view.locator('.pn-isviolated', { hasText: 'election safety' }).waitFor()
+  assert.equal(await view.locator('.pn-standsout [aria-invalid]').count(), 2)
+}
+
+scene(
+  "Raft's counterexample is taken over after its first election, and hints lead to two leaders",
+  async (code, page) => {
+    await openRaft(code, 'taken.protocol.md', raftCells().slice(0, 1))
+    const outputs = await frameWith(page, '.pn-trace')
+    await outputs.getByRole('button', { name: 'Take Over' }).click()
+    const stage = outputs.locator('.pn-tracestage')
+    await stage.getByRole('button', { name: 'Break it from here' }).waitFor()
+    await outputs.getByRole('listbox').press('Home')
+    await until('a server leads', async () => {
+      if ((await stage.locator('.pn-standsout').count()) === 1) return true
+      await outputs.getByRole('listbox').press('ArrowDown')
+    })
+    // The leader's heartbeat is no part of the counterexample.
+    await stage.locator('.pn-standsout [role=button]').press('Enter')
+    await stage.getByRole('button', { name: /timer heartbeat/ }).click()
+    await stage.getByRole('button', { name: 'Back to the trace' }).waitFor()
+    await stage.getByRole('button', { name: 'Break it from here' }).click()
+    await stage.locator('.pn-hint').waitFor()
+    await screenshot(page, 'held/hint')
+    await followHints(stage)
+    await screenshot(page, 'held/two-leaders')
+  },
+)
+
+scene('the challenge of a live cluster has hints', async (code, page) => {
+  await openRaft(code, 'challenge.protocol.md', [`import { raft } from './raft.js'\n${raftCells()[1]}`])
+  const outputs = await frameWith(page, '.pn-cluster[data-state=live]')
+  const scene = outputs.locator('.pn-scene')
+  await until('a server leads', async () => {
+    if ((await scene.locator('.pn-standsout').count()) === 1) return true
+    await scene.getByRole('button', { name: 'Next event' }).click()
+  })
+  await scene.locator('.pn-narration', { hasText: /receives vote.*→ leader/ }).waitFor()
+  await screenshot(page, 'held/live')
+  await scene.getByRole('button', { name: 'Break it from here' }).click()
+  await outputs.locator('.pn-hint').waitFor()
+  await screenshot(page, 'held/live-hint')
+  await followHints(outputs.locator('.pn-hinted .pn-tracestage'))
+})
