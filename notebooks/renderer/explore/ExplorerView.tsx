@@ -1,6 +1,7 @@
 /** A walk through a protocol: its stage, its diagram with the next steps, and a search for a state. The rest is folded. */
 
 import { useMemo, useState } from 'preact/hooks'
+import { momentOf } from '../../../server/common/wire/editor/viewer.js'
 import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
 import { listed } from '../../../server/common/wire/text/headline.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
@@ -22,7 +23,10 @@ import { useWalkPlayer } from './useWalkPlayer.js'
 import { WalkScreen } from './WalkScreen.js'
 
 export function ExplorerView({ first }: { first: Exploration }) {
-  const walk = useWalk(first)
+  const { runShown } = useHost()
+  const walk = useWalk(first, ({ exploration: { protocol, trace, path, at } }, asked) => {
+    if (asked.do !== 'show' && asked.do !== 'map') runShown?.(momentOf(protocol, trace, path.indexOf(at)), trace, false)
+  })
   const keys = useWalkKeys(walk)
   const player = useWalkPlayer(walk)
   const { exploration, message, busy, endReason, idle, step, ask, go } = walk

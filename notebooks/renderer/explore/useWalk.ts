@@ -1,5 +1,5 @@
 /** State of a walk, with a function that sends requests to its kernel. */
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Exploration, StateMap, WalkAnswer, WalkRequest } from '../../../server/common/wire/exploring/exploring.js'
 import { useHost } from '../host.js'
 
@@ -43,12 +43,15 @@ export function useWalk(first: Exploration, onAnswer?: (answer: Walked, asked: A
   const [message, setMessage] = useState<WalkInView['message']>()
   const [busy, setBusy] = useState<WalkRequest['do']>()
   const [endReason, setEndReason] = useState<string>()
+  const requests = useRef(0)
   const ask = async (asked: Asked) => {
     if (!walk) return
     // A stop only ends the request that is running, which then gets its own answer.
     if (asked.do !== 'stop') setBusy(asked.do)
+    const request = asked.do === 'stop' ? 0 : ++requests.current
     const answer = await walk({ ...asked, walk: first.walk } as WalkRequest)
-    if (asked.do === 'stop') return
+    // A later request has been made in the same drawing, and is still open.
+    if (request !== requests.current) return
     setBusy(undefined)
     if ('gone' in answer) setEndReason(answer.gone)
     else if ('fault' in answer) setMessage({ text: answer.fault, failed: true })

@@ -42,7 +42,7 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
   const [side, setSide] = useState<ReadonlySet<number>>()
   /** A short run with the violation, and the run from which the checker has been asked to go on. */
   const [explained, setExplained] = useState<Trace>()
-  const [hinted, setHinted] = useState<{ readonly trace: Trace; readonly key: string }>()
+  const [hinted, setHinted] = useState<Trace>()
   const { frame, source } = playhead
   const { cast, pace } = source
   const isLive = live.state === 'live'
@@ -76,9 +76,17 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
   const violation = frame.violations?.at(-1)
   const breakIt = async () => {
     playhead.change({ playing: false })
-    const moment = { at: playhead.shownTime, interventions: live.interventions }
-    const answer = await live.ask('trace', moment)
-    setHinted(answer && { trace: answer.trace, key: JSON.stringify(moment) })
+    setHinted((await live.ask('trace', { at: playhead.shownTime, interventions: live.interventions }))?.trace)
+  }
+  if (hinted) {
+    return (
+      <section class="pn-hinted">
+        <button type="button" ref={focus} onClick={() => setHinted(undefined)}>
+          {l10n.t('Back to the live cluster')}
+        </button>
+        <LooseTrace protocol={protocol} trace={hinted} staged="broken" />
+      </section>
+    )
   }
   return (
     <div class="pn-cluster" data-hash={frame.hash} data-state={live.state}>
@@ -123,11 +131,6 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
         </p>
       )}
       {isLive && <History protocol={protocol} session={session!} playhead={playhead} live={live} />}
-      {isLive && hinted && !violation && (
-        <section class="pn-hinted" key={hinted.key}>
-          <LooseTrace protocol={protocol} trace={hinted.trace} staged="broken" />
-        </section>
-      )}
       {violation && (
         <Violation
           key={`${violation.property} ${violation.at} ${JSON.stringify(live.interventions)}`}
@@ -139,6 +142,8 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
     </div>
   )
 }
+
+const focus = (element: HTMLElement | null) => element?.focus({ preventScroll: true })
 
 function statusOf({ isAtEnd, isBehind, playing, frame }: Playhead, { said }: Live): ComponentChildren {
   if (said) return <span class="pn-open">{said}</span>

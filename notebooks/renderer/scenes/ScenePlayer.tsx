@@ -143,9 +143,15 @@ const maxPictures = 50
 /** Shows the protocol's own picture, and marks what differs from the one before. */
 function FramePicture({ picture, since, colourOf, width }: FramePictureProps) {
   const earlier = useRef<Picture[]>([])
+  const latest = useRef(since)
   const text = useMemo(() => JSON.stringify(picture), [picture])
   const [pictures, title] = useMemo(() => {
-    earlier.current = [...earlier.current, picture].slice(-maxPictures)
+    // After an undo or a jump back, the picture that was shown last is not the one before.
+    const isNext = since > latest.current
+    latest.current = since
+    earlier.current = [...earlier.current, picture, ...(isNext || earlier.current.length === 0 ? [] : [picture])].slice(
+      -maxPictures,
+    )
     return [earlier.current, l10n.t('State since {0}', clockTime(since))] as const
   }, [text])
   return useMemo(

@@ -18,5 +18,5 @@ export const sceneStyle = `
 .pn-history li.pn-isahead { border-style: dashed; opacity: .7; }
 .pn .pn-history li button { color: inherit; background: none; border: 0; border-radius: 0; padding: 1px 7px; white-space: normal; text-align: left; }
 .pn-scene .pn-withpicture > .pn-picture { max-height: 440px; }
-.pn-broken, .pn-hinted { margin-top: 10px; }
+.pn-broken { margin-top: 10px; } .pn .pn-hinted > button { margin: 8px 0; }
 `

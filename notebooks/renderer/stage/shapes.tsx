@@ -117,7 +117,7 @@ export function MessageShape({ message, mark, place, side, isGone, hasOffer, han
       <g {...handle}>
         <title>{message.text}</title>
         <circle r={12} class={`pn-target${hasOffer ? ' pn-isoffered' : ''}`} />
-        <Marker mark={isGone ? undefined : mark} />
+        <Marker mark={isGone ? undefined : mark} isHollow={saysNo(message)} />
         {message.isRefused && <path d="M8 -8A11.3 11.3 0 1 0 -8 8A11.3 11.3 0 1 0 8 -8L-8 8" class="pn-refusedmark" />}
       </g>
       {side && (
@@ -135,10 +135,18 @@ export function MessageShape({ message, mark, place, side, isGone, hasOffer, han
   )
 }
 
+/** As in `vote(term 1, granted false)`. */
+const saysNo = ({ text }: FrameMessage): boolean => /[(,] ?\w+ false[,)]/.test(text)
+
 /** @param mark `undefined` for a lost message */
-export const Marker = ({ mark }: { mark: Mark | undefined }) =>
+export const Marker = ({ mark, isHollow }: { mark: Mark | undefined; isHollow?: boolean }) =>
   mark ? (
-    <path d={mark.marker} style={{ fill: mark.colour }} class="pn-marker" transform="scale(1.8)" />
+    <path
+      d={mark.marker}
+      style={isHollow ? { fill: 'var(--pn-bg)', stroke: mark.colour, strokeWidth: 1.2 } : { fill: mark.colour }}
+      class="pn-marker"
+      transform="scale(1.8)"
+    />
   ) : (
     <path d="M-5 -5L5 5M5 -5L-5 5" class="pn-lostmark" />
   )

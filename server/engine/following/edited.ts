@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { messagesOf, writtenStep } from '../../common/wire/trace/actions.js'
+import { unordered } from '../../common/wire/trace/parting.js'
 import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
 import { StateSpace, withImpliedProperty } from '../properties/index.js'
 import { type CodedAction, Model, withNumbersOf, withTick } from '../semantics/index.js'
@@ -85,7 +86,10 @@ function mostLike(
   const hasOldFields = ({ step }: Candidate) => isLike(step, (event) => oldFields.map((key) => Object(event)[key]))
   const hasOldOutcome = ({ step }: Candidate) =>
     isDeepStrictEqual([step.chosen, step.clocks], [wanted.chosen, wanted.clocks])
-  const scoreOf = (each: Candidate) => 2 * Number(hasOldFields(each)) + Number(hasOldOutcome(each))
+  // A crash may leave any of several versions of what was not synced.
+  const hasOldEffect = ({ step }: Candidate) => isDeepStrictEqual(unordered(step.nodes), unordered(wanted.nodes))
+  const scoreOf = (each: Candidate) =>
+    4 * Number(hasOldFields(each)) + 2 * Number(hasOldOutcome(each)) + Number(hasOldEffect(each))
   return alike.sort((one, other) => scoreOf(other) - scoreOf(one))[0]
 }
 

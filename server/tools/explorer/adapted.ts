@@ -1,7 +1,7 @@
 /** A walk along a run whose protocol may have been edited since. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { type Parting, partingOf } from '../../common/wire/trace/parting.js'
+import { type Parting, partingOf, unordered } from '../../common/wire/trace/parting.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { pure } from '../../engine/confinement/index.js'
 import { followInEdited } from '../../engine/following/index.js'
@@ -24,7 +24,9 @@ export function adapted(protocol: Protocol, before: Trace): Adapted {
 }
 
 const effectsOf = ({ initial, steps }: Trace): string[] =>
-  [initial, ...steps].map(({ nodes, sent }) => JSON.stringify([nodes, sent.map(({ to, event }) => [to, event])]))
+  [initial, ...steps].map(({ nodes, sent }) =>
+    JSON.stringify(unordered([nodes, sent.map(({ to, event }) => [to, event])])),
+  )
 
 /** The steps alone show neither a loop, nor a trap, nor a goal. */
 function hasOtherOutcome({ purpose, property, loop, trap }: Trace, now: Trace): boolean {

@@ -62,6 +62,18 @@ function partingAt(differences: readonly Difference[]): Parting {
   return { text: `${subject} ${clauses}${refusal ? `, because ${refusal.text}` : ''}.`, step: index + 1 }
 }
 
+/** A search may show any of the sets, maps or objects that differ only in their order, so the order is no difference. */
+export function unordered<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value
+  if (Array.isArray(value)) return value.map(unordered) as T
+  const byText = (one: unknown, other: unknown) => (JSON.stringify(one) < JSON.stringify(other) ? -1 : 1)
+  const entries = Object.entries(value).map(([key, part]) => [
+    key,
+    key === '$set' || key === '$map' ? unordered(part).sort(byText) : unordered(part),
+  ])
+  return Object.fromEntries(entries.sort(([one], [other]) => byText(one, other)))
+}
+
 const code = (name: string): string => `\`${name}\``
 
 const isRefused = ({ action, refusal }: TraceStep): boolean =>
@@ -89,7 +101,8 @@ function otherDeed(pair: Pair): string | undefined {
     return `${hasMoved(is) ? 'enters' : 'stays in'} ${code(stateNow)} instead of ${code(stateBefore)}`
   if (gone.length > 0) return `no longer sends ${listed(gone)}`
   for (const [at, { type, event }] of is.sent.entries()) {
-    const change = sentBefore[at] === sentNow[at] && changesBetween(was.sent[at].event, event).find(isOfBoth)
+    const change =
+      sentBefore[at] === sentNow[at] && changesBetween(unordered(was.sent[at].event), unordered(event)).find(isOfBoth)
     if (change) return `sends ${code(type)} with ${changeText(change)}`
   }
   return undefined
@@ -98,7 +111,7 @@ function otherDeed(pair: Pair): string | undefined {
 /** A value that the verdict depended on, and that is another one after the step. */
 function otherValue(pair: Pair): string | undefined {
   const { before, after, index, node } = pair
-  const [was, is] = statesOf(pair).map(({ context }) => Object(context))
+  const [was, is] = statesOf(pair).map(({ context }) => Object(unordered(context)))
   const keys = before.matters?.[node] ?? Object.keys(was)
   const key = keys.find((each) => changesBetween(was[each], is[each]).length > 0)
   if (key === undefined) return undefined

@@ -5,7 +5,7 @@ import type { StepPlace } from '../../../common/wire/editor/places.js'
 import { storedTransition } from '../../../common/wire/storedReports.js'
 import { anonymousGuard } from '../../../common/wire/text/transitions.js'
 import { statePaths } from '../../../common/wire/text/values.js'
-import { actionName } from '../../../common/wire/trace/actions.js'
+import { actionName, messagesOf } from '../../../common/wire/trace/actions.js'
 import type { NodeId, Trace, TransitionId } from '../../../common/wire/trace/trace.js'
 import { propertyNamed } from '../syntax.js'
 import { type Machine, type StateNode, type Transition, triggerName, triggerText } from './machine.js'
@@ -21,8 +21,9 @@ export interface SteppedAt extends Omit<StepPlace, 'uri' | 'range'> {
 
 /**
  * Places that explain a step. These are the transitions that the machine took, in their order. If it took none, they
- * are the states in which the node ignored the event. For a step outside the nodes, it is the fault or the setting that
- * allows the step. If the source shows none of them, it is the role or the protocol, so that there is always a place.
+ * are the transition whose guard refused the event, or the states in which the node ignored it. For a step outside the
+ * nodes, it is the fault or the setting that allows the step. If the source shows none of them, it is the role or the
+ * protocol, so that there is always a place.
  *
  * @param index index of the step in `trace.steps`
  */
@@ -69,8 +70,27 @@ function machinePlaces(protocol: DeclaredProtocol, trace: Trace, index: number):
   })
   if (found.length > 0) return found
   const states = statesBefore(machine, trace, index, action.node)
+  const refusing = refusingIn(machine, states, trace, index)
+  if (refusing) return [{ kind: 'state', place: refusing }]
   if (states.length > 0) return states.map((state) => ({ kind: 'state', place: state.name ?? state.place }))
   return [{ kind: 'machine', place: machine.variable ?? role.name }]
+}
+
+/** The guarded transition that has turned the message of a step down. Of several, the innermost. */
+function refusingIn(
+  machine: Machine,
+  states: readonly StateNode[],
+  trace: Trace,
+  index: number,
+): Transition | undefined {
+  const { action, refusal } = trace.steps[index]
+  if (!refusal || !('message' in action)) return undefined
+  const wanted = `on ${messagesOf(trace).get(action.message)?.type}`
+  const isActive = ({ path }: StateNode) =>
+    path.length === 0 || states.some((state) => path.every((key, depth) => state.path[depth] === key))
+  return transitionsOf(machine.origin)
+    .filter((each) => each.guard && triggerText(each) === wanted && isActive(each.from))
+    .sort((one, other) => other.from.path.length - one.from.path.length)[0]
 }
 
 /** Machine of a descendant actor; `undefined` if no `setup` names it. @param name actor path, such as `job.step` */

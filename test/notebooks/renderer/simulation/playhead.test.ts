@@ -57,6 +57,18 @@ test('a timer and a message each take a time that one can follow, and only event
   assert.equal(asked.length, 3)
 })
 
+test('a delayed message is not awaited at the usual pace, and one under the pointer is slow', async () => {
+  const delay = { at: 101, fault: 'delay', from: 'heart1', to: 'watcher1', type: 'beat', by: 80 }
+  const flightOf = async (interventions: object[], isPointing: boolean) => {
+    const { playhead } = await opened(interventions as never)
+    await secondsUntil(playhead, () => playhead.frame.messages.length > 0)
+    playhead.isPointing = isPointing
+    return secondsUntil(playhead, () => playhead.frame.messages.length === 0)
+  }
+  assert.ok((await flightOf([delay], false)) < 3.5)
+  assert.ok((await flightOf([], true)) > 7)
+})
+
 test('steps pass over cancelled timers, in both directions', async () => {
   const { playhead } = await opened()
   const times: number[] = []

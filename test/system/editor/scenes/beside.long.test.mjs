@@ -167,7 +167,7 @@ scene('the debugger keeps the diagram in view, and playback comes into view', as
   await page.locator('.debug-view-content', { hasText: 'boss1' }).first().waitFor()
   await code.command('workbench.action.debug.continue')
   await page.locator('.tab.active', { hasText: 'worker.ts' }).waitFor()
-  await editor.getByText('Step 2 of 2').waitFor()
+  await editor.locator('.pn-now').getByText('Step 2 of 2').waitFor()
   await page.locator('.tab.active', { hasText: 'Trace: nothing is done' }).waitFor()
   await code.command('workbench.panel.repl.view.focus')
   await until('the console gives the reason', async () =>

@@ -14,6 +14,13 @@ const runOrders = ({ workspace }) =>
     .getCells()
     .map(({ executionSummary }) => executionSummary?.executionOrder)
 
+/** Runs in the window. Does the line with this code say that its message is ignored? */
+const isMarked = (code) =>
+  [...document.querySelectorAll('.view-line')]
+    .filter(({ textContent }) => textContent.replaceAll('\u00a0', ' ').includes(code))
+    .flatMap((line) => [...line.querySelectorAll('span')])
+    .some((span) => getComputedStyle(span, '::after').content.includes('ignores'))
+
 scene('the run beside the code follows a guard as it is typed', async (code, page) => {
   const pane = await holdLease(code)
   const orders = await code.evaluate(runOrders)
@@ -30,6 +37,7 @@ scene('the run beside the code follows a guard as it is typed', async (code, pag
   await pane.locator('.pn-parting', { hasText: 'store1 now refuses write' }).waitFor()
   assert.equal(await pane.locator('.pn-isviolated, [aria-invalid], .pn-said.pn-open').count(), 0)
   assert.deepEqual(await code.evaluate(runOrders), orders)
+  await until('the refusing rule is marked', () => page.evaluate(isMarked, 'write: {'))
   await screenshot(page, 'held/refused')
 
   for (const _ of guard) await page.keyboard.press('Backspace')
@@ -86,6 +94,8 @@ scene(
     await screenshot(page, 'held/hint')
     await followHints(stage)
     await screenshot(page, 'held/two-leaders')
+    await stage.getByRole('button', { name: 'Back to the trace' }).click()
+    await stage.locator('.pn-narration', { hasText: 'Step 8 of 8' }).waitFor()
   },
 )
 
@@ -103,4 +113,6 @@ scene('the challenge of a live cluster has hints', async (code, page) => {
   await outputs.locator('.pn-hint').waitFor()
   await screenshot(page, 'held/live-hint')
   await followHints(outputs.locator('.pn-hinted .pn-tracestage'))
+  await outputs.getByRole('button', { name: 'Back to the live cluster' }).click()
+  await scene.locator('.pn-standsout').waitFor()
 })
