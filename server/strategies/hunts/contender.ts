@@ -33,6 +33,8 @@ export class Hunts implements Contender {
   /** The attempt's protocol, if it had to be prepared for more incidents. */
   #protocol: Protocol | undefined
   #hasFailed = false
+  /** The old counterexamples that legs have got. A check that begins again has them all again. */
+  readonly #given = new Set<object>()
   readonly #ahead: LegsAhead | undefined
 
   /** @param countsMishaps does it search all runs with few mishaps, in place of random ones? */
@@ -75,14 +77,18 @@ export class Hunts implements Contender {
   }
 
   *takeTurn({ isOpen, survey }: Known): Proposals<void> {
-    const firstRuns = this.#suspects.splice(0).filter(({ property }) => isOpen(property))
+    const firstRuns = this.#suspects.filter(({ property }) => isOpen(property))
+    for (const run of this.#suspects) this.#given.add(run)
     const last = this.turns.at(-1)
     if (firstRuns.length > 0 && last && !last.hasEnded) {
       yield* last.stop()
       last.isSpent = true
     }
     const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
-    yield* waitingIn(this.turns, begin).takeTurn()
+    const leg = waitingIn(this.turns, begin)
+    yield* leg.takeTurn()
+    // A leg may end at its first counterexample or at an incident, before it has taken all the old ones.
+    if (leg.hasEnded && !leg.isSpent) for (const run of leg.plan.firstRuns ?? []) this.#given.delete(run)
     // Elsewhere the search of all states has a better use for the processors.
     const isEndless = survey && (doValuesRise(survey) || survey.network === 'piling')
     const isWorthThreads = isEndless && sumOf(this.turns, ({ work }) => work) > this.attempt.thresholds.leg / 4
@@ -128,7 +134,8 @@ export class Hunts implements Contender {
 
   /** The old counterexamples that no leg has taken yet. */
   get #suspects(): Trace[] {
-    return (!this.countsMishaps && this.attempt.earlier?.suspects) || []
+    const all = (!this.countsMishaps && this.attempt.earlier?.suspects) || []
+    return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
   }
 
   #nextPlan(isOpen: Known['isOpen']): LegPlan {
