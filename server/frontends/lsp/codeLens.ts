@@ -227,9 +227,8 @@ function verdictLens(
 ): Command | undefined {
   const { name } = property.name
   const has = ({ properties }: DeclaredProtocol) => properties.some((each) => isAt(each.name, property.name))
-  const owns = (protocol: DeclaredProtocol) => has(protocol) && !inherits(protocol, property)
-  const checkedIn = (cell: string) =>
-    index.checks.flatMap((check) => (check.source === cell && check.protocol ? withoutBound(check.protocol) : []))
+  const owns = (protocol: DeclaredProtocol) => has(protocol) && !inherits(withoutBound(protocol), property)
+  const checkedIn = (cell: string) => index.checks.flatMap((check) => (check.source === cell && check.protocol) || [])
   // While the user types, protocols that no cell checks are checked where they are declared.
   const triedIn = (cell: string) => [
     ...checkedIn(cell),

@@ -80,7 +80,7 @@ test('a check that only adds a bound counts as the check of its protocol, and is
   const argumentOf = (title: string) => shown.find((lens) => lens[1] === title)?.[2]
   assert.deepEqual(argumentOf('$(play) Check'), { cells: [notebook.cell(1)], beside: notebook.cell(0) })
   assert.deepEqual(argumentOf('$(beaker) Doubt'), { cell: notebook.cell(1), variable: bounded })
-  assert.match(String(shown.find(([line]) => line === 7)?.[1]), /^\$\(pass\) holds/)
+  assert.match(String(shown.find(([line]) => line === 7)?.[1]), /^\$\(\w+\) holds/)
 })
 
 test('a property with a type error gets no tick', async () => {

@@ -85,7 +85,7 @@ test('a scope names its horizon, and a timer that it cannot outlast', async () =
 })
 
 test('a scope outlasts a lease that no timer ends, whether a node keeps its end or its start', async () => {
-  const timing = { delta: 100 }
+  const timing = { delta: 100, skew: 0 }
   const keeping = (ahead: number) => node({ context: () => ({ lease: readClock() + ahead }) } as Config)
   const models = [
     { nodes: { a: keeping(30_000), b: beating(100) }, timing: synchronous(timing) },

@@ -25,7 +25,7 @@ scene("crashing Raft's leader", async (code, page) => {
   await page.keyboard.press('Enter')
   await cluster.getByText('2 crashes instead of 1').waitFor()
 
-  await button('Keep as a cell').click()
+  await button('Keep as a cell').press('Enter')
   const hash = await cluster.getAttribute('data-hash')
   assert.equal(await until('the new cell has a report', () => code.evaluate(hashOfSecondCell)), hash)
 
@@ -35,7 +35,7 @@ scene("crashing Raft's leader", async (code, page) => {
   await code.reveal(0)
   await scrollTo(page, cluster)
   await button('Next event').click()
-  await button('Run again with the same interventions').click()
+  await button('Run again with the same interventions').press('Enter')
   await frameWith(page, `.pn-cluster[data-state=live][data-hash="${hash}"]`)
 })
 
