@@ -176,7 +176,7 @@ function SingleTrace({ protocol, viewer, width, measure, parting, lanesLike }: S
     const clock = reading.causality.clockOf(at)
     return clock ? clockText(clock, reading.trace.nodes) : ''
   }
-  const partingNote = (at: number) => (at === parting ? `◂ ${l10n.t('changed')}` : '')
+  const partingNote = (at: number) => (at === parting ? '✎' : '')
   return (
     <Screen
       {...{ reading, view, width, measure, pinned, chain, emphasis, onKeyDown }}
