@@ -38,7 +38,7 @@ scene('old and stale results', async (code, page) => {
   await page.keyboard.type(';')
   await dimmed.waitFor()
   const button = page.locator('.notebook-toolbar-container [aria-label*="Run Stale Cells"]').first()
-  const place = await button.boundingBox()
+  const place = await until('the button is drawn', () => boxOf(button))
   await button.click()
   await outputs.locator('.pn:not(:has(.pn-age)) .pn-good').first().waitFor()
   await until('the button is in its place', async () => (await boxOf(button))?.x === place.x)
