@@ -30,7 +30,10 @@ export async function breakFrom(walk: Walk, signal: AbortSignal): Promise<Attack
   const from = { ...(await inTask(() => walk.trace())), property: walked }
   const only = declaredNames(protocol).filter((name) => !traitsOf(protocol.properties[name].kind).isGoal)
   if (only.length === 0) return { text: 'The protocol has no property that a run can violate.' }
-  const report = await checkWith({ untilViolation: true }, protocol, { ...limits, from, only, signal })
+  const options = { ...limits, from, only, signal }
+  const first = await checkWith({ untilViolation: true }, protocol, options)
+  // A check that only seeks a violation skips the audits, which may withdraw a `holds`.
+  const report = first.verdict === 'holds' ? await checkWith({}, protocol, options) : first
   const traces = Object.values(report.properties).flatMap(({ trace }) => (trace?.purpose === 'violation' ? trace : []))
   const [found] = traces.sort((one, other) => one.steps.length - other.steps.length)
   if (!found) return { text: triedText(report) }
@@ -49,7 +52,8 @@ function foundText({ property, steps, loop }: Trace, taken: number): string {
 function triedText({ verdict, properties, established, statistics }: CheckReport): string {
   const states = plural(statistics.distinct, 'state')
   const bound = Object.values(properties).some(({ bounds }) => bounds) ? ' within the bounds' : ''
-  if (verdict === 'holds') return `No run from here violates a property${bound} (${states}).`
+  if (verdict === 'holds')
+    return `No run from here violates a property${bound} (${states}), with the declared faults and timing.`
   const scope = established && establishedText(established)
   return `Nothing was found in ${states}, but there may be more.${scope ? ` ${scope}` : ''}`
 }
