@@ -183,7 +183,7 @@ module.exports = {
     doNotFollow: { path: 'node_modules' },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
-    exclude: { path: ['^out/', '^dist/', 'node_modules/(?!xstate|acorn/)'] },
+    exclude: { path: ['^out/', '^dist/', '^test/system/defaults/fixtures/', 'node_modules/(?!xstate|acorn/)'] },
     enhancedResolveOptions: { extensions: ['.ts', '.tsx', '.js', '.mjs', '.cjs'] },
   },
 }
