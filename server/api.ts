@@ -36,6 +36,7 @@ export type {
   CheckReport,
   CheckStatistics,
   LimitReport,
+  PropertyOutcome,
   PropertyReport,
   VacuityReport,
   Verdict,

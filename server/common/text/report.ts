@@ -4,6 +4,7 @@ import { rankedTexts } from '../wire/assumptions.js'
 import { line, muted, section } from '../wire/blocks/block.js'
 import { fixLines, reachedLimits, verdicts, whatRan, whyUnknown } from '../wire/blocks/check.js'
 import { stateSpace } from '../wire/blocks/stateSpace.js'
+import { outcomeOf } from '../wire/outcome.js'
 import type { CheckReport, PropertyReport } from '../wire/report.js'
 import { scopeNotes } from '../wire/scope.js'
 import { acceptable, entryText } from '../wire/text/exceptions.js'
@@ -83,8 +84,9 @@ const proofLines = (name: string, property: ProvedProperty, { style, width }: La
 function headline(report: CheckReport, { style, width }: Layout): string[] {
   const { protocol, verdict, asExpected } = report
   const scope = scopeOfHolding(report)
-  const word = asExpected && verdict !== 'holds' ? `${verdict}, as expected` : verdict
-  const isOpen = asExpected ? scope.mayBeVacuous : verdict === 'unknown'
+  const outcome = outcomeOf({ verdict, ...scope })
+  const word = asExpected && outcome !== 'holds' ? `${outcome}, as expected` : outcome
+  const isOpen = outcome === 'vacuous' || (!asExpected && outcome === 'unknown')
   const wrong = report.inExercise ? style.bold : style.bad
   const colour = isOpen ? style.open : asExpected ? style.good : wrong
   const notes = verdict === 'holds' ? scopeNotes(scope).join(' · ') : ''

@@ -26,6 +26,8 @@ export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => caveats[kind
 
 const notedAs = ({ kind }: Untested): Noted<Untested> => caveats[kind]
 
+export const outcomeOfCaveat = (untested: Untested) => notedAs(untested).outcome
+
 /** @param property its name in quotes */
 export const warningOf = (untested: Untested, property: string): string | undefined =>
   notedAs(untested).warning?.(untested, property)
@@ -43,6 +45,6 @@ export function untestedFields(untested: readonly Untested[]): {
   return {
     untested,
     notes,
-    ...(untested.some((each) => notedAs(each).outcome === 'vacuous') && { mayBeVacuous: true }),
+    ...(untested.some((each) => outcomeOfCaveat(each) === 'vacuous') && { mayBeVacuous: true }),
   }
 }

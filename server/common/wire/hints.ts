@@ -1,5 +1,7 @@
 /** What a check has learnt about an `unknown` that its numbers do not show. `text/unknown` ranks and words it. */
 
+import type { Note } from './untested.js'
+
 /** In the code of a `tried` hint, the name of the protocol whose `within` the code extends. */
 export const baseName = 'base'
 
@@ -21,6 +23,8 @@ export interface Rung {
 export type Hint =
   /** The states seem endless, so the check has ended soon after an unexpected violation of another property. */
   | { readonly kind: 'afterViolation' }
+  /** No violation was found, but the check has fixed, replaced or skipped something. `advice` says what to write. */
+  | { readonly kind: 'untried'; readonly notes: readonly Note[]; readonly advice?: string }
   /** Only random walks were made. */
   | { readonly kind: 'walks' }
   /** The runs of a liveness property were judged only in this many of the first states. */

@@ -23,9 +23,12 @@ import type { Untested } from './untested.js'
  * Verdict on a property. `holds`: it is true in every reachable state of the model, by a full search or a proof.
  * `violated`: there is a counterexample. `unknown`: the search did not reach the states that decide the property,
  * because a limit cut them. For a `reachable` or a liveness property, the model's own bound, `within`, may also have
- * cut them.
+ * cut them. It is also `unknown` if it depends on something that the check has fixed, replaced or skipped.
  */
 export type Verdict = 'holds' | 'violated' | 'unknown'
+
+/** What `expect` of a check may say: a verdict, or `vacuous` for a property that holds without testing anything. */
+export type PropertyOutcome = Verdict | 'vacuous'
 
 export type PropertyKind =
   | keyof typeof propertyKinds
@@ -45,10 +48,10 @@ export interface PropertyReport {
   /** One or two sentences for a reader: why the verdict is so, and under which limit. */
   readonly text: string
   /**
-   * Verdict that the option `expect` asked for. `undefined` if it did not mention the property; then only `holds` is as
-   * expected.
+   * Verdict that the option `expect` asked for. `undefined` if it did not mention the property; then only a `holds` that
+   * is not vacuous is as expected.
    */
-  readonly expected?: Verdict
+  readonly expected?: PropertyOutcome
   readonly asExpected: boolean
   /** Only in the editor: an edit has made the property hold, and `expect` still says `violated`. */
   readonly isFixed?: true
@@ -62,11 +65,11 @@ export interface PropertyReport {
   readonly anyMessages?: true
   /** The bounds that have truncated the search, if no run decides the property. The verdict is only about runs inside them. */
   readonly bounds?: readonly BoundReport[]
-  /** Reasons why a `holds` says less than it seems to. `undefined` if none is known. */
+  /** Reasons why a `holds` says less than it seems to, or has become `unknown`. `undefined` if none is known. */
   readonly untested?: readonly Untested[]
   /** The phrases of `untested`, for the line of the verdict. In each, `{0}` stands for the text after it. */
   readonly notes?: readonly (readonly [phrase: string, ...texts: string[]])[]
-  /** True if the property may hold only because nothing was tested. Such a verdict gets no check mark. */
+  /** True if the property is vacuous: it holds only because nothing was tested. That is not as expected by default. */
   readonly mayBeVacuous?: true
   /** Set if a proof, and no visit of all states, shows that no run inside `within` violates or reaches the property. */
   readonly proof?: ProofReport

@@ -13,6 +13,7 @@ import { firstAttempt, runFirst } from './attempts/first.js'
 import { AttemptLoop, type Helpers, type RemoteSearch } from './attempts/loop.js'
 import { noteInterruption } from './attempts/merge.js'
 import { thresholds } from './attempts/scheduler/thresholds.js'
+import { settled } from './attempts/settle.js'
 import { withBoundTexts } from './bounds.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
@@ -89,7 +90,10 @@ async function searchAndAudit(loop: AttemptLoop, first: Attempt): Promise<CheckR
   await refuseLateEvents()
   // Audits are given up only when they are late.
   if (isLateFor(signal)) report = noteInterruption(report)
-  if (!untilViolation) for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
+  if (!untilViolation) {
+    for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
+    report = settled(report)
+  }
   report = earlier?.addTo(report) ?? report
   return folded ? { ...report, repeated: true } : report
 }

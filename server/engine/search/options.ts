@@ -18,9 +18,8 @@ import {
 } from '../../../protocols/model/validation/shape.js'
 import type { Growing } from '../../common/wire/estimate.js'
 import type { LargeParts } from '../../common/wire/largeParts.js'
-import type { CheckProgress, Verdict } from '../../common/wire/report.js'
+import type { CheckProgress, PropertyOutcome } from '../../common/wire/report.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
-import { verdict } from '../properties/index.js'
 import { type Limits, limitFields, type SearchOrder } from './limits.js'
 
 /** Reductions of a check; see {@link CheckOptions}. */
@@ -176,8 +175,8 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
    * Throws a `ProtocolError` with options that rule out random runs, such as `order`, `from` and `complete`.
    */
   readonly fixes?: { readonly name: string; readonly nodes: object }
-  /** Expected verdict of each property. Default: `holds`. */
-  readonly expect?: { readonly [K in P]?: Verdict }
+  /** Expected verdict of each property, or `vacuous` for one that holds without testing anything. Default: `holds`. */
+  readonly expect?: { readonly [K in P]?: PropertyOutcome }
   /**
    * `true`: in a notebook, the counterexample is folded until the reader opens it, as suits a bug that the notebook has
    * shown before. Default: `false`.
@@ -258,7 +257,7 @@ export function checkFields(protocol: Protocol): Fields<Omit<CheckOptions, 'from
     everyFailure: flag,
     folded: flag,
     fixes: that('a protocol', isProtocol),
-    expect: byName(propertiesOf(protocol), verdict),
+    expect: byName(propertiesOf(protocol), oneOf<PropertyOutcome>('holds', 'violated', 'unknown', 'vacuous')),
   }
 }
 

@@ -4,6 +4,7 @@ import { checksOf } from '../../common/wire/checkTable.js'
 import { type DoubtReport, doubtFindings } from '../../common/wire/doubt.js'
 import type { FrontierProperty, FrontierReport } from '../../common/wire/frontier.js'
 import { isInExercise } from '../../common/wire/inExercise.js'
+import { isOpen } from '../../common/wire/outcome.js'
 import type { CellOutput, OutputKind, Reports } from '../../common/wire/output.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import type { SimulatedProperty, SimulationReport, SweepReport } from '../../common/wire/simulation/simulation.js'
@@ -147,7 +148,7 @@ export interface ErrorResult {
   readonly message: string
 }
 
-/** 0: as expected. 1: not as expected. 2: bad input. 3: unknown because of a limit. 130: interrupted. */
+/** 0: as expected. 1: not as expected. 2: bad input. 3: unknown or vacuous. 130: interrupted. */
 export type ExitCode = 0 | 1 | 2 | 3 | 130
 
 const precedence: readonly ExitCode[] = [130, 2, 1, 3]
@@ -172,7 +173,7 @@ function codeOfSweep({ asExpected, points }: SweepReport): ExitCode | undefined 
 function codeOfCheck({ asExpected, properties }: CheckReport): ExitCode {
   if (asExpected) return 0
   const unexpected = Object.values<PropertyReport>(properties).filter((property) => !property.asExpected)
-  return unexpected.some(({ verdict }) => verdict !== 'unknown') ? 1 : 3
+  return unexpected.every(isOpen) ? 3 : 1
 }
 
 /**

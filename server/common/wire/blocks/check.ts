@@ -3,6 +3,7 @@
 import { estimateText, growthRemedyText, growthText } from '../estimate.js'
 import { toneIn } from '../exercise.js'
 import { fixLead, shownFixes } from '../fixes.js'
+import { outcomeOf } from '../outcome.js'
 import type { CheckReport, FunctionReport, LimitReport, PropertyReport } from '../report.js'
 import { scopeNotes } from '../scope.js'
 import { bytes, capital } from '../text/amounts.js'
@@ -42,8 +43,8 @@ export const verdicts = (report: CheckReport, textOf: (property: PropertyReport,
     ...property,
     name,
     tone: toneIn(report, toneOf(property)),
-    verdict: verdictText(property.verdict),
-    expectation: property.verdict === 'holds' && property.asExpected ? '' : expectationText(property),
+    verdict: verdictText(outcomeOf(property)),
+    expectation: outcomeOf(property) === 'holds' && property.asExpected ? '' : expectationText(property),
     text: textOf(property, name),
     trace: property.trace && { key: name, label: traceNameOf(property) },
   })),

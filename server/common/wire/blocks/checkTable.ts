@@ -1,6 +1,7 @@
 /** A check of several protocols: its heading, the short verdict of each cell, and the footnotes that qualify them. */
 import { type CheckRow, type CheckTable, checksOf, hasEnded } from '../checkTable.js'
 import { headingIn, toneIn } from '../exercise.js'
+import { isOpen } from '../outcome.js'
 import type { CheckReport, PropertyReport } from '../report.js'
 import { scopeNotes } from '../scope.js'
 import { headlineOf, type Tone, toneOf, verdictText } from '../text/headline.js'
@@ -70,7 +71,7 @@ function cellOf(table: CheckTable, row: CheckRow, name: string, cite: Cite): Wor
 
 /** Readers stop at a check mark, so the cell itself says that there is more to know. */
 function holdingText({ mayBeVacuous, bounds = [], notes = [] }: PropertyReport): string {
-  if (mayBeVacuous) return l10n.t('may test nothing')
+  if (mayBeVacuous) return verdictText('vacuous')
   if (notes.length > 0) return l10n.t('holds, with a caveat')
   return bounds.length > 0 ? l10n.t('holds within bounds') : verdictText('holds')
 }
@@ -102,10 +103,10 @@ function headingOf(table: CheckTable): Heading {
   if (ended < rows.length) return { type: 'heading', tone: undefined, text: rowsText(table), notes: [] }
   const reports = checksOf(table)
   const surprising = rows.length - reports.filter((report) => report.asExpected).length
-  const isOpen = (report: CheckReport) =>
-    Object.values(report.properties).every((each) => each.asExpected || each.verdict === 'unknown')
+  const hasNoFailure = (report: CheckReport) =>
+    Object.values(report.properties).every((each) => each.asExpected || isOpen(each))
   const isGood = reports.every((report) => headlineOf(report).tone === 'good')
-  const badTone = reports.length === rows.length && reports.every(isOpen) ? 'open' : 'bad'
+  const badTone = reports.length === rows.length && reports.every(hasNoFailure) ? 'open' : 'bad'
   const text = asExpected
     ? l10n.t('{0}, as expected', l10n.count(rows.length, 'design'))
     : l10n.t('{0} of {1} not as expected', surprising, l10n.count(rows.length, 'design'))

@@ -58,16 +58,16 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     note: () => l10n.t('not decided whether its premise occurs'),
     warning: ({ text }, property) =>
       `${property} demands something only if “${text}”. No such run was found, and none was ruled out. Check a smaller model, or raise the limits.`,
-    outcome: 'vacuous',
+    outcome: 'unknown',
   },
   openTrap: {
     note: ({ of }) =>
       of === 'timelock' ? l10n.t('not decided whether time stops') : l10n.t('not decided whether runs come to rest'),
     warning: ({ of }, property) =>
       `${property} says nothing of runs ${of === 'timelock' ? 'after time has stopped in them' : 'that never come to rest'}. The states are too many to rule those out. Check a smaller model too.`,
-    outcome: 'vacuous',
+    outcome: 'unknown',
   },
-  interrupted: { note: () => l10n.t('interrupted before it was known what this tests'), outcome: 'vacuous' },
+  interrupted: { note: () => l10n.t('interrupted before it was known what this tests'), outcome: 'unknown' },
   noStaleRead: {
     note: () => l10n.t('no stale read could violate it'),
     warning: (_, property) =>

@@ -28,8 +28,12 @@ export interface Noted<Of> {
   note(untested: Of): Note
   /** What to do. Absent if the note says it all, or if another part of the report has the warning. */
   warning?(untested: Of, property: string): string
-  /** What becomes of a `holds`. Without it, the verdict is only narrower than it seems. */
-  readonly outcome?: 'vacuous'
+  /**
+   * What becomes of a `holds`. `vacuous`: it is a fact that the property has tested nothing. `unknown`: the verdict
+   * depends on something that the check has fixed, replaced or skipped, or on a question that it could not answer.
+   * Without it, the verdict is only narrower than it seems.
+   */
+  readonly outcome?: 'vacuous' | 'unknown'
 }
 
 export type Rows<A extends Assumption, U extends Untested> = {

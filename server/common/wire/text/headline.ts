@@ -2,7 +2,8 @@
 
 import { joinBounds } from '../bounds.js'
 import { walked } from '../exploring/exploring.js'
-import type { CheckReport, PropertyReport, Verdict } from '../report.js'
+import { isOpen, outcomeOf } from '../outcome.js'
+import type { CheckReport, PropertyOutcome, PropertyReport } from '../report.js'
 import type { Scope } from '../scope.js'
 import { traceTitle } from '../trace/traceTexts.js'
 import { l10n } from './l10n.js'
@@ -34,8 +35,10 @@ export function headlineOf({ properties, statistics }: CheckReport): Headline {
   const [isOne, list] = [names.length === 1, listed(names)]
   if (verdict === 'violated') return say(l10n.t(isOne ? '{0} is violated' : '{0} are violated', list))
   if (verdict === 'unknown') return say(l10n.t(isOne ? '{0} is unknown' : '{0} are unknown', list))
-  if (asExpected && first.mayBeVacuous)
+  // Earlier releases let such a verdict pass, and also gave it on a guess.
+  if (first.mayBeVacuous && asExpected && expected !== 'vacuous')
     return say(l10n.t(isOne ? '{0} holds, but may test nothing' : '{0} hold, but may test nothing', list))
+  if (first.mayBeVacuous) return say(l10n.t(isOne ? '{0} is vacuous' : '{0} are vacuous', list))
   if (asExpected && names.length === 2 && !fits(names)) return say(l10n.t('Both properties hold'))
   if (asExpected)
     return say(
@@ -49,21 +52,19 @@ export function headlineOf({ properties, statistics }: CheckReport): Headline {
 }
 
 /** Verdicts by their priority for the headline. Unexpected ones come first. */
-const urgency: readonly (readonly [Verdict, asExpected: boolean])[] = [
+const urgency: readonly (readonly [PropertyOutcome, asExpected: boolean])[] = [
   ['violated', false],
   ['holds', false],
+  ['vacuous', false],
   ['unknown', false],
   ['violated', true],
   ['unknown', true],
+  ['vacuous', true],
   ['holds', true],
 ]
 
-function rankOf(property: PropertyReport): number {
-  const rank = urgency.findIndex(
-    ([verdict, asExpected]) => property.verdict === verdict && property.asExpected === asExpected,
-  )
-  return toneOf(property) === 'good' ? rank + 1 : rank
-}
+const rankOf = (property: PropertyReport): number =>
+  urgency.findIndex(([outcome, asExpected]) => outcomeOf(property) === outcome && property.asExpected === asExpected)
 
 /** Names of all properties, the most urgent first. */
 export const byUrgency = (properties: CheckReport['properties']): string[] =>
@@ -80,13 +81,14 @@ function mostUrgent(properties: CheckReport['properties']): string[] {
 
 /** Tone of a single verdict. Only a property that holds as expected, and was tested, is `good`. */
 export function toneOf(property: Pick<PropertyReport, 'verdict' | 'asExpected' | 'mayBeVacuous'>): Tone {
-  if (property.verdict === 'unknown') return 'open'
-  if (property.verdict !== 'holds' || !property.asExpected) return 'bad'
-  return property.mayBeVacuous ? 'open' : 'good'
+  if (isOpen(property)) return 'open'
+  return property.verdict === 'holds' && property.asExpected ? 'good' : 'bad'
 }
 
-export const verdictText = (verdict: Verdict): string =>
-  ({ holds: l10n.t('holds'), violated: l10n.t('violated'), unknown: l10n.t('unknown') })[verdict]
+export const verdictText = (outcome: PropertyOutcome): string =>
+  ({ holds: l10n.t('holds'), violated: l10n.t('violated'), unknown: l10n.t('unknown'), vacuous: l10n.t('vacuous') })[
+    outcome
+  ]
 
 /** Returns `as expected` or `expected: holds`; empty if the check expected nothing of the property. */
 export const expectationText = ({ expected, asExpected }: PropertyReport): string =>
@@ -94,7 +96,7 @@ export const expectationText = ({ expected, asExpected }: PropertyReport): strin
 
 /** The expectation as a note to the headline. The headline of an unexpected `holds` says it already. */
 export const expectationNote = (property: PropertyReport): string =>
-  property.verdict === 'holds' ? '' : expectationText(property)
+  outcomeOf(property) === 'holds' ? '' : expectationText(property)
 
 /** Longest list of names in a headline, in characters. A longer list is replaced by a count. */
 const maxListChars = 64
@@ -122,10 +124,12 @@ export function holdsWithAnyMessages({ properties }: CheckReport): boolean {
   return proved.length > 0 && proved.every(({ anyMessages }) => anyMessages)
 }
 
-/** How far the verdicts go that hold as expected. @param names of the properties to look at. Default: all */
+/** How far the verdicts go that hold as expected, or are vacuous. @param names of the properties to look at. Default: all */
 export function scopeOfHolding({ properties, bounds }: CheckReport, names = Object.keys(properties)): Scope {
   if (Object.keys(properties).length === 0) return { bounds }
-  const holding = names.map((name) => properties[name]).filter((each) => each.verdict === 'holds' && each.asExpected)
+  const holding = names
+    .map((name) => properties[name])
+    .filter((each) => each.verdict === 'holds' && (each.asExpected || each.mayBeVacuous))
   return {
     bounds: joinBounds(holding.flatMap((each) => each.bounds ?? [])),
     notes: holding.flatMap((each) => each.notes ?? []),

@@ -190,7 +190,8 @@ export class EarlyVerdicts {
       const isImplied = !(name in this.first.declared.properties)
       if ((known && (known.trace || !trace)) || (isImplied && verdict === 'holds')) continue
       const expected = this.first.options.expect?.[name]
-      const asExpected = verdict === (expected ?? 'holds')
+      // A `holds` may yet turn out to be vacuous or unknown.
+      const asExpected = (verdict === 'violated') === (expected === 'violated')
       this.#verdicts[name] = { kind, verdict, text, ...(expected && { expected }), asExpected, ...(trace && { trace }) }
     }
   }

@@ -1,4 +1,5 @@
 /** How the results of several attempts become one report. */
+import { isAsExpected } from '../../../common/wire/outcome.js'
 import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/wire/report.js'
 import type { Untested } from '../../../common/wire/untested.js'
 import { overall } from '../report.js'
@@ -16,7 +17,7 @@ export function mergeVerdicts(
   for (const [name, property] of Object.entries({ ...report.properties, ...found })) {
     if (!property) continue
     const { expected } = report.properties[name] ?? property
-    const asExpected = property.verdict === (expected ?? 'holds')
+    const asExpected = isAsExpected(property, expected)
     properties[name] = { ...property, ...(expected && { expected }), asExpected }
   }
   const { complete } = report.statistics

@@ -2,7 +2,7 @@
 import { isProtocol, type Protocol, ProtocolError, type View } from '../../../../protocols/model/index.js'
 import { anything, byName, listOf, type Names, nameOf } from '../../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../../protocols/model/validation/validation.js'
-import type { CheckReport, Verdict } from '../../../common/wire/report.js'
+import type { CheckReport, PropertyOutcome } from '../../../common/wire/report.js'
 import type { CheckOptions } from '../../search/index.js'
 import { forCheck } from '../sharedOptions.js'
 import { validated } from '../validOptions.js'
@@ -21,7 +21,9 @@ export interface TableOptions<Row = Protocol>
   /** Names of the properties to judge. Each row judges those that it has. Default: all. */
   readonly only?: readonly PropertyOf<Row>[]
   /** Expected verdicts, by the name of a protocol and then by property. Default: `holds`. */
-  readonly expect?: { readonly [protocol: string]: { readonly [Name in PropertyOf<Row>]?: Verdict } | undefined }
+  readonly expect?: {
+    readonly [protocol: string]: { readonly [Name in PropertyOf<Row>]?: PropertyOutcome } | undefined
+  }
 }
 
 /** The result of `check([...])`: the report of each protocol, by its name. */

@@ -2,11 +2,25 @@
  * The main cause of an `unknown`, and the best next step. The first rule that applies decides. A cause ranks above
  * another if removing the other alone could not lead to a verdict: no higher limit ends an infinite search.
  */
+import { scopeNotes } from '../../scope.js'
 import { l10n } from '../l10n.js'
 import { quotedText } from '../source.js'
 import { endlessIds, growth, handlerLoop, shortHorizon } from './endless.js'
 import { largeSpace } from './large.js'
 import type { Diagnosis, Rule, Situation } from './situation.js'
+
+const untried: Rule = ({ hint, property }) => {
+  const found = hint('untried')
+  if (!found) return undefined
+  const accepting =
+    property?.expected === 'unknown'
+      ? l10n.t('Nothing to change: this is the expected result.')
+      : l10n.t("To accept this, set the property to `'unknown'` in `expect`.")
+  return {
+    cause: l10n.t('Not every case was tried: {0}.', scopeNotes(found).join('; ')),
+    step: found.advice ?? accepting,
+  }
+}
 
 const zeno: Rule = ({ hint }) =>
   hint('zeno') && {
@@ -106,6 +120,7 @@ const askedForFingerprints: Rule = ({ limit, report: { statistics } }) => {
 
 const ranking: readonly Rule[] = [
   // The method cannot decide the property, however small the model is.
+  untried,
   zeno,
   betweenTicks,
   endedAtViolation,

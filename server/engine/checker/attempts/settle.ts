@@ -1,0 +1,37 @@
+/** Decides what becomes of each `holds`, from what it has not tested. It comes after all searches and audits. */
+import { mapValues } from 'es-toolkit'
+import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/wire/caveats.js'
+import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
+import { scopeNotes } from '../../../common/wire/scope.js'
+import { mergeVerdicts } from './merge.js'
+
+export function settled(found: CheckReport): CheckReport {
+  const { warnings = [], ...report } = mergeVerdicts(found, mapValues(found.properties, settledProperty))
+  // The lines of an `unknown` give its advice.
+  const advice = Object.values(report.properties).flatMap(({ hints = [] }) =>
+    hints.flatMap((hint) => (hint.kind === 'untried' ? (hint.advice ?? []) : [])),
+  )
+  const others = warnings.filter((text) => !advice.includes(text))
+  return others.length > 0 ? { ...report, warnings: others } : report
+}
+
+function settledProperty(property: PropertyReport, name: string): PropertyReport {
+  const { kind, verdict, untested, trace, bounds, expected, asExpected } = property
+  if (verdict !== 'holds' || !untested) return property
+  // A witness stays one, whatever else the check has not tried.
+  const untried = trace ? [] : untested.filter((each) => outcomeOfCaveat(each) === 'unknown')
+  if (untried.length === 0) return { ...property, ...untestedFields(untested) }
+  // What was not tried may also be why a premise never occurred, so the property is not known to be vacuous.
+  const { notes } = untestedFields(untried)
+  const advice = warningOf(untried[0], `“${name}”`)
+  return {
+    kind,
+    verdict: 'unknown',
+    text: `No violation was found, but not every case was tried: ${scopeNotes({ notes }).join('; ')}.`,
+    ...(expected && { expected }),
+    asExpected,
+    ...(bounds && { bounds }),
+    untested,
+    hints: [{ kind: 'untried', notes, ...(advice && { advice }) }],
+  }
+}
