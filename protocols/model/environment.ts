@@ -21,7 +21,7 @@ export interface Network<Role extends string = string> {
    * `unordered`.
    */
   readonly order?: 'unordered' | 'fifo'
-  /** How many messages may be lost in a run. Default: none. */
+  /** How many messages may be lost in a run, besides those that crashes and partitions lose. Default: none. */
   readonly loss?: Budget
   /**
    * How many deliveries may leave a copy of the message in the network. Default: none. With `unbounded`, an unordered
@@ -101,13 +101,14 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
     /** Whether a crash may fall between the messages or the syncs of one step. Default: false. */
     readonly midStep?: boolean
     /**
-     * Whether any message to a crashed node may be lost while the node is down, without spending `network.loss`.
-     * Default: false, so the messages wait for the restart.
+     * Whether a crash may lose messages, without spending `network.loss`: any that is on its way to the node while the
+     * node is down, and any that the node has in flight when it crashes. On a FIFO link, the latter are a suffix. With
+     * `false`, every message arrives, and those to a crashed node wait for its restart. Default: true.
      */
     readonly losesMessages?: boolean
   }
   /**
-   * Partitions. A partition cuts links until it heals, which may happen at any moment. Messages on a cut link wait.
+   * Partitions. A partition cuts links until it heals, which may happen at any moment. No message arrives on a cut link.
    * There is one partition at a time. Default of `shape`: `halves`. `nodes` are the nodes that are separated (default:
    * all); all others stay connected with everybody. If `nodes` is a single node, `isolate` cuts it off from all others.
    */
@@ -118,6 +119,11 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
     readonly nodes?: Targets<Role>
     /** The shapes to try. Default: `halves`. */
     readonly shape?: PartitionShape | readonly PartitionShape[]
+    /**
+     * Whether any message on a cut link may be lost, without spending `network.loss`. With `false`, they all wait until
+     * the partition heals. Default: true.
+     */
+    readonly losesMessages?: boolean
   }
   /**
    * Storage of the durable keys. With `sync: 'automatic'`, every change is safe at once. With `sync: 'explicit'`, a

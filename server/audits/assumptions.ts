@@ -6,7 +6,7 @@ import { clockStart } from '../common/wire/text/times.js'
 import type { Audit, FinishedSearch } from '../engine/checker/audit.js'
 import { assumptionsOf } from '../engine/checker/declared/assumptions.js'
 import { impossibleFaults, type Reasons } from '../engine/checker/declared/impossibleFaults.js'
-import { pure, substitutionsOf } from '../engine/confinement/index.js'
+import { substitutionsOf } from '../engine/confinement/index.js'
 import { propertiesOf } from '../engine/properties/index.js'
 import { type Search, unprepared } from '../engine/search/index.js'
 import { type Model, mayHit, prefixOf, slot, type VectorPair } from '../engine/semantics/index.js'
@@ -37,7 +37,6 @@ function* searchAssumptions(search: Search): Iterable<Assumption> {
   const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
   yield* substitutionsOf(model, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
   if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
-  if (sendsBeforeCrashes(search)) yield { kind: 'certainStart' }
   const { twice } = model.localStates.runs
   if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
   if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
@@ -48,24 +47,13 @@ function* searchAssumptions(search: Search): Iterable<Assumption> {
   if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
 }
 
-/** Could a crash that comes earlier than the messages of a start make a difference? It breaks a connection, too. */
-function sendsBeforeCrashes({ model: { protocol, nodes }, successors }: Search): boolean {
-  const { faults, membership, network } = protocol
-  const mayVanish = (node: Model['nodes'][number]) =>
-    (node.mayCrash && !faults.crash?.midStep) ||
-    (faults.crash?.max && network.connections) ||
-    (membership?.leave?.max && mayHit(membership.leave.nodes, node))
-  if (!nodes.some(mayVanish) || network.loss === 'unbounded') return false
-  return pure(() => successors.initialise()).some(({ sent }, node) => sent.length > 0 && mayVanish(nodes[node]))
-}
-
 // Finds declared faults that were never enabled in a complete search, by inspecting the model's tables afterwards. The
 // tables hold at least everything that any thread or worker has met, so a fault that can happen is never reported.
 
 /** @param search must be complete */
 function reasonsFrom(search: Search): Reasons {
   const { model } = search
-  const { protocol, localStates, nodes, envelopes } = model
+  const { protocol, localStates, nodes } = model
   const { crash, clockSkew, storage } = protocol.faults
   const hasFaults = Object.values({ ...protocol.faults, ...protocol.membership }).some(Boolean)
   const occurring = model.hasConditions || prefixOf(protocol) ? inStates(search, hasFaults) : inTables(model)
@@ -83,15 +71,11 @@ function reasonsFrom(search: Search): Reasons {
   const unspent = (component: number) => isNeverSpent(search, component) && 'no reachable state allows it'
   const neverCrashes =
     crash && ((never(crash.nodes, ({ up }) => up) && 'none of its nodes is ever up') || unspent(slot.crash))
-  const noneToLose = () =>
-    !envelopes.all.some(({ from, to, order }) => nodes[to].mayCrash && !order && envelopes.arrives(from, to)) &&
-    'no message is ever sent to a node that may crash'
   return {
     loss: nothingSent || unspent(slot.loss),
     duplication: nothingSent || (allWait && 'no message is ever handled') || unspent(slot.duplication),
     breaks: model.surroundings.breakSlot !== undefined && unspent(model.surroundings.breakSlot),
     crash: neverCrashes,
-    losesMessages: crash?.losesMessages && (neverCrashes || nothingSent || noneToLose()),
     midStep: crash?.midStep && never(crash.nodes, ({ isSending }) => isSending) && 'no node that may crash ever sends',
     storage: noCrash,
     torn:

@@ -8,6 +8,7 @@ import type { Advisor } from '../engine/search/index.js'
 import { advice } from './advice/advice.js'
 import type { SizeAdvisor } from './advice/sizeAdvisor.js'
 import { assumptions } from './assumptions.js'
+import { defaults } from './defaults.js'
 import { readCoverage } from './vacuity/searched.js'
 import { seekTraps } from './vacuity/traps.js'
 import { Vacuity } from './vacuity/vacuity.js'
@@ -27,6 +28,7 @@ export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] 
   new Vacuity(protocol),
   ...(isRead ? [untestedByCheck(protocol)] : []),
   advice,
+  defaults(protocol),
 ]
 
 /** Only a search that is long or unfinished needs it. */

@@ -8,7 +8,7 @@ import { isLimitOfSize } from '../engine/checker/limits.js'
 import { restartFor, TimedOut } from '../engine/confinement/index.js'
 import { declaredNames } from '../engine/properties/index.js'
 import { planOf, ReductionRefused, severalOf } from '../engine/search/index.js'
-import { refusePartialOrder } from './partialOrder/refusal.js'
+import { lossesMatter, refusePartialOrder } from './partialOrder/refusal.js'
 import { whyNeeded } from './variants/variants.js'
 
 export const sayWhy: Rule = (attempt) =>
@@ -55,6 +55,7 @@ function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: A
     try {
       planOf(model, { ...options, reductions: { [reduction]: true } })
       if (reduction === 'partialOrder') refusePartialOrder(model)
+      if (reduction === 'partialOrder' && model.losses.areAny) obstacles.note(reduction, lossesMatter)
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
       if (error instanceof ReductionRefused) obstacles.note(error.reduction, error.why)

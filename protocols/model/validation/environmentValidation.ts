@@ -170,7 +170,6 @@ function conflictOfConnections({ network, faults, timing, membership, capacity }
   const conflicts: readonly [isDeclared: unknown, option: string, reason: string][] = [
     [allows(network.loss), 'network.loss', 'a connection loses messages only when it breaks (connections.breaks)'],
     [allows(network.duplication), 'network.duplication', 'a connection delivers no message twice'],
-    [faults?.crash?.losesMessages, 'faults.crash.losesMessages', 'a crash already loses the messages to its node'],
     [faults?.crash?.midStep, 'faults.crash.midStep', 'a crash may already lose the last messages of its node'],
     [faults?.byzantine, 'faults.byzantine', 'a Byzantine node could fake a break'],
     [timing && timing.kind !== 'asynchronous', 'timing', 'nothing bounds the time until an end learns of a break'],
@@ -264,7 +263,7 @@ function faults(targets: Names): Fields<Faults> {
       losesMessages: flag,
       maxDown: whole(1),
     }),
-    partition: object<Part<'partition'>>({ max: needed(whole(0)), nodes, shape: partitionShapes }),
+    partition: object<Part<'partition'>>({ max: needed(whole(0)), nodes, shape: partitionShapes, losesMessages: flag }),
     storage: object<Part<'storage'>>({ sync: needed(oneOf('automatic', 'explicit')), torn: flag, nodes }),
     byzantine: object<Part<'byzantine'>>({ nodes: needed(nodes), messages: needed(listOf(event)), max: whole(0) }),
     clockSkew: object<Part<'clockSkew'>>({ drift: needed(drift), nodes }),

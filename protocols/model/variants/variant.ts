@@ -99,10 +99,14 @@ const phrases: { readonly [K in keyof Part]?: (change: Part[K] & {}) => string |
       ...(maxDown === undefined ? [] : [`(at most ${maxDown} down at once)`]),
       ...(midStep ? ['in the middle of a step'] : []),
       ...(restart === undefined ? [] : [restart ? 'with restart' : 'without restart']),
-      ...(losesMessages === undefined ? [] : [losesMessages ? 'losing messages' : 'losing no messages']),
+      ...ofLosses(losesMessages),
     ].join(' '),
-  partition: ({ max, nodes, shape }) =>
-    `${max === undefined ? 'partitions' : amount(max, 'partition', 'partitions')}${ofNodes(nodes)}${shape ? ` (${[shape].flat().join(', ')})` : ''}`,
+  partition: ({ max, nodes, shape, losesMessages }) =>
+    [
+      `${max === undefined ? 'partitions' : amount(max, 'partition', 'partitions')}${ofNodes(nodes)}`,
+      ...(shape ? [`(${[shape].flat().join(', ')})`] : []),
+      ...ofLosses(losesMessages),
+    ].join(' '),
   absent: (nodes) => (nodes.length > 0 ? `${nodes.join(', ')} absent at first` : 'nobody absent at first'),
   join: ({ max, nodes }) => `${max === undefined ? 'joins' : amount(max, 'join', 'joins')}${ofNodes(nodes)}`,
   leave: ({ max, nodes }) => `${max === undefined ? 'leaves' : amount(max, 'leave', 'leaves')}${ofNodes(nodes)}`,
@@ -145,5 +149,8 @@ const amount = (max: number | 'unbounded', one: string, many: string): string =>
   if (max === 'unbounded' || max === Number.POSITIVE_INFINITY) return `any number of ${many}`
   return max === 0 ? `no ${many}` : `at most ${max} ${max === 1 ? one : many}`
 }
+
+const ofLosses = (losesMessages: boolean | undefined): string[] =>
+  losesMessages === undefined ? [] : [losesMessages ? 'losing messages' : 'losing no messages']
 
 const ofNodes = (nodes: readonly string[] | undefined): string => (nodes ? ` of ${nodes.join(', ')}` : '')

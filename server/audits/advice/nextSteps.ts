@@ -95,7 +95,7 @@ function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readon
 }
 
 function deadLetters({ search }: Outcome): Hint | undefined {
-  const mayHelp = search.isConsistent && !search.model.protocol.faults.crash?.losesMessages
+  const mayHelp = search.isConsistent && !search.model.losses.ofDeadLetters
   const node = mayHelp && nodeWithDeadLetters(search)
   return node ? { kind: 'deadLetters', node } : undefined
 }

@@ -56,9 +56,19 @@ export interface ShortHorizon {
  * - `freshIds`: they must not be reused, however many they are.
  * - `manyCalls`: a node seems to call in a loop, so the numbers of calls are reused.
  * - `longWait`: no timer is due for a long time, so idle time jumps.
+ * - `messagesRead`: a function reads `messages`, and so can tell a lost message from a late one.
  * - a number: a timer needs a tick of this many milliseconds, which is finer than the default.
  */
-export type Incident = 'error' | 'excess' | 'failure' | 'manyIds' | 'freshIds' | 'manyCalls' | 'longWait' | number
+export type Incident =
+  | 'error'
+  | 'excess'
+  | 'failure'
+  | 'manyIds'
+  | 'freshIds'
+  | 'manyCalls'
+  | 'longWait'
+  | 'messagesRead'
+  | number
 
 const messages: Partial<Record<RestartReason['kind'], string>> = {
   order: 'A result depends on the order of a Set, a Map or the keys of an object.',

@@ -35,16 +35,17 @@ export function hiddenStepsOf(
   const timed = model.clock !== undefined
   const allUnnoticed = allowed.every((kind) => unnoticed.includes(kind))
   const isQueue = model.mailboxes.discipline === 'fifo'
-  // With unbounded loss, a crash loses nothing that the network could not lose later.
-  const crashLoses = model.protocol.faults.crash?.losesMessages === true && budget(slot.loss) >= 0
-  const loses = allowed.includes('lose') && (budget(slot.loss) !== 0 || crashLoses || model.queues !== undefined)
+  // With unbounded loss, a crash or a partition loses nothing that the network could not lose later.
+  const faultLoses = model.losses.areAny && budget(slot.loss) >= 0
+  const loses = allowed.includes('lose') && (budget(slot.loss) !== 0 || faultLoses || model.queues !== undefined)
   // A byzantine node sends no second copy of a message that is still in flight, so a loss can
   // make its next step possible.
   // A machine may notice that its full queue turns a message away.
-  // A message that holds up a fifo link can be lost to a crash only until the restart.
+  // A message that holds up a fifo link can be lost to a fault only while that lasts.
   const canDelayLoss =
-    loses && !timed && !model.queues && model.lies.length === 0 && (!isQueue || (allUnnoticed && !crashLoses))
-  const cuts = model.partitions.length > 0 && (timed || mentions('heal'))
+    loses && !timed && !model.queues && model.lies.length === 0 && (!isQueue || (allUnnoticed && !faultLoses))
+  const cuts =
+    model.partitions.length > 0 && (timed || mentions('heal') || (isQueue && faultLoses && model.losses.byPartition))
   const needed: { readonly [kind in RunStepKind]?: boolean } = {
     lose: loses && !canDelayLoss,
     partition: cuts,

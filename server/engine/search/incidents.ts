@@ -6,7 +6,15 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { type Incident, Restart } from '../confinement/index.js'
 import { impliedName, withBoundOnChildren, withImpliedProperty } from '../properties/index.js'
-import { carriersOf, type Fitted, type Model, type Observed, withCallCarriers, withIds } from '../semantics/index.js'
+import {
+  carriersOf,
+  type Fitted,
+  type Lossy,
+  type Model,
+  type Observed,
+  withCallCarriers,
+  withIds,
+} from '../semantics/index.js'
 
 /** A node that makes more ids in one run may be in a loop. */
 const maxIdsWithoutLoop = 8
@@ -15,7 +23,7 @@ const maxIdsWithoutLoop = 8
  * A protocol that says whether its search handles node errors and excess children. Without `preparedFor`, a search
  * ignores both.
  */
-interface Prepared extends Observed, Fitted {
+interface Prepared extends Observed, Fitted, Lossy {
   readonly preparedFor?: readonly Incident[]
   /** The protocol without the additions that handle node errors and excess children. */
   readonly unprepared?: Protocol
@@ -36,6 +44,7 @@ export function prepared(protocol: Protocol, declared: Protocol, incidents: read
     preparedFor,
     unprepared: protocol,
     isWithoutFailures: !incidents.includes('failure'),
+    hidesMessages: !incidents.includes('messagesRead'),
   } as Prepared
 }
 
@@ -51,7 +60,8 @@ export function assertPreparedFor({ preparedFor }: Prepared, incidents: readonly
 }
 
 /** @throws Restart if a step has caused an incident that the search does not handle yet */
-export function assertPrepared({ protocol, coverage, nodes }: Model): void {
+export function assertPrepared({ protocol, coverage, nodes, losses }: Model): void {
+  if (coverage.hasReadMessages && losses.areOmitted) assertPreparedFor(protocol, ['messagesRead'])
   if (coverage.hasErrors) assertPreparedFor(protocol, ['error'])
   if (coverage.excesses.size > 0) assertPreparedFor(protocol, ['excess'])
   if (coverage.hasFailures && Object.values(protocol.properties).some(({ kind }) => kind === 'readYourWrites'))

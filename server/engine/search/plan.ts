@@ -181,7 +181,11 @@ export function planOf(model: Model, options: SearchOptions): Plan {
   }
   // The core knows no normal forms, and only one successor of a tick. Its moves read only their own node's mailbox.
   const fitsCore =
-    model.width + model.nodes.length <= maxComponents && !model.relative && !model.connections && !model.callNumbers
+    model.width + model.nodes.length <= maxComponents &&
+    !model.relative &&
+    !model.connections &&
+    !model.callNumbers &&
+    !model.observesLosses
   if (has.cluster) {
     refuseHandlers(model.protocol, 'A check on a cluster')
     if (reductions === 'auto' || reductions === 'verify') refuse('cluster', conflicts.cluster!.symmetry!)
@@ -196,14 +200,13 @@ export function planOf(model: Model, options: SearchOptions): Plan {
       'symmetry',
       'a machine or a property reads the order of a Set, a Map or the keys of an object, and renamed nodes change this order.',
     )
-  const { network, faults } = model.protocol
   // Checkpoints and clusters count every tick, and a `step` property can tell a jump from its ticks.
   const couldJump =
     mayJump(model) &&
     !has.checkpoint &&
     !has.cluster &&
     // A dead letter that may be lost prevents a jump, so states that count as one would differ.
-    !(model.relative?.parts.ignoresDeadLetters && (network.loss || faults.crash?.losesMessages)) &&
+    !(model.relative?.parts.ignoresDeadLetters && (model.protocol.network.loss || model.losses.ofDeadLetters)) &&
     !propertiesOf(model.protocol).some(([, { judges }]) => judges === 'steps')
   // The core does not jump, and is faster without a long wait. Walks and hunts do not use it.
   const jumps = couldJump && (Boolean(has.hunt) || incidentsOf(model.protocol).includes('longWait'))

@@ -288,6 +288,7 @@ export class SearchRunner {
       ids: 'generated other ids',
       stores: 'modelled its stores differently',
       aliases: 'kept no aliases or holes in its states',
+      losses: 'lost fewer messages in a crash or a partition',
     }[outdatedBy!]
     this.checkpoint.warnings.add(
       `The checkpoint "${file}" is of a release that ${change}, which led to other states. The search began again.`,

@@ -33,6 +33,8 @@ export class Coverage {
   hasErrors = false
   /** Has a step recorded that an operation failed? */
   hasFailures = false
+  /** Has a property, a bound or a condition read `messages`? */
+  hasReadMessages = false
   /** The types of all observations. */
   readonly emitted = new Set<string>()
   /** For each type of operation that was invoked: has one got a result? Those without a type count as `''`. */

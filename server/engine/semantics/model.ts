@@ -19,6 +19,7 @@ import { Coverage } from './coverage.js'
 import { type Relative, RelativeNumbers } from './displacement/relative.js'
 import { Connections, connectedPeers, overlapsOf } from './environment/connections.js'
 import { InputConditions } from './environment/inputConditions.js'
+import { Losses, modelledLosses } from './environment/losses.js'
 import { type Discipline, Envelopes, Mailboxes } from './environment/network.js'
 import { Queues } from './environment/queues.js'
 import { Starts } from './environment/starts.js'
@@ -48,6 +49,9 @@ export class Model {
   readonly observers: Observers
   readonly observations: Observations
   readonly partitions: readonly Partition[]
+  readonly losses: Losses
+  /** Must an observer learn which of several equal messages on a FIFO link is lost? */
+  readonly observesLosses: boolean
   /** `undefined` if no node has a bounded queue. */
   readonly queues: Queues | undefined
   /** `undefined` if the network has none. */
@@ -112,9 +116,8 @@ export class Model {
     this.observations = observations
     this.observers = new Observers(observers, ids.length + 1, observations)
     const discipline = disciplineOf(protocol)
-    const marksArrivals =
-      discipline === 'set' &&
-      (this.clock !== undefined || seeksDeadlocks || hasDeadlockOrLivenessProperty(protocol, observers))
+    const awaitsDeliveries = seeksDeadlocks || hasDeadlockOrLivenessProperty(protocol, observers)
+    const marksArrivals = discipline === 'set' && (this.clock !== undefined || awaitsDeliveries)
     this.mailboxes = new Mailboxes(discipline, this.envelopes, marksArrivals)
     this.localStates = new LocalStates(
       protocol,
@@ -138,12 +141,13 @@ export class Model {
     // This starts the machines of the Byzantine nodes, and a caller may not have its guard against effects on yet.
     const findLies = () => byzantineMessagesOf(protocol, this.localStates, this.envelopes, this.topology)
     this.lies = protocol.faults.byzantine ? pure(findLies) : []
-    this.surroundings = new Surroundings(protocol, [
-      ...budgetsOf(this.inputs),
-      ...budgetedTimers(protocol).map(({ max }) => max),
-    ])
+    const losses = modelledLosses(protocol, awaitsDeliveries)
+    const budgets = [...budgetsOf(this.inputs), ...budgetedTimers(protocol).map(({ max }) => max)]
+    this.surroundings = new Surroundings(protocol, budgets, losses.byCrash ? ids.length : 0)
     this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.surroundings)
     this.partitions = partitionsOf(protocol, this.topology)
+    this.losses = new Losses(protocol, losses, this.envelopes, this.surroundings, this.partitions)
+    this.observesLosses = followsMessages && discipline === 'fifo' && this.losses.areAny
     const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
     this.queues = queues.areLimited ? queues : undefined
   }
@@ -164,17 +168,6 @@ export class Model {
   /** Does any input have a `when` condition? Then what a node may do also depends on the other nodes. */
   get hasConditions(): boolean {
     return this.conditions.count > 0
-  }
-
-  /**
-   * May a message be lost because its receiver has crashed? Such a loss spends no budget. An order to start or to leave
-   * reaches a crashed node, so the crash does not lose it.
-   *
-   * @param local id of the receiver's local state
-   */
-  mayLoseToCrash(envelope: number, local: number): boolean {
-    if (!this.protocol.faults.crash?.losesMessages) return false
-    return !this.localStates.all[local].isReachable && !this.envelopes.all[envelope].order
   }
 
   get nodes(): readonly Node[] {

@@ -215,7 +215,7 @@ export class NodeActions extends LoadedState {
 
   /** @param moves possible moves of messages in the mailbox of the node */
   #movesOf(node: number, moves: readonly Move[], sink: SuccessorSink): boolean {
-    const { mailboxes, surroundings, partitions, protocol } = this.model
+    const { mailboxes, envelopes, surroundings, partitions, losses, protocol } = this.model
     const { configuration, network } = this
     const nodes = this.nodeCount
     const now = configuration[nodes]
@@ -228,8 +228,8 @@ export class NodeActions extends LoadedState {
     const mailbox = network[node]
     const local = configuration[node]
     // Only an order to start or to leave reaches a crashed node, and after either it does not count as down.
-    const recovers = surroundings.downSlot !== undefined && !this.model.localStates.all[local].isReachable
-    const delivered = recovers ? surroundings.afterRecovery(now) : now
+    const delivered = this.model.localStates.all[local].isReachable ? now : surroundings.afterRecovery(now, node)
+    const recovers = delivered !== now
     for (let i = 0; i < moves.length; i++) {
       const { envelope, position, operand, isLast, from, without, after, isOptional, step } = moves[i]
       if (step !== undefined && !(keep && step.silent) && !(partition?.blocks(from, node) ?? false)) {
@@ -257,19 +257,34 @@ export class NodeActions extends LoadedState {
         configuration[node] = local
         if (!more) return false
       }
-      const byCrash = step === undefined && this.model.mayLoseToCrash(envelope, local)
-      if ((mayLose || byCrash) && isLast && sink.wants?.(ActionKind.lose, envelope, position) !== false) {
+      const cause =
+        losses.areAny && losses.causeOf(envelopes.all[envelope], now, mailboxes.isFollowed(mailbox, position))
+      if ((mayLose || cause) && isLast && sink.wants?.(ActionKind.lose, envelope, position) !== false) {
         network[node] = without
-        configuration[nodes] = byCrash ? now : surroundings.spend(now, slot.loss)
+        configuration[nodes] = cause ? now : surroundings.spend(now, slot.loss)
         this.changedLocals = configuration[nodes] === now ? 0 : componentBit(nodes)
         this.changedMailboxes = componentBit(node)
+        if (this.model.observesLosses) this.#observeLoss(mailbox, position)
         const more = sink.successor(ActionKind.lose, envelope, position, undefined)
+        if (this.model.observesLosses) this.#restoreObservers()
         configuration[nodes] = now
         network[node] = mailbox
         if (!more) return false
       }
     }
     return true
+  }
+
+  #observeLoss(mailbox: number, position: number): void {
+    const { mailboxes, envelopes, observers, observations } = this.model
+    const envelope = mailboxes.at(mailbox, position)
+    let copy = 0
+    for (let earlier = 0; earlier < position; earlier++) if (mailboxes.at(mailbox, earlier) === envelope) copy++
+    const traffic = { dropped: [envelope, copy], sent: [] } as const
+    this.changedLocals |= observers.move(
+      this.configuration,
+      observations.intern(envelopes.all[envelope].to, [], traffic),
+    )
   }
 
   /** Positions of the messages that a node's full queue may reject in the loaded state. The model must have queues. */
@@ -434,7 +449,7 @@ export class NodeActions extends LoadedState {
         if (!mayCrash || !mayHit(crash.nodes, this.model.nodes[node]) || this.model.nodes[node].byzantine) continue
         if (sink.wants?.(ActionKind.crash, node, 0) === false) continue
         const after = localStates.crashes(local)
-        configuration[this.nodeCount] = surroundings.afterCrash(now)
+        configuration[this.nodeCount] = surroundings.afterCrash(now, node)
         this.changedLocals = componentBit(node) | componentBit(this.nodeCount)
         this.changedMailboxes = 0
         let more = true
@@ -450,7 +465,7 @@ export class NodeActions extends LoadedState {
       } else if (crash.restart !== false && !localStates.all[local].isAbsent) {
         this.progress = true
         const step = localStates.restart(local)
-        configuration[this.nodeCount] = surroundings.afterRecovery(now)
+        configuration[this.nodeCount] = surroundings.afterRecovery(now, node)
         const changed = configuration[this.nodeCount] === now ? 0 : componentBit(this.nodeCount)
         const more = this.#stepped(sink, ActionKind.restart, node, 0, step, changed)
         configuration[this.nodeCount] = now
@@ -478,7 +493,7 @@ export class NodeActions extends LoadedState {
     } else {
       const mayLeave = surroundings.at(now, slot.leave) !== 0 && !isSending && !nodes[node].byzantine
       if (!mayLeave || !mayHit(leave?.nodes, nodes[node])) return true
-      configuration[this.nodeCount] = surroundings.spend(up ? now : surroundings.afterRecovery(now), slot.leave)
+      configuration[this.nodeCount] = surroundings.spend(up ? now : surroundings.afterRecovery(now, node), slot.leave)
       configuration[node] = localStates.left(local)
       this.changedLocals = componentBit(node) | componentBit(this.nodeCount)
       this.changedMailboxes = 0
@@ -541,11 +556,13 @@ export class NodeActions extends LoadedState {
 
   #restore({ sent, observations }: Step): void {
     if (sent.length) copyVector(this.expandedNetwork, this.network)
-    if (observations !== 0) {
-      const { configuration } = this
-      for (let i = this.model.observers.first; i < configuration.length; i++)
-        configuration[i] = this.expandedConfiguration[i]
-    }
+    if (observations !== 0) this.#restoreObservers()
+  }
+
+  #restoreObservers(): void {
+    const { configuration } = this
+    for (let i = this.model.observers.first; i < configuration.length; i++)
+      configuration[i] = this.expandedConfiguration[i]
   }
 }
 

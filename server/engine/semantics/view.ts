@@ -108,8 +108,7 @@ export class Views {
       () => this.countInFlight(network),
       () => this.inFlight(network).map((envelope) => this.envelope(envelope)),
       (what) => {
-        this.networkRead = true
-        refuseMessages(this.model.protocol, what)
+        this.#noteRead(what)
         if (what === 'contents') this.contentsRead = true
       },
     )
@@ -146,12 +145,17 @@ export class Views {
       () => all.length,
       () => all.sort((a, b) => linkOf(a) - linkOf(b)),
       (what) => {
-        this.networkRead = true
-        refuseMessages(this.model.protocol, what)
+        this.#noteRead(what)
         // In a set network, equal messages merge, so even the count depends on their contents.
         if (what === 'contents' || isSet) this.contentsRead = true
       },
     )
+  }
+
+  #noteRead(what: 'count' | 'contents'): void {
+    this.networkRead = true
+    refuseMessages(this.model.protocol, what)
+    this.model.coverage.hasReadMessages = true
   }
 
   /** The messages of {@link of}, without the views of the nodes. */

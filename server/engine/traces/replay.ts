@@ -505,7 +505,7 @@ export class Replay implements Replayed {
       loadBefore()
       this.messages.tick(coded.a, (envelope) => search.successors.standsStill(envelope))
     }
-    const { action, text } = this.#show(coded, step, was, became)
+    const { action, text } = this.#show(coded, step, vectorsBefore, became)
     const { sent, lost } = this.messages.finish(coded, step, became)
     this.#steps++
     this.states.push(vectorsAfter)
@@ -578,8 +578,9 @@ export class Replay implements Replayed {
   }
 
   /** Describes an action, and takes its message out of those in flight. */
-  #show(coded: CodedAction, step: Step | undefined, was: Int32Array, became: Int32Array): ShownAction {
+  #show(coded: CodedAction, step: Step | undefined, before: StateVectors, became: Int32Array): ShownAction {
     const { model } = this
+    const was = before.locals
     const { a, b } = coded
     const action = actionOf(model, coded, was[a])
     switch (action.type) {
@@ -599,9 +600,15 @@ export class Replay implements Replayed {
         const message = this.messages.take(a, indexIn(b), false)
         if (!turnedAway) {
           const text = stepText({ lose: payloadOf(action.message), from, to })
-          return model.mayLoseToCrash(a, was[model.envelopes.all[a].to])
+          const envelope = model.envelopes.all[a]
+          const isFollowed = model.mailboxes.isFollowed(before.network[envelope.to], b)
+          const cause = model.losses.causeOf(envelope, was[model.nodes.length], isFollowed)
+          if (!cause) return { action: { type, message }, text }
+          if (cause === 'partition')
+            return { action: { type, message, byPartition: true }, text: `${text}, because the link is cut` }
+          return cause === 'receiver'
             ? { action: { type, message, byCrash: true }, text: `${text}, because ${to} is down` }
-            : { action: { type, message }, text }
+            : { action: { type, message, byCrash: 'sender' }, text: `${text}, because ${from} has crashed` }
         }
         const text = `${to} turns ${eventText(payloadOf(action.message))} from ${from} away, because its queue is full`
         return { action: { type, message, node: to }, text }

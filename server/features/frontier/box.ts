@@ -179,9 +179,9 @@ export class Box {
   }
 }
 
-/** Does an action spend the budget of a fault? A loss to a full queue or to a crash spends none. */
+/** Does an action spend the budget of a fault? A loss to a full queue, a crash or a partition spends none. */
 function spends(action: TraceAction, fault: FaultKind): boolean {
-  if (action.type === 'lose' && ('node' in action || action.byCrash)) return false
+  if (action.type === 'lose' && ('node' in action || action.byCrash || action.byPartition)) return false
   const { budget, option } = actionTraits(actionName(action))
   return budget !== undefined && option?.[1] === fault
 }

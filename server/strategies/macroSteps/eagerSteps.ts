@@ -82,6 +82,8 @@ export class EagerSteps {
     const { node, local, mayCrash } = config
     // With `maxDown`, the restart of another node may allow a crash.
     if (!this.lazy.isInside(config) || (mayCrash && moves.model.nodes[node].mayCrash)) return undefined
+    // After a crash of its sender, the message at the head of a queue may be lost instead.
+    if (mayCrash && moves.model.losses.needSuffix) return undefined
     const room = 1 - moves.own(config).length
     const queues = new Set<number>()
     for (const envelope of getOrMake(this.#unsolicited, node, () => moves.graph.unsolicitedFor(node, dead.round))) {

@@ -131,7 +131,10 @@ export class LazySteps {
 
   #step(from: LocalConfig, move: LocalMove, mailbox: number, copy = 0): SmallStep {
     const { after, observations, gate } = move
-    const isAlone = after.surroundings === from.surroundings && observations === 0 && gate === 0
+    // The restart of a sender ends the loss of its messages.
+    const mayBeDisabled =
+      gate !== 0 || (move.kind === ActionKind.lose && this.moves.model.losses.arePossibleIn(from.surroundings))
+    const isAlone = after.surroundings === from.surroundings && observations === 0 && !mayBeDisabled
     const isInvisible = isAlone && this.projections.of(after.local) === this.projections.of(from.local)
     return { move, to: this.#of(after, this.dead.cleaned(after, mailbox)), isInvisible, copy }
   }

@@ -104,14 +104,16 @@ export class LocalMoves {
     const { mailboxes } = this.model
     const envelope = mailboxes.at(mailbox, position)
     const isFirst = mailboxes.deliverable(mailbox, position)
-    const known = this.#messageIds.get(config.id, 2 * envelope + Number(isFirst))
+    const isFollowed = this.model.losses.needSuffix && mailboxes.isFollowed(mailbox, position)
+    const key = 4 * envelope + 2 * Number(isFollowed) + Number(isFirst)
+    const known = this.#messageIds.get(config.id, key)
     if (known >= 0) return this.#ofMessages[known]
     this.refuseOrder(envelope)
     const moves: LocalMove[] = []
     if (isFirst) this.#verifyDelivery(config.local, envelope)
     this.#load(config, mailbox)
     this.#semantics.expandMessage(config.node, position, this.#into(moves, config, envelope))
-    this.#messageIds.add(config.id, 2 * envelope + Number(isFirst), this.#ofMessages.push(moves) - 1)
+    this.#messageIds.add(config.id, key, this.#ofMessages.push(moves) - 1)
     return moves
   }
 

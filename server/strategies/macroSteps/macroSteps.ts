@@ -124,21 +124,25 @@ function runAlong(
   return undefined
 }
 
-/** Takes the steps as far as they are possible. Dead messages that stand before a live one in its channel come first. */
+/**
+ * Takes the steps as far as they are possible. Dead messages in the same channel come first: those ahead of a delivery
+ * arrive, and those behind the loss of a suffix are lost.
+ */
 function* realSteps(successors: Successors, start: VectorPair, steps: readonly SmallStep[]): Iterable<Successor> {
   const { envelopes, mailboxes } = successors.model
   let state = start
   for (const { move, copy } of steps) {
     const isInTheWay = ({ kind, a }: CodedAction) =>
       mailboxes.discipline === 'fifo' &&
-      isDelivery(move.kind) &&
-      kind === ActionKind.deliver &&
+      (isDelivery(move.kind) ? kind === ActionKind.deliver : move.kind === ActionKind.lose && kind === move.kind) &&
       envelopes.all[a].from === envelopes.all[move.a].from &&
       envelopes.all[a].to === envelopes.all[move.a].to &&
       successors.configuration[move.after.node] === state.configuration[move.after.node]
     let wanted: Successor | undefined
     for (let left = mailboxes.count(state.network[move.after.node]); !wanted; left--) {
-      wanted = stepsFrom(successors, state, (action) => isLike(action, move))[copy]
+      const like = stepsFrom(successors, state, (action) => isLike(action, move))
+      // The crash of a sender loses only the last of equal messages.
+      wanted = like[copy] ?? like.at(-1)
       const next = wanted ?? (left > 0 && anyStep(successors, state, isInTheWay))
       if (!next) return
       state = next

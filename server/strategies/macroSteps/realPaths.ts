@@ -83,10 +83,15 @@ export class RealPaths {
   /** Extends a run by an action of the stored path. @returns `false` if that does not lead to the `next` state of it */
   #take(run: Run, wanted: CodedAction, next: VectorPair): boolean {
     const successors = this.#successors
+    const { envelopes } = this.search.model
     const isNext = () => areEqual(successors.configuration, next.configuration) && this.#hasMessagesOf(next)
     const step = anyStep(successors, run.at(-1)!, (action) => isLike(action, wanted) && isNext())
-    if (step) run.push(step)
-    return step !== undefined
+    if (step) return run.push(step) > 0
+    // The crash of a sender loses a suffix, so the dropped messages behind this one have to be lost first.
+    const isOfSuffix = ({ kind, a }: CodedAction) =>
+      kind === ActionKind.lose && envelopes.all[a].from === envelopes.all[wanted.a].from && isNext()
+    const dropped = wanted.kind === ActionKind.lose && anyStep(successors, run.at(-1)!, isOfSuffix)
+    return dropped ? run.push(dropped) > 0 && this.#take(run, wanted, next) : false
   }
 
   /** Extends a run until no message can be delivered that a stored state lacks. @returns `false` if one has an effect */

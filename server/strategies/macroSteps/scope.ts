@@ -4,12 +4,14 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
 import { areCrashesFinal, obstacleToDropping } from '../../engine/search/reductions/dropping.js'
-import { prefixOf } from '../../engine/semantics/index.js'
+import { declaredLosses, prefixOf } from '../../engine/semantics/index.js'
 
 /** A step must concern one node, and no step of another node may forbid it. @returns the reason, as a clause */
 export function obstacleToMacroSteps(protocol: Protocol): string | undefined {
   if (protocol.timing.kind !== 'asynchronous') return 'with a `timing`, no step can wait'
   if (protocol.capacity) return 'with `capacity`, a message that waits may fill a queue'
+  if (protocol.network.order === 'fifo' && declaredLosses(protocol).byPartition)
+    return 'on a `fifo` link, a partition that loses a message lets the next one through'
   // Macro steps know no partitions, and take a node's lazy steps only from its start or from its last macro step.
   return obstacleToDropping(protocol) ?? (prefixOf(protocol) && '`from` is set')
 }
@@ -25,9 +27,9 @@ export const fitsMacroSteps = ({ decidedBy, judges }: KnownProperty): boolean =>
   decidedBy === 'state' || judges === 'steps' || (decidedBy === 'observations' && judges !== 'pairs')
 
 /** Why dead letters cannot be dropped for a property, as a clause. All that can happen to one is that it is lost. */
-export function obstacleToDeadLetters({ network, faults }: Protocol, { judges }: KnownProperty): string | undefined {
+export function obstacleToDeadLetters(protocol: Protocol, { judges }: KnownProperty): string | undefined {
   if (judges === 'pairs') return '`causally` follows every message'
-  const mayBeLost = network.loss || faults.crash?.losesMessages
+  const mayBeLost = protocol.network.loss || declaredLosses(protocol).ofDeadLetters
   return judges === 'steps' && mayBeLost ? 'a `step` property sees the loss of a message to a crashed node' : undefined
 }
 

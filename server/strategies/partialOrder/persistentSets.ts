@@ -19,10 +19,11 @@
  * action that has to come before this conflict joins the set, and all is followed again.
  */
 
+import { savesTooLittle } from '../../engine/search/reductions/refusal.js'
 import { ActionKind, type Model, mayHit, slot } from '../../engine/semantics/index.js'
 import { LocalActions } from './localActions.js'
 import { type Event, type NodeAction, Reach, type Region } from './reach.js'
-import { refusePartialOrder } from './refusal.js'
+import { lossesMatter, refusePartialOrder } from './refusal.js'
 
 /**
  * Limits on {@link Reach.effort}: `once` for one attempt; for all together, `first` plus `more` for each state in which
@@ -57,6 +58,8 @@ export class PersistentSets {
   /** @throws ReductionRefused if the order of independent steps may matter in the model */
   constructor(readonly model: Model) {
     refusePartialOrder(model)
+    // The author need not have asked for these losses, so they are no reason for an error.
+    if (model.losses.areAny) throw savesTooLittle(lossesMatter)
     this.actions = new LocalActions(model)
     this.#scale = Math.max(1, (model.nodes.length / fewNodes) ** 2)
     const { crash } = model.protocol.faults

@@ -12,6 +12,8 @@ const refusedFaults: Record<keyof Faults, string | false> = {
   byzantine: 'byzantine nodes may send at any time and to anyone, so no node is independent.',
 }
 
+export const lossesMatter = 'whether a crash or a partition may lose a message depends on when it is sent'
+
 export function refusePartialOrder({ protocol, clock, nodes, mailboxes }: Model): void {
   const refuse = (why: string): never => {
     throw new ReductionRefused('partialOrder', why)
@@ -19,8 +21,6 @@ export function refusePartialOrder({ protocol, clock, nodes, mailboxes }: Model)
   if (clock) refuse('in a protocol with timing, a tick of the clock depends on every node and every message.')
   for (const [fault, why] of Object.entries(refusedFaults))
     if (why && protocol.faults[fault as keyof Faults]) refuse(why)
-  if (protocol.faults.crash?.losesMessages && protocol.faults.crash.max !== 0)
-    refuse('with `faults.crash.losesMessages`, it matters whether a message is sent before its receiver restarts.')
   if (protocol.membership) refuse('nodes join and leave, and share the limits on that.')
   if (mailboxes.marksArrivals)
     refuse("with `duplication: 'unbounded'`, a deadlock or a fair path depends on the order of sending and delivering.")

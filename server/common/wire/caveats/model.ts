@@ -56,8 +56,9 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   heldMessages: {
     text: ({ until }) =>
       until === 'restart'
-        ? 'messages to a crashed node wait for its restart (the crash loses none without `faults.crash.losesMessages`)'
-        : 'messages on a cut link wait until it heals (the partition loses none)',
+        ? 'a crash loses no message: those to a crashed node wait for its restart (`losesMessages: false`)'
+        : 'a partition loses no message: those on a cut link wait until it heals (`losesMessages: false`)',
+    brief: ({ until }) => `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
   },
   within: { text: () => 'only states that `within` allows' },
   messageBound: {
@@ -145,17 +146,14 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
     implies: ({ role }, { roles }) => (roles[role] ? [{ kind: 'ignoredInput', role }] : []),
   },
   losesMessages: {
-    text: () =>
-      'any message to a crashed node may be lost while it is down (`faults.crash.losesMessages`), which does not count as a loss of the network',
+    text: ({ fault }) =>
+      fault === 'crash'
+        ? 'a crash may lose what its node has sent, and what is sent to it while it is down'
+        : 'a partition may lose the messages on the links that it cuts',
   },
   midStep: {
     text: () =>
       'a crash may come in the middle of a step: before any of its messages, and between its saves of durable keys',
-  },
-  certainStart: {
-    text: () =>
-      'what a node sends as it starts is in flight before any crash (see `midStep`, or start it with an input)',
-    note: ({ role }) => l10n.t('no {0} fails before its first messages', role),
   },
   wholeSteps: {
     isFound: true,

@@ -147,8 +147,8 @@ export type TraceAction =
     }
   /** The message is delivered, and a copy stays in the network. */
   | { readonly type: 'duplicate'; readonly message: string; readonly node: NodeId; readonly handled: boolean }
-  /** `byCrash`: the receiver is down, and `faults.crash.losesMessages` allows the loss. */
-  | { readonly type: 'lose'; readonly message: string; readonly byCrash?: true }
+  /** With `byCrash`, the receiver or the sender is down. With `byPartition`, the link is cut. Neither spends a budget. */
+  | { readonly type: 'lose'; readonly message: string; readonly byCrash?: true | 'sender'; readonly byPartition?: true }
   /** The node turns the message away, because its queue is full. */
   | { readonly type: 'lose'; readonly message: string; readonly node: NodeId }
   /** `isOutcome`: a promise settles, or a callback sends an event. `timer` then says so: "charge rejects". */

@@ -17,6 +17,7 @@ import {
   clockOf,
   connectedPairs,
   connectedPeers,
+  declaredLosses,
   type Logic,
   type Model,
   mayHit,
@@ -56,7 +57,7 @@ export function assumptionsOf(
     yield ofTiming(protocol, can)
     yield* ofCrashes(protocol, can, several && !isAllConnected(protocol))
     yield ofPartitions(protocol, impossible)
-    yield* ofHeldMessages(protocol, impossible)
+    yield* ofLosses(protocol, impossible)
     yield* ofMembership(protocol, can)
     yield* ofOtherFaults(protocol, can)
     for (const fault of impossible) yield { kind: 'impossibleFault', ...fault }
@@ -153,7 +154,6 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: b
     : { kind: 'crash', max: crash.max, ...scope }
   if (crash.maxDown) yield { kind: 'maxDown', max: crash.maxDown }
   if (crash.midStep && can('midStep')) yield { kind: 'midStep' }
-  if (crash.losesMessages && can('losesMessages')) yield { kind: 'losesMessages' }
   if (several) yield { kind: 'wholeSteps' }
   for (const [role, { durable, machine }] of Object.entries(nodes)) {
     const mayCrash = nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node))
@@ -169,16 +169,14 @@ function ofPartitions({ faults: { partition } }: Protocol, impossible: readonly 
     : { kind: 'noFault', fault: 'partition' }
 }
 
-/** By default, neither a crash nor a partition loses a message, although both may in a real network. */
-function* ofHeldMessages(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
-  if (nodesOf(protocol).length < 2) return
-  const { crash } = protocol.faults
-  const mayBeLost = protocol.network.loss === 'unbounded'
-  const waitsForRestart = crash?.max && crash.restart !== false && !crash.losesMessages && !isAllConnected(protocol)
-  if (waitsForRestart && !impossible.some(({ fault }) => fault === 'crash')) {
-    yield { kind: 'heldMessages', until: 'restart', mayBeLost }
-  }
-  if (ofPartitions(protocol, impossible).kind === 'partition') yield { kind: 'heldMessages', until: 'heal', mayBeLost }
+/** What crashes and partitions do to messages. Connections have their own record. */
+function* ofLosses(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
+  if (nodesOf(protocol).length < 2 || isAllConnected(protocol)) return
+  const { byCrash, byPartition } = declaredLosses(protocol)
+  if (protocol.faults.crash?.max && !impossible.some(({ fault }) => fault === 'crash'))
+    yield byCrash ? { kind: 'losesMessages', fault: 'crash' } : { kind: 'heldMessages', until: 'restart' }
+  if (ofPartitions(protocol, impossible).kind === 'partition')
+    yield byPartition ? { kind: 'losesMessages', fault: 'partition' } : { kind: 'heldMessages', until: 'heal' }
 }
 
 function* ofMembership({ membership }: Protocol, can: Can): Iterable<Assumption> {

@@ -42,7 +42,6 @@ function declaredFaults(protocol: Protocol): Record<Fault, boolean> {
     breaks: allows(network.connections?.breaks),
     crash: allows(faults.crash),
     midStep: faults.crash?.midStep === true,
-    losesMessages: faults.crash?.losesMessages === true,
     partition: allows(faults.partition),
     storage: faults.storage?.sync === 'explicit',
     torn: faults.storage?.torn === true,
@@ -85,7 +84,6 @@ function reasonsIn(protocol: Protocol): Reasons {
     breaks: connectedPairs(protocol).length === 0 && 'no two nodes have a connection',
     crash: nobody(crash?.nodes),
     midStep: crashing.length === 0 && 'no node may crash',
-    losesMessages: (crashing.length === 0 && 'no node may crash') || noLink,
     storage: noLostWrite || (onlyServices && 'a service syncs after each call'),
     torn:
       (storage?.sync !== 'explicit' && "it needs `sync: 'explicit'`") ||

@@ -59,6 +59,8 @@ interface Header {
   readonly storesVersion?: number
   /** `undefined` in files of 0.6.0 and earlier, whose states have neither aliases nor holes. */
   readonly keepsAliases?: true
+  /** `undefined` in files of 0.8.0 and earlier, in which a crash lost fewer messages, and a partition none. */
+  readonly losesMessages?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
   readonly orderRead?: OrderRead
@@ -83,7 +85,7 @@ export class Checkpoint {
   /** Likewise, why it keeps dates. */
   shortHorizon: ShortHorizon | undefined
   /** Set if the file's states differ from this model's because of its release. The search then has to begin again. */
-  outdatedBy: 'ids' | 'stores' | 'aliases' | undefined
+  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | undefined
   /** True if the file is of a release that generated numbered ids, and never reused the numbers of calls. */
   hasNumberedIds = false
   #hasOtherStores = false
@@ -110,6 +112,7 @@ export class Checkpoint {
       hasRealisticIds: true,
       storesVersion,
       keepsAliases: true,
+      losesMessages: true,
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
     }
@@ -219,12 +222,18 @@ export class Checkpoint {
     shortHorizon,
     incidents = [],
     hasRealisticIds,
+    losesMessages,
     datesMatter = false,
     partialOrder = false,
   }: Header): boolean {
     const own = this.#identity
+    const { losses, protocol } = this.search.model
+    if (subject === own.subject && !losesMessages && (losses.areAny || protocol.faults.crash?.losesMessages)) {
+      this.outdatedBy = 'losses'
+      return false
+    }
     if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new OtherCheck()
-    assertPreparedFor(this.search.model.protocol, incidents)
+    assertPreparedFor(protocol, incidents)
     const needed = own.incidents.filter((each) => hasRealisticIds || (each !== 'manyIds' && each !== 'freshIds'))
     if (incidents.length < needed.length) return false
     if (partialOrder !== own.partialOrder) throw savesTooLittle('the checkpoint was written without it')

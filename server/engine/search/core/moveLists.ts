@@ -27,6 +27,7 @@ const deliveredWord = 1
 const isBehind = 1
 const isRepeated = 2
 const isRejected = 3
+const isFollowed = 1 << 30
 const envelopeShift = 2
 /** Bit of a move that stands for an input with a condition; as in assembly/tables/moveLists.ts. */
 const isGate = 0x200
@@ -290,7 +291,7 @@ export class MoveLists {
     const positions = successors.rejectable(node)
     for (const position of positions) {
       const list = this.#listOf(node, (sink) => successors.expandRejection(node, position, sink))
-      const word = (model.mailboxes.at(mailbox, position) << envelopeShift) | isRejected
+      const word = memory.at(this.#placeOf(node, mailbox, position)) | isRejected
       this.#remember(this.#messages, local, word, surroundings, [list])
     }
     const partition = model.surroundings.at(this.#locals[nodes], slot.partition)
@@ -352,7 +353,7 @@ export class MoveLists {
 
   /** First word of each message in a mailbox. */
   #wordsOf(mailbox: number): number[] {
-    const { mailboxes } = this.model
+    const { mailboxes, losses } = this.model
     const words: number[] = []
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const bits = mailboxes.deliverable(mailbox, position)
@@ -360,7 +361,8 @@ export class MoveLists {
         : mailboxes.losable(mailbox, position)
           ? isBehind
           : isRepeated
-      words.push((mailboxes.at(mailbox, position) << envelopeShift) | bits)
+      const followed = losses.needSuffix && mailboxes.isFollowed(mailbox, position) ? isFollowed : 0
+      words.push((mailboxes.at(mailbox, position) << envelopeShift) | bits | followed)
     }
     return words
   }

@@ -1,5 +1,5 @@
 /** The steps of good weather in a random run, in the order of `docs/mishaps.md`. */
-import { areRivals, isFailure } from '../../semantics/index.js'
+import { areRivals, isFailure, isKeptOut, slot } from '../../semantics/index.js'
 import type { Flight } from './world/network.js'
 import type { Pick } from './world/nodes.js'
 import type { World } from './world/world.js'
@@ -30,11 +30,10 @@ function fireRival(world: World, node: number, place: number, pick: Pick): boole
   return rivals.length > 0 && world.fire(node, rivals[pick(rivals.length, 0)])
 }
 
-/** Loses a message that a crash loses, or else delivers the oldest one. @param isWanted default: any */
+/** Loses a message that a crash or a partition keeps out, or else delivers the oldest one. @param isWanted default: any */
 export function deliverOldest(world: World, isWanted?: (flight: Flight) => boolean): boolean {
-  const { network, model } = world
-  if (!isWanted && model.protocol.faults.crash?.losesMessages)
-    for (const [flight] of network.inboxes) if (flight && world.isLostToCrash(flight) && world.lose(flight)) return true
+  const { network } = world
+  if (!isWanted && world.mayLoseToFault && loseKeptOut(world)) return true
   const ready = network.ready()
   for (;;) {
     let oldest = -1
@@ -44,6 +43,14 @@ export function deliverOldest(world: World, isWanted?: (flight: Flight) => boole
     if (world.deliver(ready[oldest])) return true
     ready.splice(oldest, 1)
   }
+}
+
+function loseKeptOut(world: World): boolean {
+  const loses = (flight: Flight) => isKeptOut(world.lossCauseOf(flight)) && world.lose(flight)
+  // A crash treats a whole inbox alike, and the backlog of a node that never restarts may be long.
+  return world.network.inboxes.some((inbox) =>
+    world.has(slot.partition) ? inbox.some(loses) : inbox.length > 0 && loses(inbox[0]),
+  )
 }
 
 /** Lets time pass until the next timer is due, or as long as the timing allows. */

@@ -166,7 +166,7 @@ export class Storm {
   }
 
   #lose(flight: Flight): boolean {
-    const isSaved = this.#savesLosses && !this.world.isLostToCrash(flight)
+    const isSaved = this.#savesLosses && !this.world.lossCauseOf(flight)
     if (!isSaved && this.world.lose(flight)) return true
     // Unless others wait behind it, a message that never arrives is as good as lost.
     if (this.world.model.mailboxes.discipline !== 'fifo') flight.dueAt = never
@@ -205,23 +205,26 @@ export class Storm {
 
   readonly #take = (cause: Cause): boolean => {
     const { random, rates, world } = this
-    this.#loseToCrashes()
+    this.#loseToFaults()
     const isSequel = this.#focus.node >= 0 && this.#now - this.#focus.at <= world.model.nodes.length
     const aim = isSequel && random.draw(rates.aim) ? this.#focus.node : random.draw(rates.aim / 2) ? this.#lastNode : -1
     if (!cause.take(aim)) return false
     this.#lastKind = cause
     const { kind, node, flight } = world.moves.at(-1)!
     this.#focus = { node: flight?.from ?? node, at: this.#now }
+    // The messages of a node that has just crashed would arrive before the next cause.
+    if (kind === ActionKind.crash) this.#loseToFaults()
     if (kind === ActionKind.crash && random.draw(rates.reboot)) this.#sequel = () => world.restart(node)
     return true
   }
 
-  /** Messages to a crashed node can be lost only until it restarts. */
-  #loseToCrashes(): void {
+  /** A crash or a partition can lose messages only while it lasts. */
+  #loseToFaults(): void {
     const { world, random, rates } = this
-    if (!world.model.protocol.faults.crash?.losesMessages) return
-    for (const flight of world.network.inboxes.flat()) {
-      if (flight.dueAt === 1 || !world.isLostToCrash(flight)) continue
+    if (!world.mayLoseToFault) return
+    // The latest first, because the crash of a sender loses a suffix.
+    for (const flight of world.network.inboxes.flat().reverse()) {
+      if (flight.dueAt === 1 || !world.lossCauseOf(flight)) continue
       flight.dueAt = 1
       if (!world.isOver && random.draw(rates.lossAtCut)) world.lose(flight)
     }

@@ -156,10 +156,14 @@ export class Renaming {
     return mailbox === 0 ? 0 : this.mailboxes.of(mailbox, to)
   }
 
-  /** Renames the surroundings: the budgets of inputs that name nodes, and the links of a partition. */
+  /** Renames the surroundings: the budgets of inputs that name nodes, the nodes that are down, and the links of a partition. */
   surroundings(original: number, to: Permutation): number {
-    const surroundings = this.inputs.surroundings(original, to)
     const { partitions, surroundings: all, nodes } = this.model
+    let surroundings = this.inputs.surroundings(original, to)
+    if (all.nodeSlots.some((_, node) => all.isDown(original, node))) {
+      const moves = all.nodeSlots.map((own, node) => [own, all.nodeSlots[to[node]]] as const)
+      surroundings = all.moved(surroundings, moves)
+    }
     const inForce = all.at(surroundings, slot.partition)
     if (inForce === 0) return surroundings
     const key = new Uint8Array(nodes.length * nodes.length)

@@ -166,7 +166,7 @@ const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
   renamed: (mailbox, to) => renaming.mailbox(mailbox, to),
 })
 
-/** Renaming of the surroundings, in which nodes occur in the links that a partition cuts and in budgets of inputs. */
+/** Renaming of the surroundings, in which nodes occur as down, in the links of a partition and in budgets of inputs. */
 function surroundings(symmetry: Symmetry): ValueParts {
   const { model, nodes, renaming } = symmetry
   const linksOf = (value: number) => model.partitions[model.surroundings.at(value, slot.partition) - 1]?.links ?? []
@@ -176,12 +176,18 @@ function surroundings(symmetry: Symmetry): ValueParts {
     budgetsOf(node)
       .map((budget) => model.surroundings.at(value, budget.slot))
       .sort()
+  const isDown = (value: number, node: number) => model.surroundings.isDown(value, node)
   return ofNobody(symmetry, kinds.surroundings, {
     others: (value) =>
       nodes.classes
         .flat()
-        .filter((node) => budgetsOf(node).length > 0 || linksOf(value).some((link) => link.includes(node))),
-    label: (value, node) => [cutAt(value, node, 0), cutAt(value, node, 1), ...leftFor(value, node)].join(' '),
+        .filter(
+          (node) =>
+            isDown(value, node) || budgetsOf(node).length > 0 || linksOf(value).some((link) => link.includes(node)),
+        ),
+    label: (value, node) =>
+      [cutAt(value, node, 0), cutAt(value, node, 1), ...leftFor(value, node)].join(' ') +
+      (isDown(value, node) ? ' down' : ''),
     renamed: (value, to) => renaming.surroundings(value, to),
   })
 }

@@ -3,7 +3,15 @@
  * oldest message. If neither is left, the moment is **quiet**, and time passes until the next timer is due.
  */
 
-import { ActionKind, areRivals, isFailure, type Model, slot, type VectorPair } from '../../semantics/index.js'
+import {
+  ActionKind,
+  areRivals,
+  isFailure,
+  isKeptOut,
+  type Model,
+  slot,
+  type VectorPair,
+} from '../../semantics/index.js'
 import { contentOf, isHeld, maxBurst, never } from '../agenda.js'
 import { type Scheduled, type Stepper, take, type Wanted } from './stepper.js'
 
@@ -70,7 +78,7 @@ export function oldestMessage<M extends Scheduled>(stepper: Stepper<M>, moment: 
     const isCut = separates(cut, from, to)
     const isLost =
       (isCut && model.protocol.network.loss === 'unbounded') ||
-      model.mayLoseToCrash(content, successors.configuration[to])
+      isKeptOut(model.losses.causeOf(model.envelopes.all[content], successors.configuration[model.nodes.length], true))
     if (!isLost && (isCut || isStranded(model, content, successors))) continue
     const delivery = deliveryOf(stepper, moment, entry)
     const next = take(stepper, moment, isLost ? { ...delivery, kind: ActionKind.lose } : delivery)

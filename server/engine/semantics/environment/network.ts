@@ -257,6 +257,12 @@ export class Mailboxes {
     return this.discipline === 'fifo' || this.deliverable(mailbox, position)
   }
 
+  /** Is a later message on the same FIFO link as the one at this position? */
+  isFollowed(mailbox: number, position: number): boolean {
+    if (this.discipline !== 'fifo' || position + 1 === this.count(mailbox)) return false
+    return this.#envelopes[this.at(mailbox, position + 1)].from === this.#envelopes[this.at(mailbox, position)].from
+  }
+
   /** The mailbox with the envelope added. */
   with(mailbox: number, envelope: number): number {
     const known = this.#with.get(mailbox, envelope)

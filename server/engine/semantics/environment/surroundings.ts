@@ -1,6 +1,6 @@
 /**
  * Surroundings: the part of a global state that belongs to no node. It holds the remaining budgets of faults, inputs
- * and timers, and the partition in force.
+ * and timers, the partition in force, and which nodes are down.
  */
 
 import type { EventObject } from 'xstate'
@@ -59,15 +59,24 @@ export class Surroundings {
   readonly #numbers = new Map<string, number>()
   readonly #spent = new PairMemo()
   readonly #parted = new PairMemo()
-  readonly #recovered: number[] = []
+  readonly #crashed = new PairMemo()
+  readonly #recovered = new PairMemo()
   readonly initial: number
   /** Slot of the budget of broken connections. It exists only if declared, so other protocols keep their vectors. */
   readonly breakSlot: number | undefined
   /** Slot of the number of further nodes that may be down, if `maxDown` is declared. */
   readonly downSlot: number | undefined
+  /**
+   * By node, the slot that is 1 while it is down, if crashes lose messages. The local states tell the same, but moves
+   * are cached by the surroundings and the receiver alone, and a loss also depends on the sender.
+   */
+  readonly nodeSlots: readonly number[]
 
-  /** @param others budgets of the inputs, then of the timers */
-  constructor(protocol: Protocol, others: readonly (number | 'unbounded')[]) {
+  /**
+   * @param others budgets of the inputs, then of the timers
+   * @param nodes the number of {@link nodeSlots}
+   */
+  constructor(protocol: Protocol, others: readonly (number | 'unbounded')[], nodes: number) {
     const budgets = new Array<number>(slot.inputs).fill(0)
     for (const each of faultBudgets) budgets[each.slot] = amountOf(protocol, each.option)
     budgets[slot.stabilise] = protocol.timing.kind === 'partially synchronous' ? 1 : 0
@@ -76,6 +85,7 @@ export class Surroundings {
     const maxDown = protocol.faults.crash?.maxDown
     if (breaks) this.breakSlot = budgets.push(sizeOf(breaks)) - 1
     if (maxDown) this.downSlot = budgets.push(Math.min(maxDown, largestBudget)) - 1
+    this.nodeSlots = Array.from({ length: nodes }, () => budgets.push(0) - 1)
     this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
   }
 
@@ -111,18 +121,33 @@ export class Surroundings {
     return budgets[slot.crash] !== 0 && (this.downSlot === undefined || budgets[this.downSlot] > 0)
   }
 
-  afterCrash(surroundings: number): number {
-    const spent = this.spend(surroundings, slot.crash)
-    return this.downSlot === undefined ? spent : this.spend(spent, this.downSlot)
+  /** Is a node down? Always `false` unless crashes lose messages. */
+  isDown(surroundings: number, node: number): boolean {
+    return this.nodeSlots.length > 0 && this.#all[surroundings][this.nodeSlots[node]] === 1
+  }
+
+  afterCrash(surroundings: number, node: number): number {
+    return this.#withDown(this.#crashed, this.spend(surroundings, slot.crash), node, true)
   }
 
   /** The surroundings after a crashed node has restarted or left. */
-  afterRecovery(surroundings: number): number {
-    if (this.downSlot === undefined) return surroundings
-    const budgets = this.#all[surroundings]
-    const room = Math.min(budgets[this.downSlot] + 1, this.at(this.initial, this.downSlot))
-    this.#recovered[surroundings] ??= this.#intern(budgets.with(this.downSlot, room))
-    return this.#recovered[surroundings]
+  afterRecovery(surroundings: number, node: number): number {
+    return this.#withDown(this.#recovered, surroundings, node, false)
+  }
+
+  #withDown(memo: PairMemo, surroundings: number, node: number, isDown: boolean): number {
+    const { downSlot, nodeSlots } = this
+    if (downSlot === undefined && nodeSlots.length === 0) return surroundings
+    let after = memo.get(surroundings, node)
+    if (after < 0) {
+      const budgets = this.#all[surroundings].slice()
+      if (downSlot !== undefined)
+        budgets[downSlot] = Math.min(budgets[downSlot] + (isDown ? -1 : 1), this.at(this.initial, downSlot))
+      if (nodeSlots.length > 0) budgets[nodeSlots[node]] = Number(isDown)
+      after = this.#intern(budgets)
+      memo.add(surroundings, node, after)
+    }
+    return after
   }
 
   /** The surroundings with another partition in force. @param partition number of the partition; 0 for none */

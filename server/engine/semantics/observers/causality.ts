@@ -94,6 +94,12 @@ export class Causality implements Observer {
     )
   }
 
+  dropped(state: number, envelope: number, copy: number): number {
+    const { pasts, flights } = this.#all[state]
+    const lost = flights.flatMap((flight, at) => (flight.envelope === envelope ? at : []))[copy]
+    return this.#intern({ pasts, flights: flights.filter((_, at) => at !== lost) })
+  }
+
   after(state: number, node: number, observation: EventObject): number {
     if (isSkipped(observation)) return state
     const { pasts, flights } = this.#all[state]
@@ -200,10 +206,6 @@ export function refuseUnknownOrder({ name, properties, network, timing, faults, 
   if (network.order === 'fifo' && (isPossible(network.loss) || isPossible(network.duplication)))
     fail(
       'it cannot tell equal messages apart if the network keeps their order and may lose or repeat them. Leave out one of these.',
-    )
-  if (network.order === 'fifo' && faults.crash?.max && faults.crash.losesMessages)
-    fail(
-      'it cannot tell equal messages apart if the network keeps their order and a crash may lose them. Leave out `order` or `losesMessages`.',
     )
   if (network.connections) fail('it does not follow messages that a connection loses. Leave out `network.connections`.')
   if (capacity) fail('it does not follow messages that a full queue rejects. Leave out `capacity`.')

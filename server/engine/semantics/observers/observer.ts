@@ -35,6 +35,8 @@ export interface Observer {
    * @param isLost true if the node is absent, and does not notice the message
    */
   received?(state: number, node: number, envelope: number, isLost: boolean): number
+  /** State after a FIFO link has lost a message. Default: unchanged. @param copy number of equal ones ahead of it */
+  dropped?(state: number, envelope: number, copy: number): number
   /**
    * State after all observations of a step. Default: the last one.
    *

@@ -27,6 +27,8 @@ export interface Traffic {
   readonly received?: number | undefined
   /** True if the `received` message is lost, because the node was absent. */
   readonly isLost?: boolean
+  /** Message that the network has lost, and the number of equal ones ahead of it. */
+  readonly dropped?: readonly [envelope: number, copy: number]
   readonly sent: readonly number[]
 }
 
@@ -45,9 +47,10 @@ export class Observations {
 
   /** @param events canonical values @param traffic only used if an observer follows messages */
   intern(node: number, events: readonly EventObject[], traffic: Traffic = none): number {
-    const isSilent = !this.followsMessages || (traffic.received === undefined && traffic.sent.length === 0)
+    const { received, isLost, dropped, sent } = traffic
+    const isSilent = !this.followsMessages || (received === undefined && !dropped && sent.length === 0)
     if (events.length === 0 && isSilent) return 0
-    const messages = isSilent ? '' : `${traffic.received}${traffic.isLost ? ' lost' : ''}>${traffic.sent}`
+    const messages = isSilent ? '' : `${received}${isLost ? ' lost' : ''} ${dropped}>${sent}`
     const key = `${node}:${this.values.of(events).name}:${messages}`
     return getOrMake(
       this.#numbers,
@@ -93,6 +96,8 @@ class Remembered {
       const { node, events, traffic } = this.observations.at(observations)
       if (traffic?.received !== undefined && observer.received && !this.violates(after))
         after = observer.received(after, node, traffic.received, traffic.isLost ?? false)
+      if (traffic?.dropped && observer.dropped && !this.violates(after))
+        after = observer.dropped(after, ...traffic.dropped)
       const passed = [after]
       for (const event of events) {
         if (this.violates(after)) break

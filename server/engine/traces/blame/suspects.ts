@@ -23,11 +23,11 @@ export function* suspectsOf(trace: Trace, experiments: Experiments): Generator<S
 
 const isFault = ({ action }: TraceStep): boolean => actionTraits(actionName(action)).isFault === true
 
-/** A loss that only follows from a crash is no fault of its own. */
+/** A loss that only follows from a crash or a partition is no fault of its own. */
 function fault(run: Run, step: number): Suspect | undefined {
   const { replayed, moments, sideSteps } = run.experiments
   const { action } = run.trace.steps[step]
-  if ('byCrash' in action) return undefined
+  if ('byCrash' in action || 'byPartition' in action) return undefined
   const delivered = (at: number) => {
     const { content } = replayed.model.envelopes.all[replayed.coded[at].a]
     const next = sideSteps.deliver(moments[at], (each) => each === content)

@@ -30,7 +30,8 @@ export function directlyBefore({ initial, steps }: Trace, inOrder: boolean): rea
     if (subject && 'node' in action) follow(`node ${action.node}`)
     if (taken) {
       if (inOrder) follow(`link ${taken.message.from} ${taken.message.to}`)
-      if ('byCrash' in action) follow(`node ${taken.message.to}`)
+      if ('byCrash' in action) follow(`node ${taken.message[action.byCrash === 'sender' ? 'from' : 'to']}`)
+      if ('byPartition' in action) follow('partitions')
       last.set(contentOf(taken.message), step)
     }
     if (subject === 'lie') for (const message of sent) after(last.get(contentOf(message)))

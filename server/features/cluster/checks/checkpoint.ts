@@ -18,6 +18,8 @@ export interface Checkpoint {
   readonly incidents: readonly Incident[]
   /** Hash of the initial states and of the properties that they decide; `undefined` before the first level. */
   readonly start?: string
+  /** Set if crashes or partitions lose messages in the search. Those of 0.8.0 and earlier lost fewer, and lack it. */
+  readonly losesMessages?: true
   /** Wall time of the search so far. */
   readonly seconds: number
   readonly results: readonly (readonly LevelResult[])[]

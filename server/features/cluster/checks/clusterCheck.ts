@@ -10,6 +10,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/wire/collections.js'
 import type { Growing } from '../../../common/wire/estimate.js'
+import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import type { CheckProgress, CheckReport, LimitReport } from '../../../common/wire/report.js'
 import { hasTies } from '../../../engine/checker/attempts/evidence.js'
 import { noteUntested } from '../../../engine/checker/attempts/merge.js'
@@ -45,7 +46,7 @@ import {
   type ShownRun,
   stepFactsOf,
 } from '../../../engine/search/index.js'
-import { Model } from '../../../engine/semantics/index.js'
+import { Model, modelledLosses } from '../../../engine/semantics/index.js'
 import { loadTraceWriter, Minimiser } from '../../../engine/traces/index.js'
 import { Dictionary, OtherDerivations } from '../search/dictionary.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
@@ -98,13 +99,22 @@ async function checkOnCluster(
   if (saved) adopt(saved.orders, forgotten)
   const orders = ordersOf(forgotten)
   const incidents = incidentsOf(protocol)
-  const checkpoint =
-    saved && isDeepStrictEqual([saved.orders, saved.incidents], [orders, incidents]) ? saved : undefined
+  const { byCrash, byPartition } = modelledLosses(
+    protocol,
+    Object.values(protocol.properties).some(({ kind }) => traitsOf(kind).decidedBy === 'deadlock'),
+  )
+  const losesMessages = byCrash || byPartition || protocol.faults.crash?.losesMessages || undefined
+  const isSameSearch = isDeepStrictEqual(
+    [saved?.orders, saved?.incidents, saved?.losesMessages],
+    [orders, incidents, losesMessages],
+  )
+  const checkpoint = isSameSearch ? saved : undefined
   const empty = {
     identity,
     version: storeVersion,
     orders,
     incidents,
+    losesMessages,
     seconds: 0,
     results: [],
     partitions: wanted.partitions ?? 0,

@@ -80,6 +80,7 @@ class DisturbanceList {
     const { delivery } = good
     const { from, to } = envelopes.all[delivery.a]
     if (this.#has(slot.loss)) this.#action(from, { ...delivery, kind: ActionKind.lose })
+    if (this.#model.losses.byCrash && !this.#localOf(from).isReachable) this.#loseLink(from, to)
     if (this.#has(slot.duplication)) this.#action(from, { ...delivery, kind: ActionKind.duplicate })
     for (const [index, partition] of this.#has(slot.partitions) ? partitions.entries() : [])
       if (partition.blocks(from, to)) this.#action(from, { kind: ActionKind.partition, a: index + 1 })
@@ -129,6 +130,27 @@ class DisturbanceList {
       if (isOld || isNotice || mailboxes.isOptional(mailbox, b))
         this.#action(node, { kind: ActionKind.deliver, a, b, entry: isOld ? -1 : this.#entryAt(node, b) })
     }
+  }
+
+  /** The crash of a sender loses the message that would arrive next, and under FIFO all those behind it. */
+  #loseLink(from: number, to: number): void {
+    const { moments } = this
+    const { envelopes, losses } = this.#model
+    const isOnLink = (entry: number) =>
+      envelopes.all[contentOf(entry)].from === from && envelopes.all[contentOf(entry)].to === to
+    const { entry: next } = this.good!.delivery!
+    const entries = losses.needSuffix ? this.moment.queue.flatMap((entry, at) => (isOnLink(entry) ? at : [])) : [next]
+    const lose = (all: readonly Moment[], entry: number) =>
+      all.flatMap((moment) => {
+        moments.load(moment)
+        return moments.take(moment, { ...deliveryOf(moments, moment, entry), kind: ActionKind.lose }) ?? []
+      })
+    const take = () => {
+      const after = entries.reduceRight(lose, [this.moment])
+      moments.load(this.moment)
+      return after
+    }
+    this.all.push({ sort: ActionKind.lose, node: from, take })
   }
 
   /** Each of the lies is sent and delivered at once, as far as the model allows. */

@@ -545,7 +545,8 @@ export class Traffic {
 
   #isLostToCrash(envelope: number): boolean {
     const { model } = this.run.memory
-    return this.#crashLoses && model.mayLoseToCrash(envelope, this.run.state[model.envelopes.all[envelope].to])
+    const { to, order } = model.envelopes.all[envelope]
+    return this.#crashLoses && !order && !model.localStates.all[this.run.state[to]].isReachable
   }
 
   /** Messages in flight or waiting, for the playback of the run. */

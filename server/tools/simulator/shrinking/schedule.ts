@@ -313,7 +313,7 @@ export class Schedule {
     if (position < 0) return undefined
     const envelope = mailboxes.at(mailbox, position)
     if (type === 'lose') {
-      if (byCrash && !this.model.mayLoseToCrash(envelope, configuration[to])) return undefined
+      if (byCrash && localStates.all[configuration[to]].isReachable) return undefined
       network[to] = mailboxes.without(mailbox, position)
       return { coded: { kind: ActionKind.lose, a: envelope, b: position } }
     }

@@ -41,11 +41,10 @@ export type ModelAssumption =
       acceptors?: readonly string[]
     }
   | { kind: 'breaks'; max: number | 'unbounded' }
-  | { kind: 'heldMessages'; until: 'restart' | 'heal'; mayBeLost: boolean }
-  | { kind: 'losesMessages' }
+  | { kind: 'heldMessages'; until: 'restart' | 'heal' }
+  | { kind: 'losesMessages'; fault: 'crash' | 'partition' }
   | { kind: 'midStep' }
   | { kind: 'wholeSteps' }
-  | { kind: 'certainStart' }
   | { kind: 'durable'; role: string; keys: readonly string[] }
   | { kind: 'explicitSync'; nodes?: readonly string[]; torn: boolean }
   | { kind: 'partition'; max: number; nodes?: readonly string[]; shapes: string[] }
@@ -89,7 +88,6 @@ export type ModelUntested =
   | { readonly kind: 'idlePartition' }
   | { readonly kind: 'earlyClocks' }
   | { readonly kind: 'blockedLinks' }
-  | { readonly kind: 'certainStart'; readonly role: string }
 
 /** A fault that the protocol declares, but that can never happen. So no verdict says that the protocol survives it. */
 export interface ImpossibleFault {
@@ -99,7 +97,6 @@ export interface ImpossibleFault {
     | 'duplication'
     | 'crash'
     | 'midStep'
-    | 'losesMessages'
     | 'breaks'
     | 'partition'
     | 'storage'

@@ -7,7 +7,7 @@ import { answer_true, answer_unknown, answerOf, forgetAnswers } from './tables/c
 import { fill, observe, putIn, what } from './imports'
 import { component, pack, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
-import { contentsOf, deliver, effectsOf, envelopeShift, firstOfTime, fullOf, inputMovesOf, isGate, isProgress, isRejected, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, rejectedOf, tick, timePart } from './tables/moveLists'
+import { contentsOf, deliver, effectsOf, envelopeIn, firstOfTime, fullOf, inputMovesOf, isGate, isProgress, isRejected, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, rejectedOf, tick, timePart } from './tables/moveLists'
 import { afterQuiet, claimEntry, furnishQuiet, hasQuiet, isEntryOf, maxMessages, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
 import { allocate, field_bounded, field_components, field_configuration, field_crowded, field_mailboxMoves, field_mayWait, field_messageBytes, field_observed, field_observers, field_outgrown, field_queues, field_receivers, field_steps, field_stopped, field_symmetry, field_with, field_words, get, header } from './memory'
 import { beginState, dropRows, endState, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
@@ -131,7 +131,7 @@ function applyRejections(node: u32, nodes: u32): bool {
     for (let move = list + 4; move < end; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
       begin(move, nodes)
       setComponent(row + row_key, first + node, load<u32>(without) - 1)
-      store<u32>(row, word >> envelopeShift, row_a)
+      store<u32>(row, envelopeIn(word), row_a)
       store<u32>(row, ~(position | load<u32>(move, move_b)), row_b)
       apply(move, node, nodes)
       if (missing || !kept()) return false
@@ -197,7 +197,7 @@ function applyMailboxes(from: u32, to: u32, nodes: u32, isCached: bool): bool {
           begin(move, nodes)
           setComponent(row + row_key, first + node, load<u32>(place) - 1)
         } else begin(move, nodes)
-        store<u32>(row, word >> envelopeShift, row_a)
+        store<u32>(row, envelopeIn(word), row_a)
         store<u32>(row, position | load<u32>(move, move_b), row_b)
         apply(move, node, nodes)
         if (missing || !kept()) return false

@@ -12,6 +12,7 @@ import {
   ActionKind,
   copyOf,
   isFailure,
+  type LossCause,
   type Model,
   mayHit,
   type Step,
@@ -191,7 +192,7 @@ export class World {
       if (keeps) flight.deferredIn = step.next
       return this.#giveUp()
     }
-    if (!wasReachable) this.#surroundings = model.surroundings.afterRecovery(this.#surroundings)
+    if (!wasReachable) this.#surroundings = model.surroundings.afterRecovery(this.#surroundings, to)
     if (isDuplicate) this.#spend(slot.duplication)
     else network.deliver(flight)
     return this.#end(move, step)
@@ -199,7 +200,7 @@ export class World {
 
   /** @param flight any that is in an inbox */
   lose(flight: Flight): boolean {
-    const isFree = this.isLostToCrash(flight)
+    const isFree = this.lossCauseOf(flight) !== undefined
     if (!isFree && !this.has(slot.loss)) return false
     const move = this.#begin(ActionKind.lose, flight.to, this.#placeOf(flight), flight)
     if (!isFree) this.#spend(slot.loss)
@@ -207,8 +208,18 @@ export class World {
     return this.#end(move)
   }
 
-  isLostToCrash({ to, envelope }: Flight): boolean {
-    return Boolean(this.model.protocol.faults.crash?.losesMessages) && !this.localOf(to).isReachable && !envelope.order
+  /** May a crash or a partition lose a message now? */
+  get mayLoseToFault(): boolean {
+    return this.model.losses.arePossibleIn(this.#surroundings)
+  }
+
+  /** See `Losses.causeOf`. */
+  lossCauseOf(flight: Flight): LossCause | undefined {
+    const { losses } = this.model
+    const cause = losses.causeOf(flight.envelope, this.#surroundings, false)
+    const isFollowed =
+      cause === 'sender' && losses.needSuffix && this.network.link(flight.from, flight.to).at(-1) !== flight
+    return isFollowed ? undefined : cause
   }
 
   /** The messages that the full queue of a node may turn away. */
@@ -270,7 +281,7 @@ export class World {
     const versions = localStates.crashes(this.nodes.interned(node))
     const move = this.#begin(ActionKind.crash, node, pick(versions.length))
     this.configuration[node] = versions[move.operand]
-    this.#surroundings = surroundings.afterCrash(this.#surroundings)
+    this.#surroundings = surroundings.afterCrash(this.#surroundings, node)
     connections?.afterCrash(this.network.links, node)
     this.events.crashes++
     return this.#end(move)
@@ -283,7 +294,7 @@ export class World {
   restart(node: number): boolean {
     if (!this.mayRestart(node)) return false
     const move = this.#begin(ActionKind.restart, node)
-    this.#surroundings = this.model.surroundings.afterRecovery(this.#surroundings)
+    this.#surroundings = this.model.surroundings.afterRecovery(this.#surroundings, node)
     return this.#end(move, this.#started(node))
   }
 
@@ -306,7 +317,7 @@ export class World {
     if (!mayHit(protocol.membership!.leave!.nodes, nodes[node])) return false
     const local = this.nodes.interned(node)
     const move = this.#begin(ActionKind.leave, node)
-    if (!up) this.#surroundings = surroundings.afterRecovery(this.#surroundings)
+    if (!up) this.#surroundings = surroundings.afterRecovery(this.#surroundings, node)
     this.#spend(slot.leave)
     this.configuration[node] = localStates.left(local)
     return this.#end(move)

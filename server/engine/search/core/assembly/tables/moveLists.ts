@@ -55,7 +55,15 @@ export const isBehind: u32 = 1
 export const isRepeated: u32 = 2
 /** Both bits, which no message in a mailbox has, find the moves of a message that a full queue turns away. */
 export const isRejected: u32 = 3
+/** Bit of a message that the crash of its sender cannot lose, because a later one is on its FIFO link. */
+const isFollowed: u32 = 1 << 30
 export const envelopeShift: u32 = 2
+
+/** The envelope in the first word of a message. */
+@inline
+export function envelopeIn(word: u32): u32 {
+  return (word & ~isFollowed) >> envelopeShift
+}
 
 /** Address of the contents of a node's mailbox; 0 if they are not recorded. */
 @inline

@@ -1,0 +1,21 @@
+/** Names the option behind a counterexample that takes a step which the protocol allows only by default. */
+
+import type { Protocol } from '../../protocols/model/index.js'
+import type { TraceAction } from '../common/wire/trace/trace.js'
+import type { Audit } from '../engine/checker/audit.js'
+import { withWarnings } from '../engine/checker/report.js'
+
+export const defaults = (protocol: Protocol): Audit => ({
+  conclude(report) {
+    const steps = Object.values(report.properties).flatMap(({ verdict, asExpected, trace }) =>
+      verdict === 'violated' && !asExpected ? (trace?.steps ?? []) : [],
+    )
+    return withWarnings(report, new Set(steps.flatMap(({ action }) => defaultBehind(action, protocol) ?? [])))
+  },
+})
+
+function defaultBehind(action: TraceAction, { faults }: Protocol): string | undefined {
+  const fault = 'byCrash' in action ? 'crash' : 'byPartition' in action ? 'partition' : undefined
+  if (!fault || faults[fault]?.losesMessages) return undefined
+  return `In a counterexample, a ${fault} loses a message, as a real one can. If your transport resends by itself, write \`losesMessages: false\` in \`faults.${fault}\`.`
+}

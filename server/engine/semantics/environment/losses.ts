@@ -1,0 +1,104 @@
+/**
+ * The messages that crashes and partitions lose. A message may be lost while one of its ends is down, or while its link
+ * is cut. Such a loss spends no budget, because the fault has spent one.
+ *
+ * A node that is down sends nothing, so whatever it has in flight was in flight when it crashed. On a FIFO link only the
+ * last message may be lost for that reason, and repeating this loses any suffix.
+ */
+import type { Property, Protocol } from '../../../../protocols/model/index.js'
+import { traitsOf } from '../../../common/wire/propertyKinds.js'
+import { prefixOf } from '../prefix.js'
+import type { Envelope, Envelopes } from './network.js'
+import { type Surroundings, slot } from './surroundings.js'
+import type { Partition } from './topology.js'
+
+/** The end that is down, or the partition. */
+export type LossCause = 'receiver' | 'sender' | 'partition'
+
+/** Does the fault also prevent the delivery? After a crash of its sender, a message can still arrive. */
+export const isKeptOut = (cause: LossCause | undefined): boolean => cause === 'receiver' || cause === 'partition'
+
+export interface LossRules {
+  readonly byCrash: boolean
+  readonly byPartition: boolean
+  /** May a message to a node that is down permanently be lost? It never arrives either way. */
+  readonly ofDeadLetters: boolean
+}
+
+export interface Lossy extends Protocol {
+  /** True in a search that begins again as soon as a function reads `messages`. */
+  readonly hidesMessages?: boolean
+}
+
+export function declaredLosses({ faults: { crash, partition } }: Protocol): LossRules {
+  const byCrash = Boolean(crash?.max) && crash?.losesMessages !== false
+  const byPartition = Boolean(partition?.max) && partition?.losesMessages !== false
+  return { byCrash, byPartition, ofDeadLetters: byCrash || byPartition }
+}
+
+/**
+ * The declared losses, without those that no property can tell from a delay. In an unordered, asynchronous network a
+ * message in flight holds nothing up, so a run that loses it has the same steps of nodes as one that never delivers it.
+ *
+ * @param awaitsDeliveries is a property about deadlocks or fair paths?
+ */
+export function modelledLosses(protocol: Lossy, awaitsDeliveries: boolean): LossRules {
+  const declared = declaredLosses(protocol)
+  const { network, timing, capacity, faults, membership, properties } = protocol
+  const seesSteps = Object.values<Property<never>>(properties).some(({ kind }) => traitsOf(kind).judges === 'steps')
+  // The steps of a prefix may include a loss.
+  if (!protocol.hidesMessages || seesSteps || prefixOf(protocol)) return declared
+  if (!awaitsDeliveries && network.order !== 'fifo' && timing.kind === 'asynchronous' && !capacity)
+    return { byCrash: false, byPartition: false, ofDeadLetters: false }
+  return faults.crash?.restart === false && !membership ? { ...declared, ofDeadLetters: false } : declared
+}
+
+export class Losses implements LossRules {
+  readonly byCrash: boolean
+  readonly byPartition: boolean
+  readonly ofDeadLetters: boolean
+  readonly areAny: boolean
+  /** Are declared losses left out, on the assumption that nothing reads `messages`? */
+  readonly areOmitted: boolean
+  /** Does the loss of a message depend on whether another one follows it on its link? */
+  readonly needSuffix: boolean
+
+  constructor(
+    protocol: Protocol,
+    rules: LossRules,
+    readonly envelopes: Envelopes,
+    readonly surroundings: Surroundings,
+    readonly partitions: readonly Partition[],
+  ) {
+    this.byCrash = rules.byCrash
+    this.byPartition = rules.byPartition
+    this.ofDeadLetters = rules.ofDeadLetters
+    this.areAny = rules.byCrash || rules.byPartition
+    this.areOmitted = declaredLosses(protocol).ofDeadLetters && !rules.ofDeadLetters
+    this.needSuffix = rules.byCrash && protocol.network.order === 'fifo'
+  }
+
+  /** Is a fault in force that loses messages? @param now id of the surroundings */
+  arePossibleIn(now: number): boolean {
+    const { surroundings } = this
+    if (this.byPartition && surroundings.at(now, slot.partition) !== 0) return true
+    return this.byCrash && surroundings.nodeSlots.some((own) => surroundings.at(now, own) === 1)
+  }
+
+  /**
+   * Why a message in flight may be lost without spending a budget; `undefined` if it may not.
+   *
+   * @param now id of the surroundings
+   * @param isFollowed is a later message on the same FIFO link?
+   */
+  causeOf({ from, to, order }: Envelope, now: number, isFollowed: boolean): LossCause | undefined {
+    const { surroundings } = this
+    // Connections have rules of their own.
+    if (!this.areAny || this.envelopes.peers[from].has(to)) return undefined
+    // An order to start or to leave reaches a crashed node.
+    if (surroundings.isDown(now, to) && !order) return this.ofDeadLetters ? 'receiver' : undefined
+    if (this.byPartition && this.partitions[surroundings.at(now, slot.partition) - 1]?.blocks(from, to))
+      return 'partition'
+    return surroundings.isDown(now, from) && !isFollowed ? 'sender' : undefined
+  }
+}
