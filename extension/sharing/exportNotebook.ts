@@ -17,9 +17,18 @@ export async function runExport(controller: NotebookController, notebook: Notebo
   if (!place) return
   try {
     if (place.scheme !== 'file') throw new Error(l10n.t('Choose a folder on the computer that has the notebook.'))
-    const asked = { format, notebook: path, file: place.fsPath, cells: await shownCells(controller, notebook) }
+    const places = {
+      notebook: path,
+      file: place.fsPath,
+      workspace: workspace.getWorkspaceFolder(notebook.uri)?.uri.fsPath,
+    }
+    const asked = { format, ...places, cells: await shownCells(controller, notebook) }
     const progress = { location: ProgressLocation.Window, title: l10n.t('Export Notebook') }
-    await window.withProgress(progress, () => controller.server.request(exportNotebook, asked))
+    const leftOut = await window.withProgress(progress, () => controller.server.request(exportNotebook, asked))
+    if (leftOut.length > 0)
+      void window.showWarningMessage(
+        l10n.t('The page leaves out images from outside the project: {0}', leftOut.join(', ')),
+      )
   } catch (error) {
     return void window.showErrorMessage(l10n.t('The notebook was not exported: {0}', errorMessage(error)))
   }
@@ -66,7 +75,7 @@ async function offerRun(controller: NotebookController, notebook: NotebookDocume
 }
 
 /** An untitled notebook counts as a file in the folder from which it imports. */
-const pathOf = ({ uri }: NotebookDocument): string =>
+export const pathOf = ({ uri }: NotebookDocument): string =>
   uri.scheme === 'file'
     ? uri.fsPath
     : join(workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir(), basename(uri.path))

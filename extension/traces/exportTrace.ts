@@ -23,6 +23,7 @@ import type { Server } from '../client.js'
 import { valuesIn } from '../notebook/outputs.js'
 import { chooseProtocolOf } from '../notebook/protocols/protocolCall.js'
 import { isImportedAt } from '../notebook/readCells.js'
+import { pathOf } from '../sharing/exportNotebook.js'
 import { addCell, revealCell } from '../viewers/results.js'
 import type { Viewers } from '../viewers/viewers.js'
 import { traceFor } from './chooseTrace.js'
@@ -47,6 +48,7 @@ export function registerExportTrace(server: Server, viewers: Viewers, editor: Tr
     const { notebook } = cell
     // A PNG file is made from the SVG drawing.
     const asked = {
+      notebook: pathOf(notebook),
       report,
       property,
       format: format === 'png' ? 'svg' : format,

@@ -1,11 +1,13 @@
 /** The list of the features: their tools, commands and reporters. Each is loaded on demand. */
 
+import { pagePattern } from '../common/exchange/html.js'
 import type { ToolName } from '../common/wire/tools.js'
 import { lint, merge, run, simulate, types } from '../frontends/terminal/arguments/coreRows.js'
 import { command } from '../frontends/terminal/arguments/row.js'
 import { printingErrors } from '../frontends/terminal/commands.js'
 import type { Reporters } from '../frontends/terminal/ending/reporting.js'
 import type { ClusterFeature, Tool } from '../runtime/execution/kernel/call.js'
+import { matching } from '../runtime/execution/ownFiles.js'
 import { mcp } from './assistants/arguments.js'
 import { worker } from './cluster/arguments.js'
 import { doubt } from './doubt/arguments.js'
@@ -61,13 +63,26 @@ export const listCommands = () => ({
 })
 
 export const featureReporters = {
-  junit: { text: async ({ report }) => (await import('./reporters/junit.js')).junitText(report) },
+  junit: {
+    text: async ({ report }) => (await import('./reporters/junit.js')).junitText(report),
+    isOwn: matching(/^<\?xml .*\n<testsuites name="protocol-notebook"/),
+  },
   github: {
     sharesOutput: true,
     text: async ({ report }) => (await import('./reporters/github.js')).githubText(report),
     summary: async ({ report }, maxBytes) => (await import('./reporters/markdown.js')).markdownText(report, maxBytes),
+    isOwn: matching(/^::(error|warning|notice) /),
   },
-  markdown: { text: async ({ report }) => (await import('./reporters/markdown.js')).markdownText(report) },
-  sarif: { text: async ({ report }) => (await import('./reporters/sarif.js')).sarifText(report) },
-  html: { text: async (run, options) => (await import('./reporters/html.js')).htmlPage(run, options) },
+  markdown: {
+    text: async ({ report }) => (await import('./reporters/markdown.js')).markdownText(report),
+    isOwn: matching(/^## .*\n\n(.*\n)*?\| \| Notebook \| Errors \|/),
+  },
+  sarif: {
+    text: async ({ report }) => (await import('./reporters/sarif.js')).sarifText(report),
+    isOwn: matching(/^{\s*"\$schema":[^\]]*"name": ?"Protocol Notebook"/),
+  },
+  html: {
+    text: async (...given) => (await import('./reporters/html.js')).htmlPage(...given),
+    isOwn: matching(pagePattern),
+  },
 } satisfies Reporters

@@ -4,7 +4,7 @@ import type { ReportedTrace } from '../wire/outputTraces.js'
 import type { PaletteName } from '../wire/text/palettes.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { type TextFormat, type TraceFormat, traceFormats } from '../wire/trace/traceFormats.js'
-import { type DrawnMachines, htmlOf } from './html.js'
+import { type DrawnMachines, htmlOf, pagePattern } from './html.js'
 import { itfOf } from './itf.js'
 import { mermaidOf } from './mermaid.js'
 import { otlpOf } from './otlp.js'
@@ -53,6 +53,19 @@ export function written(
     case 'json':
       return json(trace)
   }
+}
+
+/** What tells a file that {@link written} has made from another one of its format. */
+export const writtenPatterns: { readonly [Format in TextFormat]: RegExp } = {
+  html: pagePattern,
+  svg: /^<svg [^>]*role="img"[^>]*><title>(Counterexample|Witness|Log)\b/,
+  itf: /^{\s*"#meta": {.*?"index": 0,\s*"entry": ""/s,
+  jsonl: /^{"seen":"[^"]*","state":.*"context":/,
+  mermaid: /^%%{init: {"sequence": {"wrap": true}}}%%\nsequenceDiagram\n {2}title /,
+  otlp: /^{\s*"resourceSpans":.*?"scope": {\s*"name": "protocol-notebook"/s,
+  shiviz: /^\(\?<entry>{\.\*}\)\\n\(\?<event>/,
+  text: /^((Counterexample|Witness) for\s“|Log\s.*?:\s[\d,]+\ssteps?\b)/s,
+  json: /^{(?=.*\n {2}"purpose": "(violation|witness|record)").*\n {2}"steps": \[/s,
 }
 
 /** Output that an HTML page shows: the check with only this trace; for a log, which has no verdict, the log. */

@@ -67,6 +67,9 @@ for (const place of document.querySelectorAll('[data-report]')) {
 `
 }
 
+/** Matches the pages of every release. */
+export const pagePattern = /^<!doctype html>\n<html lang="en">\n.*^<script type="application\/json" id="viewer">/ms
+
 /** @returns an element with JSON that a script of the page reads */
 const data = (id: string, value: unknown): string =>
   `<script type="application/json" id="${id}">${inScript(printableJson(value))}</script>`

@@ -8,6 +8,9 @@ export interface SourcePosition {
   readonly column: number
 }
 
+export const isSourcePosition = (value: unknown): value is SourcePosition =>
+  typeof Object(value).uri === 'string' && 'line' in Object(value) && 'column' in Object(value)
+
 /** A place as a text names it, such as `raft.protocol.md:44`, and the position to which it leads. */
 export interface SourceLink {
   readonly place: string

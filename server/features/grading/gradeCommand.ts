@@ -3,12 +3,15 @@
 import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative, resolve, sep } from 'node:path'
+import { pagePattern } from '../../common/exchange/html.js'
 import { listed, plural } from '../../common/wire/text/amounts.js'
 import { printable } from '../../common/wire/text/printable.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { stopOf } from '../../frontends/terminal/ending/ending.js'
 import type { ExitCode } from '../../frontends/terminal/result.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
+import { withoutLocalPaths } from '../../runtime/execution/localPaths.js'
+import { foreignText, isForeign, matching } from '../../runtime/execution/ownFiles.js'
 import type { GradeCommand } from './arguments.js'
 import { type Assignment, readAssignment, type Task } from './assignment.js'
 import { Wanted } from './candidates.js'
@@ -40,6 +43,7 @@ async function gradeAll(command: GradeCommand, options: CommandLineOptions, scra
     ? oneStudent(command.submissions)
     : await studentsIn(command.submissions, wanted, { results: folder, scratch })
   const stems = fileStems(students)
+  assertReplaceable(folder, stems)
   makeFolder(folder)
   ending?.outliveOutput()
   errors.write(`Running the code of ${plural(students.length, 'submission')}, with your rights and no sandbox.\n`)
@@ -52,7 +56,9 @@ async function gradeAll(command: GradeCommand, options: CommandLineOptions, scra
       const own = join(scratch, String(index))
       const submission = await submissionOf(student, assignment, wanted, own)
       const record = (judged: readonly Judged[]): Graded => {
-        const grades = judged.map(({ grade }) => withoutFolders(grade, [own, join(scratch, 'class')]))
+        const grades = judged.map(({ grade }) =>
+          withoutLocalPaths(withoutFolders(grade, [own, join(scratch, 'class')]), file),
+        )
         const graded = gradedOf(student, submission, grades, tasks)
         if (gradescope) writeJson(join(folder, 'results.json'), gradescopeResults(graded))
         return graded
@@ -61,7 +67,7 @@ async function gradeAll(command: GradeCommand, options: CommandLineOptions, scra
       rmSync(own, { recursive: true, force: true })
       if (judged.length < tasks.length) return
       finished[index] = record(judged)
-      const reports = judged.map(({ drawn }) => drawn)
+      const reports = judged.map(({ drawn }) => withoutLocalPaths(drawn, file))
       writeFeedback(join(folder, stems[index]), finished[index], reports, options)
       out.write(summaryOf(finished[index]))
     }
@@ -82,6 +88,20 @@ async function gradeAll(command: GradeCommand, options: CommandLineOptions, scra
   if (ungraded === 0) return complete === students.length ? 0 : 1
   errors.write(`${stopOf(signal).text}, so the tables lack ${plural(ungraded, 'submission')}.\n`)
   return stopOf(signal).code
+}
+
+/** @throws Error if the results would replace anything but those of an earlier run, such as a student's own notes */
+function assertReplaceable(folder: string, stems: readonly string[]): void {
+  const outputs: [name: string, pattern: RegExp][] = [
+    ['grades.csv', /^\uFEFF?name,passed,.*,first failure\b/],
+    ['grades.json', /^{\s*"version": 1,\s*"notebook":/],
+    ...stems.map((stem): [string, RegExp] => [`${stem}.txt`, /^.*: \d+ of \d+ passed\b/]),
+    ...stems.map((stem): [string, RegExp] => [`${stem}.html`, pagePattern]),
+  ]
+  for (const [name, pattern] of outputs) {
+    const path = join(folder, name)
+    if (isForeign(path, matching(pattern))) throw new Error(foreignText(path, 'name another folder with --folder'))
+  }
 }
 
 /** The tasks to judge, with their points. */

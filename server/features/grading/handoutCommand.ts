@@ -1,7 +1,7 @@
 /** `protocol-notebook handout FILE FOLDER`: copies a lab or a lesson for students, with the files that it needs. */
 
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import { forStudents, picturesForStudents, readText } from '../../../notebooks/format/index.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { printable } from '../../common/wire/text/printable.js'
@@ -11,6 +11,7 @@ import { stopOf } from '../../frontends/terminal/ending/ending.js'
 import type { ExitCode } from '../../frontends/terminal/result.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
 import { isNotebook } from '../../runtime/language/notebookFile.js'
+import { isReallyWithin, isWithin, projectFolder } from '../../runtime/language/project/projectFolder.js'
 import type { HandoutCommand } from './arguments.js'
 import { readAssignment } from './assignment.js'
 import { judge } from './judge.js'
@@ -47,8 +48,11 @@ export async function handOut(
 export function handoutOf(file: string): Map<string, string | Uint8Array> {
   const home = dirname(resolve(file))
   const names = filesOf(resolve(file)).map((path) => relative(home, path))
-  const outside = names.find(leadsOut)
+  const outside = names.find((name) => !isWithin(join(home, name), home))
   if (outside) throw new Error(`${file} imports ${outside}, which is outside its folder. Move that file there.`)
+  const linked = names.slice(1).find((name) => !isReallyWithin(join(home, name), projectFolder(home)))
+  if (linked)
+    throw new Error(`${file} needs ${linked}, which is a link that leads out of the project. Put a copy there.`)
   const contentOf = (name: string) => {
     const bytes = readFileSync(join(home, name))
     const isCopied = (link: string) => names.includes(join(dirname(name), link))
@@ -57,15 +61,13 @@ export function handoutOf(file: string): Map<string, string | Uint8Array> {
   return new Map(names.map((name) => [name, contentOf(name)]))
 }
 
-const leadsOut = (path: string): boolean => path.startsWith(`..${sep}`) || isAbsolute(path)
-
 /** The notebook, its imports, and the logs, programs and pictures that it names. */
 function filesOf(notebook: string): string[] {
   const home = dirname(notebook)
   const dependencies = dependenciesOf(notebook)
   const pictures = picturesForStudents(readText(readFileSync(notebook), notebook)).map((path) => resolve(home, path))
   const named = [...dependencies.logs, ...dependencies.mentioned(), ...pictures].filter(
-    (path) => !leadsOut(relative(home, path)) && existsSync(path) && statSync(path).isFile(),
+    (path) => isWithin(path, home) && existsSync(path) && statSync(path).isFile(),
   )
   return [...new Set([notebook, ...dependencies.imports.map(({ found }) => found.path), ...named])]
 }

@@ -11,6 +11,7 @@ import { Page } from '../../frontends/terminal/exporting/page.js'
 import { cellsOf, drawing } from '../../frontends/terminal/exporting/ranCells.js'
 import { failureTexts, headline, isWrong } from '../../frontends/terminal/findings/counts.js'
 import { type ExaminedNotebook, type Finding, placeText } from '../../frontends/terminal/findings/finding.js'
+import { findingsForExport } from '../../frontends/terminal/findings/forExport.js'
 import type { FinishedNotebook } from '../../frontends/terminal/result.js'
 
 interface Drawn {
@@ -28,13 +29,20 @@ const drawings = new WeakMap<readonly FinishedNotebook[], Promise<Drawn>>()
  * The page begins with what is wrong. Each notebook is shown as the editor shows it. Of several notebooks, those that are
  * as expected are folded away.
  */
-export async function htmlPage({ report, ran }: FinishedRun, options: CommandLineOptions): Promise<string> {
+export async function htmlPage(
+  { report: whole, ran, warn }: FinishedRun,
+  options: CommandLineOptions,
+  pageFile?: string,
+): Promise<string> {
+  const report = findingsForExport(whole)
   const { cells, charts, viewer } = ran ? await getOrMake(drawings, ran, () => drawn(ran, options)) : nothingDrawn
   const { notebooks } = report
   const page = new Page(viewer, charts)
   const section = (notebook: ExaminedNotebook): string => {
     const { file, errors } = notebook
-    const content = [...errors.map(findingText), page.cellsText(cells.get(file) ?? [], { notebook: file })].join('\n')
+    const path = whole.notebooks[notebooks.indexOf(notebook)].file
+    const shown = page.cellsText(cells.get(path) ?? [], { notebook: path, file: pageFile })
+    const content = [...errors.map(findingText), shown].join('\n')
     const title = `${isWrong(notebook) ? '✗' : '✓'} ${markup(file)}`
     return notebooks.length === 1
       ? `<h2>${title}</h2>\n${content}`
@@ -43,7 +51,9 @@ export async function htmlPage({ report, ran }: FinishedRun, options: CommandLin
   const title = headline(report)
   const ordered = [...notebooks].sort((one, other) => Number(isWrong(other)) - Number(isWrong(one)))
   const paragraphs = failureTexts(report).map((message) => `<p>${markup(message)}</p>`)
-  return page.text(title, [`<h1>${markup(title)}</h1>`, ...paragraphs, ...ordered.map(section)].join('\n'))
+  const body = [`<h1>${markup(title)}</h1>`, ...paragraphs, ...ordered.map(section)].join('\n')
+  for (const image of page.leftOut) warn(`the page leaves out the image ${image}, which is outside the project`)
+  return page.text(title, body)
 }
 
 const findingText = (finding: Finding): string =>

@@ -11,12 +11,14 @@ import {
   listedSteps,
   placeText,
 } from '../../frontends/terminal/findings/finding.js'
+import { findingsForExport } from '../../frontends/terminal/findings/forExport.js'
 
 /**
  * The first line says what is wrong. A table of the notebooks follows, then each finding with its steps.
  * @param maxBytes maximum size. Findings that do not fit are left out, and the last line says how many.
  */
-export function markdownText(examined: Examined, maxBytes = Number.POSITIVE_INFINITY): string {
+export function markdownText(whole: Examined, maxBytes = Number.POSITIVE_INFINITY): string {
+  const examined = findingsForExport(whole)
   const { notebooks } = examined
   const hasClaims = notebooks.some(({ claims }) => claims.length > 0)
   const table = [

@@ -8,8 +8,14 @@ import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
 import { loadProtocol } from '../../runtime/execution/loadedProtocol.js'
+import { foreignText, isForeign, matching, sealed, unedited } from '../../runtime/execution/ownFiles.js'
 import type { TlaCommand } from './arguments.js'
 import { tlaOf } from './module.js'
+
+const isModule = unedited(matching(/^---- MODULE \w+ ----\n.*\n\\\* The tables have the steps of single nodes\./))
+const isConfig = unedited(
+  matching(/^INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\nALIAS Shown\nINVARIANT TablesAreComplete\n/),
+)
 
 /** @returns the exit code */
 export async function writeTla(
@@ -22,9 +28,18 @@ export async function writeTla(
     const { protocol } = await loadProtocol(file, wanted)
     return { protocol, ...tlaOf(protocol) }
   })
+  const outputs = [
+    { path: join(folder, `${name}.tla`), content: text, isOwn: isModule },
+    { path: join(folder, `${name}.cfg`), content: config, isOwn: isConfig },
+  ]
+  const foreign = outputs.find(({ path, isOwn }) => isForeign(path, isOwn))
+  if (foreign) throw new Error(foreignText(foreign.path, 'name another folder with --folder'))
   makeFolder(folder)
-  writeWhole(join(folder, `${name}.tla`), text)
-  writeWhole(join(folder, `${name}.cfg`), config)
+  for (const { path, content } of outputs)
+    writeWhole(
+      path,
+      sealed(content, (words) => `\\* ${words}`),
+    )
   const goals = properties.filter(({ isGoal }) => isGoal).map(({ name }) => `“${name}”`)
   const lines = [
     `"${protocol.name}" is in ${join(folder, `${name}.tla`)}, and what TLC has to check in ${name}.cfg.`,

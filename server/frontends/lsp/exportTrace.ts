@@ -7,12 +7,14 @@ import { fileNameOf } from '../../common/exchange/formats.js'
 import { exploringCell as exploringText } from '../../common/exchange/regression.js'
 import { exploringCell, exportTrace, regressionCell } from '../../common/wire/editor/messages.js'
 import { exportNotebook } from '../../common/wire/editor/notebookExport.js'
+import { withoutLocalPaths } from '../../runtime/execution/localPaths.js'
 import { type Drawing, traceFile } from '../../runtime/execution/traceFiles.js'
 import { regressionText } from '../../runtime/language/keptRun.js'
 import { answer } from './requests.js'
 
 export function register(connection: Connection, drawing: Drawing): void {
-  answer(connection, exportTrace, async ({ report, property, format, theme }) => {
+  answer(connection, exportTrace, async ({ notebook, report: whole, property, format, theme }) => {
+    const report = withoutLocalPaths(whole, notebook)
     const { trace } = report.properties[property] ?? {}
     if (!trace) return null
     const found = { report, property, trace }

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 
 /**
  * Creates a folder and its missing parents. The option `recursive` of Node.js retries for ever where a folder exists but
@@ -40,6 +40,16 @@ export function writeNew(file: string, content: string): void {
     rmSync(file)
     throw error
   }
+}
+
+export const isRegular = (file: string): boolean => existsSync(file) && statSync(file).isFile()
+
+/** Links, and letters in another case, may give one file several paths. */
+export function isSameFile(one: string, other: string): boolean {
+  if (resolve(one) === resolve(other)) return true
+  if (!isRegular(one) || !isRegular(other)) return false
+  const [first, second] = [one, other].map((file) => statSync(file, { bigint: true }))
+  return first.ino !== 0n && first.ino === second.ino && first.dev === second.dev
 }
 
 /** Handles an error: a missing file gives `undefined`. */

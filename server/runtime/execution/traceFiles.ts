@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { fileNameOf, type Surroundings, written } from '../../common/exchange/formats.js'
+import { fileNameOf, type Surroundings, written, writtenPatterns } from '../../common/exchange/formats.js'
 import type { DrawnMachines } from '../../common/exchange/html.js'
 import { plainLayout } from '../../common/text/style.js'
 import { traceText } from '../../common/text/trace.js'
@@ -18,6 +18,7 @@ import type { PaletteName } from '../../common/wire/text/palettes.js'
 import type { TextFormat } from '../../common/wire/trace/traceFormats.js'
 import { importerIn } from './bundles.js'
 import { makeFolder, writeWhole } from './files.js'
+import { isForeign, matching } from './ownFiles.js'
 
 /** Code that draws traces and charts. */
 export interface Drawing {
@@ -46,11 +47,13 @@ export interface TraceFileOptions {
 
 /**
  * Writes all traces of some reports to a folder. Creates the folder if it does not exist.
- * @returns paths of the files. If several traces have the same name, the later ones are numbered.
+ * @param isInput true for a file that the command reads
+ * @returns paths of the files. A trace gets a number if its name is taken by another trace or by a file of the user.
  */
 export async function writeTraces(
   reports: readonly Reported[],
   { folder, formats, theme, ...drawing }: Drawing & TraceFileOptions,
+  isInput: (file: string) => boolean,
 ): Promise<string[]> {
   const files: string[] = []
   for (const found of reports.flatMap(tracesOfReport)) {
@@ -58,8 +61,8 @@ export async function writeTraces(
       const name = fileNameOf(found, format)
       const [stem, ...endings] = name.split('.')
       let file = join(folder, name)
-      for (let number = 2; files.includes(file); number++)
-        file = join(folder, [`${stem}-${number}`, ...endings].join('.'))
+      const isTaken = () => files.includes(file) || isForeign(file, matching(writtenPatterns[format])) || isInput(file)
+      for (let number = 2; isTaken(); number++) file = join(folder, [`${stem}-${number}`, ...endings].join('.'))
       makeFolder(folder)
       writeWhole(file, await traceFile(found, format, drawing, theme))
       files.push(file)

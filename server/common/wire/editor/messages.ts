@@ -162,6 +162,8 @@ export const cellCode: NotificationOf<{ notebook: string; code: NotebookCode }> 
 
 /** A trace of a report, and the format in which to export it. */
 export interface TraceChoice {
+  /** Path of the notebook. */
+  readonly notebook: string
   readonly report: CheckReport
   /** Name of the property that the trace belongs to. */
   readonly property: string

@@ -17,7 +17,10 @@ export interface NotebookExport {
   /** Paths of the notebook, and of the file to write. */
   readonly notebook: string
   readonly file: string
+  /** The folder of the workspace that has the notebook. */
+  readonly workspace?: string | undefined
   readonly cells: readonly ExportedCell[]
 }
 
-export const exportNotebook: RequestOf<NotebookExport, void> = { method: 'protocolNotebook/exportNotebook' }
+/** Returns the images that are left out, because they are outside the project and the workspace. */
+export const exportNotebook: RequestOf<NotebookExport, string[]> = { method: 'protocolNotebook/exportNotebook' }

@@ -2,12 +2,20 @@
 
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
 import { printableJson } from '../../../common/wire/text/printable.js'
+import { matching } from '../../../runtime/execution/ownFiles.js'
 import type { ReporterChoice, Reporters } from '../ending/reporting.js'
+import { isDocument } from '../exporting/documentMark.js'
 
 export const coreReporters = {
   text: { sharesOutput: true },
-  json: { text: ({ document }) => `${printableJson(document, 2)}\n` },
-  document: { text: async (...given) => (await import('../exporting/ranCells.js')).documentOfRun(...given) },
+  json: {
+    text: ({ document }) => `${printableJson(document, 2)}\n`,
+    isOwn: matching(/^{\s*"version": ?1,\s*"notebooks":/),
+  },
+  document: {
+    text: async (...given) => (await import('../exporting/ranCells.js')).documentOfRun(...given),
+    isOwn: isDocument,
+  },
 } satisfies Reporters
 
 /**

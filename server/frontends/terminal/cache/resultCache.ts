@@ -12,7 +12,7 @@ import { checksOf } from '../../../common/wire/checkTable.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import type { CellOutput } from '../../../common/wire/output.js'
 import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
-import type { SourcePosition } from '../../../common/wire/sourcePosition.js'
+import { isSourcePosition, type SourcePosition } from '../../../common/wire/sourcePosition.js'
 import { makeFolder, writeWhole } from '../../../runtime/execution/files.js'
 import { foldersFrom } from '../../../runtime/language/project/packageManager.js'
 import { type Dependencies, dependenciesOf } from '../dependencies/dependencies.js'
@@ -320,7 +320,7 @@ function withPlaces<T>(value: T, change: (place: Place) => Place): T {
     if (Array.isArray(part)) return part.map(copy)
     if (typeof part !== 'object' || part === null) return part
     const whole = Object.fromEntries(Object.entries(part).map(([name, each]) => [name, copy(each)]))
-    return isPlace(whole) ? change(whole) : whole
+    return isSourcePosition(whole) ? change(whole) : whole
   }
   return copy(value) as T
 }
@@ -329,6 +329,3 @@ const lineStarts = (text: string): number[] => [
   0,
   ...Array.from(text.matchAll(/\r\n|[\n\r\u2028\u2029]/g), ({ index, 0: end }) => index + end.length),
 ]
-
-const isPlace = (value: object): value is Place =>
-  'uri' in value && 'line' in value && 'column' in value && typeof value.uri === 'string'

@@ -4,9 +4,11 @@
  */
 
 import { appendFileSync, existsSync, statSync, truncateSync, writeFileSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
-import { makeFolder } from '../../../runtime/execution/files.js'
+import { dirname } from 'node:path'
+import { isRegular, isSameFile, makeFolder } from '../../../runtime/execution/files.js'
+import { foreignText, isForeign, type Recogniser } from '../../../runtime/execution/ownFiles.js'
 import type { CommandLineOptions } from '../commands.js'
+import { inputTest } from '../dependencies/inputs.js'
 import type { Examined, ExaminedNotebook } from '../findings/finding.js'
 import { readNotebook } from '../notebookFile.js'
 import { type ExitCode, type FinishedNotebook, type RunError, worstOf } from '../result.js'
@@ -33,6 +35,8 @@ export interface FinishedRun extends Pick<Results, 'ran'> {
   readonly document: object
   /** The findings of the run. Computed lazily, because that analyses the source of each violated property. */
   readonly report: Examined
+  /** Tells the user, once, what a report leaves out. */
+  warn(message: string): void
 }
 
 interface Reporter {
@@ -43,6 +47,8 @@ interface Reporter {
   text?(run: FinishedRun, options: CommandLineOptions, file?: string): string | Promise<string>
   /** What it adds to the summary of a pipeline's step. */
   summary?(run: FinishedRun, maxBytes: number): Promise<string>
+  /** Recognises the files that it may replace. A log has no fixed form, so it replaces any file but an input. */
+  readonly isOwn?: Recogniser
   /** True if it can share the standard output. A document has to stand alone. */
   readonly sharesOutput?: boolean
 }
@@ -71,6 +77,7 @@ export class Reporting {
   /** Terminals of the reporter `text`. The screen may be one of them. */
   readonly texts: Terminal[] = []
   readonly #options: CommandLineOptions
+  readonly #reporters: readonly ReporterChoice[]
   readonly #files: ReportFile[] = []
   readonly #reports = new Set<Report>()
   readonly #errors: RunError[] = []
@@ -81,6 +88,7 @@ export class Reporting {
     const { out, errors, colours, summaryFile } = options
     const failed = (message: string) => this.fail(new Failure('WriteError', message))
     this.#options = options
+    this.#reporters = reporters
     // Print to stderr unless the reporter `text` has stdout: lines such as those of `--update` would corrupt another
     // reporter's document.
     const printsText = reporters.some(({ name, file }) => name === 'text' && file === undefined)
@@ -117,8 +125,7 @@ export class Reporting {
    * @returns false if the command must not begin. It still has to call {@link end}.
    */
   open(inputs: readonly string[], refusal?: string): boolean {
-    const paths = this.#files.map(({ path }) => path)
-    const forbidden = refusalOf(paths, inputs)
+    const forbidden = refusalOf(this.#reporters, inputs)
     if (forbidden === undefined) for (const file of this.#files) file.create()
     else {
       this.texts.length = 0
@@ -140,10 +147,10 @@ export class Reporting {
   }
 
   /** Warns, once per subject, that a side task such as caching has failed. Results and exit code are unaffected. */
-  warn(subject: string, thrown: unknown): void {
+  warn(subject: string, thrown?: unknown): void {
     if (this.#warnings.has(subject)) return
     this.#warnings.add(subject)
-    this.screen.notice(`warning: ${subject}: ${(thrown as Error).message}`)
+    this.screen.notice(`warning: ${subject}${thrown === undefined ? '' : `: ${(thrown as Error).message}`}`)
   }
 
   /** Writes all reports. @returns the exit code of the CLI */
@@ -223,6 +230,7 @@ export class Reporting {
         return { exitCode, errors, version, root, notebooks: results.examined() }
       },
       ran: results.ran,
+      warn: (message) => this.warn(message),
     }
   }
 }
@@ -233,18 +241,19 @@ export class Reporting {
  * @param inputs files that the command reads
  * @returns the reason if one of the files must not be overwritten
  */
-export function refusalOf(files: readonly string[], inputs: readonly string[]): string | undefined {
-  for (const [index, file] of files.entries()) {
-    const isSame = (other: string) => resolve(other) === resolve(file)
-    if (files.slice(0, index).some(isSame)) return `Two reports cannot have the same file ${file}.`
-    if (inputs.some(isSame)) return `This command reads ${file}; write the report into another file.`
+export function refusalOf(reporters: readonly ReporterChoice[], inputs: readonly string[]): string | undefined {
+  const isInput = inputTest(inputs)
+  for (const [index, { file, isOwn }] of reporters.entries()) {
+    if (file === undefined) continue
+    const isSame = (other: ReporterChoice) => other.file !== undefined && isSameFile(other.file, file)
+    if (reporters.slice(0, index).some(isSame)) return `Two reports cannot have the same file ${file}.`
+    if (isInput(file)) return `This command reads ${file}; write the report into another file.`
     if (isRegular(file) && typeof readNotebook(file) !== 'string')
       return `${file} is a notebook; write the report into another file.`
+    if (isOwn && isForeign(file, isOwn)) return foreignText(file, 'write the report into another file')
   }
   return undefined
 }
-
-const isRegular = (file: string): boolean => existsSync(file) && statSync(file).isFile()
 
 /**
  * A report's file. It is written in place, not renamed, because it may be a link, a device or a container's bind mount.

@@ -2,6 +2,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { ExportedCell } from '../../../common/wire/editor/notebookExport.js'
 import { type CellOutput, isNotice } from '../../../common/wire/output.js'
+import { withoutLocalPaths } from '../../../runtime/execution/localPaths.js'
 
 export const lackTexts: { readonly [Lack in NonNullable<ExportedCell['lack']>]: string } = {
   stale: 'Stale result: the code has changed since this run.',
@@ -22,8 +23,12 @@ export function plainTextOf(output: CellOutput): string {
   return [isNotice(name) ? message : `${name}: ${message}`, ...excerpt].join('\n')
 }
 
+/** The cells with their results as an export may show them. Prose and code stay as their author wrote them. */
+export const forExport = (cells: readonly ExportedCell[], notebook: string): ExportedCell[] =>
+  cells.map((cell) => ({ ...cell, outputs: withoutLocalPaths(withJoinedStreams(cell.outputs), notebook) }))
+
 /** Printed text arrives in pieces, which may end within a line. */
-export function withJoinedStreams(outputs: readonly CellOutput[]): CellOutput[] {
+function withJoinedStreams(outputs: readonly CellOutput[]): CellOutput[] {
   const joined: CellOutput[] = []
   for (const output of outputs) {
     const last = joined.at(-1)

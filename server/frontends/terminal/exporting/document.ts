@@ -12,7 +12,7 @@ import type { CellOutput } from '../../../common/wire/output.js'
 import { markup } from '../../../common/wire/text/markup.js'
 import { withSigns } from '../../../common/wire/text/printable.js'
 import type { Drawing } from '../../../runtime/execution/traceFiles.js'
-import { lackTexts, plainTextOf, titleOfCode, withJoinedStreams } from './cells.js'
+import { lackTexts, plainTextOf, titleOfCode } from './cells.js'
 import { chartsIn } from './charts.js'
 import { type Places, withRebasedLinks } from './links.js'
 import { loadPainter, type Painter, PictureFolder } from './pictureFolder.js'
@@ -23,7 +23,7 @@ import { loadPainter, type Painter, PictureFolder } from './pictureFolder.js'
  * @param stop ends the layout of statecharts
  */
 export async function documentOf(
-  notebooks: readonly Pick<NotebookExport, 'notebook' | 'cells'>[],
+  notebooks: readonly Pick<NotebookExport, 'notebook' | 'workspace' | 'cells'>[],
   file: string | undefined,
   { viewerPath, layout }: Drawing,
   stop?: AbortSignal,
@@ -34,8 +34,8 @@ export async function documentOf(
   const studio =
     file === undefined ? undefined : { folder: new PictureFolder(file), ...(await loadPainter(viewerPath)) }
   const outputText = (output: CellOutput) => outputMarkdown(output, picturesOf(studio, charts.get(output)))
-  const parts = notebooks.flatMap(({ notebook, cells }) =>
-    cells.map((cell) => cellMarkdown(cell, { notebook, file }, outputText)),
+  const parts = notebooks.flatMap(({ notebook, workspace, cells }) =>
+    cells.map((cell) => cellMarkdown(cell, { notebook, workspace, file }, outputText)),
   )
   studio?.folder.write()
   return `${paragraphs(parts)}\n`
@@ -53,7 +53,7 @@ const picturesOf = (studio: (Painter & { folder: PictureFolder }) | undefined, c
 function cellMarkdown(cell: ExportedCell, places: Places, outputText: (output: CellOutput) => string): string {
   const { kind, text, outputs, lack } = cell
   const mark = lack && bold(`⚠ ${lackTexts[lack]}`)
-  const results = withJoinedStreams(outputs).map(outputText)
+  const results = outputs.map(outputText)
   // A reader may arrive at any of a cell's results, so each has the mark.
   const marked = results.length > 0 ? results.map((result) => paragraphs([mark, result])) : [mark]
   const code = fenced(text, 'ts')

@@ -2,11 +2,20 @@
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, posix, relative, resolve, sep } from 'node:path'
 import { unlessThrown } from '../../../common/wire/errors.js'
+import { isReallyWithin, isWithin, projectFolder, realPath } from '../../../runtime/language/project/projectFolder.js'
 
 /** Paths of a notebook and of its export. An export without a file is read where the notebook is. */
 export interface Places {
   readonly notebook: string
   readonly file?: string | undefined
+  /** The editor's folder that has the notebook. */
+  readonly workspace?: string | undefined
+}
+
+/** The folder whose files and names an export may contain: the notebook's project or workspace, whichever is wider. */
+function boundaryOf({ notebook, workspace }: Places): string {
+  const project = projectFolder(dirname(resolve(notebook)))
+  return workspace !== undefined && isWithin(project, workspace) ? workspace : project
 }
 
 const isRelative = (address: string): boolean => !/^(?:[a-z][a-z\d+.-]*:|[/#?]|$)/i.test(address)
@@ -14,10 +23,16 @@ const isRelative = (address: string): boolean => !/^(?:[a-z][a-z\d+.-]*:|[/#?]|$
 /** A name in a path, as the address of a link. A parenthesis could end that address in Markdown. */
 export const encoded = (name: string): string => encodeURIComponent(name).replaceAll('(', '%28').replaceAll(')', '%29')
 
-/** The address that leads from the export to where `address` leads from the notebook. */
-export function rebased(address: string, { notebook, file = notebook }: Places): string {
+/**
+ * The address that leads from the export to where `address` leads from the notebook. It stays as it is if the way there
+ * would name the folders above the project.
+ */
+export function rebased(address: string, places: Places): string {
+  const { notebook, file = notebook } = places
   const way = relative(dirname(resolve(file)), dirname(resolve(notebook)))
-  return way && isRelative(address) ? posix.join(...way.split(sep).map(encoded), address) : address
+  return way && isRelative(address) && isWithin(resolve(file), dirname(boundaryOf(places)))
+    ? posix.join(...way.split(sep).map(encoded), address)
+    : address
 }
 
 /** Code, which is skipped; or the start of a link's address, and that address. */
@@ -37,12 +52,18 @@ const imageTypes: { readonly [ending: string]: string } = {
 }
 const maxImageBytes = 10_000_000
 
-/** An image beside the notebook as a `data:` address; `undefined` for any other address. */
-export const embedded = (address: string, { notebook }: Places): string | undefined =>
+/**
+ * An image of the project as a `data:` address; `undefined` for any other address.
+ * @param leftOut gets the address if it leads out of the project
+ */
+export const embedded = (address: string, places: Places, leftOut: Set<string>): string | undefined =>
   unlessThrown(() => {
-    const path = resolve(dirname(notebook), decodeURIComponent(address.replace(/[?#].*/, '')))
+    if (!isRelative(address)) return undefined
+    const name = decodeURIComponent(address.replace(/[?#].*/, ''))
+    const path = realPath(resolve(dirname(places.notebook), name))
+    if (!isReallyWithin(path, boundaryOf(places))) return void leftOut.add(name)
     const type = imageTypes[extname(path).toLowerCase()]
-    const stats = type && isRelative(address) ? statSync(path) : undefined
+    const stats = type ? statSync(path) : undefined
     if (!stats?.isFile() || stats.size > maxImageBytes) return undefined
     return `data:image/${type};base64,${readFileSync(path, 'base64')}`
   })

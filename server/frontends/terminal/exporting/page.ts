@@ -7,11 +7,13 @@ import type { CellOutput } from '../../../common/wire/output.js'
 import { characterReference, markup } from '../../../common/wire/text/markup.js'
 import { linesWithSigns, withoutCommands } from '../../../common/wire/text/printable.js'
 import { displayed } from '../../../common/wire/value/display.js'
-import { lackTexts, plainTextOf, titleOfCode, withJoinedStreams } from './cells.js'
+import { lackTexts, plainTextOf, titleOfCode } from './cells.js'
 import type { Charts } from './charts.js'
 import { embedded, type Places, rebased } from './links.js'
 
 export class Page {
+  /** The images that are not embedded, because they are outside the project. */
+  readonly leftOut = new Set<string>()
   readonly #shown: ShownReport[] = []
 
   /** @param viewer text of the notebook renderer's bundle */
@@ -22,11 +24,11 @@ export class Page {
 
   /** HTML for the body of this page. */
   cellsText(cells: readonly ExportedCell[], places: Places): string {
-    const prose = proseWriter(places)
+    const prose = proseWriter(places, this.leftOut)
     const parts = cells.flatMap(({ kind, text, folded, outputs, lack }) => {
       const hasFailed = outputs.some(({ type }) => type === 'error')
       const content = kind === 'code' ? codeText(text, folded) : prose(text)
-      const shown = withJoinedStreams(outputs).map((output) => this.#outputText(output))
+      const shown = outputs.map((output) => this.#outputText(output))
       return [
         ...(content ? [`<div class="${kind}${hasFailed ? ' failed' : ''}">${content}</div>`] : []),
         ...(lack ? [`<p class="lack">${lackTexts[lack]}</p>`] : []),
@@ -55,13 +57,13 @@ export class Page {
 }
 
 /** Raw HTML in a notebook is escaped, because it could run scripts. Only a folded section, such as a solution, stays. */
-function proseWriter(places: Places): (text: string) => string {
+function proseWriter(places: Places, leftOut: Set<string>): (text: string) => string {
   const markdown = markdownIt({ html: false })
   markdown.core.ruler.push('addresses', ({ tokens }) => {
     for (const token of tokens.flatMap(({ children }) => children ?? [])) {
       const [link, image] = [token.attrGet('href'), token.attrGet('src')]
       if (link) token.attrSet('href', rebased(String(link), places))
-      if (image) token.attrSet('src', embedded(String(image), places) ?? image)
+      if (image) token.attrSet('src', embedded(String(image), places, leftOut) ?? image)
     }
   })
   return (text) =>

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { basename, dirname, join, parse, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { slug } from '../../../common/exchange/formats.js'
 import type { Chart } from '../../../common/wire/chart/chart.js'
 import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
@@ -12,6 +12,7 @@ import type { Plot } from '../../../common/wire/simulation/plot.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
 import { importerIn } from '../../../runtime/execution/bundles.js'
 import { makeFolder, writeNew } from '../../../runtime/execution/files.js'
+import { pictureFolderName } from './documentMark.js'
 import { encoded } from './links.js'
 
 /** The exports of `notebooks/renderer/svg`. */
@@ -35,7 +36,7 @@ export class PictureFolder {
 
   /** @param file path of the document */
   constructor(readonly file: string) {
-    this.#folder = join(dirname(file), `${parse(file).name}_files`)
+    this.#folder = join(dirname(file), pictureFolderName(file))
   }
 
   /** @returns the address of the picture in the document */

@@ -12,12 +12,16 @@ import type { CommandLineOptions } from '../commands.js'
 import type { FinishedRun } from '../ending/reporting.js'
 import { failureTexts, headline, isWrong } from '../findings/counts.js'
 import { placeText } from '../findings/finding.js'
+import { findingsForExport } from '../findings/forExport.js'
 import { type FinishedNotebook, type PlacedOutput, reportsInOrder } from '../result.js'
+import { forExport } from './cells.js'
 import { documentOf } from './document.js'
+import { markedDocument } from './documentMark.js'
 
 /** The reporter `document`. If the run has failed, the document begins by saying so. */
 export async function documentOfRun(run: FinishedRun, options: CommandLineOptions, file?: string): Promise<string> {
-  const { report, ran = [] } = run
+  const { ran = [] } = run
+  const report = findingsForExport(run.report)
   const notebooks = ran.map((each) => ({ notebook: each.result.file, cells: cellsOf(each) }))
   const wrong = report.notebooks.filter(isWrong)
   const failures = report.notebooks.flatMap((each) => each.errors).map((each) => `${placeText(each)}: ${each.text}`)
@@ -27,7 +31,7 @@ export async function documentOfRun(run: FinishedRun, options: CommandLineOption
     ...[...failureTexts(report), ...wrong.map(({ file }) => `✗ ${file}`), ...failures].map(escaped),
     await drawing(options, (given, stop) => documentOf(notebooks, file, given, stop)),
   ])
-  return file === undefined ? withoutCommands(text) : text
+  return file === undefined ? withoutCommands(text) : markedDocument(text)
 }
 
 /** Calls `draw` with a thread for layouts. An interrupted run has charts, too. The next signal stops their layout. */
@@ -60,7 +64,10 @@ export function cellsOf(notebook: FinishedNotebook): ExportedCell[] {
     return { kind, text, folded, outputs, lack: left?.began ? 'unfinished' : isMissing ? 'missing' : undefined }
   })
   // Outputs that belong to no cell come first. The file may have been changed or deleted since the run.
-  return [{ kind: 'text', text: '', outputs: between(Number.NEGATIVE_INFINITY, lineOf(0)) }, ...exported]
+  return forExport(
+    [{ kind: 'text', text: '', outputs: between(Number.NEGATIVE_INFINITY, lineOf(0)) }, ...exported],
+    file,
+  )
 }
 
 const outputsOf = ({ result, outputs }: FinishedNotebook): readonly PlacedOutput[] =>

@@ -1,10 +1,12 @@
 /** Runs notebooks for `run` and for the commands that add cells, and reports their results. */
 
 import { ChartThread } from '../../../common/charts/chartThread.js'
+import { withoutLocalPaths } from '../../../runtime/execution/localPaths.js'
 import { writeTraces } from '../../../runtime/execution/traceFiles.js'
 import type { SimulateCommand } from '../arguments/coreRows.js'
 import { chosenNotebooks, inShard } from '../chosenNotebooks.js'
 import type { CommandLineOptions, Runner } from '../commands.js'
+import { inputTest } from '../dependencies/inputs.js'
 import { Failure, failedStop, stopOf, unexpected, until } from '../ending/ending.js'
 import { Reporting } from '../ending/reporting.js'
 import { resultsOf } from '../findings/closing.js'
@@ -22,8 +24,8 @@ export async function run(command: NotebooksCommand, options: CommandLineOptions
   const [all, refusal] = typeof chosen === 'string' ? [[], chosen] : [chosen]
   const [files, shards] = command.type === 'run' ? [inShard(all, command.shard), shardsOf(command, all)] : [all]
   const noneRun = () => files.map((file) => notRun(file, failedStop))
-  if (!reporting.open(command.type === 'adding' ? [...files, ...(command.inputs ?? [])] : files, refusal))
-    return reporting.end(resultsOf(noneRun(), 2, options, { shards }))
+  const inputs = command.type === 'adding' ? [...files, ...(command.inputs ?? [])] : files
+  if (!reporting.open(inputs, refusal)) return reporting.end(resultsOf(noneRun(), 2, options, { shards }))
   // Only the setup can throw here: a notebook's errors are recorded in its own result.
   const notebooks = await runNotebooks(files, command, options, reporting).catch((error) => {
     reporting.fail(unexpected(error))
@@ -38,7 +40,7 @@ export async function run(command: NotebooksCommand, options: CommandLineOptions
   if (command.traces && !ending?.hurry.aborted) {
     try {
       const results = notebooks.map(({ result }) => result)
-      const written = await until(ending?.hurry, tracesIn(results, command.traces, options))
+      const written = await until(ending?.hurry, tracesIn(results, inputs, command.traces, options))
       for (const file of written ?? []) for (const text of reporting.texts) text.line(file)
     } catch (error) {
       reporting.fail(new Failure('WriteError', `The traces cannot be written: ${(error as Error).message}`))
@@ -57,18 +59,20 @@ export const simulate: Runner<SimulateCommand> = (command, options) =>
 /** Writes the traces of all reports. @returns paths of the files */
 async function tracesIn(
   notebooks: readonly NotebookResult[],
+  inputs: readonly string[],
   traces: NonNullable<NotebooksCommand['traces']>,
   { viewerPath, chartWorkerPath }: CommandLineOptions,
 ): Promise<readonly string[]> {
   const charts = new ChartThread(chartWorkerPath)
   try {
-    const reports = notebooks.flatMap(({ checks, frontiers, doubts = [], simulations }) => [
-      ...checks,
-      ...frontiers,
-      ...doubts,
-      ...simulations,
-    ])
-    return await writeTraces(reports, { ...traces, viewerPath, layout: (asked) => charts.layout(asked) })
+    const reports = notebooks.flatMap(({ file, checks, frontiers, doubts = [], simulations }) =>
+      withoutLocalPaths([...checks, ...frontiers, ...doubts, ...simulations], file),
+    )
+    return await writeTraces(
+      reports,
+      { ...traces, viewerPath, layout: (asked) => charts.layout(asked) },
+      inputTest(inputs),
+    )
   } finally {
     charts.dispose()
   }

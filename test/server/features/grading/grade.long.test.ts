@@ -306,6 +306,21 @@ test('the handout of a lesson has the files that it needs, and neither solutions
   assert.match((await run('handout', lesson, copy)).errors, /already exists/)
 })
 
+test('results replace earlier results, and no file of the teacher', async () => {
+  const notebook = write('kept/lab.protocol.md', lab)
+  write('kept/counter.ts', counter('count + 1'))
+  const submissions = dirname(write('kept/class/kim.ts', counter('count + 2')))
+  const grade = () =>
+    runWith({ viewerPath: notebook }, 'grade', notebook, submissions, '--folder', join(folder, 'kept/grades'))
+  for (const name of ['grades.csv', 'grades.json', 'kim.txt', 'kim.html']) {
+    const file = write(`kept/grades/${name}`, 'mine')
+    assert.match((await grade()).errors, /would be lost/)
+    assert.equal(readFileSync(file, 'utf8'), 'mine')
+    rmSync(file)
+  }
+  for (const time of ['first', 'second']) assert.equal((await grade()).code, 1, time)
+})
+
 test('a notebook without tasks, or a folder without submissions, is refused', async () => {
   const plain = write('none/plain.protocol.md', '```ts protocol\n1\n```\n')
   assert.match((await run('grade', plain, folder)).errors, /has nothing to grade/)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import markdownIt from 'markdown-it'
 import { createMachine } from 'xstate'
@@ -61,7 +61,7 @@ test('markup in names and values stays text', async (context) => {
   assert.doesNotMatch(html, /<(x-|em>|a |h1|\/script)|src="g"/)
   assert.equal(html.split('<details>').length, html.split('</details>').length)
   assert.ok(html.includes('&lt;x-a&gt; *b* `c` [d](e) ![f](g) | &amp;lt; --&gt;␊```␊'))
-  assert.ok(html.endsWith('</blockquote>\n<p>The end</p>\n'))
+  assert.match(html, /<\/blockquote>\n<p>The end<\/p>\n<!-- Generated .* -->\n$/)
   for (const name of readdirSync(join(folder, 'a_files'))) assert.doesNotMatch(read(`a_files/${name}`), /<x-|var\(/)
   assert.doesNotMatch(await write('a.html', cells), /<x-/)
 })
@@ -116,6 +116,26 @@ test('links and images still lead to their files, and a solution stays folded', 
   const body = bodyOf(await write('out/a.html', cells))
   assert.deepEqual(addresses(body), expected(`data:image/svg+xml;base64,${btoa('<svg/>')}`))
   assert.match(body, /<details><summary>Solution<\/summary>\n<p>&lt;x-a&gt;<\/p>\n<\/details>/)
+})
+
+test('the editor embeds images of the workspace, names the others, and replaces no imported file', async (context) => {
+  const { folder, read } = folderOf(context)
+  const workspace = join(folder, 'workspace')
+  const notebook = join(workspace, 'docs/a.protocol.md')
+  mkdirSync(dirname(notebook), { recursive: true })
+  writeFileSync(join(folder, 'far.png'), 'far')
+  writeFileSync(join(workspace, 'near.png'), 'near')
+  writeFileSync(join(workspace, 'lamp.ts'), 'export {}')
+  writeFileSync(notebook, "```ts protocol\nimport '../lamp.ts'\n```")
+  const printed: CellOutput = { type: 'stream', stream: 'stdout', text: `read ${dirname(notebook)}${sep}a.log` }
+  const cells = [prose('![](../near.png) ![](../../far.png)'), code('a', printed)]
+  const write = (name: string) =>
+    writeExport({ format: 'html', notebook, workspace, file: join(workspace, name), cells }, drawing)
+  assert.deepEqual(await write('a.html'), ['../../far.png'])
+  const body = bodyOf(read('workspace/a.html'))
+  assert.deepEqual(body.match(/(?<=base64,)[^"]*/g), [btoa('near')])
+  assert.match(body, /read a\.log/)
+  await assert.rejects(write('lamp.ts'), /The notebook reads lamp\.ts/)
 })
 
 test('the CLI writes the document with its pictures, and a finding names its row of a table', async (context) => {

@@ -181,8 +181,8 @@ test('a report never replaces a notebook, and is not written twice', async (cont
   const [notebook = '', other = '', report = ''] = ['a.md', 'b.md', 'one'].map((name) => join(folder, name))
   const text = '```ts protocol\n1\n```\n'
   writeFileSync(notebook, text)
-  assert.match(refusalOf([notebook], [other]) ?? '', /a\.md is a notebook/)
-  assert.match(refusalOf([other], [other]) ?? '', /This command reads .*b\.md/)
+  assert.match(refusalOf([{ name: 'text', file: notebook }], [other]) ?? '', /a\.md is a notebook/)
+  assert.match(refusalOf([{ name: 'text', file: other }], [other]) ?? '', /This command reads .*b\.md/)
   assert.equal(readFileSync(notebook, 'utf8'), text)
   const twice = await run('run', other, '--reporter', `junit=${report}`, '--reporter', `sarif=${report}`)
   assert.deepEqual([twice.code, twice.out], [2, ''])
