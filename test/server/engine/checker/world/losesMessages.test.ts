@@ -1,12 +1,12 @@
-/** Crashes that lose the messages to their node. */
+/** Crashes and partitions that lose messages. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, createMachine, setup } from 'xstate'
+import { assign, createMachine, emit, setup } from 'xstate'
 import { type Message, protocol, type RunStep, reply, send, synchronous } from '../../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../../../server/common/wire/report.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
 import { conforms } from '../../../../../server/features/logs/conforms.js'
-import { tlaOf } from '../../../../../server/features/tla/module.js'
 import { replay } from '../../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 
@@ -60,7 +60,7 @@ const stream = protocol({
   name: 'stream',
   nodes: { writer: { machine: writer }, reader: { machine: reader, durable: ['hasFirst'] } },
   network: { order: 'fifo' },
-  faults: { crash: { max: 1, nodes: ['reader'], losesMessages: true } },
+  faults: { crash: { max: 1, nodes: ['reader'] } },
   properties: ({ always }) => ({
     'no gap': always(({ reader }) => reader.every(({ context }) => context.hasFirst || !context.hasSecond)),
   }),
@@ -72,14 +72,14 @@ const restart = { restart: 'reader1' } as const
 test('a crash that loses messages tells a restart bug from its fix', async () => {
   const waiting = await check(gossip(false, false), { threads: 1 })
   assert.equal(waiting.verdict, 'holds')
-  assert.match(waiting.assumptions.join(), /loses none without `faults.crash.losesMessages`/)
+  assert.match(waiting.assumptions.join(), /a crash loses no message/)
   for (const changes of [{}, { network: { order: 'fifo' } }, { timing: synchronous({ delta: 10 }) }] as const) {
     const broken = await check(gossip(false, true).with(changes), { threads: 1 })
     assert.ok(broken.properties.trusted.trace!.steps.some(({ text }) => text.endsWith('because member1 is down')))
     const fixed = await check(gossip(true, true).with(changes), { threads: 1 })
     assert.equal(fixed.verdict, 'holds')
-    assert.match(fixed.assumptions.join(), /may be lost while it is down \(`faults.crash.losesMessages`\)/)
-    assert.doesNotMatch(fixed.assumptions.join(), /loses none/)
+    assert.match(fixed.assumptions.join(), /a crash may lose what its node has sent/)
+    assert.doesNotMatch(fixed.assumptions.join(), /loses no message/)
   }
 })
 
@@ -121,16 +121,73 @@ test('a simulation loses what is in flight or queued, and its shrunk run keeps t
   assert.notEqual(waiting.properties['no gap'].judgement, 'violated')
 })
 
-test('the report says if a crash has no message to lose', async () => {
-  const { impossibleFaults } = await check(stream.with({ faults: { crash: { nodes: ['writer'] } } }), { threads: 1 })
-  assert.deepEqual(impossibleFaults, [
-    { fault: 'losesMessages', reason: 'no message is ever sent to a node that may crash' },
-  ])
+test('the crash of a sender loses a suffix of a FIFO link, and any message of an unordered network', async () => {
+  const sending = stream.with({
+    faults: { crash: { nodes: ['writer'], restart: false } },
+    properties: ({ quiescent }) => ({
+      whole: quiescent(({ reader }) => reader[0].context.hasFirst),
+      prefix: quiescent(({ reader }) => reader[0].context.hasFirst || !reader[0].context.hasSecond),
+    }),
+  })
+  const verdictsOf = async (...call: Parameters<typeof check>) => {
+    const { whole, prefix } = ((await check(...call)) as CheckReport).properties
+    return [whole.verdict, prefix.verdict]
+  }
+  for (const order of ['breadth-first', 'depth-first'] as const) {
+    assert.deepEqual(await verdictsOf(sending as never, { order }), ['violated', 'holds'])
+    const unordered = sending.with({ network: { order: 'unordered' } })
+    assert.deepEqual(await verdictsOf(unordered as never, { order }), ['violated', 'violated'])
+  }
 })
 
-test('causally is refused if a crash may lose one of two equal messages of a queue', async () => {
-  const subject = stream.with({ properties: ({ causally }) => ({ ordered: causally(() => true) }) })
-  await assert.rejects(check(subject), /Leave out `order` or `losesMessages`/)
+test('a partition loses a message only while it cuts the link', async () => {
+  const cut = stream.with({ faults: { crash: undefined, partition: { max: 1 } } })
+  const { steps } = (await check(cut)).properties['no gap'].trace!
+  const faults = steps.map(({ action }) => action.type).filter((type) => type !== 'timer')
+  assert.deepEqual(faults, ['partition', 'lose', 'heal', 'deliver'])
+  assert.ok(steps.some(({ text }) => text.endsWith('because the link is cut')))
+  assert.equal((await check(cut.with({ faults: { partition: { losesMessages: false } } }))).verdict, 'holds')
+})
+
+test('losses cost no states until a property can tell them from delays', async () => {
+  const declared = { crash: { nodes: ['writer', 'reader'] }, partition: { max: 1 } } as const
+  const lossy = stream.with({
+    network: { order: 'unordered' },
+    faults: declared,
+    properties: ({ always }) => ({ up: always(({ reader, writer }) => reader[0].up || writer[0].up) }),
+  })
+  const lossless = lossy.with({ faults: { crash: { losesMessages: false }, partition: { losesMessages: false } } })
+  assert.equal((await check(lossy)).statistics.distinct, (await check(lossless)).statistics.distinct)
+  const somewhere = lossy.with({
+    faults: { crash: undefined },
+    properties: ({ always }) => ({
+      kept: always(({ reader, messages }) => reader[0].context.hasFirst || messages.length > 0),
+    }),
+  })
+  assert.equal((await check(somewhere)).verdict, 'violated')
+})
+
+test('causally follows the right one of two equal messages if a crash loses the other', async () => {
+  const ping = send('listener1', { type: 'ping' })
+  const speaker = createMachine({ entry: ping, after: { 10: { actions: [emit({ type: 'spoke' }), ping] } } })
+  const listener = createMachine({
+    context: { hasHeard: false },
+    on: {
+      ping: {
+        guard: ({ context }) => !context.hasHeard,
+        actions: [assign({ hasHeard: true }), emit({ type: 'heard' })],
+      },
+    },
+  })
+  const talk = protocol({
+    name: 'talk',
+    nodes: { speaker: { machine: speaker }, listener: { machine: listener, durable: ['hasHeard'] } },
+    network: { order: 'fifo' },
+    faults: { crash: { max: 1, nodes: ['listener'] } },
+    properties: ({ causally }) => ({ apart: causally((one, other) => one.type !== 'spoke' || other.type !== 'heard') }),
+  })
+  assert.equal((await check(talk)).verdict, 'violated')
+  assert.equal((await check(talk.with({ faults: { crash: { losesMessages: false } } }))).verdict, 'holds')
 })
 
 test('the causes of a loss include its crash', async () => {
@@ -144,10 +201,8 @@ test('the causes of a loss include its crash', async () => {
   )
 })
 
-test('partial order and TLA+ refuse crashes that lose messages', async () => {
-  await assert.rejects(
-    check(stream, { reductions: { partialOrder: true } }),
-    /refused: with `faults.crash.losesMessages`/,
-  )
-  assert.throws(() => tlaOf(stream as never), /because of `faults.crash.losesMessages`/)
+test('partial order gives way to the full search where losses matter', async () => {
+  const { verdict, statistics } = await check(stream, { reductions: { partialOrder: true } })
+  assert.equal(verdict, 'violated')
+  assert.match(statistics.reductions!.refused!.join(), /`partialOrder` is not used: whether a crash or a partition may lose a message/)
 })
