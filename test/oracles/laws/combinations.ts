@@ -6,7 +6,7 @@ import type { CheckOptions } from '../../../server/engine/checker/index.js'
 import { withMidStep as withSplitSteps } from '../../../server/engine/semantics/index.js'
 import { Counts } from '../../seeded.js'
 import { literal } from '../fuzz/source.js'
-import { withCrashLoss } from '../reference/random/withFaults.js'
+import { withLosses } from '../reference/random/withFaults.js'
 import { type LawName, laws } from './laws.js'
 import { withSyncs } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
@@ -66,8 +66,8 @@ const reducedBy =
     return reduced && full && assertSameVerdicts(full, reduced, 'the reduction')
   }
 
-const losingToCrashes = (name: LawName): fc.Arbitrary<ProtocolSpec> =>
-  laws[name].law.protocols.filter(({ faults }) => faults.crash !== undefined).map((spec) => withCrashLoss(spec))
+const losingMessages = (name: LawName): fc.Arbitrary<ProtocolSpec> =>
+  laws[name].law.protocols.filter(({ faults }) => Boolean(faults.crash ?? faults.partition))
 
 export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, Compare]> = {
   'inputs that name nodes, with symmetry': [symmetric.map(withNamedInput), reducedBy({ symmetry: true })],
@@ -107,11 +107,11 @@ export const combinations: Record<string, readonly [fc.Arbitrary<ProtocolSpec>, 
     },
   ],
   'losesMessages as more behaviour': [
-    losingToCrashes('moreBehaviour'),
-    (spec, choice) => assertRunsKept({ spec: withCrashLoss(spec, false), choice }, 'losesMessages', { spec }),
+    losingMessages('moreBehaviour'),
+    (spec, choice) => assertRunsKept({ spec: withLosses(spec, false, false), choice }, 'losesMessages', { spec }),
   ],
   'losesMessages in simulations': [
-    losingToCrashes('runsAreRuns'),
+    losingMessages('runsAreRuns'),
     (spec, index) => verify({ spec, choice: 3 * index + 1 }),
   ],
 }

@@ -9,7 +9,6 @@ import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 import { fromFields } from '../../../server/engine/following/index.js'
 import { checkFields } from '../../../server/engine/search/index.js'
-import { withCrashLoss } from '../reference/random/withFaults.js'
 import { withSurroundings } from './laws.js'
 import { searchOptions } from './neutralOptions.js'
 import { protocolSpec, variedBy } from './random/drawProtocols.js'
@@ -54,9 +53,7 @@ function neverDrawn(type: ts.Type, given: readonly unknown[], path: string): str
 }
 
 test('every option of a protocol is drawn, with each of its words', () => {
-  const all = specs.map((spec, index) =>
-    definitionOf(variedBy(index, withSurroundings(index, withCrashLoss(spec, false)))),
-  )
+  const all = specs.map((spec, index) => definitionOf(variedBy(index, withSurroundings(index, spec))))
   const inAll = (part: 'nodes' | 'capacity' | 'inputs') => all.flatMap((each) => Object.values(each[part] ?? {}).flat())
   const actors = all.flatMap(({ nodes }) => Object.values(nodes).flatMap(({ actors = {} }) => Object.values(actors)))
   assert.deepEqual(

@@ -16,6 +16,7 @@ import { from } from './from.js'
 import { goodWeather } from './goodWeather.js'
 import { idleTime } from './idleTime.js'
 import { lessBehaviour } from './lessBehaviour.js'
+import { lostMessages } from './lostMessages.js'
 import { macroSteps } from './macroSteps.js'
 import { messageSets, onlyProofs } from './messageSets.js'
 import { mishapScope } from './mishapScope.js'
@@ -61,6 +62,7 @@ export const laws = {
   randomRuns: { law: randomRuns, perSeed: 25 },
   fixes: { law: fixes, perSeed: 8 },
   tableRows: { law: tableRows, perSeed: 8 },
+  lostMessages: { law: lostMessages, perSeed: 15 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws

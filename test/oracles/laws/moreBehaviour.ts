@@ -42,6 +42,10 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
     'crashes of all nodes': crash?.nodes && withFaults({ crash: { ...crash, nodes: undefined } }),
     'crashes within steps':
       !connections && crash && !crash.midStep && withFaults({ crash: { ...crash, midStep: true } }),
+    'crashes that lose messages':
+      crash?.losesMessages === false && withFaults({ crash: { ...crash, losesMessages: undefined } }),
+    'partitions that lose messages':
+      partition?.losesMessages === false && withFaults({ partition: { ...partition, losesMessages: undefined } }),
     'more lies': byzantine?.max !== undefined && withFaults({ byzantine: { ...byzantine, max: undefined } }),
     // Writes that are not synced keep old terms, which count towards `apart`.
     'explicit sync':

@@ -41,6 +41,7 @@ import {
   timerText,
   turnOf,
 } from './localStep.js'
+import { isLostByFault } from './losses.js'
 import { outcomes } from './outcomes.js'
 import { durableOf } from './storage.js'
 import type { Successor } from './successor.js'
@@ -207,7 +208,7 @@ function arrivedIn(protocol: Protocol, network: readonly Envelope[], position: n
 function losses(protocol: Protocol, state: GlobalState): Successor[] {
   const { network, budgets } = state
   return network.flatMap((envelope, position) => {
-    const isFree = protocol.faults.crash?.losesMessages && isDown(state.nodes[envelope.to]!) && !orderOf(envelope.event)
+    const isFree = isLostByFault(protocol, state, position)
     if (budgets.loss === 0 && !isFree) return []
     const seen = network.slice(0, position).some((other) => keyOf(other) === keyOf(envelope))
     if (protocol.network.order === 'unordered' && seen) return []

@@ -4,6 +4,7 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { check } from '../../../server/engine/checker/index.js'
+import { withoutUnseenLosses } from './losses.js'
 import { replay } from './replay.js'
 import { type Answer, type Limits, search, searchLevels } from './search.js'
 import { hasIgnoredBound, isTooTight, uncounted } from './tightBound.js'
@@ -13,7 +14,7 @@ import { withoutOrders } from './values.js'
 /** Answer of the reference, for the levels that it searched. */
 export interface Expected {
   readonly answer: Answer
-  /** Answer in which states also differ by the order in which their Sets, Maps and objects were filled. */
+  /** Answer with all losses, in which states also differ by the order in which their collections were filled. */
   readonly ordered: Answer
   readonly limits: Limits
 }
@@ -36,14 +37,15 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
     await assert.rejects(checkInOwnTicks(protocol, { inFlight, complete: true }), ProtocolError)
     return undefined
   }
-  const isComplete = Object.values(ordered.cut).every((cut) => cut === 0)
-  if (isComplete && ordered.outside > 0 && isTooTight(protocol)) return agreeWithoutCount(protocol, limits, states)
+  const counted = countedByCheck(protocol, limits, ordered)
+  if (isWhole(ordered) && ordered.outside > 0 && isTooTight(protocol))
+    return agreeWithoutCount(protocol, limits, states)
   const report = await checkInOwnTicks(protocol, { ...limits, complete: true })
   assert.ok(!hasIgnoredBound(report), 'the bound on messages lets everything happen')
   const seen = report.assumptions.some((text) => text.includes('the order of Sets'))
-    ? ordered
-    : withoutOrders(() => search(protocol, limits))
-  assert.deepEqual(seen.properties, ordered.properties, 'orders that are forgotten decide nothing')
+    ? counted.answer
+    : withoutOrders(() => search(counted.variant, limits))
+  assert.deepEqual(seen.properties, counted.answer.properties, 'orders that are forgotten decide nothing')
   const answer = { ...seen, properties: beyondBound(protocol, seen, report, states) }
   const { distinct, generated, depth, outside, complete } = report.statistics
   assert.deepEqual(
@@ -53,7 +55,7 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
       generated: answer.generated,
       depth: answer.depth,
       outside: answer.outside,
-      complete: Object.values(answer.cut).every((cut) => cut === 0),
+      complete: isWhole(answer),
     },
     'the size of the space',
   )
@@ -72,6 +74,34 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
   }
   await stopsEarly(protocol, limits, answer)
   return { answer, ordered, limits }
+}
+
+const isWhole = ({ cut }: Answer): boolean => Object.values(cut).every((count) => count === 0)
+
+/**
+ * The variant whose states a check counts, and its answer. The losses that it leaves out must decide nothing. Only the
+ * limits can tell them: a lost message does not count for `inFlight`, and losing it takes another level.
+ *
+ * @param full the answer with all losses
+ */
+export function countedByCheck(
+  protocol: Protocol,
+  limits: Limits,
+  full: Answer,
+): { variant: Protocol; answer: Answer } {
+  const variant = withoutUnseenLosses(protocol)
+  const answer = variant === protocol ? full : search(variant, limits)
+  if (variant === protocol || answer.readsMessages) return { variant: protocol, answer: full }
+  if (full.cut.states > 0 || answer.cut.states > 0) return { variant, answer }
+  for (const [name, found] of Object.entries(answer.properties)) {
+    const known = full.properties[name]!
+    const what = `"${name}" without the losses that nothing can tell from delays`
+    const isOpen = (found.verdict === 'unknown' && !isWhole(answer)) || (known.verdict === 'unknown' && !isWhole(full))
+    const mustFind = known.length !== undefined && answer.cut.inFlight === 0
+    if (!isOpen || mustFind) assert.equal(found.verdict, known.verdict, what)
+    if (mustFind) assert.equal(found.length, known.length, what)
+  }
+  return { variant, answer }
 }
 
 /** The check must ignore the bound on messages, and deny no run that the reference finds without it. */

@@ -23,7 +23,7 @@ import { partsOf } from './judging/parts.js'
 import { refines, startsRight } from './judging/refinement.js'
 import { isTrap } from './judging/traps.js'
 import type { Successor } from './successor.js'
-import { type AnyView, viewOf } from './view.js'
+import { type AnyView, reads, viewOf } from './view.js'
 
 export interface Limits {
   /** Number of levels. The initial state is level 1. */
@@ -50,6 +50,8 @@ export interface Answer {
   readonly properties: Readonly<Record<string, Finding>>
   /** Types of the actions that were possible in some state. */
   readonly happened: ReadonlySet<Action['type']>
+  /** Has a property, `within` or the condition of an input read `messages`? */
+  readonly readsMessages: boolean
 }
 
 /**
@@ -75,6 +77,7 @@ export function search<R extends Machines, P extends string>(
   const cut = { depth: 0, inFlight: 0, states: 0 }
   const happened = new Set<Action['type']>()
   const starts = initialStates(protocol)
+  const readsBefore = reads.ofMessages
   const first = starts.filter((state) => inside(viewOf(protocol, state)))
   if (first.length === 0) throw new ProtocolError('No initial state is inside the model.')
   let generated = starts.length
@@ -146,7 +149,8 @@ export function search<R extends Machines, P extends string>(
     if (trap) note(name, distances.get(trap)!)
   }
   const findings = findingsOf(protocol, { explored, after, lengths, outside, cut })
-  return { distinct: seen.size, generated, depth, outside, cut, properties: findings, happened }
+  const readsMessages = reads.ofMessages > readsBefore
+  return { distinct: seen.size, generated, depth, outside, cut, properties: findings, happened, readsMessages }
 }
 
 interface Searched extends Pick<Answer, 'outside' | 'cut'> {
@@ -221,7 +225,9 @@ export function decides(property: Property<AnyView>, view: AnyView, stuck: boole
     case 'reachable':
       return property.predicate(view)
     case 'noUnhandledError':
-      return Object.values(view).some((nodes) => Array.isArray(nodes) && nodes.some(({ status }) => status === 'error'))
+      return Object.keys(view).some(
+        (key) => key !== 'messages' && Array.isArray(view[key]) && view[key].some(({ status }) => status === 'error'),
+      )
     case 'noDeadlock':
       return stuck
     case 'quiescent':

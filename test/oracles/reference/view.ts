@@ -9,6 +9,9 @@ import { isTimed } from './time/timing.js'
 /** A view of any protocol. */
 export type AnyView = View<Record<string, AnyStateMachine>>
 
+/** Counts the reads of all views. */
+export const reads = { ofMessages: 0 }
+
 export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
   const view = (id: NodeId): NodeView<AnyStateMachine> => {
     const local = state.nodes[id]!
@@ -56,5 +59,12 @@ export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
     to,
     message: event,
   }))
-  return { ...Object.fromEntries(roles), messages, stabilised: isTimed(protocol, state) }
+  return {
+    ...Object.fromEntries(roles),
+    get messages() {
+      reads.ofMessages++
+      return messages
+    },
+    stabilised: isTimed(protocol, state),
+  }
 }

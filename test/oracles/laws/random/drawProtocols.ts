@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { type Faults, type Membership, type Timing, uniform } from '../../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
 import { fairness } from '../../reference/random/randomProperties.js'
-import { connected, withCrashLoss, withEndlessCrashes } from '../../reference/random/withFaults.js'
+import { connected, withAnyLosses, withEndlessCrashes } from '../../reference/random/withFaults.js'
 import type { DataSpec } from './data.js'
 import { dataSpec, fed, machineSpec } from './drawMachines.js'
 import { claim, propertySpec } from './drawProperties.js'
@@ -192,10 +192,9 @@ export function withSyncs(spec: ProtocolSpec): ProtocolSpec {
 /** The seed decides which of the features that take no draw its protocols have. */
 export function variedBy(seed: number, spec: ProtocolSpec, mayConnect = true): ProtocolSpec {
   const choice = JSON.stringify(spec.roles).length
-  const crashing = seed % 3 === 2 ? withEndlessCrashes(spec, choice) : spec
+  const crashing = withAnyLosses(seed % 3 === 2 ? withEndlessCrashes(spec, choice) : spec)
   // A database refuses most faults unless all its clients are connected.
   if (![undefined, 'lease', 'queue'].includes(spec.handler?.use)) return withConnections(crashing, choice)
-  if (seed % 2 === 1) return withCrashLoss(crashing)
   return seed % 4 === 2 && mayConnect ? withConnections(crashing, choice) : crashing
 }
 

@@ -98,7 +98,8 @@ const crash = fc.record({
   nodes: fc.constantFrom(['q'], ['q'], ['p']),
   restart: rarely(75),
 })
-const partition = sometimes(25, fc.record({ max: fc.constantFrom(1, 2), shape: fc.constant('one-way') }))
+const losesMessages = fc.constantFrom(undefined, undefined, undefined, true, false, false)
+const partition = sometimes(25, fc.record({ max: fc.constantFrom(1, 2), shape: fc.constant('one-way'), losesMessages }))
 const unhandled = sometimes(15, fc.constant('keep'))
 const plainWorld = fc.record({
   network: fc
@@ -112,9 +113,7 @@ const plainWorld = fc.record({
   faults: fc.record({
     crash: sometimes(
       35,
-      fc
-        .tuple(crash, fc.record({ losesMessages: rarely(30), midStep: rarely(20) }))
-        .map(([one, other]) => ({ ...one, ...other })),
+      fc.tuple(crash, fc.record({ losesMessages, midStep: rarely(20) })).map(([one, other]) => ({ ...one, ...other })),
     ),
     partition,
   }),
@@ -142,10 +141,12 @@ const settings: Record<string, Setting> = {
   },
   flaps: {
     network: {},
-    faults: { crash: { max: 'unbounded' as never, nodes: ['q'] } },
+    faults: { crash: { max: 'unbounded' as never, nodes: ['q'], losesMessages: false } },
     fairness: { restarts: 'weak' },
   },
-  parted: { network: {}, faults: { partition: { max: 1, shape: 'one-way' } }, fairness: {} },
+  parted: { network: {}, faults: { partition: { max: 1, shape: 'one-way', losesMessages: false } }, fairness: {} },
+  cutOff: { network: { order: 'fifo' }, faults: { partition: { max: 1, shape: 'one-way' } }, fairness: {} },
+  truncated: { network: { order: 'fifo' }, faults: { crash: { max: 1, nodes: ['p'] } }, fairness: {} },
 }
 
 /** A link is open only now and then, which is enough for strongly fair messages, unless they are lost meanwhile. */
@@ -154,7 +155,8 @@ const intermittent = fc
     fc.constantFrom('fifo', 'unordered'),
     fc.constantFrom<Omit<Setting, 'fairness'>>(
       settings.flaps,
-      { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, losesMessages: true } } },
+      { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, losesMessages: undefined } } },
+      { network: {}, faults: { crash: { max: 'unbounded' as never, nodes: ['p'] } } },
       { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, midStep: true } } },
       { network: { unhandled: 'keep' }, faults: {} },
       { network: { unhandled: 'keep', loss: 'unbounded' }, faults: {} },

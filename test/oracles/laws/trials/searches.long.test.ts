@@ -5,6 +5,7 @@ testLaw('neutralOptions', { compared: 51, timeLimited: 17 })
 testLaw('remembered', { compared: 12 })
 testLaw('messageSets', { compared: 35, 'only proofs': 9 })
 testLaw('retries', { compared: 100, 'every feature and retrying': 20 })
+testLaw('lostMessages', { compared: 100, 'no more states': 15 })
 testLaw('bounds', { compared: 25 })
 testLaw('macroSteps', { compared: 60, 'liveness in fewer states': 8 })
 testLaw('scheduler', {

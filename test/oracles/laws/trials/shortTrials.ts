@@ -42,6 +42,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   randomRuns: [seedOfConnections, 4],
   fixes: [0, 1],
   tableRows: [0, 2],
+  lostMessages: [0, 2],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -69,6 +70,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   randomRuns: ['runs', { 0: 30, [seedOfConnections]: 8, [seedOfSyncs]: 6, [seedOfWrites]: 4, [seedOfHandlers]: 4 }],
   fixes: ['searches', { 0: 8, [seedOfHandlers]: 2 }],
   tableRows: ['searches', { 0: 10, [seedOfHandlers]: 3 }],
+  lostMessages: ['laws', { 0: 12, [seedOfHandlers]: 3 }],
 }
 
 export function testSamples(): void {

@@ -30,6 +30,7 @@ import {
   propertyOf,
   propertySpec,
 } from './randomProperties.js'
+import { withAnyLosses } from './withFaults.js'
 
 interface TimingSpec {
   readonly kind: 'synchronous' | 'partially synchronous'
@@ -84,7 +85,7 @@ interface StartSpec {
 const budget = fc.constantFrom(undefined, undefined, { max: 1 }, { max: 2 }, 'unbounded' as const)
 const targets = sometimes(40, fc.subarray(['p', 'q', 'p1', 'q1'], { minLength: 1 }))
 
-export const protocolSpec: fc.Arbitrary<ProtocolSpec> = fc.record({
+const drawn: fc.Arbitrary<ProtocolSpec> = fc.record({
   roles: fc.array(
     fc.record({
       machine: machineSpec,
@@ -201,6 +202,8 @@ export const protocolSpec: fc.Arbitrary<ProtocolSpec> = fc.record({
     ),
   ) as fc.Arbitrary<Capacity | undefined>,
 })
+
+export const protocolSpec: fc.Arbitrary<ProtocolSpec> = drawn.map(withAnyLosses)
 
 /** Protocol of a specification. Its roles are p and q. */
 export function protocolOf(spec: ProtocolSpec): Protocol {

@@ -7,11 +7,28 @@ interface Spec {
   readonly faults: Faults
 }
 
-/** Sets whether the crashes of a protocol, if it has any, lose messages. */
-export const withCrashLoss = <S extends Spec>(spec: S, losesMessages = true): S => ({
-  ...spec,
-  faults: { ...spec.faults, crash: spec.faults.crash && { ...spec.faults.crash, losesMessages } },
-})
+/** Sets whether the crashes and the partitions of a protocol, if it has any, lose messages. */
+export function withLosses<S extends Spec>(spec: S, ofCrash: boolean | undefined, ofPartition: boolean | undefined): S {
+  const { crash, partition } = spec.faults
+  const faults = {
+    ...spec.faults,
+    crash: crash && { ...crash, losesMessages: ofCrash },
+    partition: partition && { ...partition, losesMessages: ofPartition },
+  }
+  return { ...spec, faults }
+}
+
+/** The values of `losesMessages`, each as often as it is drawn. */
+export const lossOptions = [undefined, false, undefined, true, undefined] as const
+
+/** Gives `losesMessages` any value, and most often none. */
+export function withAnyLosses<S extends Spec>(spec: S): S {
+  const choice = JSON.stringify(spec.roles).length
+  const [ofCrash, ofPartition] = [choice, Math.floor(choice / lossOptions.length)].map(
+    (each) => lossOptions[each % lossOptions.length],
+  )
+  return withLosses(spec, ofCrash, ofPartition)
+}
 
 const crashLimits = [{ max: 'unbounded', maxDown: 1 }, { max: 'unbounded' }, { max: 2, maxDown: 1 }] as const
 

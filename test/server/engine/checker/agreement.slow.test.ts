@@ -6,9 +6,9 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { check } from '../../../../server/engine/checker/check.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
-import { agree } from '../../../oracles/reference/agreement.js'
+import { agree, countedByCheck } from '../../../oracles/reference/agreement.js'
 import { type ProtocolSpec, protocolOf, protocolSpec } from '../../../oracles/reference/random/randomProtocol.js'
-import { connected, withCrashLoss, withEndlessCrashes } from '../../../oracles/reference/random/withFaults.js'
+import { connected, withEndlessCrashes, withLosses } from '../../../oracles/reference/random/withFaults.js'
 import { replay } from '../../../oracles/reference/replay.js'
 import { search } from '../../../oracles/reference/search.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -40,12 +40,12 @@ const crashing = (spec: ProtocolSpec, choice: number): ProtocolSpec => ({
   ...withEndlessCrashes(spec, choice),
   properties: spec.properties.filter(({ kind }) => kind !== 'linearizable'),
 })
-const losing = (spec: ProtocolSpec, choice: number): ProtocolSpec => withCrashLoss(crashing(spec, choice))
+const waiting = (spec: ProtocolSpec, choice: number): ProtocolSpec => withLosses(crashing(spec, choice), false, false)
 
 const faulty = [
   ['connections', withConnections, 57],
   ['endless crashes', crashing, 23],
-  ['crashes that lose messages', losing, 23],
+  ['crashes that lose no messages', waiting, 23],
 ] as const
 
 for (const [name, vary, compared] of faulty) {
@@ -61,8 +61,9 @@ for (const [name, vary, compared] of faulty) {
 scaledTest('a limit of states keeps so many, and what it finds is true', async () => {
   const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 1, max: 40 }), async (spec, most) => {
     const protocol = protocolOf({ ...spec, within: undefined })
-    const answer = search(protocol, { inFlight: 3, states: most })
-    const report = await check(protocol, { inFlight: 3, states: most, complete: true })
+    const limits = { inFlight: 3, states: most }
+    const { answer } = countedByCheck(protocol, limits, search(protocol, limits))
+    const report = await check(protocol, { ...limits, complete: true })
     assert.equal(report.statistics.distinct, answer.distinct)
     assert.equal(
       report.statistics.complete,

@@ -5,6 +5,7 @@
 import { assign, createMachine, emit } from 'xstate'
 import { broadcast, choose, type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { Random } from '../../../../server/engine/search/random.js'
+import { lossOptions } from '../../../oracles/reference/random/withFaults.js'
 
 const states = ['s0', 's1', 's2', 's3']
 const types = ['a', 'b', 'c', 'd']
@@ -128,7 +129,7 @@ export function drawProtocol(seed: number): Drawn {
     restart: often(0.7),
     ...(often(0.3) && { maxDown: 1 }),
     ...(often(0.2) && { midStep: true }),
-    ...(often(0.2) && { losesMessages: true }),
+    losesMessages: oneOf(...lossOptions),
   }
   const hasCondition = !isSymmetric && often(0.2)
   const declared = protocol({
@@ -145,7 +146,10 @@ export function drawProtocol(seed: number): Drawn {
       loss: budget(),
       duplication: budget(),
     },
-    faults: { ...(often(0.3) && { crash }), ...(often(0.1) && { partition: { max: 1 } }) },
+    faults: {
+      ...(often(0.3) && { crash }),
+      ...(often(0.1) && { partition: { max: 1, losesMessages: oneOf(...lossOptions) } }),
+    },
     ...(often(0.15) && { within: (view: View) => !bound(view) }),
     properties: ({ always, reachable, step, monitor }: Record<string, (argument: unknown) => unknown>) => ({
       reads: always!((view: View) => valuesIn(view) !== ''),

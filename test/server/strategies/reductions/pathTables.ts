@@ -13,6 +13,7 @@ import {
   toss,
 } from '../../../../protocols/model/index.js'
 import { Random } from '../../../../server/engine/search/random.js'
+import { lossOptions } from '../../../oracles/reference/random/withFaults.js'
 
 interface Seen {
   readonly up: boolean
@@ -111,7 +112,7 @@ export function drawLivenessProtocol(seed: number, hasDeadLetters = false): Prot
     nodes: [hasDeadLetters && often(0.8) ? 'p' : oneOf(...roles)],
     restart: often(hasDeadLetters ? 0 : 0.8),
     midStep: often(hasDeadLetters ? 0.05 : 0.25),
-    losesMessages: often(0.2),
+    losesMessages: oneOf(...lossOptions),
   }
   const input = {
     event: { type: 'go' },
@@ -131,7 +132,10 @@ export function drawLivenessProtocol(seed: number, hasDeadLetters = false): Prot
       loss: often(0.25) ? oneOf<unknown>({ max: 1 }, 'unbounded') : { max: 0 },
       duplication: isSet ? 'unbounded' : { max: Number(often(0.1)) },
     },
-    faults: { ...(often(hasDeadLetters ? 1 : 0.25) && { crash }), ...(often(0.15) && { partition: { max: 1 } }) },
+    faults: {
+      ...(often(hasDeadLetters ? 1 : 0.25) && { crash }),
+      ...(often(0.15) && { partition: { max: 1, losesMessages: oneOf(...lossOptions) } }),
+    },
     ...(hasDeadLetters && { timing: oneOf(...timings) }),
     fairness: fairness(),
     ...(often(0.1) && { within: isNotLast }),

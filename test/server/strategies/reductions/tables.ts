@@ -33,6 +33,7 @@ export interface Tables {
   readonly duplication: number | 'unbounded'
   readonly crash: { readonly max: number; readonly restart: boolean; readonly midStep: boolean } | undefined
   readonly partition: boolean
+  readonly losesMessages?: boolean | undefined
   readonly facts: readonly (readonly Fact[])[]
   readonly within: readonly Fact[]
 }
@@ -91,6 +92,8 @@ export const tables: fc.Arbitrary<Tables> = fc.record({
   facts: fc.array(facts(...states, 'x', 'y'), { minLength: 0, maxLength: 2 }),
   // Facts that are false in the initial state, which has to be inside of the bound.
   within: seldom(facts('s1', 's2', 'x', 'y'), []),
+  // Partial order leaves losses that matter to the full search, so `false` is drawn as often as the default.
+  losesMessages: fc.constantFrom(undefined, undefined, true, false, false),
 })
 
 interface Marked {
@@ -204,7 +207,7 @@ function declared(
   areTrue: (facts: readonly Fact[], view: never) => boolean,
   nodesOf: (machine: Tables['machines'][number], at: number) => object,
 ): Protocol {
-  const { machines, order, unhandled, loss, duplication, crash, partition, within } = spec
+  const { machines, order, unhandled, loss, duplication, crash, partition, within, losesMessages } = spec
   const used = roles.slice(0, machines.length)
   const budgetOf = (max: number | 'unbounded') => (max === 'unbounded' ? max : { max })
   return protocol({
@@ -212,7 +215,10 @@ function declared(
     nodes: Object.fromEntries(used.map((role, at) => [role, nodesOf(machines[at]!, at)])),
     inputs: Object.fromEntries(used.map((role) => [role, [{ event: { type: 'go' }, max: spec.inputs }]])),
     network: { order, unhandled, loss: budgetOf(loss), duplication: budgetOf(duplication) },
-    faults: { ...(crash && { crash }), ...(partition && { partition: { max: 1 } }) },
+    faults: {
+      ...(crash && { crash: { ...crash, losesMessages } }),
+      ...(partition && { partition: { max: 1, losesMessages } }),
+    },
     ...(within.length > 0 && { within: (view: never) => !areTrue(within, view) }),
     properties: ({ reachable, noDeadlock }: { reachable(is: unknown): unknown; noDeadlock(): unknown }) => ({
       // Partial order refuses deadlocks in a set of messages.
