@@ -11,10 +11,12 @@ export function isLostByFault(protocol: Protocol, { network, nodes, blocked }: G
   const { crash, partition } = protocol.faults
   const { from, to, event } = network[position]!
   if (isConnected(protocol, from, to)) return false
+  const isMissed = isDown(nodes[to]!) && !orderOf(event)
+  if (isMissed && keepingDeadLetters.has(protocol)) return false
   const isCut = blocked.some((link) => link[0] === from && link[1] === to)
   if (isCut && partition?.losesMessages !== false) return true
   if (crash?.losesMessages === false) return false
-  if (isDown(nodes[to]!) && !orderOf(event) && !keepingDeadLetters.has(protocol)) return true
+  if (isMissed) return true
   const isFollowed = network.slice(position + 1).some((later) => later.from === from && later.to === to)
   return isDown(nodes[from]!) && !(protocol.network.order === 'fifo' && isFollowed)
 }

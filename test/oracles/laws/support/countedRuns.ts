@@ -136,14 +136,37 @@ export class CountedRuns {
     for (const letter of run.letters.filter(({ isLate }) => !isLate)) {
       const { from, to } = this.model.envelopes.all[letter.content]
       const isCut = run.side.includes(from) !== run.side.includes(to)
-      const isLost =
-        (isCut && this.model.protocol.network.loss === 'unbounded') ||
-        this.model.mayLoseToCrash(letter.content, run.state.configuration[to])
+      const isLost = (isCut && this.model.protocol.network.loss === 'unbounded') || this.#isKeptOut(run, letter)
       if (isLost) return { next: this.#after(run, this.#fates(run, letter, 'lose'), letter) }
       const outcomes = isCut ? [] : this.#fates(run, letter, 'deliver')
       if (outcomes.length > 0) return { node: to, delivered: letter, next: this.#after(run, outcomes, letter) }
     }
     return undefined
+  }
+
+  /** Is the receiver down or the link cut, by a fault that loses messages? */
+  #isKeptOut({ state: { configuration } }: Run, letter: Letter): boolean {
+    const { envelopes, localStates, surroundings, partitions, losses, nodes } = this.model
+    const { from, to, order } = envelopes.all[letter.content]
+    if (envelopes.peers[from].has(to)) return false
+    const isMissed = !localStates.all[configuration[to]].isReachable && !order
+    if (isMissed && !losses.ofDeadLetters) return false
+    const partition = partitions[surroundings.at(configuration[nodes.length], slot.partition) - 1]
+    return (isMissed && losses.byCrash) || (losses.byPartition && partition?.blocks(from, to) === true)
+  }
+
+  /** The crash of its sender loses a message, and on a FIFO link all those behind it, the last one first. */
+  #lostWithSender(run: Run, letter: Letter): Run[] {
+    const { envelopes, localStates, mailboxes, losses } = this.model
+    const { from, to } = envelopes.all[letter.content]
+    const isDown = !localStates.all[run.state.configuration[from]].isReachable
+    if (!losses.byCrash || !isDown || envelopes.peers[from].has(to)) return []
+    const isOnLink = ({ content }: Letter) => envelopes.all[content].from === from && envelopes.all[content].to === to
+    const suffix = mailboxes.discipline === 'fifo' ? run.letters.filter(isOnLink) : [letter]
+    return suffix.reduceRight(
+      (runs, lost) => runs.flatMap((each) => this.#after(each, this.#fates(each, lost, 'lose'), lost)),
+      [run],
+    )
   }
 
   #waiting(quiet: Run): Run[] {
@@ -207,6 +230,7 @@ export class CountedRuns {
     return [
       ...all,
       ...this.#after(run, this.#fates(run, letter, 'lose'), letter),
+      ...this.#lostWithSender(run, letter),
       ...this.#after(withLateness(run, letter, true), this.#fates(run, letter, 'duplicate')),
       ...this.#after(run, blocking),
       ...rejections.flatMap((action) => this.#after(run, [action], rejected(action))),
