@@ -18,6 +18,7 @@ import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
 import { liveRuns } from './planted/liveRuns.mjs'
+import { lostMessages } from './planted/lostMessages.mjs'
 import { oracles } from './planted/oracles.mjs'
 import { ownedContexts } from './planted/ownedContexts.mjs'
 import { proofs } from './planted/proofs.mjs'
@@ -38,6 +39,7 @@ const areas = {
   handlers,
   liveness,
   liveRuns,
+  lostMessages,
   oracles,
   proofs,
   randomRuns,

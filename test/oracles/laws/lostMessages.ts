@@ -51,7 +51,7 @@ const isLossFree = ({ network, timing, capacity, within, growing, inputs, proper
   network.order !== 'fifo' &&
   timing.kind === 'asynchronous' &&
   !capacity &&
-  !growing &&
+  growing?.apart === undefined &&
   !boundsMessages(within) &&
   inputs.every(({ when }) => when?.of !== 'messages') &&
   properties.every(({ kind }) => kinds[kind].about === 'states')

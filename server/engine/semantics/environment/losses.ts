@@ -44,10 +44,12 @@ export function declaredLosses({ faults: { crash, partition } }: Protocol): Loss
  */
 export function modelledLosses(protocol: Lossy, awaitsDeliveries: boolean): LossRules {
   const declared = declaredLosses(protocol)
-  const { network, timing, capacity, faults, membership, properties } = protocol
+  const { network, timing, capacity, faults, membership, growing, properties } = protocol
   const seesSteps = Object.values<Property<never>>(properties).some(({ kind }) => traitsOf(kind).judges === 'steps')
   // The steps of a prefix may include a loss.
   if (!protocol.hidesMessages || seesSteps || prefixOf(protocol)) return declared
+  // The numbers in a late message count towards this bound.
+  if (growing?.apart !== undefined) return declared
   if (!awaitsDeliveries && network.order !== 'fifo' && timing.kind === 'asynchronous' && !capacity)
     return { byCrash: false, byPartition: false, ofDeadLetters: false }
   return faults.crash?.restart === false && !membership ? { ...declared, ofDeadLetters: false } : declared

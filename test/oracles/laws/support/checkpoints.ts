@@ -33,7 +33,7 @@ export async function resumed(
 }
 
 /** The options of `check` stop a search only by the clock, which no small search waits for. */
-async function saved(protocol: Protocol, above: number, options: CheckOptions): Promise<boolean> {
+export async function saved(protocol: Protocol, above: number, options: CheckOptions): Promise<boolean> {
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   const runner = await SearchRunner.begin(searches, protocol, options, forgotten, false, now())
   try {

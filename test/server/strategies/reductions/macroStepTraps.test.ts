@@ -40,6 +40,9 @@ const asking = later('s1', tell('q1', 'c'))
 const listening = { s0: { on: { c: 'end' } } }
 const answering = (...types: string[]) => ({ on: { c: { actions: types.map((type) => reply({ type })) } } })
 const flickering = { s0: later('s1', setX(1)), s1: later('end', setX(0)) }
+const sendingAfterRestart = {
+  s0: { always: [{ guard: xIs(0), ...to('end', setX(1), tell('p1', 'a')) }, to('end', tell('p1', 'b'))] },
+}
 const hasCrashed = (node: Seen) => !node.matches('s1') && node.context.x === 1
 
 testTrapsEverywhere(
@@ -73,6 +76,17 @@ testTrapsEverywhere(
       p: { s0: { on: { a: 'end', b: 'bad' } } },
       q: sending('p1', 'a', 'b'),
       model: { network: { order: 'fifo', loss: { max: 1 } } },
+    },
+    'under fifo, the crash of a sender makes way for what it sends after its restart': {
+      p: { s0: { on: { a: 'end', b: 'bad' } } },
+      q: sendingAfterRestart,
+      model: { ...fifo, faults: { crash: { max: 1, nodes: ['q'] } } },
+    },
+    'under fifo, a partition makes way for the next message': {
+      p: { s0: { on: { a: 'end', b: 'bad' } } },
+      q: sending('p1', 'a', 'b'),
+      model: { ...fifo, faults: { partition: { max: 1 } } },
+      mayRefuse: true,
     },
 
     'a step that changes what a property reads is not lazy': { p: { s0: later('bad') } },
@@ -112,6 +126,19 @@ testTrapsEverywhere(
       p: { s0: asking, s1: { on: { a: 'end', b: 'end', [type]: 's2' } }, s2: later('bad') },
       q: { s0: answering('a', 'b') },
     })),
+    'a delivery is not eager while its sender may crash': {
+      p: { s0: { on: { a: to('s1', tell('r1', 'c')) } }, s1: { on: { d: 'end', b: 'bad' } } },
+      q: {
+        s0: {
+          always: [
+            { guard: xIs(0), ...to('end', setX(1), tell('p1', 'a'), tell('p1', 'd')) },
+            to('end', tell('p1', 'b')),
+          ],
+        },
+      },
+      r: listening,
+      model: { ...fifo, faults: { crash: { max: 1, nodes: ['q'] } } },
+    },
     'a step is not eager while a reply may come': {
       p: { s0: asking, s1: { ...later('end'), on: { a: 'bad' } } },
       q: { s0: answering('a') },

@@ -233,3 +233,18 @@ trap('a sender that stays down still loses what it has sent', {
   faults: { crash: { max: 1, nodes: ['a'], restart: false } },
   violated: arrives,
 })
+
+trap('`growing.apart` tells a lost message from a late one', {
+  nodes: {
+    a: node({
+      context: { term: 1, age: '' },
+      entry: send('b1', ({ context }) => ({ type: 'x', term: context.term })),
+      on: { go: { actions: assign(({ context }) => ({ term: context.term + 1, age: `${context.age}.` })) } },
+    }),
+    b,
+  },
+  inputs: { a: events(2, 'go') },
+  faults: crashOfReceiver,
+  growing: { keys: ['term'], apart: 1 },
+  possible: (state) => state.a[0].context.age === '..' && hears('')(state),
+})
