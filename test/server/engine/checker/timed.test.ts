@@ -99,14 +99,14 @@ test('a message arrives within delta', async () => {
 
 test('a message to a node that is down, or over a cut link, stands still', async () => {
   const timing = synchronous({ delta: 20, tick: 10 })
-  const crashing = letter.with({ timing, faults: { crash: { max: 1, nodes: ['reader'] } } })
+  const crashing = letter.with({ timing, faults: { crash: { max: 1, nodes: ['reader'], losesMessages: false } } })
   // m2, m1 and m0 are states with the letter in flight and 2, 1 or 0 ticks left. Before the crash: m2 m1 m0 read. Down:
   // m2 m1 m0, and without a letter. After the restart: m2 m1 m0 read, and waiting without a letter (it was read before
   // the crash). There are 2 ticks before, 0 while down and 2 after; 3 + 3 deliveries; 4 crashes; 4 restarts.
   assert.deepEqual(await sizes(crashing), { distinct: 4 + 4 + 5, generated: 1 + 2 + 2 + 6 + 4 + 4, depth: 5 })
   // With a partition: m2 m1 m0 read, each of them also cut and then healed. 2 + 2 ticks, 3 + 3 deliveries, 4 cuts, 4
   // heals.
-  const cut = letter.with({ timing, faults: { partition: { max: 1 } } })
+  const cut = letter.with({ timing, faults: { partition: { max: 1, losesMessages: false } } })
   assert.deepEqual(await sizes(cut), { distinct: 4 + 4 + 4, generated: 1 + 2 + 2 + 3 + 3 + 4 + 4, depth: 5 })
 })
 

@@ -34,7 +34,7 @@ const telling = (midStep: boolean, timing?: Timing) =>
   protocol({
     name: 'telling everybody',
     nodes: { speaker: { machine: speaker }, hearer: { machine: hearer, count: 3 } },
-    faults: { crash: { max: 1, nodes: ['speaker'], restart: false, midStep } },
+    faults: { crash: { max: 1, nodes: ['speaker'], restart: false, midStep, losesMessages: false } },
     ...(timing && { timing }),
     properties: ({ quiescent, reachable }) => ({
       'all hear it, or none': quiescent(
@@ -219,7 +219,7 @@ test('symmetry reports no run that needs another order of sending', async () => 
     name: 'the log comes first',
     nodes: { speaker: { machine }, log: { machine: hearer }, hearer: { machine: hearer, count: 2 } },
     inputs: { speaker: [{ event: { type: 'go' }, max: 1 }] },
-    faults: { crash: { max: 1, nodes: ['speaker'], midStep: true } },
+    faults: { crash: { max: 1, nodes: ['speaker'], midStep: true, losesMessages: false } },
     properties: ({ quiescent }) => ({
       logged: quiescent(({ log, hearer }) => log[0].matches('aware') || !hearer.some((node) => node.matches('aware'))),
     }),

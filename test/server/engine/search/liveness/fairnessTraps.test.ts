@@ -76,14 +76,14 @@ trap('the fairness of a property changes only the names that it has', {
 
 trap('a crashed node need not restart', {
   nodes: { a: sender('x'), b },
-  faults: { crash: { max: 1, nodes: ['b'] } },
+  faults: { crash: { max: 1, nodes: ['b'], losesMessages: false } },
   holds: becomes(hears('x'), { restarts: 'weak' }),
   violated: becomes(hears('x')),
 })
 
 trap('a partition need not heal', {
   nodes: { a: sender('x'), b },
-  faults: { partition: { max: 1 } },
+  faults: { partition: { max: 1, losesMessages: false } },
   holds: becomes(hears('x'), { heals: 'weak' }),
   violated: becomes(hears('x')),
 })

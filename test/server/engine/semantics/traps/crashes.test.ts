@@ -57,9 +57,9 @@ trap('a crash may lose messages, if that is declared', {
   violated: missesMessage,
 })
 
-trap('by default, messages wait for a restart', {
+trap('a crash that loses no messages lets them wait for the restart', {
   nodes: { a: sender('x'), b },
-  faults: { crash: { max: 1, nodes: ['b'] } },
+  faults: { crash: { max: 1, nodes: ['b'], losesMessages: false } },
   holds: missesMessage,
 })
 
@@ -122,7 +122,7 @@ trap('a write after a sync in its own step tears between the synced value and th
 
 trap('only a crash shows that the messages of a step leave one by one', {
   nodes: { a: sender('x', 'y'), b },
-  faults: { crash: { max: 1, midStep: true, restart: false } },
+  faults: { crash: { max: 1, midStep: true, restart: false, losesMessages: false } },
   possible: hearsOnly('x'),
   impossible: [hearsOnly('y'), (state) => state.a[0].up && hearsOnly('x')(state)],
 })
