@@ -50,6 +50,11 @@ export function fromAsync<Used extends Services, Result, Event extends EventObje
     durable: isCounted ? ['failures'] : [],
     internalKeys: ['runs', 'failures', 'spareNumbers', 'maxRetiredNumber', 'clients', 'memory', '$ends'],
     handler,
+    withFaults(countOf) {
+      const max = Math.max(countOf('failure'), countOf('callFailure'))
+      if (handler.maxFailures === 'unbounded' || max <= handler.maxFailures) return undefined
+      return fromAsync(services, run, { ...options, failures: { ...failures, max } })
+    },
   }
   const context: HandlerContext = {
     result: undefined,

@@ -1,6 +1,8 @@
 /** `messageQueue`: a standard queue of SQS, which delivers at least once, in any order. */
+
 import { chooser } from '../../model/actions/choice.js'
 import { choose } from '../../model/index.js'
+import { type AsyncTraits, asyncTraitsOf } from '../../model/roles/asyncRoles.js'
 import { asyncRuntime } from '../../model/roles/asyncRuntime.js'
 import { anything, listOf, needed, object, whole } from '../../model/validation/shape.js'
 import { type ServiceCall, type ServiceMethods, type StoreCall, type Stubs, service } from '../async/service.js'
@@ -217,7 +219,14 @@ export function messageQueue<Body>(
     duplicates: 0,
     emptyPolls: 0,
   }
-  const methods = methodsWith(visibilityMs, { duplicates: duplicates?.max ?? 1, emptyPolls: emptyPolls?.max ?? 1 })
-  const internalKeys = ['leftovers', 'duplicates', 'emptyPolls']
-  return markAsStore(service(initial, methods, { client }), internalKeys, { show, isFault, holds }) as never
+  const budgets = { duplicates: duplicates?.max ?? 1, emptyPolls: emptyPolls?.max ?? 1 }
+  const machine = service(initial, methodsWith(visibilityMs, budgets), { client })
+  const withFaults: AsyncTraits['withFaults'] = (countOf) => {
+    const duplicates = Math.max(budgets.duplicates, countOf('a duplicate stays visible', 'a duplicate remains'))
+    const emptyPolls = Math.max(budgets.emptyPolls, countOf('finds nothing'))
+    if (duplicates === budgets.duplicates && emptyPolls === budgets.emptyPolls) return undefined
+    return messageQueue({ ...options, duplicates: { max: duplicates }, emptyPolls: { max: emptyPolls } })
+  }
+  Object.assign(asyncTraitsOf(machine)!, { withFaults })
+  return markAsStore(machine, ['leftovers', 'duplicates', 'emptyPolls'], { show, isFault, holds }) as never
 }

@@ -20,6 +20,12 @@ export interface AsyncTraits {
   readonly methods?: readonly unknown[]
   /** Only a ready-made store has one. Its steps run none of the user's code. */
   readonly store?: StoreTraits<never>
+  /**
+   * Makes the same machine with the budgets of faults that a run needs.
+   * @param countOf how often the run has these outcomes of choices, or timers with these names, at one node
+   * @returns `undefined` if the budgets suffice
+   */
+  readonly withFaults?: (countOf: (...outcomes: string[]) => number) => AnyStateMachine | undefined
   /** Only a `rowStore` has it: makes the same store, which runs the transactions of one level at the next weaker one. */
   readonly weaken?: (level: 'serializable' | 'repeatable read') => AnyStateMachine
 }

@@ -106,8 +106,8 @@ function fitsValue(pattern: unknown, value: unknown): boolean {
 function fitsSpecial(pattern: unknown, value: unknown): boolean {
   if (!isRecord(pattern) || opaqueName(pattern) !== undefined) return false
   const tagged = fromJson(toJson(value))
-  if (shownInstance(pattern)) return fitsValue(fromJson(toJson(pattern)), tagged)
-  if (Object.getPrototypeOf(pattern) === Object.prototype) return fitsValue(pattern, tagged)
+  if (shownInstance(pattern) || Object.getPrototypeOf(pattern) === Object.prototype)
+    return fitsValue(fromJson(toJson(pattern)), tagged)
   return (
     pattern.constructor === (value as object).constructor &&
     String(pattern) === String(value) &&

@@ -57,19 +57,23 @@ function missingIn(step: RunStep, model: Model): string | undefined {
 
 const typeOf = (event: EventPattern): string => (typeof event === 'string' ? event : event.type)
 
-const machineOf = ({ nodes, protocol }: Model, node: string) =>
-  protocol.nodes[nodes.find(({ id }) => id === node)!.role].machine
+const roleOf = ({ nodes, protocol }: Model, node: string) => protocol.nodes[nodes.find(({ id }) => id === node)!.role]
 
 function hasTimer(model: Model, node: string, timer: string): boolean {
-  // Names with a space are generated, for the outcome of a promise or for a message that waits to leave.
-  if (timer.includes(' ') || (timersOf(machineOf(model, node))?.includes(timer) ?? true)) return true
-  return model.localStates.all.some(
-    (local) => model.nodes[local.node].id === node && local.timers.some(({ name }) => name === timer),
-  )
+  const known = model.localStates.all.flatMap((local) => (model.nodes[local.node].id === node ? local.timers : []))
+  if (known.some(({ name }) => name === timer)) return true
+  // An error that is missing from the list of a running actor cannot be added, because the step has only its text.
+  const [, actor, value] = /^(\S+) (?:rejects|fails)( with .*)?$/s.exec(timer) ?? []
+  const outcomes = known.flatMap(({ name, outcome }) => (name.startsWith(`${actor} `) && outcome) || [])
+  const isComputed = Object.values(roleOf(model, node).actors ?? {}).some((each) => typeof each?.rejects === 'function')
+  if (actor && outcomes.length > 0 && !isComputed)
+    return !value && (outcomes.includes('rejects') || outcomes.includes('fails'))
+  // Other names with a space are generated, for the outcome of a promise or for a message that waits to leave.
+  return timer.includes(' ') || (timersOf(roleOf(model, node).machine)?.includes(timer) ?? true)
 }
 
 const handles = (model: Model, node: string, type: string): boolean =>
-  withDescendants(machineOf(model, node)).some((each) => eventsOf(each)?.includes(type) ?? true)
+  withDescendants(roleOf(model, node).machine).some((each) => eventsOf(each)?.includes(type) ?? true)
 
 const hasMessage = (model: Model, receiver: string, type: string): boolean =>
   handles(model, receiver, type) || model.envelopes.all.some(({ event }) => event.type === type)

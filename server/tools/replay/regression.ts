@@ -1,27 +1,97 @@
-/** The option `regression` of `replay`: are the steps still a counterexample of a property? */
-import { type Protocol, ProtocolError, type RunStep } from '../../../protocols/model/index.js'
+/** The option `regression` of `replay`: are the steps, or their nearest equivalent, still a counterexample of a property? */
+import { type Protocol, ProtocolError, type RunStep, type RunStepKind } from '../../../protocols/model/index.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import { plural } from '../../common/wire/text/amounts.js'
 import { check, overall } from '../../engine/checker/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
 import { isOfPathsIn } from '../../engine/search/index.js'
-import { Model } from '../../engine/semantics/index.js'
+import { Model, withNumbersOf, withTick } from '../../engine/semantics/index.js'
 import { isGone, taken } from './claims.js'
+import { equivalentSteps } from './equivalentSteps.js'
+import { widened } from './widened.js'
 
 /** Limit on the states of the search that judges a liveness property after the steps. */
 const maxStatesAfterSteps = 200_000
 
+/** Replays steps in a protocol. `hidden` are the kinds of steps that may come between them. */
+export type Judge = (
+  protocol: Protocol,
+  steps: readonly RunStep[],
+  how?: { readonly hidden?: readonly RunStepKind[]; readonly refusesMissingNames?: boolean },
+) => Promise<CheckReport>
+
 interface Regression {
-  readonly protocol: Protocol
+  readonly declared: Protocol
   readonly property: string
-  readonly steps: readonly RunStep[]
   readonly tick: number | undefined
   readonly simulated: boolean
+  readonly judge: Judge
+}
+
+interface Replayed {
+  /** The declared protocol, or one with the budgets that the steps need. */
+  readonly protocol: Protocol
+  readonly steps: readonly RunStep[]
+  readonly report: CheckReport
+}
+
+export async function testRegression(regression: Regression, steps: readonly RunStep[]): Promise<CheckReport> {
+  const { declared, property, tick } = regression
+  refuseWrongProperty(declared, property)
+  const written = await replayed(regression, steps)
+  const run = written.report.properties[taken]
+  if (hasFailed(written, property)) return withVerdicts(written.report, property, failureOf(written, property))
+  const searched = withTestedProperties(withNumbersOf(withTick(written.protocol, tick), steps), [property])
+  const equivalent = await equivalentSteps(searched, steps)
+  const isOther = equivalent.isViolation || (run.verdict === 'violated' && mayBeLiveness(regression))
+  const nearest = isOther ? await replayed(regression, equivalent.steps) : written
+  const after = hasFailed(nearest, property) ? undefined : await afterSteps(nearest, regression)
+  if (!hasFailed(nearest, property) && after?.verdict !== 'violated')
+    return withVerdicts(written.report, property, { [isGone]: goneVerdict(run, property, after) })
+  const verdicts = { ...nearest.report.properties }
+  if (after) {
+    const expected = verdicts[property]?.expected
+    verdicts[property] = { ...after, ...(expected && { expected, asExpected: expected === 'violated' }) }
+  }
+  const text = `${run.verdict === 'violated' ? `${run.text} ` : ''}${equivalentText}`
+  const own = isOther ? { ...verdicts[taken], text } : run
+  return withVerdicts({ ...nearest.report, properties: verdicts }, property, { [taken]: own })
+}
+
+const equivalentText = 'The nearest equivalent of the steps can be taken, so the edit is no fix.'
+
+async function replayed(
+  { declared, property, simulated, judge }: Regression,
+  steps: readonly RunStep[],
+): Promise<Replayed> {
+  if (!simulated) {
+    const plain = { protocol: declared, steps, report: await judge(declared, steps) }
+    const { properties } = plain.report
+    if (properties[taken].verdict !== 'violated' || properties[property]?.verdict === 'violated') return plain
+  }
+  const protocol = widened(declared, steps, simulated)
+  // A simulation may go from one partition to the next without a heal.
+  const cuts = steps.filter((step) => 'partition' in step || 'heal' in step).map((step) => 'partition' in step)
+  const hidden = cuts.some((isCut, index) => isCut && cuts[index + 1]) ? (['heal'] as const) : []
+  return { protocol, steps, report: await judge(protocol, steps, { hidden, refusesMissingNames: true }) }
+}
+
+/** The violation of another property is another bug. An unhandled error counts, because it may be what stops the run. */
+const hasFailed = ({ report: { properties } }: Replayed, property: string): boolean =>
+  Object.entries<PropertyReport>(properties).some(
+    ([name, { kind, verdict, asExpected }]) =>
+      verdict === 'violated' && (name === property || (kind === 'noUnhandledError' && !asExpected)),
+  )
+
+function failureOf({ report: { properties } }: Replayed, property: string): Record<string, PropertyReport> {
+  const run = properties[taken]
+  if (properties[property]?.verdict !== 'violated') return { [isGone]: goneVerdict(run, property, undefined) }
+  return run.verdict === 'holds' ? { [taken]: run } : {}
 }
 
 /** @throws ProtocolError unless the protocol has the property, and a run can violate it */
-export function refuseWrongProperty(protocol: Protocol, property: string): void {
+function refuseWrongProperty(protocol: Protocol, property: string): void {
   const { properties } = withImpliedProperty(protocol)
   if (!Object.hasOwn(properties, property))
     throw new ProtocolError(`regression names the property "${property}", which "${protocol.name}" does not have.`)
@@ -38,62 +108,57 @@ export function withTestedProperties(protocol: Protocol, names: readonly string[
   return { ...protocol, properties: Object.fromEntries(tested) }
 }
 
-/**
- * Turns the report of a replay into that of a regression test. A step that cannot be taken is no failure, and neither is
- * the violation of another property, which is another bug. An unhandled error is one, because it may be what stops the run.
- */
-export async function asRegression(report: CheckReport, regression: Regression): Promise<CheckReport> {
-  const { property } = regression
-  const run = report.properties[taken]
+/** Turns the report of a replay into that of a regression test. @param own the verdicts on the run itself */
+function withVerdicts(report: CheckReport, property: string, own: Record<string, PropertyReport>): CheckReport {
   const kept = Object.entries<PropertyReport>(report.properties).filter(
     ([name, { kind, expected }]) => name === property || kind === 'noUnhandledError' || expected !== undefined,
   )
-  const isViolated = report.properties[property]?.verdict === 'violated'
-  const properties: Record<string, PropertyReport> = {
-    ...(run.verdict === 'holds' && isViolated && { [taken]: run }),
+  const properties = {
+    ...(own[taken] && { [taken]: own[taken] }),
     ...Object.fromEntries(kept),
-  }
-  if (!isViolated) {
-    const found = await afterSteps(run, regression)
-    const expected = properties[property]?.expected
-    if (found?.verdict !== 'violated') properties[isGone] = goneVerdict(run, property, found)
-    else {
-      properties[taken] ??= run
-      properties[property] = { ...found, ...(expected && { expected, asExpected: expected === 'violated' }) }
-    }
+    ...(own[isGone] && own),
   }
   const all = Object.values(properties)
   const verdicts = all.map(({ verdict }) => verdict)
   return { ...report, properties, verdict: overall(verdicts, true), asExpected: all.every((each) => each.asExpected) }
 }
 
+function mayBeLiveness({ declared, property, simulated }: Regression): boolean {
+  const kind = declared.properties[property]?.kind
+  // A simulated run in which a monitor waits too long is kept as a simulation, so these steps have made it fail.
+  return traitsOf(kind).demand !== undefined && !(simulated && kind === 'monitor')
+}
+
 /**
  * Steps alone violate no liveness property: a fix such as a retry keeps them possible, and only adds a way out. So a
  * check goes on from their end. @returns `undefined` if the steps decide the test
  */
-async function afterSteps(run: PropertyReport, regression: Regression): Promise<PropertyReport | undefined> {
-  const { protocol, property, steps, tick, simulated } = regression
-  const kind = protocol.properties[property]?.kind
-  // A simulated run in which a monitor waits too long is kept as a simulation, so these steps have made it fail.
-  const mayBeLiveness = traitsOf(kind).demand !== undefined && !(simulated && kind === 'monitor')
-  if (run.verdict !== 'holds' || !mayBeLiveness || !isOfPathsIn(new Model(protocol), property)) return undefined
+async function afterSteps(
+  { protocol, steps, report }: Replayed,
+  regression: Regression,
+): Promise<PropertyReport | undefined> {
+  const { property, tick } = regression
+  const isTaken = report.properties[taken].verdict === 'holds'
+  if (!isTaken || !mayBeLiveness(regression) || !isOfPathsIn(new Model(protocol), property)) return undefined
   const options = { from: steps, only: [property], states: maxStatesAfterSteps, ...(tick && { tick }) }
   return (await check(protocol, options)).properties[property]
 }
 
-/** @param after verdict on a liveness property after the steps */
+/** @param after verdict on a liveness property after the steps, or after their nearest equivalent */
 function goneVerdict(run: PropertyReport, property: string, after: PropertyReport | undefined): PropertyReport {
   const open = { kind: 'run', verdict: 'unknown', asExpected: false } as const
   if (run.verdict === 'unknown') return { ...open, text: run.text }
-  if (after?.verdict === 'unknown') {
+  const isStuck = run.verdict === 'violated'
+  if (after?.verdict === 'unknown' && !isStuck) {
     const search = `a search of at most ${plural(maxStatesAfterSteps, 'state')} after them leaves “${property}” open`
     const advice = 'To learn why, pass the steps to `check` as `from`.'
     return { ...open, text: `The steps can still be taken, and ${search}. ${advice}` }
   }
-  const isStuck = run.verdict === 'violated'
-  const outcome = after
-    ? `“${property}” holds in every run that begins with them.`
-    : `${isStuck ? 'The steps before it' : 'They'} do not violate “${property}”; other runs may.`
+  const outcome = isStuck
+    ? `The steps before it do not violate “${property}”, nor was their nearest equivalent found to; other runs may.`
+    : after
+      ? `“${property}” holds in every run that begins with them.`
+      : `They do not violate “${property}”; other runs may.`
   const text = `${run.text} ${outcome}`
   return {
     kind: 'run',

@@ -53,7 +53,7 @@ import {
 } from './logSteps.js'
 import { refuseMissingNames } from './missingNames.js'
 import { Precedence } from './precedence.js'
-import { asRegression, refuseWrongProperty, withTestedProperties } from './regression.js'
+import { type Judge, testRegression, withTestedProperties } from './regression.js'
 import { otherViolationsOf, reportOf, violationsOf } from './report.js'
 import { furthestOf, verdictOf } from './runVerdict.js'
 import { inSlices } from './slices.js'
@@ -79,30 +79,26 @@ export async function replay<R extends Machines, P extends string>(
   const { regression: property, simulated = false, tick, expect: expected = {} } = options
   const declared = protocol as unknown as Protocol
   const callers = new Error().stack ?? ''
-  const replayedIn = (model: Protocol, hidden: readonly RunStepKind[] = []) =>
-    placing(model, callers, () => {
-      const given = withNumbersOf(withTick(model, tick), steps)
-      const how = { hidden, ignoresCopies: false, states: defaultStates, reorders: false }
-      const run = { how, expect: expected, contentOf: () => contentOfList(steps), written: steps.length }
-      if (property === undefined) return judged({ ...run, name: taken, protocol: given })
-      refuseWrongProperty(declared, property)
-      const tested = withTestedProperties(given, [property, ...Object.keys(expected)])
-      return judged({ ...run, name: taken, protocol: tested, refusesMissingNames: true })
+  const how = { hidden: [], ignoresCopies: false, states: defaultStates, reorders: false }
+  const judge: Judge = (model, run, { hidden = [], refusesMissingNames } = {}) => {
+    const content = { contentOf: () => contentOfList(run), written: run.length }
+    const given = withNumbersOf(withTick(model, tick), run)
+    const tested = property === undefined ? given : withTestedProperties(given, [property, ...Object.keys(expected)])
+    return judged({
+      ...content,
+      how: { ...how, hidden },
+      expect: expected,
+      name: taken,
+      protocol: tested,
+      refusesMissingNames,
     })
-  let model = simulated ? widened(declared, steps, true) : declared
-  let report = await replayedIn(model)
-  if (property === undefined) return printable(report)
-  if (
-    !simulated &&
-    report.properties[taken].verdict === 'violated' &&
-    report.properties[property]?.verdict !== 'violated'
-  ) {
-    model = widened(declared, steps, false)
-    // A simulation may go from one partition to the next without a heal.
-    const cuts = steps.filter((step) => 'partition' in step || 'heal' in step).map((step) => 'partition' in step)
-    report = await replayedIn(model, cuts.some((isCut, index) => isCut && cuts[index + 1]) ? ['heal'] : [])
   }
-  return printable(await asRegression(report, { protocol: model, property, steps, tick, simulated }))
+  const report = await placing(declared, callers, () =>
+    property === undefined
+      ? judge(simulated ? widened(declared, steps, true) : declared, steps)
+      : testRegression({ declared, property, tick, simulated, judge }, steps),
+  )
+  return printable(report)
 }
 
 export const defaultStates = 200_000
@@ -113,7 +109,7 @@ export interface Task extends Written {
   /** Is this a second try, with another mode of ids? */
   readonly hasOtherIds?: boolean
   /** Is it an error if a step names a message type, a timer or an input that does not exist? */
-  readonly refusesMissingNames?: boolean
+  readonly refusesMissingNames?: boolean | undefined
   readonly contentOf: (model: Model) => LogContent
   /** Total number of entries, including those that are irrelevant to the protocol. */
   readonly written: number
@@ -285,9 +281,9 @@ export interface ReplayOptions<P extends string = string> {
   /** Expected verdict for each property. Default: the run can be taken, and it violates no property. */
   readonly expect?: { readonly [K in P | typeof taken | 'no unhandled error']?: Verdict }
   /**
-   * The property of which the steps were a counterexample. The replay then fails as long as they lead to its violation,
-   * and passes once they do not, or cannot be taken. Budgets are raised to what the steps need. It throws if they name
-   * something that the protocol does not have.
+   * The property of which the steps were a counterexample. The replay then fails as long as they, or their nearest
+   * equivalent in the edited protocol, lead to its violation. Budgets are raised to what the steps need. It throws if
+   * they name something that the protocol does not have.
    */
   readonly regression?: P | 'no unhandled error'
   /**

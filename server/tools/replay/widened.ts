@@ -3,21 +3,26 @@
  * smaller budget fixes nothing. What remains of a budget after the steps decides whether their end is a deadlock, so
  * nothing gets more than it needs.
  */
+import { mapValues, omit, union, uniqBy } from 'es-toolkit'
 import type { EventObject } from 'xstate'
 import {
   asynchronous,
   type Budget,
+  type EventPattern,
   type Faults,
   type Input,
   idsByRole,
   nodesOf,
   type Protocol,
+  type Role,
   type RunStep,
   type RunStepKind,
 } from '../../../protocols/model/index.js'
 import { eventsFor } from '../../../protocols/model/roles/anyNode.js'
+import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { groupBy } from '../../common/wire/collections.js'
 import { sourceOf } from '../../common/wire/text/expressions.js'
+import { nodeOf } from '../../common/wire/text/steps.js'
 import { fitsEvent, type WrittenInput } from '../../engine/following/index.js'
 import { isNameOfHeld, midStepOf, withGivenPartitions, withMidStep } from '../../engine/semantics/index.js'
 
@@ -46,6 +51,7 @@ export function widened(declared: Protocol, steps: readonly RunStep[], isSimulat
   const { connections } = network
   const wider: Protocol = {
     ...protocol,
+    nodes: mapValues(protocol.nodes, (role, name) => roleFor(role, idsByRole(protocol)[name], steps)),
     network: {
       ...network,
       loss: raised(network.loss, 'lose'),
@@ -55,10 +61,7 @@ export function widened(declared: Protocol, steps: readonly RunStep[], isSimulat
     faults: {
       ...faults,
       crash: crashesFor(faults.crash, steps),
-      byzantine: faults.byzantine && {
-        ...faults.byzantine,
-        max: faults.byzantine.max === undefined ? undefined : Math.max(faults.byzantine.max, count('byzantine')),
-      },
+      byzantine: byzantineFor(faults.byzantine, stepsOf(steps, 'byzantine')),
     },
     ...(count('join') + count('leave') > 0 && {
       membership: { ...membership, join: members('join'), leave: members('leave') },
@@ -107,13 +110,51 @@ function crashesFor(declared: Faults['crash'], steps: readonly RunStep[]): Fault
   }
 }
 
+function byzantineFor(declared: Faults['byzantine'], steps: readonly StepOf<'byzantine'>[]): Faults['byzantine'] {
+  if (steps.length === 0) return declared
+  const { nodes = [], messages = [], max = declared ? undefined : 0 } = declared ?? {}
+  const undeclared = steps.filter(({ byzantine }) => !messages.some((message) => fitsEvent(byzantine, message)))
+  const added = undeclared.map(({ byzantine }) => eventIn(byzantine))
+  return {
+    nodes: [...new Set([...nodes, ...steps.map(({ at }) => at)])],
+    messages: [...messages, ...uniqBy(added, sourceOf)],
+    max: max === undefined ? undefined : Math.max(max, steps.length),
+  }
+}
+
+/** Handlers and queues have budgets of their own, and `actors` says whether a promise may fail or hang. */
+function roleFor(role: Role, ids: readonly string[], steps: readonly RunStep[]): Role {
+  const outcomesAt = (id: string) =>
+    steps.flatMap((step) => (nodeOf(step) === id ? [...(step.chosen ?? []), Object(step).timer] : []))
+  const countOf = (...outcomes: string[]) =>
+    Math.max(0, ...ids.map((id) => outcomesAt(id).filter((each) => outcomes.includes(each)).length))
+  const machine = asyncTraitsOf(role.machine)?.withFaults?.(countOf)
+  if (machine) return { ...role, machine, durable: union(role.durable ?? [], asyncTraitsOf(machine)!.durable) }
+  const actors = { ...role.actors }
+  for (const { timer, at } of stepsOf(steps, 'timer')) {
+    const [, name, outcome] = /^(\S+) (rejects|fails|hangs|sends)\b/.exec(timer) ?? []
+    if (!name || !ids.includes(at)) continue
+    const { rejects, max } = actors[name] ?? {}
+    if (outcome === 'hangs') actors[name] = { ...actors[name], hangs: true }
+    else if (outcome === 'sends')
+      actors[name] &&= { ...actors[name], max: max === undefined ? undefined : Math.max(max, sentBy(name, at, steps)) }
+    else if (Array.isArray(rejects) && rejects.length === 0) actors[name] = omit(actors[name]!, ['rejects'])
+  }
+  return Object.keys(actors).length > 0 ? { ...role, actors } : role
+}
+
+const sentBy = (actor: string, node: string, steps: readonly RunStep[]): number =>
+  stepsOf(steps, 'timer').filter(({ timer, at }) => at === node && timer.startsWith(`${actor} sends`)).length
+
+const eventIn = (pattern: EventPattern): EventObject => (typeof pattern === 'string' ? { type: pattern } : pattern)
+
 /**
  * A step gets an input of its own if no declared one fits it. A simulated step always does: it has the whole payload,
  * which may be a part of a declared one, and its scenario need not ask `when`.
  */
 function inputsFor(protocol: Protocol, steps: readonly StepOf<'input'>[], isSimulated: boolean): Protocol['inputs'] {
   const ids = idsByRole(protocol)
-  const eventOf = ({ input }: StepOf<'input'>): EventObject => (typeof input === 'string' ? { type: input } : input)
+  const eventOf = ({ input }: StepOf<'input'>) => eventIn(input)
   const ofRole = (role: string): readonly Input<EventObject>[] => {
     const given = steps.filter(({ at }) => ids[role].includes(at))
     const undeclared = new Set(given)

@@ -24,10 +24,10 @@ export const actsOn = (action: TraceAction): NodeId | undefined => ('node' in ac
 export const removedBy = ({ action, lost = [] }: TraceStep): readonly string[] =>
   action.type === 'deliver' || action.type === 'lose' ? [action.message, ...lost] : lost
 
-const known = new WeakMap<Trace, Messages>()
+const known = new WeakMap<object, Messages>()
 
 /** Messages of a trace by their ids. */
-export function messagesOf(trace: Trace): Messages {
+export function messagesOf(trace: Pick<Trace, 'initial' | 'steps'>): Messages {
   return getOrMake(
     known,
     trace,
