@@ -40,9 +40,9 @@ export interface NetworkOptions<Role extends string = string> extends LinkOption
   })[]
   /**
    * What happens to a message that arrives while its receiver is down or the link is cut. `wait`: it arrives later,
-   * when the receiver is up and the link is open. `lose`: it is lost. Default: as many are lost as the `loss` of the
-   * protocol's network allows, and the others wait; with `faults.crash.losesMessages`, all those to a crashed node are
-   * lost. A message to an absent node is always lost.
+   * when the receiver is up and the link is open. `lose`: it is lost. Default: it is lost if the protocol declares
+   * that kind of fault, crashes or partitions, without `losesMessages: false`. Otherwise as many are lost as the `loss`
+   * of the protocol's network allows, and the others wait. A message to an absent node is always lost.
    */
   readonly unreachable?: 'wait' | 'lose'
   /** Returns the size of a message in bytes. Default: the length of its JSON text. */

@@ -61,7 +61,7 @@ import { type Annotations, type Annotator, type Narrator, narratorOf } from './n
 import { lanesOf } from './outline.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
-import { lostText, type ShownAction, shownAction, shownInput, shownTimer } from './shownActions.js'
+import { lostText, type ShownAction, shownAction, shownInput, shownTimer, withCause } from './shownActions.js'
 import { withLassoStall } from './stall/stall.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
 import { withStuckMessages } from './stuckMessages.js'
@@ -603,12 +603,7 @@ export class Replay implements Replayed {
           const envelope = model.envelopes.all[a]
           const isFollowed = model.mailboxes.isFollowed(before.network[envelope.to], b)
           const cause = model.losses.causeOf(envelope, was[model.nodes.length], isFollowed)
-          if (!cause) return { action: { type, message }, text }
-          if (cause === 'partition')
-            return { action: { type, message, byPartition: true }, text: `${text}, because the link is cut` }
-          return cause === 'receiver'
-            ? { action: { type, message, byCrash: true }, text: `${text}, because ${to} is down` }
-            : { action: { type, message, byCrash: 'sender' }, text: `${text}, because ${from} has crashed` }
+          return withCause({ action: { type, message }, text }, cause, from, to)
         }
         const text = `${to} turns ${eventText(payloadOf(action.message))} from ${from} away, because its queue is full`
         return { action: { type, message, node: to }, text }

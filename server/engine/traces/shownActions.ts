@@ -5,7 +5,7 @@ import { type StepDetails, stepText } from '../../common/wire/text/steps.js'
 import { eventText, stateText } from '../../common/wire/text/values.js'
 import { writtenStep } from '../../common/wire/trace/actions.js'
 import type { NodeId, TraceAction, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
-import type { Model } from '../semantics/index.js'
+import type { LossCause, Model } from '../semantics/index.js'
 
 export type ShownAction = Pick<TraceStep, 'action' | 'text'>
 
@@ -19,6 +19,19 @@ export const shownAction = (action: TraceAction, details?: StepDetails): ShownAc
 export function lostText(lost: readonly TraceMessage[]): string {
   const texts = lost.map(({ event, to }) => `${eventText(event)} to ${to}`)
   return texts.length > 0 ? `; lost with the connection: ${texts.join(', ')}` : ''
+}
+
+/** A loss, with the fault that has caused it. @param loss the action and its sentence without a cause */
+export function withCause(loss: ShownAction, cause: LossCause | undefined, from: NodeId, to: NodeId): ShownAction {
+  if (!cause || loss.action.type !== 'lose') return loss
+  const [mark, reason] = (
+    {
+      receiver: [{ byCrash: true }, `${to} is down`],
+      sender: [{ byCrash: 'sender' }, `${from} has crashed`],
+      partition: [{ byPartition: true }, 'the link is cut'],
+    } as const
+  )[cause]
+  return { action: { ...loss.action, ...mark }, text: `${loss.text}, because ${reason}` }
 }
 
 export const shownInput = (node: NodeId, event: EventObject): ShownAction => ({

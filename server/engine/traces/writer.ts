@@ -19,6 +19,6 @@ export {
 } from './replay.js'
 export { examine } from './rules/examiner.js'
 export { refusingIn, shownCondition } from './rules/stepRules.js'
-export { type ShownAction, shownAction, shownInput, shownPartition, shownTimer } from './shownActions.js'
+export { type ShownAction, shownAction, shownInput, shownPartition, shownTimer, withCause } from './shownActions.js'
 export { withTimedStall } from './stall/stall.js'
 export { initialText, startText } from './stateTexts.js'

@@ -35,6 +35,7 @@ import {
   shownInput,
   shownPartition,
   shownTimer,
+  withCause,
 } from '../../engine/traces/writer.js'
 import type { Happening, Run } from '../../tools/simulator/index.js'
 import type { Difference } from './comparison.js'
@@ -177,8 +178,10 @@ class Drawing {
         return this.#moved(event, { action, text }, to, step)
       }
       case 'lose': {
-        const text = stepText({ lose: event.message, from: id(event.from), to: id(event.to) })
-        return this.#still(event, { action: { type: 'lose', message: this.#taken(event, false) }, text })
+        const [from, to] = [id(event.from), id(event.to)]
+        const action = { type: 'lose', message: this.#taken(event, false) } as const
+        const text = stepText({ lose: event.message, from, to })
+        return this.#still(event, withCause({ action, text }, event.cause, from, to))
       }
       case 'lie': {
         const { node, to, message } = event

@@ -9,8 +9,8 @@ import type { Trace } from '../../../common/wire/trace/trace.js'
 import { check } from '../../../engine/checker/index.js'
 import { ImpureError } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
-import { hasTooManyOutcomes } from '../../../engine/semantics/index.js'
-import { countSpent, type Happening } from '../record/eventLog.js'
+import { declaredLosses, hasTooManyOutcomes } from '../../../engine/semantics/index.js'
+import { countSpent, type Happening, isLostToPartition } from '../record/eventLog.js'
 import { replayabilityOf } from '../shrinking/replayability.js'
 import { limitsOfRun } from '../shrinking/schedule.js'
 import type { SmallTrace } from '../shrinking/shrinking.js'
@@ -107,15 +107,22 @@ function boundedBy(protocol: Protocol, property: string, actions: readonly Happe
   const nodes = nodesOf(protocol)
   const crashed = [...new Set(actions.flatMap((action) => (action.type === 'crash' ? [nodes[action.node].id] : [])))]
   const { crash, partition, byzantine, ...faults } = protocol.faults
-  const isTimed = protocol.timing.kind !== 'asynchronous'
-  const cuts = isTimed ? actions.filter((action) => action.type === 'partition' && action.blocked.length > 0).length : 0
+  const needsCuts = protocol.timing.kind !== 'asynchronous' || actions.some(isLostToPartition)
+  const { byCrash, byPartition } = declaredLosses(protocol)
+  const cuts = needsCuts
+    ? actions.filter((action) => action.type === 'partition' && action.blocked.length > 0).length
+    : 0
   return {
     ...protocol,
     ...limitsOfRun(protocol, property, actions, 'kept'),
     faults: {
       ...faults,
-      ...(crashed.length > 0 && { crash: { ...crash, max: count('crash'), maxDown: undefined, nodes: crashed } }),
-      ...(cuts > 0 && { partition: { shape: ['halves', 'isolate', 'one-way'], ...partition, max: cuts } }),
+      ...(crashed.length > 0 && {
+        crash: { ...crash, max: count('crash'), maxDown: undefined, nodes: crashed, losesMessages: byCrash },
+      }),
+      ...(cuts > 0 && {
+        partition: { shape: ['halves', 'isolate', 'one-way'], ...partition, max: cuts, losesMessages: byPartition },
+      }),
       ...(byzantine && { byzantine: { ...byzantine, max: count('lie') } }),
     },
   }

@@ -2,6 +2,7 @@
 import type { Budget, Fault, TimedFault } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/wire/collections.js'
 import type { Excess } from '../../../common/wire/simulation/frame.js'
+import { declaredLosses } from '../../../engine/semantics/index.js'
 import type { Run } from '../run/run.js'
 import { toMicros } from '../run/time.js'
 
@@ -9,14 +10,19 @@ const maxOf = (budget: Budget | undefined): number =>
   budget === 'unbounded' ? Number.POSITIVE_INFINITY : (budget?.max ?? 0)
 
 /** The scenario's own faults count too, but only for a kind that the interventions have. */
-export function excessesOf({ timeline, setting, memory }: Run, interventions: readonly TimedFault[]): Excess[] {
+export function excessesOf(
+  { timeline, setting, memory, traffic }: Run,
+  interventions: readonly TimedFault[],
+): Excess[] {
   const { faults, network, inputs } = setting.protocol
   const { crash, partition } = faults
   const roleOf = (id: string) => memory.model.nodes.find((node) => node.id === id)!.role
   const count = (kind: Fault['fault']) =>
     interventions.some(({ fault }) => fault === kind) ? timeline.filter(({ fault }) => fault === kind).length : 0
-  // Without bounds on time, a cut only delays messages, and a timer may fire at any moment.
+  // Without bounds on time, a cut that loses no messages only delays them, and a timer may fire at any moment.
   const timed = interventions.filter(({ at }) => setting.delta !== undefined && toMicros(at) >= setting.stable)
+  const doCutsCount = declaredLosses(setting.protocol).byPartition || timed.some(({ fault }) => fault === 'cut')
+  const losses = count('lose') && traffic.interceptions
   const crashed = new Set(interventions.flatMap((each) => (each.fault === 'crash' ? each.node : [])))
   const isSpared = (id: string) => crash?.nodes?.every((name) => name !== id && name !== roleOf(id))
   const given = timeline.flatMap((each) =>
@@ -28,8 +34,8 @@ export function excessesOf({ timeline, setting, memory }: Run, interventions: re
     { kind: 'down', count: crashed.size && mostDownIn(timeline), max: crash?.maxDown ?? Number.POSITIVE_INFINITY },
     ...[...crashed].filter(isSpared).map((of): Excess => ({ kind: 'crash of', of, count: 1, max: 0 })),
     { kind: 'restarts', count: crash?.restart === false ? count('restart') : 0, max: 0 },
-    { kind: 'losses', count: count('lose'), max: maxOf(network.loss) + maxOf(network.connections?.breaks) },
-    { kind: 'cuts', count: timed.some(({ fault }) => fault === 'cut') ? count('cut') : 0, max: maxOf(partition) },
+    { kind: 'losses', count: losses, max: maxOf(network.loss) + maxOf(network.connections?.breaks) },
+    { kind: 'cuts', count: doCutsCount ? count('cut') : 0, max: maxOf(partition) },
     { kind: 'timing', count: timed.filter(({ fault }) => fault === 'fire' || fault === 'delay').length, max: 0 },
     ...[...types].map((of): Excess => {
       const own = given.filter(({ type }) => type === of)

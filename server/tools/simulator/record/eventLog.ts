@@ -1,6 +1,7 @@
 /** Log of a run: always a hash of all actions, and the actions themselves if they are recorded. */
 import type { EventObject } from 'xstate'
 import { imul, mix } from '../../../engine/interning/index.js'
+import type { LossCause } from '../../../engine/semantics/index.js'
 
 /** A recorded action of a run. It refers to nodes by index, and contains no ids of the step cache. */
 export type Happening = {
@@ -15,8 +16,8 @@ export type Happening = {
       readonly to: number
       /** The message without its field `from`. */
       readonly message: EventObject
-      /** Marks a loss that `faults.crash.losesMessages` allows, and that therefore needs its crash. */
-      readonly byCrash?: true
+      /** Marks a loss that a declared crash or partition allows, and that therefore needs this fault. */
+      readonly cause?: LossCause
       /** Number of broken connections whose notices the message has overtaken. */
       readonly noticesAhead?: number
     }
@@ -83,6 +84,8 @@ export class EventLog {
   }
 }
 
-/** The budget that the actions of a type need. A loss to a crash needs none. */
+/** The budget that the actions of a type need. A loss to a crash or a partition needs none. */
 export const countSpent = (actions: readonly Happening[], type: Happening['type']): number =>
-  actions.filter((action) => action.type === type && !('byCrash' in action)).length
+  actions.filter((action) => action.type === type && !('cause' in action)).length
+
+export const isLostToPartition = (action: Happening): boolean => 'cause' in action && action.cause === 'partition'

@@ -72,8 +72,7 @@ export class Directed {
         // If a program never sent the message, there is nothing to lose, and the step still succeeds.
         if (slot === undefined) return true
         if ('node' in action) this.#turnAway(slot)
-        else this.lose(slot)
-        if (!('node' in action) && !action.byCrash) run.traffic.spendLoss()
+        else run.traffic.intercept(slot)
         return true
       }
       case 'timer':

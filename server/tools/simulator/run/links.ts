@@ -111,7 +111,7 @@ export class Links {
     if (!this.#wasDisturbed) return 'open'
     const state = this.#states.get(from * this.#nodes + to)
     if (!state) return 'open'
-    for (const since of state.cuts.values()) if (now >= since) return 'wait'
+    if (this.isCut(from, to, now)) return 'wait'
     for (const { toxic, since } of state.poisons) {
       if (toxic.type === 'timeout') {
         return toxic.timeout > 0 && now >= since + toMicros(toxic.timeout) ? 'lose' : 'wait'
@@ -119,6 +119,12 @@ export class Links {
       if (toxic.type === 'reset' && now >= since + toMicros(toxic.timeout ?? 0)) return 'lose'
     }
     return 'open'
+  }
+
+  isCut(from: number, to: number, now: number): boolean {
+    const state = this.#wasDisturbed ? this.#states.get(from * this.#nodes + to) : undefined
+    if (state) for (const since of state.cuts.values()) if (now >= since) return true
+    return false
   }
 
   /** @param links pairs of sender and receiver */

@@ -4,7 +4,14 @@ import type { EventObject } from 'xstate'
 import { refuseUndeclaredDuplicate } from '../../../../protocols/model/roles/asyncRoles.js'
 import { clockReads } from '../../../engine/confinement/index.js'
 import type { Random } from '../../../engine/search/index.js'
-import { ActionKind, nowhere, type Step } from '../../../engine/semantics/index.js'
+import {
+  ActionKind,
+  declaredLosses,
+  isKeptOut,
+  type LossCause,
+  nowhere,
+  type Step,
+} from '../../../engine/semantics/index.js'
 import type { Choices } from '../chance/choices.js'
 import { type Sampler, samplerOf } from '../chance/sampling.js'
 import { Counter } from '../metrics/counters.js'
@@ -49,10 +56,14 @@ export class Traffic {
   /** `undefined` if the network has no connections. */
   readonly sockets: Sockets | undefined
   readonly stations: readonly Station[]
-  /** Remaining loss budget for messages whose receiver is down or whose link is cut. Once it is spent, they wait. */
+  /** Number of messages that were intercepted, and that no crash or partition could have lost. */
+  interceptions = 0
+  /** Remaining loss budget for unreachable receivers, if the fault itself loses nothing. After that, messages wait. */
   #losses: number
-  /** True if a crashed node loses its messages, whatever the budget. */
-  readonly #crashLoses: boolean
+  /** Which faults lose messages, whatever the budget. */
+  readonly #faultLosses: ReturnType<typeof declaredLosses>
+  /** True if those faults lose every message that they keep from its receiver. */
+  readonly #faultsLose: boolean
   /** `undefined` if messages may overtake each other. */
   readonly #lanes: Lanes | undefined
   /** Slots of messages whose service time is over, but that wait for an earlier message on their FIFO link. */
@@ -82,7 +93,9 @@ export class Traffic {
     this.links = new Links(setting)
     this.stations = nodes.map((node) => new Station(setting.nodeOptions(node), setting.hasDeclaredQueue(node)))
     this.#losses = lossesOf(setting)
-    this.#crashLoses = protocol.faults.crash?.losesMessages === true && options.network?.unreachable !== 'wait'
+    this.#faultLosses = declaredLosses(protocol)
+    const { byCrash, byPartition } = this.#faultLosses
+    this.#faultsLose = (byCrash || byPartition) && options.network?.unreachable !== 'wait'
     this.#lanes = isFifo ? new Lanes() : undefined
     this.sockets =
       memory.model.connections &&
@@ -199,7 +212,7 @@ export class Traffic {
     const { from, to, order, isNotice } = memory.model.envelopes.all[this.flights.envelope[slot]]
     const passage = this.links.passage(from, to, now)
     if (isNotice) this.#deliver(slot)
-    else if (passage === 'lose' || this.#isLostToCrash(this.flights.envelope[slot])) this.lose(slot)
+    else if (passage === 'lose' || (this.#faultsLose && isKeptOut(this.#causeOfLoss(slot)))) this.lose(slot)
     else if (passage === 'wait') this.#hold(slot, this.#waits())
     else if (order) this.run.presence.obey(to, () => this.#deliver(slot))
     else if (!this.run.isUp(to)) this.#hold(slot, this.#waitsFor(to))
@@ -252,10 +265,13 @@ export class Traffic {
     return slots.sort((one, other) => flights.since[one] - flights.since[other] || one - other)
   }
 
-  /** Loses a message that travels or waits, but is in no queue. */
+  /** Loses a message that travels or waits, but is in no queue. Unless a fault allows that, it spends the budget. */
   intercept(slot: number): void {
     this.#parked[this.flights.to[slot]].delete(slot)
-    this.spendLoss()
+    if (!this.#causeOfLoss(slot)) {
+      this.interceptions++
+      this.#losses = Math.max(0, this.#losses - 1)
+    }
     this.lose(slot)
   }
 
@@ -267,11 +283,6 @@ export class Traffic {
     this.#schedule(this.arrive, Math.max(flights.due[slot], this.run.now) + by, slot)
   }
 
-  /** Counts a loss that was not drawn against the protocol's budget. */
-  spendLoss(): void {
-    this.#losses = Math.max(0, this.#losses - 1)
-  }
-
   /** Takes a message out of the network. */
   lose(slot: number): void {
     if (this.sockets?.carries(slot)) {
@@ -281,13 +292,14 @@ export class Traffic {
     const { flights, run } = this
     const envelope = flights.envelope[slot]
     const otherCopy = flights.otherCopy[slot]
+    const cause = run.log.recorded && this.#causeOfLoss(slot)
     this.#removeLost(slot)
     run.effects.note('fault loss')
     run.log.note(ActionKind.lose, run.now, flights.to[slot], run.memory.hashOf[envelope])
     // If one of two copies is lost, the other one is an ordinary message, and nothing is recorded.
     if (otherCopy !== noCopy) flights.otherCopy[otherCopy] = noCopy
     else {
-      this.#record('lose', envelope)
+      this.#record('lose', envelope, 0, cause)
       run.memory.model.envelopes.release(envelope)
     }
   }
@@ -306,7 +318,12 @@ export class Traffic {
     const station = this.stations[node]
     for (const slot of [...station.served, ...station.aside, ...station.waiting]) {
       if (this.flights.envelope[slot] < 0) this.#dropInput(slot)
-      else if (this.#crashLoses && !this.run.isAbsent(node)) {
+      else if (
+        this.#faultsLose &&
+        this.#faultLosses.byCrash &&
+        !this.run.isAbsent(node) &&
+        !this.sockets?.carries(slot)
+      ) {
         // The message arrives again when the node is down, so that its loss follows the crash, as in a check.
         this.flights.version[slot]++
         this.#schedule(this.arrive, this.run.now, slot)
@@ -527,26 +544,32 @@ export class Traffic {
     this.#schedule(this.arrive, this.run.now, next)
   }
 
-  #record(type: 'deliver' | 'duplicate' | 'lose', envelope: number, noticesAhead = 0): void {
+  #record(type: 'deliver' | 'duplicate' | 'lose', envelope: number, noticesAhead = 0, cause?: LossCause): void {
     const { log, memory, now } = this.run
     if (!log.recorded) return
     const { from, to, sent } = memory.model.envelopes.all[envelope]
-    const byCrash = type === 'lose' && this.#isLostToCrash(envelope)
     log.recorded.push({
       at: now,
       type,
       from,
       to,
       message: sent,
-      ...(byCrash && { byCrash }),
+      ...(cause && { cause }),
       ...(noticesAhead > 0 && { noticesAhead }),
     })
   }
 
-  #isLostToCrash(envelope: number): boolean {
-    const { model } = this.run.memory
-    const { to, order } = model.envelopes.all[envelope]
-    return this.#crashLoses && !order && !model.localStates.all[this.run.state[to]].isReachable
+  /** The declared fault to which a check could lose this message now, as `Losses.causeOf` decides it. */
+  #causeOfLoss(slot: number): LossCause | undefined {
+    const { run } = this
+    const { byCrash, byPartition } = this.#faultLosses
+    if (this.sockets?.carries(slot)) return undefined
+    const { envelopes, localStates } = run.memory.model
+    const { from, to, order } = envelopes.all[this.flights.envelope[slot]]
+    if (byCrash && !order && !localStates.all[run.state[to]].isReachable) return 'receiver'
+    if (byPartition && this.links.isCut(from, to, run.now)) return 'partition'
+    if (!byCrash || localStates.all[run.state[from]].isReachable) return undefined
+    return !this.#lanes || this.#lanes.of(from * this.stations.length + to).at(-1) === slot ? 'sender' : undefined
   }
 
   /** Messages in flight or waiting, for the playback of the run. */

@@ -126,10 +126,13 @@ class Claim {
       case ActionKind.lose: {
         const { from, to } = this.schedule.model.envelopes.all[a]
         const sent = clear(this.#sent.get(a))
+        const { unreachable } = this.setting.options.network ?? {}
         const { loss = 0, duplication = 0 } = this.#links.rulesOf(from, to)
-        if (kind === ActionKind.lose) demand(loss > 0)
+        // A node that is down loses a message when it arrives.
+        const meetsCrash = 'cause' in action && action.cause === 'receiver' && unreachable !== 'wait'
+        if (kind === ActionKind.lose && !meetsCrash) demand(loss > 0)
         else {
-          demand(loss < 1 && (kind === ActionKind.deliver || duplication > 0))
+          demand(loss < 1 && (kind !== ActionKind.duplicate || duplication > 0))
           this.#times.within(sent[0], at, this.#latency(from, to))
         }
         if (kind !== ActionKind.duplicate) sent.shift()

@@ -15,6 +15,7 @@ import {
   actorOf,
   anyOf,
   type CodedAction,
+  declaredLosses,
   follow,
   inputsOf,
   loadedVectors,
@@ -27,7 +28,7 @@ import {
   withMidStep,
   withOutcome,
 } from '../../../engine/semantics/index.js'
-import { countSpent, type Happening } from '../record/eventLog.js'
+import { countSpent, type Happening, isLostToPartition } from '../record/eventLog.js'
 import { type Start, startingWith } from '../run/start.js'
 import type { Setting } from '../setting.js'
 import { ByEvent, same } from './same.js'
@@ -52,14 +53,16 @@ interface Applied {
  */
 export function relaxed(protocol: Protocol, property: string, actions: readonly Happening[]): Protocol {
   const limits = limitsOfRun(protocol, property, actions, 'relaxed')
-  const { partition: _, crash, clockSkew: __, ...faults } = protocol.faults
+  const { partition: _, clockSkew: __, ...faults } = protocol.faults
   const crashes = countSpent(actions, 'crash')
+  // It has no partitions, so its network loses what they have lost.
+  const losses = countSpent(actions, 'lose') + actions.filter(isLostToPartition).length
   return {
     ...asSimulated(withMidStep(protocol, midStepOf(protocol))),
     ...limits,
     timing: asynchronous,
-    network: { loss: { max: 0 }, ...limits.network },
-    faults: { ...faults, crash: { max: crashes, ...(crash?.losesMessages && { losesMessages: true }) } },
+    network: { ...limits.network, loss: { max: losses } },
+    faults: { ...faults, crash: { max: crashes, losesMessages: declaredLosses(protocol).byCrash } },
   }
 }
 
@@ -289,7 +292,7 @@ export class Schedule {
     to,
     message,
     picks,
-    byCrash,
+    cause,
     noticesAhead = 0,
   }: Happening & { readonly type: 'deliver' | 'duplicate' | 'lose' }) {
     const { mailboxes, envelopes, localStates, protocol } = this.model
@@ -298,7 +301,8 @@ export class Schedule {
     let position = -1
     let notices = 0
     for (let at = 0; at < mailboxes.count(mailbox); at++) {
-      if (!mailboxes.deliverable(mailbox, at)) continue
+      if (!(type === 'lose' ? mailboxes.losable(mailbox, at) : mailboxes.deliverable(mailbox, at))) continue
+      if (cause === 'sender' && mailboxes.isFollowed(mailbox, at)) continue
       const { from: sender, sent, isNotice } = envelopes.all[mailboxes.at(mailbox, at)]
       if (sender !== from) continue
       const isSameConnection = notices === noticesAhead
@@ -313,7 +317,8 @@ export class Schedule {
     if (position < 0) return undefined
     const envelope = mailboxes.at(mailbox, position)
     if (type === 'lose') {
-      if (byCrash && localStates.all[configuration[to]].isReachable) return undefined
+      const crashed = cause === 'receiver' ? to : cause === 'sender' ? from : undefined
+      if (crashed !== undefined && localStates.all[configuration[crashed]].isReachable) return undefined
       network[to] = mailboxes.without(mailbox, position)
       return { coded: { kind: ActionKind.lose, a: envelope, b: position } }
     }

@@ -8,9 +8,9 @@ import type { TakenStep } from '../../../engine/following/index.js'
 import { StateSpace } from '../../../engine/properties/index.js'
 import { pairOf } from '../../../engine/search/index.js'
 import { follow, type Model, vectorsOf } from '../../../engine/semantics/index.js'
-import { shownPartition, withDeadlineReason, withTimedStall } from '../../../engine/traces/writer.js'
+import { shownPartition, withCause, withDeadlineReason, withTimedStall } from '../../../engine/traces/writer.js'
 import { partOf, traceSteps } from '../../replay/index.js'
-import type { Happening } from '../record/eventLog.js'
+import { type Happening, isLostToPartition } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
 import { replayabilityOf } from './replayability.js'
 import type { Schedule, Taken } from './schedule.js'
@@ -79,7 +79,11 @@ function withWorld(trace: Trace, actions: readonly Happening[], shown: readonly 
     if (action.type === 'partition') blocked = JSON.stringify(action.blocked)
     if (added && (index >= start || trace.part === undefined)) steps.push(added)
     if (action !== shown[places.length - 1]) continue
-    steps.push(trace.steps[places.length - 1])
+    const step = trace.steps[places.length - 1]
+    // The schedule knows no partitions. A shrunk run may have none either, and lose the message at random.
+    const isCut = action.type === 'lose' && isLostToPartition(action) && blocked !== '' && !('byCrash' in step.action)
+    const id = (node: number) => model.nodes[node].id
+    steps.push(isCut ? { ...step, ...withCause(step, 'partition', id(action.from), id(action.to)) } : step)
     places.push(steps.length)
   }
   if (steps.length === trace.steps.length) return { ...trace, steps }

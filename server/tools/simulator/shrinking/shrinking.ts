@@ -15,7 +15,7 @@ import { shorterLists } from '../../../engine/search/index.js'
 import { chosenAtStart, isAboutMessage, outcomeIn } from '../../../engine/semantics/index.js'
 import { startText } from '../../../engine/traces/writer.js'
 import { limitOf } from '../judging/deadlines.js'
-import type { Happening } from '../record/eventLog.js'
+import { type Happening, isLostToPartition } from '../record/eventLog.js'
 import { eventsPerYield, Run } from '../run/run.js'
 import type { Start } from '../run/start.js'
 import { toMicros, toMillis } from '../run/time.js'
@@ -132,8 +132,19 @@ function* timelessRun(
   const schedule = scheduleOf(first, property, first.actions)
   const taken = yield* schedule.violating(actions)
   if (!taken || hasManyOutcomes(taken)) return undefined
-  const trace = yield* shownRun(schedule, actions, taken, textOf(first, taken.said))
-  return trace && { trace: withoutTimes(trace), actions }
+  const all = withPartitions(actions, first.actions)
+  const trace = yield* shownRun(schedule, all, taken, textOf(first, taken.said))
+  return trace && { trace: withoutTimes(trace), actions: all }
+}
+
+/** Some actions of a run, with the partitions up to their end if one of those has lost a message. */
+function withPartitions(some: readonly Happening[], all: readonly Happening[]): readonly Happening[] {
+  if (!some.some(isLostToPartition)) return some
+  const places = new Map(all.map((action, place) => [action, place]))
+  // An action that shrinking has changed has only its time.
+  const compare = (a: Happening, b: Happening) => a.at - b.at || places.get(a)! - places.get(b)! || 0
+  const cuts = all.filter((action) => action.type === 'partition' && compare(action, some.at(-1)!) < 0)
+  return [...cuts, ...some].sort(compare)
 }
 
 /** Text about the violation, with the initial state of the run if there are several. */

@@ -11,6 +11,7 @@ import {
   synchronous,
 } from '../../../../protocols/model/index.js'
 import { clockStart } from '../../../../server/common/wire/text/times.js'
+import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../effort.js'
 
@@ -55,6 +56,66 @@ test('fifo: no message overtakes one that is kept', async () => {
   assert.deepEqual(await judged(keeping), fine)
   assert.deepEqual(await judged(keeping, { nodes: { receiver: { service: 3 } } }), fine)
 })
+
+const outages = {
+  crash: [
+    { at: 1, fault: 'crash', node: 'receiver1' },
+    { at: 20, fault: 'restart', node: 'receiver1' },
+  ],
+  partition: [
+    { at: 1, fault: 'cut', id: 'cut', links: [['sender1', 'receiver1']] },
+    { at: 20, fault: 'mend', id: 'cut' },
+  ],
+} as const
+
+for (const [fault, timeline] of Object.entries(outages)) {
+  test(`a declared ${fault} loses the messages that meet it, unless the protocol or the scenario lets them wait`, async () => {
+    const goal = async (declared: object | undefined, network = {}) => {
+      const options = { runs: 1, timeline, network: { latency: 5, ...network } }
+      return (await judged(inOrder.with({ faults: { [fault]: declared } }), options))[1]
+    }
+    assert.equal(await goal({ max: 1 }), 'not reached')
+    assert.equal(await goal({ max: 1, losesMessages: false }), 'reached')
+    assert.equal(await goal({ max: 1 }, { unreachable: 'wait' }), 'reached')
+    assert.equal(await goal(undefined), 'reached')
+  })
+
+  test(`the trace of a message that a ${fault} has lost names it, and has no other loss`, async () => {
+    const slow = createMachine({
+      entry: send('receiver1', { type: 'a' }),
+      after: { 30: { actions: send('receiver1', { type: 'b' }) } },
+    })
+    const gap = inOrder.with({ nodes: { sender: { machine: slow } }, faults: { [fault]: { max: 1 } } } as never)
+    const { properties } = await simulate(gap as Protocol, { runs: 1, timeline, network: { latency: 5 } } as never)
+    const losses = properties.allowed.causes[0].trace!.steps.filter(({ action }) => action.type === 'lose')
+    assert.equal(losses.length, 1)
+    assert.match(losses[0].text, fault === 'crash' ? /because receiver1 is down$/ : /because the link is cut$/)
+  })
+}
+
+for (const [cause, faults] of Object.entries({
+  'receiver1 is down': { crash: { max: 1, nodes: ['receiver'] } },
+  'sender1 has crashed': { crash: { max: 1, nodes: ['sender'] } },
+  'the link is cut': { partition: { max: 1 } },
+})) {
+  test(`a run goes on from a trace in which a message is lost because ${cause}`, async () => {
+    const lossy = inOrder.with({ faults } as never) as Protocol
+    const isLeft = ({ messages }: { messages: readonly { message: { type: string } }[] }, types: string) =>
+      messages.map(({ message }) => message.type).join('') === types
+    const { properties } = await check(
+      lossy.with({
+        properties: ({ reachable }) => ({ lost: reachable((state) => isLeft(state as never, 'ab')) }),
+      }),
+    )
+    const from = properties.lost.trace!
+    assert.ok(from.steps.at(-1)!.text.endsWith(cause))
+    const complete = lossy.with({
+      properties: ({ always }) => ({ noC: always(({ receiver }) => !receiver[0].context.got.includes('c')) }),
+    })
+    const report = await simulate(complete, { from, runs: 1, duration: 200, network: { unreachable: 'wait' } })
+    assert.equal(report.properties.noC.judgement, 'not violated')
+  })
+}
 
 test('fifo: nor before the network is stable', async () => {
   assert.deepEqual(await judged(inOrder.with({ timing: partiallySynchronous({ delta: 10, gst: 100 }) })), fine)
