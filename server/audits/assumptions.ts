@@ -81,7 +81,7 @@ function reasonsFrom(search: Search): Reasons {
     torn:
       noCrash ||
       (!nodes.some((node) => node.storage?.hasTorn) &&
-        `no step leaves two changed keys unsynced${crash?.midStep ? '' : ', and only `midStep` crashes a node before its `sync()`'}`),
+        `no step leaves two changed keys unsynced${crash?.midStep === false ? ', and with `midStep: false` no node crashes before its `sync()`' : ''}`),
     byzantine: unspent(slot.byzantine),
     clockSkew:
       clockSkew &&

@@ -15,8 +15,9 @@ const mark = Symbol.for('protocol-notebook.sync')
  * - A **write** is everything that one local step changes in the durable keys. The first step of a machine, at its
  *   start or restart, writes what its entry actions change in the initial context.
  * - A crash leaves the state of the last `sync()`, followed by **any prefix of the writes** since: none, some, or all
- *   of them. In one step the last `sync()` counts: assignments before it are safe, assignments after it are a new
- *   write. With `faults.crash.midStep`, a crash may also come between the syncs of a step.
+ *   of them. Assignments after the last `sync()` of a step are a new write.
+ * - A crash may come between two syncs of one step, or tear the write that a `sync()` is saving. What the step sends
+ *   after that `sync()` has not left yet. `faults.crash.midStep: false` rules this out.
  * - Before its first `sync()`, a node has in its storage what it started with: the durable keys of its initial context,
  *   or after a restart the values that survived the crash.
  * - With `torn: true`, the first lost write may survive in part: any of the keys that it changed may have their new

@@ -16,7 +16,7 @@ export type Fault =
   /**
    * `survives`: index of the storage state that the crash leaves, with explicitly synced storage. Default: the newest.
    * `afterSends`: the node sends this many more messages, and crashes just before the next, or between two syncs.
-   * It needs `faults.crash.midStep`.
+   * It needs `faults.crash.midStep: true`. By default, only 0 is allowed, for a crash between two syncs.
    */
   | { readonly fault: 'crash'; readonly node: NodeId; readonly survives?: number; readonly afterSends?: number }
   | { readonly fault: 'restart'; readonly node: NodeId }

@@ -97,7 +97,7 @@ const phrases: { readonly [K in keyof Part]?: (change: Part[K] & {}) => string |
     [
       `${max === undefined ? 'crashes' : amount(max, 'crash', 'crashes')}${ofNodes(nodes)}`,
       ...(maxDown === undefined ? [] : [`(at most ${maxDown} down at once)`]),
-      ...(midStep ? ['in the middle of a step'] : []),
+      ...(midStep === undefined ? [] : [midStep ? 'in the middle of a step' : 'only between steps']),
       ...(restart === undefined ? [] : [restart ? 'with restart' : 'without restart']),
       ...ofLosses(losesMessages),
     ].join(' '),

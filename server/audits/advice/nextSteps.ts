@@ -156,7 +156,7 @@ function hunt(outcome: Outcome): Hint | undefined {
 function accepts({ search: { model }, options }: Outcome, more: CheckOptions): boolean {
   const all = { ...options, reductions: options.askedFor, ...more }
   const hasSymmetry = typeof all.reductions === 'object' && all.reductions.symmetry
-  if (hasSymmetry && !mayReorderSends(model.protocol, all) && model.localStates.all.some(({ isSending }) => isSending))
-    return false
+  const ordersSends = () => model.localStates.all.some((each) => each.isSending && !model.nodes[each.node].onlyAtSyncs)
+  if (hasSymmetry && !mayReorderSends(model.protocol, all) && ordersSends()) return false
   return unlessThrown(() => planOf(model, all), ProtocolError) !== undefined
 }

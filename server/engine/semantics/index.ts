@@ -86,7 +86,15 @@ export { withoutAliasing } from './environment/durableAliases.js'
 export { anyOf, type InputCondition, InputConditions } from './environment/inputConditions.js'
 export { declaredLosses, isKeptOut, type LossCause, type Lossy, modelledLosses } from './environment/losses.js'
 export { messagesView } from './environment/messagesView.js'
-export { continuesStep, heldIn, isHeldWrite, isNameOfHeld, midStepOf, withMidStep } from './environment/midStep.js'
+export {
+  continuesStep,
+  heldIn,
+  isHeldWrite,
+  isNameOfHeld,
+  maySplitSteps,
+  midStepOf,
+  withMidStep,
+} from './environment/midStep.js'
 export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'
 export { PassingEnvelope } from './environment/passing.js'
 export { TooManyStarts } from './environment/starts.js'

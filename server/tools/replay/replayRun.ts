@@ -30,6 +30,7 @@ import {
   idModeOf,
   isNameOfHeld,
   Model,
+  maySplitSteps,
   otherNumberings,
   placed,
   refuseConnections,
@@ -177,7 +178,7 @@ export async function placing(
 async function modelFor(task: Task): Promise<Model> {
   refuseUnknownOrder(task.protocol)
   const model = new Model(withImpliedProperty(task.protocol))
-  if (!task.protocol.faults.crash?.midStep) return model
+  if (!maySplitSteps(task.protocol)) return model
   const { steps } = task.contentOf(model)
   if (steps.some(({ step }) => 'timer' in step && isNameOfHeld(step.timer))) return model
   if (task.how.hidden.length === 0 && steps.some(({ step }) => 'crash' in step)) {

@@ -70,10 +70,14 @@ export function widened(declared: Protocol, steps: readonly RunStep[], isSimulat
     timers: protocol.timers && Object.fromEntries(ofTimers),
     with: (changes) => widened(declared.with(changes), steps, isSimulated) as never,
   }
-  const { nodes } = midStepOf(protocol)
-  const split = stepsOf(steps, 'timer').flatMap(({ timer, at }) => (isNameOfHeld(timer) ? at : []))
+  const { nodes, onlyAtSyncs } = midStepOf(protocol)
+  const held = stepsOf(steps, 'timer').filter(({ timer }) => isNameOfHeld(timer))
+  const midStep = {
+    nodes: nodes && [...new Set([...nodes, ...held.flatMap(({ at }) => at)])],
+    onlyAtSyncs: onlyAtSyncs && held.every(({ timer }) => timer.startsWith('write')),
+  }
   const cuts = stepsOf(steps, 'partition').map(({ partition }) => partition)
-  return withGivenPartitions(withMidStep(wider, { nodes: nodes && [...new Set([...nodes, ...split])] }), cuts)
+  return withGivenPartitions(withMidStep(wider, midStep), cuts)
 }
 
 /** A simulation knows no bounds, keeps equal messages apart, and shows a rejected message as lost. */

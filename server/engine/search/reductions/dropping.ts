@@ -1,7 +1,7 @@
 /** When a search may drop messages that will never have an effect. */
 import type { Fairness, Protocol } from '../../../../protocols/model/index.js'
 import { fairnessFor, type KnownProperty, propertiesOf } from '../../properties/index.js'
-import { callCarriersOf } from '../../semantics/index.js'
+import { callCarriersOf, maySplitSteps } from '../../semantics/index.js'
 
 export const areCrashesFinal = (protocol: Protocol): boolean =>
   !protocol.membership && protocol.faults.crash?.restart === false
@@ -28,8 +28,8 @@ export function obstacleToPaths(protocol: Protocol, property: KnownProperty): st
   const levels = levelsOf(fairnessFor(protocol, property).deliveries)
   if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
     return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
-  if (protocol.faults.crash?.midStep && levels.includes('strong'))
-    return 'with `midStep`, strong fairness owes an ignored message before it is sent'
+  if (levels.includes('strong') && maySplitSteps(protocol))
+    return 'unless `midStep` is false, strong fairness owes an ignored message before it is sent'
   return undefined
 }
 

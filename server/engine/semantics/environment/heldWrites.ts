@@ -31,20 +31,22 @@ export const mayTakeBack = ({ savePoints }: LocalStep): boolean =>
   savePoints?.some(({ sent }, index) => index > 0 || sent > 0) ?? false
 
 /**
- * @param isAutomatic if true, each macrostep ends as if with a `sync()`
+ * @param rules `isAutomatic`: each macrostep ends as if with a `sync()`. `onlyAtSyncs`: writes are held back only if a
+ *   crash among them may leave a version that no crash before or after the step leaves.
  * @param before the context before the step, and what a crash would have left then
  * @param end the context after the step
  */
 export function writesOf<S extends Survivor>(
   storage: Storage<S>,
-  isAutomatic: boolean,
+  { isAutomatic, onlyAtSyncs }: { readonly isAutomatic: boolean; readonly onlyAtSyncs: boolean },
   before: { readonly context: object; readonly survivors: readonly S[] | undefined },
   { savePoints, synced }: Pick<LocalStep, 'savePoints' | 'synced'>,
   end: object,
 ): Writes<S> {
   const old = before.survivors ?? [storage.of(before.context)]
   const whole = isAutomatic ? undefined : storage.after(old, before.context, synced, end)
-  if (!savePoints) return { survivors: whole, held: noWrites.held }
+  if (!savePoints || (onlyAtSyncs && savePoints.length < (storage.torn ? 1 : 2)))
+    return { survivors: whole, held: noWrites.held }
   const saves: (SavePoint & { readonly during: readonly S[] })[] = []
   let { context } = before
   let possible = old
@@ -69,6 +71,8 @@ export function writesOf<S extends Survivor>(
       held.unshift({ sent, observed, survivors: stored(after) })
     after = united(after, during)
   }
+  if (onlyAtSyncs && after.every((each) => old.includes(each) || last.includes(each)))
+    return { survivors: whole, held: noWrites.held }
   return { survivors: stored(after), held }
 }
 

@@ -81,8 +81,9 @@ export class OwnedDisk {
   writesOf(step: LocalStep): Pick<Writes<Version>, 'held'> & { readonly hasEffect: boolean; commit(): void } {
     const end = this.standInFor(step.snapshot.context)
     const [isAutomatic, before] = [!this.node.storage, { context: this.#latest, survivors: this.#survivors }]
+    const rules = { isAutomatic, onlyAtSyncs: this.node.onlyAtSyncs }
     const { survivors, held } =
-      isAutomatic && !mayTakeBack(step) ? noWrites : writesOf(this.#storage, isAutomatic, before, step, end)
+      isAutomatic && !mayTakeBack(step) ? noWrites : writesOf(this.#storage, rules, before, step, end)
     const isSame =
       survivors?.length === before.survivors?.length && !survivors?.some((each, at) => each !== before.survivors![at])
     const commit = () => {

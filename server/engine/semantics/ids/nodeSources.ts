@@ -20,6 +20,8 @@ export interface NodeOptions extends SourceOptions {
   readonly syncedKeys?: readonly string[]
   /** Does a step report its save points, because a crash may come between them? */
   readonly notesSavePoints?: boolean
+  /** Are its syncs the only save points? Otherwise the end of each macrostep is one, too. */
+  readonly onlyAtSyncs?: boolean
   readonly idMode?: IdMode
   readonly aliases?: Aliases
   readonly inPlace?: InPlace

@@ -133,11 +133,11 @@ export class FastPath {
     if (areEqual(step, this.#replay([example], before, event))) fork.examples.push(example)
   }
 
-  /** Does the code path determine the whole step? Not with mid-step crashes. */
+  /** Does the code path determine the whole step? Not if a crash may split it. */
   #mayFollow({ next }: Step): boolean {
-    const { node, chart } = this.table.all[next]
-    const { breaksOff } = this.table.nodes[node]
-    return !breaksOff && chart?.status === 'active'
+    const { node, chart, isSending } = this.table.all[next]
+    const { breaksOff, onlyAtSyncs } = this.table.nodes[node]
+    return (onlyAtSyncs ? !isSending : !breaksOff) && chart?.status === 'active'
   }
 
   #fork({ node, shape }: LocalState, cause: Cause): Fork {
@@ -155,13 +155,15 @@ export class FastPath {
   /** Replays the first recorded code path whose guards all return what they did when it was recorded. */
   #replay(examples: readonly Example[], before: number, event: EventObject): Step | undefined {
     const { node, context } = this.table.all[before]
-    const { stepper } = this.table.nodes[node]
+    const { stepper, breaksOff, storage } = this.table.nodes[node]
     beginRun()
     try {
       for (let i = 0; i < examples.length; i++) {
         if (i > 0) retryRun()
         const end = heedingRefusals(() => stepper.ask(contextAlong, examples[i].userCalls, context, event))
         if (!end) continue
+        // Whether a crash may tear the write that is being synced depends on the data.
+        if (breaksOff && end.synced && storage?.torn) return undefined
         this.maker.asked(examples[i].userCalls, end)
         return this.#adapt(examples[i].step, before, end)
       }

@@ -22,7 +22,7 @@ import type { CanonicalValues } from '../../confinement/values/values.js'
 import { Logics } from '../actors/logics.js'
 import type { Coverage } from '../coverage.js'
 import { connectedPeers } from '../environment/connections.js'
-import { midStepOf } from '../environment/midStep.js'
+import { breaksOff, midStepOf } from '../environment/midStep.js'
 import { internedStorage, type Storage } from '../environment/storage.js'
 import { mayHit } from '../environment/topology.js'
 import { callCarriersOf, idModeOf } from '../ids/modes.js'
@@ -50,6 +50,8 @@ export interface Node {
   readonly byzantine: boolean
   /** True if the node may crash in the middle of a step: see midStep.ts. */
   readonly breaksOff: boolean
+  /** True if that happens only between two syncs. */
+  readonly onlyAtSyncs: boolean
   /** True if the waiting messages of a step may leave for their receivers in any order. */
   readonly sendsInAnyOrder: boolean
   readonly mayCrash: boolean
@@ -114,7 +116,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
     const prepare: Logics['prepare'] = (machine, name) => prepareMachine(machine, delays, rulesOf(machines[role]), name)
     return new Logics(actors, parent, prepare, system)
   })
-  const midStep = midStepOf(protocol)
+  const { onlyAtSyncs = false, inAnyOrder = false } = midStepOf(protocol)
   const connected = connectedPeers(protocol)
   const kinds = all.map(({ role }) => kindOf(protocol.nodes[role].machine))
   const endsCalls = (callee: number) => kinds[callee].methods?.includes('disconnected')
@@ -130,7 +132,8 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       now,
       random,
       runs,
-      notesSavePoints: durable.length > 0 && mayHit(midStep.nodes, node),
+      notesSavePoints: durable.length > 0 && breaksOff(protocol, node),
+      onlyAtSyncs,
       keepsAnsweredNumbers: protocol.network.duplication === undefined && !callCarriersOf(protocol),
       syncedKeys: isSynced ? durable : undefined,
       connected: [...connected[index]].map((peer) => ids[peer]),
@@ -151,8 +154,9 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       durable,
       storage: isSynced ? internedStorage(values, durable, storage.torn ?? false, inPlace[role]) : undefined,
       byzantine: mayHit(byzantine?.nodes ?? [], node),
-      breaksOff: mayHit(midStep.nodes, node),
-      sendsInAnyOrder: midStep.inAnyOrder === true,
+      breaksOff: breaksOff(protocol, node),
+      onlyAtSyncs,
+      sendsInAnyOrder: inAnyOrder || onlyAtSyncs,
       mayCrash: Boolean(crash?.max) && mayHit(crash?.nodes, node),
       kind: kinds[index],
       forgetsCalls:

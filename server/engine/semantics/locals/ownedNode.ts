@@ -10,7 +10,7 @@ import { type OwnData, withAliasing, withCopies } from '../actors/changeable.js'
 import { treeOf } from '../actors/tree.js'
 import { unlessChoosing } from '../choices/outcomes.js'
 import type { WriteEvent } from '../environment/heldWrites.js'
-import { heldBack, isHeldWrite, nextHeld } from '../environment/midStep.js'
+import { afterWrite, heldBack, isHeldWrite, nextHeld } from '../environment/midStep.js'
 import type { Envelope } from '../environment/network.js'
 import { PassingEnvelope } from '../environment/passing.js'
 import { ignores } from '../machine/descriptors.js'
@@ -164,20 +164,21 @@ export class OwnedNode {
   fire(before: number, place: number): Step {
     const timer = this.#timers.timers[place]
     const { event, to, outcome } = timer
-    if (to !== undefined) return this.#release(before, place, { sent: [{ to, event }], observed: [] })
+    if (to !== undefined) return this.#release(before, this.#pendingFor(place), { sent: [{ to, event }], observed: [] })
     if (isHeldWrite(timer)) {
       this.#tracked!.disk!.complete(event as WriteEvent)
-      return this.#release(before, place, { sent: [], observed: [...(event as WriteEvent).observed] })
+      const { left, sent } = afterWrite(this.#timers.timers, place, this.maker.nodes[this.#node])
+      return this.#release(before, left, { sent, observed: [...(event as WriteEvent).observed] })
     }
     const isOwn = !outcome && !this.maker.nodes[this.#node].stepper.inPlace!.isShared(event)
     return this.#take(before, isOwn ? event : this.#copyOf(event), place, false)
   }
 
-  /** The step of a timer that the machine does not get. */
-  #release(before: number, place: number, outputs: Pick<LocalStep, 'sent' | 'observed'>): Step {
+  /** The step of a timer that the machine does not get. @param left the timers that stay */
+  #release(before: number, left: readonly Pending[], outputs: Pick<LocalStep, 'sent' | 'observed'>): Step {
     return this.maker.values.unnoted(() => {
       const { sent, observed, observations } = this.maker.outputs(this.#node, outputs)
-      const timers = this.#keepTimers(this.#pendingFor(place), this.#timers)
+      const timers = this.#keepTimers(left, this.#timers)
       return new Step(this.shown(before), { ...nothingElse, sent, observed, observations, timers })
     })
   }
@@ -240,9 +241,11 @@ export class OwnedNode {
 
   #record(before: number, whole: LocalStep, isTrial: boolean): Step {
     const { maker } = this
-    const { breaksOff, sendsInAnyOrder } = maker.nodes[this.#node]
+    const node = maker.nodes[this.#node]
     const writes = this.#tracked?.disk?.writesOf(whole)
-    const step = breaksOff ? heldBack(this.#withCopiedMessages(whole), writes?.held ?? [], sendsInAnyOrder) : whole
+    const held = writes?.held ?? []
+    const isSplit = node.onlyAtSyncs ? held.length > 0 : node.breaksOff
+    const step = isSplit ? heldBack(this.#withCopiedMessages(whole), held, node) : whole
     // A step that may be undone must not take ids that nobody would release.
     const { sent, observed, observations } = isTrial
       ? maker.outputs(this.#node, step)

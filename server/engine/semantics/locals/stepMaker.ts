@@ -31,7 +31,7 @@ import {
   type Writes,
   writesOf,
 } from '../environment/heldWrites.js'
-import { heldBack, isHeldWrite } from '../environment/midStep.js'
+import { afterWrite, heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { internedStorage } from '../environment/storage.js'
 import type { End } from '../machine/codePaths/codePath.js'
@@ -198,11 +198,12 @@ export class StepMaker {
   #write(local: number, place: number): Step {
     const { node, timers, snapshot, shape } = this.all[local]
     const event = timers[place].event as WriteEvent
-    const { list, pending } = this.arranged(node, afterFiring(timers, place), this.#clockOf(local))
+    const { left, sent } = afterWrite(timers, place, this.nodes[node])
+    const { list, pending } = this.arranged(node, left, this.#clockOf(local))
     return this.#step(this.table.up(node, snapshot!, list, survivorsIn(event, this.values), shape.input), {
       ...nothingElse,
       timers: timerChange(timers.length, pending),
-      ...this.outputs(node, { sent: [], observed: [...event.observed] }),
+      ...this.outputs(node, { sent, observed: [...event.observed] }),
     })
   }
 
@@ -359,7 +360,7 @@ export class StepMaker {
   /** @param before local state before the step; `undefined` if the node starts */
   #record(node: number, before: number | undefined, whole: LocalStep, start = unchanged): Step {
     const { survivors, held } = this.#writes(node, before, whole, start)
-    const step = this.nodes[node].breaksOff ? heldBack(whole, held, this.nodes[node].sendsInAnyOrder) : whole
+    const step = this.nodes[node].breaksOff ? heldBack(whole, held, this.nodes[node]) : whole
     const outputs = this.outputs(node, step)
     const clock = this.turned(before === undefined ? start.clock : this.#clockOf(before), step.turned)
     const { list, pending } = this.arranged(node, step.timers, clock)
@@ -457,7 +458,7 @@ export class StepMaker {
 
   /** What a step does to the durable keys that may survive a crash. */
   #writes(node: number, before: number | undefined, step: LocalStep, { input, durable }: Start): Writes {
-    const { storage, stepper, inputs } = this.nodes[node]
+    const { storage, stepper, inputs, onlyAtSyncs } = this.nodes[node]
     if (!storage && !mayTakeBack(step)) return noWrites
     // Rewind the recorded choices: a start computes its context first, so `freshContext` then repeats the same ones.
     if (before === undefined) beginRun()
@@ -470,7 +471,7 @@ export class StepMaker {
           }
     this.#checkDurable(node, context, step.snapshot)
     const disk = storage ?? internedStorage(this.values, this.nodes[node].durable, false, stepper.inPlace)
-    return writesOf(disk, !storage, { context, survivors }, step, step.snapshot.context)
+    return writesOf(disk, { isAutomatic: !storage, onlyAtSyncs }, { context, survivors }, step, step.snapshot.context)
   }
 
   #step(next: number, effects: Effects): Step {

@@ -386,7 +386,8 @@ export class LocalStepper {
    * The lists of the result are valid until the next step.
    *
    * @param work receives the other three arguments
-   * @returns `undefined` if `work` does, or if it sets a timer, adjusts the clock or sends an event to the node itself
+   * @returns `undefined` if `work` does, or if it sets a timer, adjusts the clock, sends an event to the node itself,
+   *   or has two syncs between which a crash may come
    */
   ask<Q>(
     work: (scope: AnyActorScope, userCalls: Q, context: object, event: EventObject) => object | undefined,
@@ -403,6 +404,7 @@ export class LocalStepper {
     if (system.observed.length > 0) system.observed = []
     this.#snapshot = undefined
     this.#synced = undefined
+    this.#savePoints &&= []
     system.event = event
     nextRun()
     takeWrite()
@@ -416,6 +418,7 @@ export class LocalStepper {
     // The whole step throws a refusal that the machine has caught.
     if (countRefusals() !== refusals) return undefined
     system.checkOutsiders()
+    if (this.#savePoints && this.#savePoints.length > 1) return undefined
     return this.#hasMore() ? undefined : { context, sent: system.sent, observed: system.observed, synced: this.#synced }
   }
 
@@ -508,9 +511,11 @@ export class LocalStepper {
     this.#settle()
   }
 
-  #noteSavePoint(context: object, isSync: boolean): void {
+  #noteSavePoint(current: object, isSync: boolean): void {
+    if (!this.#savePoints || (!isSync && this.#sources!.options.onlyAtSyncs)) return
     const { sent, observed } = this.#system
-    this.#savePoints?.push({ context: this.#lasting(context), isSync, sent: sent.length, observed: observed.length })
+    const context = isSync ? this.#synced! : this.#lasting(current)
+    this.#savePoints.push({ context, isSync, sent: sent.length, observed: observed.length })
   }
 
   #lasting(context: object): object {

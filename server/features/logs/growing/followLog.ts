@@ -9,7 +9,7 @@ import { listed, plural } from '../../../common/wire/text/amounts.js'
 import { now } from '../../../engine/confinement/index.js'
 import { refuseFaults } from '../../../engine/following/index.js'
 import { propertiesOf, withImpliedProperty } from '../../../engine/properties/index.js'
-import { Model, refuseConnections, withIds } from '../../../engine/semantics/index.js'
+import { Model, refuseConnections, withIds, withMidStep } from '../../../engine/semantics/index.js'
 import { explains } from '../../../tools/replay/claims.js'
 import { contentOfLog, type LoggedStep, type LogReading } from '../../../tools/replay/logSteps.js'
 import { reportOf } from '../../../tools/replay/report.js'
@@ -88,9 +88,9 @@ const maxFresh = 100
  * log describes whole steps.
  */
 function followedProtocol(protocol: Protocol): Protocol {
-  const whole = protocol.faults.crash?.midStep ? protocol.with({ faults: { crash: { midStep: false } } }) : protocol
+  const whole = withMidStep(protocol, { nodes: [] })
   const properties = propertiesOf(withImpliedProperty(protocol)).filter(([, { ofOperations }]) => !ofOperations)
-  return { ...(whole as Protocol), properties: Object.fromEntries(properties) as unknown as Protocol['properties'] }
+  return { ...whole, properties: Object.fromEntries(properties) as unknown as Protocol['properties'] }
 }
 
 /** One run of the system, as far as its log goes. */

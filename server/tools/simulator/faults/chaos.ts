@@ -94,7 +94,7 @@ export class ChaosSource {
     const lasts = down === undefined ? undefined : samplerOf(down)(random)
     const loses = random.unit() < (this.chaos.syncLoss ?? 1)
     const which = random.below(2 ** 31)
-    const afterSends = run.memory.model.nodes[node]?.breaksOff ? this.#sendsBeforeCrash(random) : undefined
+    const afterSends = run.memory.model.nodes[node]?.breaksOff ? this.#sendsBeforeCrash(node, random) : undefined
     this.#overdue?.()
     this.#overdue = undefined
     const isDown = this.#nodes.filter((_, each) => !run.isUp(each)).length
@@ -120,9 +120,12 @@ export class ChaosSource {
 
   /**
    * Steps take no time, so a crash at a random moment never hits one. Half of the crashes therefore wait for some
-   * messages: about one broadcast on average, with a geometric distribution.
+   * messages: about one broadcast on average, with a geometric distribution. If a step is split only at its syncs, they
+   * wait for the next such step, provided that the node has taken one: most nodes never do.
    */
-  #sendsBeforeCrash(random: Random): number | undefined {
+  #sendsBeforeCrash(node: number, random: Random): number | undefined {
+    if (this.#nodes[node].onlyAtSyncs)
+      return this.run.faults.haveSplitWrites.has(node) && random.below(2) > 0 ? 0 : undefined
     if (random.below(2) === 0) return undefined
     let sends = 0
     while (random.below(this.#nodes.length) > 0) sends++

@@ -33,6 +33,8 @@ export class Faults {
   /** All faults so far, in order. */
   readonly timeline: TimedFault[] = []
   readonly bands: FaultBand[] = []
+  /** The nodes that have taken a step in which a crash could have come between two saves. */
+  readonly haveSplitWrites = new Set<number>()
   readonly #numbers: ReadonlyMap<string, number>
   /** Time intervals of the faults that are still active, by the key that ends them. */
   readonly #open = new Map<string, FaultBand>()
@@ -106,6 +108,7 @@ export class Faults {
 
   /** Called before a node completes a write in the middle of a step. @returns false if the node has crashed instead */
   survivesWrite(node: number): boolean {
+    this.haveSplitWrites.add(node)
     return this.#armed.get(node)?.sends !== 0 || this.survivesSend(node)
   }
 
@@ -124,7 +127,8 @@ export class Faults {
       this.#note({ ...fault, survives: strike() })
       return
     }
-    if (!run.memory.model.nodes[node].breaksOff) {
+    const { breaksOff, onlyAtSyncs } = run.memory.model.nodes[node]
+    if (!breaksOff || (onlyAtSyncs && fault.afterSends > 0)) {
       throw new OptionError(
         `The timeline crashes ${fault.node} in the middle of a step (\`afterSends\`). Declare \`faults.crash\` with \`midStep: true\` for this node.`,
       )

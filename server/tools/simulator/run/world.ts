@@ -54,6 +54,7 @@ export interface VisibleWorld extends World {
 /** A run into which faults can be injected. */
 export interface FaultableWorld extends World {
   readonly timeline: readonly Fault[]
+  readonly faults: { readonly haveSplitWrites: ReadonlySet<number> }
   readonly traffic: { readonly flights: Pick<Flights, 'messages'> }
   /** @param struck called when a crash or an input has reached its node @returns whether the fault had an effect */
   inflict(fault: Fault, struck?: () => void): boolean

@@ -137,6 +137,79 @@ trap('a crash may come between a message and the sync of the next event in its s
   possible: (state) => hears('x')(state) && state.a[0].context.n === 0,
 })
 
+const [setX, setY] = [assign({ x: 1 }), assign({ y: 1 })]
+const tell = send('b1', { type: 'told' })
+
+/** A node with explicit storage that takes one step. Its event `next` belongs to the same step. */
+const syncing = (go: unknown[], next: unknown[] = [], crash = {}, storage = {}) => ({
+  nodes: {
+    a: node(
+      { context: { x: 0, y: 0 }, on: { go: { actions: go }, next: { actions: next } } as never },
+      { durable: ['x', 'y'] },
+    ),
+    b,
+  },
+  inputs: { a: events(1, 'go') },
+  faults: { crash: { max: 1, nodes: ['a'], ...crash }, storage: { sync: 'explicit', ...storage } } as const,
+})
+const isHalfSaved: Condition = ({ a: [{ context }] }) => context.x !== context.y
+const twoSyncs = [setX, sync(), setY, sync(), tell]
+
+trap('by default, a crash may come between two syncs of a step, before its messages leave', {
+  ...syncing(twoSyncs),
+  possible: [isHalfSaved, hears('t')],
+  impossible: [(state) => isHalfSaved(state) && hears('t')(state), ({ a: [{ context }] }) => context.y > context.x],
+})
+
+trap('with `midStep: false`, a step completes all its syncs', {
+  ...syncing(twoSyncs, [], { midStep: false }),
+  impossible: isHalfSaved,
+})
+
+trap('a crash may come between two syncs of a node with connections', {
+  ...syncing(twoSyncs),
+  network: { order: 'fifo', connections: {} },
+  possible: [isHalfSaved, hears('t')],
+  impossible: (state) => isHalfSaved(state) && state.b[0].context.heard.includes('t'),
+})
+
+trap('a message between two syncs leaves before the second', {
+  ...syncing([setX, sync(), tell, send('a1', { type: 'next' })], [setY, sync(), send('b1', { type: 'saved' })]),
+  network: { order: 'fifo' },
+  possible: [(state) => isHalfSaved(state) && hears('t')(state), hears('ts')],
+  impossible: [(state) => isHalfSaved(state) && hears('ts')(state), hears('s')],
+})
+
+trap('by default, a crash may tear the write that a sync is saving', {
+  ...syncing([setX, setY, sync(), tell], [], {}, { torn: true }),
+  possible: ({ a: [{ context }] }) => context.y > context.x,
+  impossible: (state) => isHalfSaved(state) && hears('t')(state),
+})
+
+trap('a crash may come between two syncs of a step whose code path is known', {
+  nodes: {
+    a: node(
+      {
+        context: { x: 0, y: 0, n: 0 },
+        on: {
+          go: {
+            actions: [
+              assign({ n: ({ context }) => context.n + 1, x: ({ context }) => Number(context.n === 80) }),
+              sync(),
+              assign({ y: ({ context }) => context.x }),
+              sync(),
+            ],
+          },
+        },
+      },
+      { durable: ['x', 'y'] },
+    ),
+  },
+  inputs: { a: events(81, 'go') },
+  faults: { ...explicit, crash: { max: 1, restart: false } },
+  possible: isHalfSaved,
+})
+
 trap('a crash may come between two automatic saves of a step', {
   nodes: { a: writer({ write: [increment, send('a1', { type: 'save' })], save: increment }) },
   faults: { crash: { max: 1, midStep: true } },
