@@ -9,7 +9,7 @@ import { impossibleFaults, type Reasons } from '../engine/checker/declared/impos
 import { substitutionsOf } from '../engine/confinement/index.js'
 import { propertiesOf } from '../engine/properties/index.js'
 import { type Search, unprepared } from '../engine/search/index.js'
-import { type Model, mayHit, prefixOf, slot, type VectorPair } from '../engine/semantics/index.js'
+import { actorsBeyondDefault, type Model, mayHit, prefixOf, slot, type VectorPair } from '../engine/semantics/index.js'
 
 export const assumptions: Audit = {
   read: (finished) => ({
@@ -36,7 +36,7 @@ function* searchAssumptions(search: Search): Iterable<Assumption> {
   const isAtDepthLimit = result.counts.cutByDepth > 0 && !result.endedInLevel
   const { localSteps } = isAtDepthLimit ? stepFacts : result.counts
   yield* substitutionsOf(model, isAtDepthLimit || result.endedInLevel ? localSteps : undefined)
-  if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield { kind: 'childBound' }
+  if (result.counts.outside > 0 && model.coverage.excesses.size > 0) yield* childBounds(model)
   const { twice } = model.localStates.runs
   if (localSteps > twice) yield { kind: 'sampledReruns', after: twice }
   if (model.clock?.timing.skew !== undefined && !isRelative) yield { kind: 'startDate', start: clockStart }
@@ -45,6 +45,14 @@ function* searchAssumptions(search: Search): Iterable<Assumption> {
   if (model.values.forgotten?.trust?.isAssumed) yield { kind: 'pureCallbacks' }
   if (model.callNumbers) yield { kind: 'reusedCalls' }
   if (model.clock?.ways.isRounded || stepFacts.rounding) yield { kind: 'roundedTimes' }
+}
+
+function* childBounds({ localStates, nodes }: Model): Iterable<Assumption> {
+  yield { kind: 'childBound' }
+  for (const { node, chart } of localStates.all) {
+    const excess = actorsBeyondDefault(chart, nodes[node].stepper.logics!)
+    if (excess) yield { kind: 'defaultChildBound', role: nodes[node].role, ...excess }
+  }
 }
 
 // Finds declared faults that were never enabled in a complete search, by inspecting the model's tables afterwards. The

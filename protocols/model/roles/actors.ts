@@ -38,7 +38,8 @@ export interface ActorOptions {
   readonly listens?: boolean
   /**
    * With `sends`: how many events one actor may send; default: any number. Otherwise: how many spawned actors of this
-   * kind may live at once; default: 3. A state with more is outside the bound of the model, as with `within`.
+   * kind may live at once; default: 3. A state with more is outside the bound of the model, as with `within`. If the
+   * default truncates a run, no property holds until you declare a `max`.
    */
   readonly max?: number
 }

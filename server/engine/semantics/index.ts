@@ -24,7 +24,7 @@ export {
 export { CallFreeStates } from './actors/callFreeStates.js'
 export { carriersOf } from './actors/callNumbers.js'
 export { aliasingIn } from './actors/changeable.js'
-export { exceedsDeclaredMax } from './actors/children.js'
+export { actorsBeyondDefault, exceedsDeclaredMax } from './actors/children.js'
 export { type Logic, Logics, missingActors, type Origin } from './actors/logics.js'
 export { outcomeValue } from './actors/relays.js'
 export { knows } from './actors/routing.js'

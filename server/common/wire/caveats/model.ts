@@ -53,6 +53,15 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
     brief: ({ names }) => `only for ${names.join(', ')}`,
   },
   childBound: { text: () => 'no node has more live children than the `max` of their actor' },
+  defaultChildBound: {
+    isFound: true,
+    text: ({ role, name, max }) => `no ${role} has more than ${max} live "${name}", which is the default \`max\``,
+    implies: (bound) => [bound],
+    note: ({ name, max }) => l10n.t('runs with more than {0} live “{1}”', String(max), name),
+    warning: ({ role, name, max }) =>
+      `To accept this bound, write \`actors: { ${JSON.stringify(name)}: { max: ${max} } }\` in \`nodes.${role}\`.`,
+    outcome: 'unknown',
+  },
   heldMessages: {
     text: ({ until }) =>
       until === 'restart'

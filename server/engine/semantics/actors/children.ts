@@ -377,6 +377,10 @@ const declaredMaxOf = ({ options }: Logic): number | undefined => (options?.send
 export const exceedsDeclaredMax = (snapshot: AnyMachineSnapshot | undefined, logics: Logics): boolean =>
   actorsBeyondBound(snapshot, ({ logic }) => declaredMaxOf(logics.at(logic)) !== undefined) !== undefined
 
+/** The kind of spawned actor that exceeds a `max` which nobody has declared. */
+export const actorsBeyondDefault = (snapshot: AnyMachineSnapshot | undefined, logics: Logics) =>
+  actorsBeyondBound(snapshot, ({ logic }) => declaredMaxOf(logics.at(logic)) === undefined)
+
 /** @param machine machine of the actor's parent */
 function originOf({ logic, src, options }: LiveActor, machine: AnyStateMachine): Origin {
   const invokes = ({ src: invoked, id }: { src: unknown; id: string }) => invoked === src && id === options.id

@@ -54,6 +54,7 @@ export type ModelAssumption =
   | { kind: 'newStorage' }
   | ({ kind: 'impossibleFault' } & ImpossibleFault)
   | { kind: 'childBound' }
+  | DefaultChildBound
   | { kind: 'roundedTimes' }
   | { kind: 'probedTick'; tick: number }
   | { kind: 'messageBound'; properties: string[]; notTried?: AnyMessagesObstacle }
@@ -67,7 +68,16 @@ export type ModelAssumption =
   // The setting of a run that no check has found, such as a simulated world.
   | { kind: 'setting'; text: string }
 
+/** The default `max` of a spawned actor has truncated runs. */
+interface DefaultChildBound {
+  readonly kind: 'defaultChildBound'
+  readonly role: string
+  readonly name: string
+  readonly max: number
+}
+
 export type ModelUntested =
+  | DefaultChildBound
   /** Connections may break, but no message uses one. */
   | { readonly kind: 'idleConnections' }
   /** The witness, or the way to a goal, may exist only because drifting timers are rounded to whole ticks. */

@@ -56,6 +56,23 @@ longTest('a state with too many children is outside the bound, and the verdicts 
   }
 })
 
+test('the default bound on children gives no holds, and the advised one does', async () => {
+  const properties = ({ always }) => ({ few: always(({ pool: [{ context }] }) => context.jobs < 100) })
+  const checked = (actors: object) =>
+    check(
+      protocol({
+        name: 'pool',
+        nodes: { pool: { machine: pool.nodes.pool.machine, actors } },
+        inputs: pool.inputs,
+        properties,
+      } as never),
+    )
+  const { verdict, hints } = (await checked({})).properties.few
+  assert.equal(verdict, 'unknown')
+  assert.match(JSON.stringify(hints), /job.*: \{ max: 3 \}/)
+  assert.equal((await checked({ job: { max: 3 } })).properties.few.verdict, 'holds')
+})
+
 test('a frontier says that the bound on children has cut its searches', async () => {
   const { assumptions } = await frontier(pool, { only: ['few'], upTo: { crash: 1 } })
   assert.ok(assumptions.includes('no node has more live children than the `max` of their actor'))
