@@ -176,7 +176,10 @@ test('the steps of a counterexample in a set of messages can be replayed', async
 test('the middle of a step does not interrupt fairness', async () => {
   const pinging = { entry: send('b1', { type: 'ping' }), on: { pong: { target: 'waiting', reenter: true } } }
   const answering = { on: { ping: { actions: reply({ type: 'pong' }) as never } } }
-  const midStep = { faults: { crash: { max: 1, nodes: ['a'], midStep: true } }, fairness: { restarts: 'weak' } }
+  const midStep = {
+    faults: { crash: { max: 1, nodes: ['a'], midStep: true, losesMessages: false } },
+    fairness: { restarts: 'weak' },
+  }
   const byMessage = pair(
     waiting(pinging),
     createMachine({ ...answering, entry: send('a1', { type: 'timeout' }) }),
