@@ -28,11 +28,7 @@ export const lostMessages = {
     'a crash of the sender may lose a message, unordered',
   ),
   senderLosesAnyMessage: inLosses(' && !isFollowed ?', ' ?', 'loses a suffix of a FIFO link'),
-  partitionLosesOtherDirection: inLosses(
-    '?.blocks(from, to)',
-    '?.blocks(to, from)',
-    'only the messages of the direction',
-  ),
+  partitionLosesOtherDirection: inLosses('?.blocks(from, to)', '?.blocks(to, from)', 'of a one-way link'),
   ordersAreLost: inLosses('isDown(now, to) && !order', 'isDown(now, to)', 'does not lose the order that starts it'),
   connectionsLose: inLosses(' || this.envelopes.peers[from].has(to)', '', 'loses nothing on a connection'),
   suffixOfMailbox: {
@@ -69,6 +65,7 @@ export const lostMessages = {
     test: 'a late read of `messages`',
   },
 
+  // The checksums of the file then refuse it, although it has to resume.
   oldCheckpointResumes: {
     file: 'server/engine/search/checkpoint/checkpoint.ts',
     replace: '!losesMessages && (',

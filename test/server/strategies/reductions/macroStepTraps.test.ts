@@ -127,16 +127,11 @@ testTrapsEverywhere(
       q: { s0: answering('a', 'b') },
     })),
     'a delivery is not eager while its sender may crash': {
-      p: { s0: { on: { a: to('s1', tell('r1', 'c')) } }, s1: { on: { d: 'end', b: 'bad' } } },
+      p: { s0: { on: { a: to('s1', tell('q1', 'c')) } }, s1: { on: { a: 'end', d: 'end', b: 'bad' } } },
       q: {
-        s0: {
-          always: [
-            { guard: xIs(0), ...to('end', setX(1), tell('p1', 'a'), tell('p1', 'd')) },
-            to('end', tell('p1', 'b')),
-          ],
-        },
+        s0: { always: [{ guard: xIs(0), ...to('s1', tell('p1', 'a'), tell('p1', 'd')) }, to('end', tell('p1', 'b'))] },
+        s1: { on: { c: to('end', setX(1)) } },
       },
-      r: listening,
       model: { ...fifo, faults: { crash: { max: 1, nodes: ['q'] } } },
     },
     'a step is not eager while a reply may come': {

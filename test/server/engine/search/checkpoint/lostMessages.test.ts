@@ -22,10 +22,11 @@ const modelOf = (order: Network['order'], isBad: Condition, losesMessages?: bool
 test('a checkpoint of a release whose crashes lost no messages gives the verdict of a fresh check', async (t) => {
   const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'protocol-notebook-losses-'))
   t.after(() => fs.rm(folder, { recursive: true }))
+  const options = { threads: 1, order: 'depth-first', complete: true } as const
   const opened = async (name: string, losesMessages?: boolean) => {
     const file = path.join(folder, name)
     const model = modelOf('fifo', hears('y'), losesMessages)
-    assert.ok(await saved(model, losesMessages === false ? 6 : 1, { threads: 1, checkpoint: { file, every: 60 } }))
+    assert.ok(await saved(model, 1000, { ...options, checkpoint: { file, every: 60 } }))
     const handle = await fs.open(file)
     t.after(() => handle.close())
     return readContent<Record<string, unknown>>(handle.fd)
@@ -37,7 +38,7 @@ test('a checkpoint of a release whose crashes lost no messages gives the verdict
   const handle = await fs.open(file, 'w')
   await writeContent(handle, { ...waiting.header, subject, protocol: digest, losesMessages: undefined }, waiting.arrays)
   await handle.close()
-  const report = await check(modelOf('fifo', hears('y')), { threads: 1, checkpoint: file })
+  const report = await check(modelOf('fifo', hears('y')), { ...options, checkpoint: file })
   assert.equal(report.verdict, 'violated')
 })
 

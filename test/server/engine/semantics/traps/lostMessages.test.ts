@@ -65,6 +65,13 @@ trap('a partition loses only the messages of the direction that it cuts', {
   impossible: (state) => hearsOnly('')(state) && state.a[0].context.heard === '',
 })
 
+trap('a partition of a one-way link loses its messages', {
+  nodes: { a: sender('x'), b },
+  network: { links: [{ from: 'a', to: 'b' }] },
+  faults: { partition: { max: 1 } },
+  possible: hearsOnly(''),
+})
+
 trap('a crash of the sender loses a suffix of a FIFO link', {
   nodes: { a: once('x', 'y'), b },
   inputs,
