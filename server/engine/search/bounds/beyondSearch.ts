@@ -76,7 +76,8 @@ export class BeyondSearch {
     const declared = judge.predicate('within', bound.within)
     const successors = new Successors(model)
     let initialCount = 0
-    for (const start of successors.starts) {
+    // A needless read of `messages` would begin the check again, with the losses that it has left out.
+    for (const start of task.countsMessages ? successors.starts : []) {
       successors.initialise(start)
       const { configuration, network } = copyOf(successors)
       const { messages } = views.of(configuration, network) as { messages: readonly unknown[] }

@@ -1,10 +1,13 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
 import type { Obstacles } from '../../../engine/checker/attempts/evidence.js'
+import type { Incident } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import { incidentsOf } from '../../../engine/search/incidents.js'
 import { prefixOf } from '../../../engine/semantics/index.js'
 import type { SetTask } from '../task.js'
+
+const harmlessIncidents: readonly Incident[] = ['error', 'longWait', 'messagesRead']
 
 /**
  * Why a protocol is left to the other searches, although message sets apply to it. What shows only while code runs is
@@ -18,7 +21,7 @@ export function obstacleToProofs(protocol: Protocol): string | undefined {
   if (propertiesOf(protocol).some(([, { decidedBy, judges }]) => decidedBy !== 'state' && judges !== 'steps'))
     return 'proofs cover only `always`, `reachable` and `step`'
   // A default bound on children excuses no violation, and reused ids have to be verified in global states.
-  if (incidentsOf(protocol).some((incident) => incident !== 'error' && incident !== 'longWait'))
+  if (incidentsOf(protocol).some((incident) => !harmlessIncidents.includes(incident)))
     return 'nodes make many ids, calls or children, or operations fail'
   // With these, an action can change more than its own node's table shows.
   if (network.connections) return 'the network has connections'
