@@ -52,16 +52,17 @@ test('the health checks never drop a working instance', async () => {
 })
 
 test('a crash of the queue may repeat a submission, but loses none', async () => {
-  await lesson.run(`await check(queueCrashes.with({ nodes: { grader: { count: 2 } } }), {
+  await lesson.run(`await check(queueCrashes.with({ nodes: { grader: { count: 2 } }, timing: durable.timing }), {
+    only: ['nothing is graded twice'],
     expect: { 'nothing is graded twice': 'violated' },
   })`)
 })
 
-test('a grader waits forever if the queue crashes while answering it', async () => {
-  await lesson.run(`await check(queueCrashes.with(midStep), {
-    ...kept,
-    expect: { 'what is accepted is graded': 'violated' },
-  })`)
+test('without its repeated request, a grader waits forever if the queue crashes', async () => {
+  await lesson
+    .edit(/after: \{ pause: .*/g, '')
+    .edit('empty: {}', "empty: { target: 'taking', reenter: true }")
+    .run(`await check(queueCrashes, { ...kept, expect: { 'what is accepted is graded': 'violated' } })`)
 })
 
 test('the exercises reject wrong answers', async () => {
@@ -69,12 +70,15 @@ test('the exercises reject wrong answers', async () => {
     'const saving = queue.provide({ actions: { persist: () => {}, show: sync() } })',
     'const saving = queue.provide({ actions: { accept: sync() } })',
   ])
-  const neverDone = [
-    ["'queue1'", "'dashboard1'"],
-    ["'done'", "'graded'"],
+  const done = "enqueue(send('queue1', { type: 'done', work })) // ←"
+  const neverDone = [done, ''] as const
+  const swapped = [neverDone, ["{ type: 'graded', work }))", `{ type: 'graded', work })); ${done}`]] as const
+  const doneLast = [
+    'finish: () => {}',
+    "finish: send('queue1', ({ context }) => ({ type: 'done', ...context }))",
   ] as const
-  await lesson.assertExercise(2, [[], neverDone], [[/perform:(.*)finish:/s, 'finish:$1perform:']])
-  await lesson.assertExercise(3, ['const visibility = 40', 'const visibility = 60'])
+  await lesson.assertExercise(2, [[], [neverDone], swapped], [neverDone, doneLast])
+  await lesson.assertExercise(3, ['const visibility = 60', 'const visibility = 80'])
 })
 
 test('"graded twice" tells submissions apart', async () => {
@@ -82,5 +86,6 @@ test('"graded twice" tells submissions apart', async () => {
   await lesson.run(`await check(durable.with({
     nodes: { grader: { count: 1 } },
     inputs: { queue: [1, 2].map((work) => ({ event: { type: 'add', work }, max: 1 })) },
+    faults: { crash: { max: 0 } },
   }), { only: ['nothing is graded twice'] })`)
 })

@@ -12,10 +12,8 @@ test('durable ids serve two clients through two crashes', async () => {
   )
 })
 
-test('a second sync in the same step is no fix, as midStep shows', async () => {
-  await lesson
-    .edit(/enqueue\.assign\(\{ known.*/, '$&; enqueue(sync())')
-    .run(`check(moneyFirst.with({ faults: { crash: { midStep: true } } }), {
+test('a second sync in the same step is no fix', async () => {
+  await lesson.edit(/enqueue\.assign\(\{ known.*/, '$&; enqueue(sync())').run(`check(moneyFirst, {
       only: ['nobody pays twice'],
       expect: { 'nobody pays twice': 'violated' },
     })`)
