@@ -85,9 +85,9 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
    * Crashes. A crashed node loses its state and its timers, but not the durable keys of its context. It may start again
    * at any later moment, in the initial state of its machine, unless `restart` is false.
    *
-   * With `midStep: false`, the default, a step sends all its messages or none. With `midStep: true`, the messages of a
-   * step leave one by one, each in a step of its own, and a crash may come before any of them. A crash may also come
-   * between two calls of {@link sync}. The node does nothing else until the step is over.
+   * By default, a crash comes between two steps, or between two calls of {@link sync} in one step. With `midStep: true`,
+   * the messages of a step also leave one by one, each in a step of its own, and a crash may come before any of them.
+   * The node does nothing else until the step is over. With `midStep: false`, every step is atomic.
    */
   readonly crash?: {
     /** Maximum number of crashes in a run. A definition may say `'unbounded'`, which its protocol holds as `Infinity`. */
@@ -98,7 +98,7 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
     readonly nodes?: Targets<Role>
     /** Whether a crashed node may restart. Default: true. */
     readonly restart?: boolean
-    /** Whether a crash may fall between the messages or the syncs of one step. Default: false. */
+    /** Whether a crash may fall between the messages and the syncs of one step. Default: only between its syncs. */
     readonly midStep?: boolean
     /**
      * Whether a crash may lose messages, without spending `network.loss`: any that is on its way to the node while the

@@ -19,7 +19,7 @@ export const assumptions: Audit = {
       const impossible = impossibleFaultsIn(finished)
       // The bound on children has its own record, and only if some state was excluded.
       const declared = { ...protocol, within: unprepared(protocol).within }
-      const assumed = assumptionsOf(declared, search.stepFacts.sendsSeveral, impossible, nodes)
+      const assumed = assumptionsOf(declared, impossible, nodes)
       return {
         ...report,
         ...assuming([...assumed, ...searchAssumptions(search)]),

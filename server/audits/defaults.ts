@@ -15,6 +15,8 @@ export const defaults = (protocol: Protocol): Audit => ({
 })
 
 function defaultBehind(action: TraceAction, { faults }: Protocol): string | undefined {
+  if ('whileSyncing' in action)
+    return 'In a counterexample, a node crashes before its step has completed its syncs, as a real one can. If your storage saves a step atomically, write `midStep: false` in `faults.crash` to keep steps whole.'
   const fault = 'byCrash' in action ? 'crash' : 'byPartition' in action ? 'partition' : undefined
   if (!fault || faults[fault]?.losesMessages) return undefined
   return `In a counterexample, a ${fault} loses a message, as a real one can. If your transport resends by itself, write \`losesMessages: false\` in \`faults.${fault}\`.`

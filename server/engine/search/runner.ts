@@ -288,6 +288,7 @@ export class SearchRunner {
       ids: 'generated other ids',
       stores: 'modelled its stores differently',
       aliases: 'kept no aliases or holes in its states',
+      syncs: 'let no crash come between two syncs',
       losses: 'lost fewer messages in a crash or a partition',
     }[outdatedBy!]
     this.checkpoint.warnings.add(

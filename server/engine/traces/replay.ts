@@ -623,10 +623,15 @@ export class Replay implements Replayed {
           action,
           text: `${shownAction(action).text}: from now on messages and timers respect their time bounds`,
         }
-      default: {
-        const shown = shownAction('node' in action ? nodeAction(action.type, action.node) : action)
-        return action.type === 'crash' ? { ...shown, text: shown.text + this.#lost(was[a], became[a]) } : shown
+      case 'crash': {
+        const { type, node } = action
+        const whileSyncing = model.nodes[a].onlyAtSyncs && model.localStates.all[was[a]].isSending
+        const shown = shownAction({ type, node, ...(whileSyncing && { whileSyncing }) })
+        const moment = whileSyncing ? ' before its step has completed its syncs' : ''
+        return { ...shown, text: shown.text + moment + this.#lost(was[a], became[a]) }
       }
+      default:
+        return shownAction('node' in action ? nodeAction(action.type, action.node) : action)
     }
   }
 

@@ -47,7 +47,7 @@ export function frontierReport(
     upTo,
     ...assuming([
       ...sharedAssumptions(box, impossible),
-      ...assumptionsOf(box.at(points[points.length - 1]), false, impossible).filter(
+      ...assumptionsOf(box.at(points[points.length - 1]), impossible).filter(
         ({ kind }) => kind === 'heldMessages' || kind === 'losesMessages' || kind === 'maxDown',
       ),
       ...assumed,
@@ -65,7 +65,7 @@ export function frontierReport(
 function sharedAssumptions(box: Box, impossible: readonly ImpossibleFault[]): Assumption[] {
   const { points, protocol } = box
   const [own, ...ends] = [protocol, box.at(points[0]), box.at(points[points.length - 1])].map((each) =>
-    assumptionsOf(each, false, impossible),
+    assumptionsOf(each, impossible),
   )
   return own.filter((one) => ends.every((others) => others.some((other) => isDeepStrictEqual(one, other))))
 }

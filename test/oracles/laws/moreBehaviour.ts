@@ -42,6 +42,7 @@ export function moreFaults(spec: ProtocolSpec): Widenings {
     'crashes of all nodes': crash?.nodes && withFaults({ crash: { ...crash, nodes: undefined } }),
     'crashes within steps':
       !connections && crash && !crash.midStep && withFaults({ crash: { ...crash, midStep: true } }),
+    'crashes between syncs': crash?.midStep === false && withFaults({ crash: { ...crash, midStep: undefined } }),
     'crashes that lose messages':
       crash?.losesMessages === false && withFaults({ crash: { ...crash, losesMessages: undefined } }),
     'partitions that lose messages':

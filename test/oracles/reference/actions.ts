@@ -36,6 +36,8 @@ import {
   type Local,
   type LocalStep,
   nameOfTimer,
+  nextStage,
+  stagesOf,
   start,
   step,
   timerText,
@@ -98,6 +100,14 @@ export const isProgress = ({ action, envelope, isOptional }: Successor) =>
   ['deliver', 'timer', 'input', 'restart', 'join', 'heal', 'tick'].includes(action.type) &&
   !envelope?.arrived
 
+const isBusy = (local: Local): boolean => stagesOf(local).length > 0
+
+/** The state after all nodes have finished their steps. */
+export function finished(protocol: Protocol, state: GlobalState): GlobalState {
+  const busy = idsOf(protocol).find((id) => isBusy(state.nodes[id]!))
+  return busy ? finished(protocol, afterStep(protocol, state, busy, nextStage(state.nodes[busy]!))) : state
+}
+
 /** A message that can be delivered, and the step that its receiver takes. */
 interface Delivery {
   readonly envelope: Envelope
@@ -119,7 +129,7 @@ function deliverable(protocol: Protocol, state: GlobalState): Delivery[] {
     if (!envelope.isNotice && (isCut || network.slice(0, position).some(behind))) continue
     const before = state.nodes[to]!
     const order = orderOf(event)
-    if (isDown(before) && !order) continue
+    if ((isDown(before) && !order) || isBusy(before)) continue
     const all = outcomes(() =>
       order
         ? obeyed(protocol, state, to, order)
@@ -235,7 +245,7 @@ function turnedAway(protocol: Protocol, state: GlobalState): Successor[] {
   return nodesOf(protocol).flatMap(({ id, role }) => {
     const { concurrency = 1, queue = Infinity, ...own } = { ...protocol.capacity?.[role], ...protocol.capacity?.[id] }
     const local = state.nodes[id]!
-    if (!local.up || queue === Infinity) return []
+    if (!local.up || isBusy(local) || queue === Infinity) return []
     const waiting = network.filter((envelope) => {
       const { from, to, event } = envelope
       if (to !== id || orderOf(event) || own.beside?.includes(event.type)) return false
@@ -276,6 +286,10 @@ function timers(protocol: Protocol, state: GlobalState): Successor[] {
   return idsOf(protocol).flatMap((id) => {
     const local = state.nodes[id]!
     if (!local.up) return []
+    if (isBusy(local)) {
+      const action = { type: 'timer', node: id, timer: stagesOf(local)[0]!.name } as const
+      return [{ action, state: afterStep(protocol, state, id, nextStage(local)) }]
+    }
     const ready = local.timers.filter(
       (timer) => !timed || (timer.due!.earliest === 0 && turnOf(timer, local.timers) === 0),
     )
@@ -330,7 +344,7 @@ function inputs(protocol: Protocol, state: GlobalState): Successor[] {
       }
       const view = when && viewOf(protocol, state)
       for (const { id } of nodesOf(protocol).filter((node) => node.role === role)) {
-        if (isByzantine(protocol, id)) continue
+        if (isByzantine(protocol, id) || isBusy(state.nodes[id]!)) continue
         if (when && !when(view as never, { node: view![role]!.find((node) => node.id === id) as never, event }))
           continue
         const all = outcomes(() => step(nodeOf(protocol, id), state.nodes[id]!, event as EventObject))
@@ -416,7 +430,7 @@ function leaves(protocol: Protocol, state: GlobalState): Successor[] {
   const budgets = { ...state.budgets, leave: state.budgets.leave - 1 }
   return targetsOf(protocol, protocol.membership?.leave?.nodes).flatMap((node) => {
     const local = state.nodes[node]!
-    if ((!local.up && local.absent) || isByzantine(protocol, node)) return []
+    if ((!local.up && local.absent) || isByzantine(protocol, node) || isBusy(local)) return []
     const nodes = { ...state.nodes, [node]: gone(protocol, node, local) }
     return [{ action: { type: 'leave', node }, state: { ...state, nodes, budgets } }]
   })

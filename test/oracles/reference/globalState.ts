@@ -180,7 +180,7 @@ export function afterStart(
  * Step of a node whose machine does not run: the node keeps its initial state, and sets no timers and sends nothing.
  */
 function silent({ local, handled }: LocalStep): LocalStep {
-  return { local: local.up ? { ...local, timers: [], left: [] } : local, sent: [], observed: [], handled }
+  return { local: local.up ? { ...local, timers: [], left: [], stages: [] } : local, sent: [], observed: [], handled }
 }
 
 /** Global state after node `id` has taken a step. */

@@ -19,6 +19,7 @@ import { withFirstOptions } from './outcomes.js'
 import { type Durable, durableOf, leftAfter, type Storage } from './storage.js'
 import type { Due } from './time/clock.js'
 import { atNode } from './time/nodeClocks.js'
+import { inStages, type Save, type Stage } from './unfinishedSteps.js'
 import { filled, keptKey, keyOf } from './values.js'
 
 /** Facts about a node that its steps depend on. */
@@ -58,6 +59,8 @@ export type Local =
       readonly timers: readonly Timer[]
       /** Durable keys that a crash may leave, one object for each possibility. */
       readonly left: readonly Durable[]
+      /** The rest of an unfinished step. The node does nothing else before it. */
+      readonly stages?: readonly Stage[]
     }
   | { readonly up: false; readonly absent: boolean; readonly durable: Durable }
 
@@ -79,6 +82,14 @@ export interface LocalStep {
 
 /** Has the node crashed? Messages wait for such a node. */
 export const isDown = (local: Local): boolean => !local.up && !local.absent
+
+export const stagesOf = (local: Local): readonly Stage[] => (local.up && local.stages) || []
+
+/** Completes the next write of an unfinished step. */
+export function nextStage(local: Local): LocalStep {
+  const [{ left, sent, observed }, ...stages] = stagesOf(local) as [Stage, ...Stage[]]
+  return { local: { ...local, left, stages } as Local, sent, observed, handled: true }
+}
 
 const nothing = createMachine({})
 
@@ -147,6 +158,11 @@ function computeKey(local: Local): string {
     history: Object.fromEntries(history),
     timers: new Set(timers.map((timer) => ({ ...timer, turn: turnOf(timer, timers) }))),
     left: new Set(left.map(filled)),
+    stages: stagesOf(local).map((stage) => ({
+      ...stage,
+      left: new Set(stage.left.map(filled)),
+      sent: stage.sent.toSorted((one, other) => one.to.localeCompare(other.to)),
+    })),
   })
 }
 
@@ -191,12 +207,15 @@ function run(
   happening?: EventObject | Timer,
 ): LocalStep {
   atNode(self)
-  let synced: Durable | undefined
+  const saves: Save[] = []
+  const sent: { to: NodeId; event: EventObject }[] = []
+  const observed: EventObject[] = []
   const notingSyncs = (scope: AnyActorScope): AnyActorScope => ({
     ...scope,
     actionExecutor: (action) => {
-      if (isSync(action.exec)) synced = durableOf(storage, action.info.context)
-      else scope.actionExecutor(action)
+      if (!isSync(action.exec)) scope.actionExecutor(action)
+      else
+        saves.push({ durable: durableOf(storage, action.info.context), sent: sent.length, observed: observed.length })
     },
   })
   /** Timers that XState has set on the clock. */
@@ -224,7 +243,6 @@ function run(
     set({ id, event: { ...event }, ...(to !== undefined && { target: to }), ...(clock && { due: clock(delay) }) })
   }
 
-  const sent: { to: NodeId; event: EventObject }[] = []
   const others = ids
     .filter((id) => id !== self)
     .map((id) => ({
@@ -247,7 +265,6 @@ function run(
     systemId: self,
     ...options,
   } as never) as Actor<AnyStateMachine>
-  const observed: EventObject[] = []
   actor.on('*', (event) => observed.push(event))
   let failure: { error: unknown } | undefined
   actor.subscribe({ error: (error) => (failure = { error }) })
@@ -285,6 +302,8 @@ function run(
 
   const snapshot = actor.getSnapshot()
   const remembered: readonly unknown[] = scheduled()
+  const last = leftAfter(storage, left, before, saves.at(-1)?.durable, durableOf(storage, snapshot.context))
+  const split = inStages(storage, { sent, observed }, saves, [before, left, last])
   return {
     local: {
       up: true,
@@ -293,10 +312,11 @@ function run(
         .map(({ timer, scheduled }) => ({ ...timer!, known: remembered.includes(scheduled) }))
         // An actor that has ended does not receive its own events.
         .filter(({ target }) => snapshot.status === 'active' || target !== undefined),
-      left: leftAfter(storage, left, before, synced, durableOf(storage, snapshot.context)),
+      left: split?.left ?? last,
+      ...(split && { stages: split.stages }),
     },
-    sent,
-    observed,
+    sent: split?.sent ?? sent,
+    observed: split?.observed ?? observed,
     handled: handled ?? false,
     transitions,
   }

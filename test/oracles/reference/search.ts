@@ -209,6 +209,8 @@ export function searchLevels(protocol: Protocol, limits: Limits, states: number)
 
 /** Does a transition violate the property? */
 export function breaks(property: Property<AnyView>, before: AnyView, after: AnyView, action: Action): boolean {
+  // The rest of a step is no step of its own.
+  if (action.type === 'timer' && /^write \d/.test(action.timer)) return false
   if (property.instances) return partsOf(property).some((part) => breaks(part, before, after, action))
   if (property.kind === 'refines') return !refines(property, before, after)
   return property.kind === 'step' && !property.predicate(before, after, action)

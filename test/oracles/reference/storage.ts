@@ -12,13 +12,16 @@ export interface Storage {
   /** Does a write survive only after a `sync()`? Otherwise every write survives at once. */
   readonly explicit: boolean
   readonly torn: boolean
+  /** May a crash come between two syncs of one step? */
+  readonly splitsSteps: boolean
 }
 
-export function storageOf({ nodes, faults: { storage }, ...protocol }: Protocol, id: string): Storage {
+export function storageOf({ nodes, faults: { storage, crash }, ...protocol }: Protocol, id: string): Storage {
   const { role } = nodesOf({ nodes, ...protocol }).find((node) => node.id === id)!
-  const named = !storage?.nodes || storage.nodes.includes(id) || storage.nodes.includes(role)
-  const explicit = storage?.sync === 'explicit' && named
-  return { keys: nodes[role]!.durable ?? [], explicit, torn: storage?.torn ?? false }
+  const isAmong = (names?: readonly string[]) => !names || names.includes(id) || names.includes(role)
+  const explicit = storage?.sync === 'explicit' && isAmong(storage.nodes)
+  const splitsSteps = explicit && Boolean(crash?.max) && crash?.midStep !== false && isAmong(crash?.nodes)
+  return { keys: nodes[role]!.durable ?? [], explicit, torn: storage?.torn ?? false, splitsSteps }
 }
 
 export const durableOf = ({ keys }: Storage, context: Durable): Durable =>
@@ -46,7 +49,7 @@ export function leftAfter(
 }
 
 /** Possible results of one write that is not lost: all of its keys, or any of them if writes may be torn. */
-function writes(before: Durable, after: Durable, torn: boolean): Durable[] {
+export function writes(before: Durable, after: Durable, torn: boolean): Durable[] {
   if (!torn) return [after]
   const changed = Object.keys(after).filter((key) => !areSame(before[key], after[key]))
   return changed.reduce<Durable[]>(
@@ -56,4 +59,4 @@ function writes(before: Durable, after: Durable, torn: boolean): Durable[] {
 }
 
 /** A node that restarts finds its Sets, Maps and objects in the order in which they were stored. */
-const areSame = (a: unknown, b: unknown): boolean => keyOf(filled(a)) === keyOf(filled(b))
+export const areSame = (a: unknown, b: unknown): boolean => keyOf(filled(a)) === keyOf(filled(b))

@@ -1,8 +1,8 @@
 /** A global state as properties see it. */
 import type { AnyStateMachine } from 'xstate'
 import { type NodeId, type NodeView, nodesOf, type Protocol, type View } from '../../../protocols/model/index.js'
-import { type GlobalState, isByzantine, nodeOf } from './globalState.js'
-import { initialContext } from './localStep.js'
+import { afterSending, type GlobalState, isByzantine, nodeOf } from './globalState.js'
+import { initialContext, stagesOf } from './localStep.js'
 import { timeOf } from './time/nodeClocks.js'
 import { isTimed } from './time/timing.js'
 
@@ -54,11 +54,17 @@ export function viewOf(protocol: Protocol, state: GlobalState): AnyView {
     const nodes = nodesOf(protocol).filter((node) => node.role === role)
     return [role, nodes.map(({ id }) => Object.freeze(view(id)))]
   })
-  const messages = state.network.map(({ from, to, event }) => ({
-    from,
-    to,
-    message: event,
-  }))
+  // Properties see the messages of an unfinished step as sent.
+  const held = Object.entries(state.nodes).flatMap(([from, local]) =>
+    stagesOf(local).flatMap(({ sent }) => sent.map((message) => ({ from, ...message }))),
+  )
+  const messages = (held.length > 0 ? afterSending(protocol, state.network, held) : state.network).map(
+    ({ from, to, event }) => ({
+      from,
+      to,
+      message: event,
+    }),
+  )
   return {
     ...Object.fromEntries(roles),
     get messages() {

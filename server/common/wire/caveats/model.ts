@@ -165,8 +165,8 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
       'a crash may come in the middle of a step: before any of its messages, and between its saves of durable keys',
   },
   wholeSteps: {
-    isFound: true,
-    text: () => 'a crash comes between steps: a step sends all its messages or none, and completes all its syncs',
+    text: () => 'a crash comes only between steps, so a step completes all its syncs (`midStep: false`)',
+    brief: () => 'crashes only between steps',
   },
   durable: {
     text: ({ role, keys }) => `${quoted(keys)} of each ${role} ${keys.length === 1 ? 'survives' : 'survive'} a crash`,

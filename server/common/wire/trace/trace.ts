@@ -154,8 +154,8 @@ export type TraceAction =
   /** `isOutcome`: a promise settles, or a callback sends an event. `timer` then says so: "charge rejects". */
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string; readonly isOutcome?: true }
   | { readonly type: 'input'; readonly node: NodeId; readonly event: JsonValue }
-  /** `leaves`: the node leaves by itself. This is not a failure. */
-  | { readonly type: 'crash'; readonly node: NodeId; readonly leaves?: true }
+  /** `leaves`: the node leaves by itself. This is not a failure. `whileSyncing`: its last step has not completed its syncs. */
+  | { readonly type: 'crash'; readonly node: NodeId; readonly leaves?: true; readonly whileSyncing?: true }
   /** `joins`: the node joins by itself. */
   | { readonly type: 'restart'; readonly node: NodeId; readonly joins?: true }
   /** `blocked`: the links that are cut, each in the direction `[from, to]`. */

@@ -32,13 +32,11 @@ import { impossibleFaults } from './impossibleFaults.js'
 type Can = (fault: ImpossibleFault['fault']) => boolean
 
 /**
- * @param several has a node that may crash sent several messages in one step?
  * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
  * @param started nodes that have taken steps, and so know their actors
  */
 export function assumptionsOf(
   protocol: Protocol,
-  several = false,
   impossible: readonly ImpossibleFault[] = impossibleFaults(protocol),
   started?: Model['nodes'],
 ): Assumption[] {
@@ -55,7 +53,7 @@ export function assumptionsOf(
     yield* ofConnections(protocol, can)
     yield* ofFailedCalls(protocol)
     yield ofTiming(protocol, can)
-    yield* ofCrashes(protocol, can, several && !isAllConnected(protocol))
+    yield* ofCrashes(protocol, can)
     yield ofPartitions(protocol, impossible)
     yield* ofLosses(protocol, impossible)
     yield* ofMembership(protocol, can)
@@ -143,7 +141,7 @@ function ofTiming(protocol: Protocol, can: Can): Assumption {
   return { kind: 'timing', partial: timing.kind !== 'synchronous', delta, tick: clock.tick, ...clocks, skew, horizon }
 }
 
-function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: boolean): Iterable<Assumption> {
+function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can): Iterable<Assumption> {
   if (!crash?.max || !can('crash')) {
     yield { kind: 'noFault', fault: 'crash' }
     return
@@ -154,7 +152,7 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can, several: b
     : { kind: 'crash', max: crash.max, ...scope }
   if (crash.maxDown) yield { kind: 'maxDown', max: crash.maxDown }
   if (crash.midStep && can('midStep')) yield { kind: 'midStep' }
-  if (several) yield { kind: 'wholeSteps' }
+  if (crash.midStep === false) yield { kind: 'wholeSteps' }
   for (const [role, { durable, machine }] of Object.entries(nodes)) {
     const mayCrash = nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node))
     if (!durable?.length || !mayCrash) continue

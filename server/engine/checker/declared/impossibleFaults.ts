@@ -9,7 +9,7 @@ import {
 } from '../../../../protocols/model/index.js'
 import type { ImpossibleFault } from '../../../common/wire/assumptions.js'
 import { kindOf } from '../../code/nodeKind.js'
-import { connectedPairs, mayHit, Topology } from '../../semantics/index.js'
+import { connectedPairs, mayHit, maySplitSteps, Topology } from '../../semantics/index.js'
 
 type Fault = ImpossibleFault['fault'] | keyof Faults
 
@@ -77,7 +77,9 @@ function reasonsIn(protocol: Protocol): Reasons {
     (durableKeys.length === 0 && 'no node with this storage may crash') ||
     (durableKeys.every((count) => count === 0) && 'the nodes with this storage that may crash have no durable keys')
   const onlyServices =
-    !crash?.midStep && among(storage?.nodes, crashing).every(({ role }) => kindOf(protocol.nodes[role].machine).methods)
+    !crash?.midStep &&
+    !(storage?.torn && maySplitSteps(protocol)) &&
+    among(storage?.nodes, crashing).every(({ role }) => kindOf(protocol.nodes[role].machine).methods)
   return {
     loss: noLink,
     duplication: noLink,

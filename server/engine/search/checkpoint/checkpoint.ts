@@ -61,6 +61,8 @@ interface Header {
   readonly keepsAliases?: true
   /** `undefined` in files of 0.8.0 and earlier, in which a crash lost fewer messages, and a partition none. */
   readonly losesMessages?: true
+  /** `undefined` in files of 0.8.0 and earlier, in which no crash came between two syncs by default. */
+  readonly splitsAtSyncs?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
   readonly orderRead?: OrderRead
@@ -85,11 +87,12 @@ export class Checkpoint {
   /** Likewise, why it keeps dates. */
   shortHorizon: ShortHorizon | undefined
   /** Set if the file's states differ from this model's because of its release. The search then has to begin again. */
-  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | undefined
+  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | undefined
   /** True if the file is of a release that generated numbered ids, and never reused the numbers of calls. */
   hasNumberedIds = false
   #hasOtherStores = false
   #lacksAliases = false
+  #hasWholeSteps = false
   readonly #resumable: Resumable
   readonly #identity: Required<Omit<Header, 'fingerprint' | 'orderRead' | 'shortHorizon' | 'seconds' | 'scalars'>>
 
@@ -113,6 +116,7 @@ export class Checkpoint {
       storesVersion,
       keepsAliases: true,
       losesMessages: true,
+      splitsAtSyncs: true,
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
     }
@@ -138,6 +142,7 @@ export class Checkpoint {
       this.hasNumberedIds = !header.hasRealisticIds
       this.#hasOtherStores = header.storesVersion !== storesVersion
       this.#lacksAliases = !header.keepsAliases
+      this.#hasWholeSteps = !header.splitsAtSyncs
       const isRecognised = header.protocol === this.#identity.protocol
       await inTask(() => pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised)))
       return header.seconds
@@ -155,6 +160,8 @@ export class Checkpoint {
   *judgeAgain(): Generator<void, void> {
     try {
       yield* this.#resumable.judgeAgain()
+      // A step that is split may leave the same numbers in the file as a whole one.
+      if (this.#lacksSplitSteps()) throw new OtherSteps()
     } catch (error) {
       if (!this.#noteOutdated(error)) throw error instanceof OtherSteps ? this.#error(error.message) : error
     }
@@ -171,7 +178,14 @@ export class Checkpoint {
     } else if (this.#hasOtherStores && hasStore) this.outdatedBy = 'stores'
     else if (this.#lacksAliases && (values.hasHoles || localStates.all.some(({ chart }) => aliasingIn(chart))))
       this.outdatedBy = 'aliases'
+    else if (this.#lacksSplitSteps()) this.outdatedBy = 'syncs'
     return this.outdatedBy !== undefined
+  }
+
+  /** Has the saved search taken a step as a whole that this one splits? */
+  #lacksSplitSteps(): boolean {
+    const { nodes, localStates } = this.search.model
+    return this.#hasWholeSteps && localStates.all.some(({ node, isSending }) => isSending && nodes[node].onlyAtSyncs)
   }
 
   /** Saves the search, which must not change meanwhile. If that fails, the file stays as it was. */

@@ -81,7 +81,8 @@ export function heldBack(step: LocalStep, writes: readonly HeldWrite[], splittin
     const { to, event } = sent[place]
     const queued = (others: readonly { readonly to?: string }[]) =>
       others.filter((other) => (inAnyOrder ? other.to === to : other.to !== undefined)).length
-    const id = nameOfHeld('message', queued(waiting), queued(sent))
+    // A message that leaves with its write has no step of its own, which would need a name.
+    const id = onlyAtSyncs ? 'message' : nameOfHeld('message', queued(waiting), queued(sent))
     waiting.push({ id, to, event, delay: 0, held: barrier + queued(waiting.slice(barrier)) })
   }
   const pending = waiting.map((timer, place): Pending => ({ timer, from: -1 - timersSet.length - place }))
@@ -96,11 +97,14 @@ export function heldBack(step: LocalStep, writes: readonly HeldWrite[], splittin
 /** The timers that are left when a write completes, and the messages that leave with it. @param place its index */
 export function afterWrite(timers: readonly Timer[], place: number, { onlyAtSyncs }: Splitting) {
   const left = afterFiring(timers, place)
+  if (!onlyAtSyncs) return { left, sent: [] }
   const rest = left.map(({ timer }) => timer)
   const nextWrite = Math.min(...rest.filter(isHeldWrite).map(({ held }) => held as number))
-  const leaving = onlyAtSyncs ? heldIn(rest).filter(({ held }) => (held as number) < nextWrite) : []
+  const leaving = heldIn(rest).filter(({ held }) => (held as number) < nextWrite)
+  // The state must not remember how many messages have left.
+  const movedUp = (timer: Timer) => (timer.held === undefined ? timer : { ...timer, held: timer.held - nextWrite })
   return {
-    left: left.filter(({ timer }) => !leaving.includes(timer)),
+    left: left.flatMap(({ timer, from }) => (leaving.includes(timer) ? [] : { timer: movedUp(timer), from })),
     sent: leaving.map(({ to, event }) => ({ to: to as string, event })),
   }
 }

@@ -144,8 +144,6 @@ export class LocalStepper {
   #owner: Owner | undefined
   #synced: object | undefined
   #savePoints: SavePoint[] | undefined
-  /** Has any step synced explicit storage more than once? */
-  hasSyncedTwice = false
   /** The time on the node's clock before a step, or a message that explains why it has no clock. */
   time: number | string = clockStart
 
@@ -528,7 +526,6 @@ export class LocalStepper {
   }
 
   #sync(context: object): void {
-    this.hasSyncedTwice ||= this.#synced !== undefined && this.#sources?.options.syncedKeys !== undefined
     this.#synced = this.#lasting(context)
     this.#noteSavePoint(context, true)
   }

@@ -20,6 +20,8 @@ export interface Checkpoint {
   readonly start?: string
   /** Set if crashes or partitions lose messages in the search. Those of 0.8.0 and earlier lost fewer, and lack it. */
   readonly losesMessages?: true
+  /** Likewise, if a crash may come between two syncs by default. */
+  readonly splitsAtSyncs?: true
   /** Wall time of the search so far. */
   readonly seconds: number
   readonly results: readonly (readonly LevelResult[])[]

@@ -46,7 +46,7 @@ import {
   type ShownRun,
   stepFactsOf,
 } from '../../../engine/search/index.js'
-import { Model, modelledLosses } from '../../../engine/semantics/index.js'
+import { Model, maySplitSteps, modelledLosses } from '../../../engine/semantics/index.js'
 import { loadTraceWriter, Minimiser } from '../../../engine/traces/index.js'
 import { Dictionary, OtherDerivations } from '../search/dictionary.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
@@ -104,9 +104,10 @@ async function checkOnCluster(
     Object.values(protocol.properties).some(({ kind }) => traitsOf(kind).decidedBy === 'deadlock'),
   )
   const losesMessages = byCrash || byPartition || protocol.faults.crash?.losesMessages || undefined
+  const splitsAtSyncs = (!protocol.faults.crash?.midStep && maySplitSteps(protocol)) || undefined
   const isSameSearch = isDeepStrictEqual(
-    [saved?.orders, saved?.incidents, saved?.losesMessages],
-    [orders, incidents, losesMessages],
+    [saved?.orders, saved?.incidents, saved?.losesMessages, saved?.splitsAtSyncs],
+    [orders, incidents, losesMessages, splitsAtSyncs],
   )
   const checkpoint = isSameSearch ? saved : undefined
   const empty = {
@@ -115,6 +116,7 @@ async function checkOnCluster(
     orders,
     incidents,
     losesMessages,
+    splitsAtSyncs,
     seconds: 0,
     results: [],
     partitions: wanted.partitions ?? 0,

@@ -36,7 +36,7 @@ test('the line has the sizes, the faults and the bound on delays', () => {
 
 test('a fault that cannot happen is a warning, and no assumption', () => {
   const lossy = plain.with({ network: { loss: { max: 1 } } })
-  const assumptions = assumptionsOf(lossy, false, [{ fault: 'loss', reason: 'no message is ever in flight' }])
+  const assumptions = assumptionsOf(lossy, [{ fault: 'loss', reason: 'no message is ever in flight' }])
   assert.deepEqual(briefOf(assumptions), ['3 servers', 'no faults'])
   const warnings = warningsOf({ ...holds, ...assuming(assumptions) })
   assert.ok(warnings.includes('Loss is declared but can never happen (no message is ever in flight).'))
@@ -53,7 +53,7 @@ test('the line has the bounds on starts and inputs, but not what was skipped', (
 
 test('nodes that leave and clocks that drift are faults', () => {
   for (const changes of [{ membership: { leave: { max: 1 } } }, { timing: synchronous({ delta: 20, drift: 0.1 }) }]) {
-    const assumptions = assumptionsOf(plain.with(changes), false, [])
+    const assumptions = assumptionsOf(plain.with(changes), [])
     assert.ok(briefOf(assumptions).includes('no other faults'))
   }
 })

@@ -1,5 +1,6 @@
 /** What fairness asks of a path: each state owes labels, and each action settles some. */
 import type { Action, Fairness, FairnessLevel, Protocol } from '../../../../protocols/model/index.js'
+import { finished, successors } from '../actions.js'
 import type { Envelope } from '../globalState.js'
 import { isDown, nameOfTimer, type Timer, timerText } from '../localStep.js'
 import type { Successor } from '../successor.js'
@@ -35,7 +36,11 @@ export function owedBy(
   const pending = Object.entries(possible[0]?.before?.nodes ?? {}).flatMap(([node, local]) =>
     local.up && !fairness.mayStopTime ? local.timers.flatMap((timer) => ofTimer(fairness, node, timer)) : [],
   )
+  // A state in the middle of a step owes all that is possible after the step.
+  const now = possible[0]?.before
+  const later = now && finished(protocol, now)
   const all = [
+    ...(later === now ? [] : owedBy(protocol, fairness, successors(protocol, later!))),
     ...pending,
     ...possible.flatMap((each) => (each.isOptional ? [] : labelsOf(fairness, each))),
     ...waiting.filter(isStrong),
@@ -77,7 +82,7 @@ function labelsOf(fairness: Fairness, { action, envelope, timer, input }: Succes
     case 'deliver':
       return ofMessage(fairness, envelope!)
     case 'timer':
-      return ofTimer(fairness, action.node, timer!)
+      return timer ? ofTimer(fairness, action.node, timer) : [[`rest of step ${action.node}`, 'weak']]
     case 'input':
       return [
         [`input ${action.node} ${action.event.type}`, levelOf(fairness.inputs, action.event.type, 'none')],

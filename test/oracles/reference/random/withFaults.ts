@@ -53,7 +53,7 @@ export function connected<S extends Spec>(spec: S, choice: number): S {
   return {
     ...spec,
     network: { ...spec.network, order: 'fifo', loss: undefined, duplication: undefined, connections },
-    faults: { ...spec.faults, byzantine: undefined, crash: crash && { ...crash, midStep: false } },
+    faults: { ...spec.faults, byzantine: undefined, crash: crash && { ...crash, midStep: undefined } },
     membership: undefined,
     capacity: undefined,
   }

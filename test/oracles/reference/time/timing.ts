@@ -1,7 +1,7 @@
 /** The two actions of timed models: a tick, and the stabilisation of the network. */
 import { orderOf, type Protocol } from '../../../../protocols/model/index.js'
 import { datelessKey, distinct, type Envelope, type GlobalState, idsOf, isSet, keyOfState } from '../globalState.js'
-import { isDown, type Local } from '../localStep.js'
+import { isDown, type Local, stagesOf } from '../localStep.js'
 import type { Successor } from '../successor.js'
 import { tickOf } from './clock.js'
 import { type Passage, passages } from './drift.js'
@@ -23,6 +23,7 @@ const standsStill = ({ nodes, blocked }: GlobalState, { from, to, event }: Envel
 export function ticks(protocol: Protocol, state: GlobalState, due: readonly Envelope[]): Successor[] {
   const timed = isTimed(protocol, state)
   if (!timed && !state.clocks) return []
+  if (timed && Object.values(state.nodes).some((local) => stagesOf(local).length > 0)) return []
   const counting = timed ? state.network.filter((envelope) => !standsStill(state, envelope)) : undefined
   const whole = 1000 * tickOf(protocol)
   let isResting = false

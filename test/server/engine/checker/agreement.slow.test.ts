@@ -42,7 +42,22 @@ const crashing = (spec: ProtocolSpec, choice: number): ProtocolSpec => ({
 })
 const waiting = (spec: ProtocolSpec, choice: number): ProtocolSpec => withLosses(crashing(spec, choice), false, false)
 
+/** Its transitions sync twice. Some then go on with an event to their own node, which syncs after their messages. */
+function withSyncs(drawn: ProtocolSpec, choice: number): ProtocolSpec {
+  const spec = choice % 5 === 0 ? withConnections(drawn, choice) : drawn
+  const save = [{ do: 'count', by: 1 }, { do: 'add' }, { do: 'sync' }] as const
+  const rest = choice % 2 === 0 ? save : ([{ do: 'sendItself', type: 'rest' }] as const)
+  const roles = spec.roles.map(({ machine, ...role }) => {
+    const on = machine.on.map((each) => ({ ...each, actions: [...save, ...each.actions, ...rest] }))
+    const onRest = { on: 'rest', guard: undefined, target: undefined, reenter: false, actions: save }
+    return { ...role, durable: ['n', 'set'], machine: { ...machine, on: [...on, onRest] } }
+  })
+  const crash = { max: 1, restart: true, nodes: undefined, ...spec.faults.crash }
+  return { ...spec, roles, faults: { ...spec.faults, crash, storage: { sync: 'explicit', torn: choice % 3 === 0 } } }
+}
+
 const faulty = [
+  ['steps with several syncs', withSyncs, 40],
   ['connections', withConnections, 57],
   ['endless crashes', crashing, 23],
   ['crashes that lose no messages', waiting, 23],

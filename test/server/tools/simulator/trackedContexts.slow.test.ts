@@ -107,10 +107,14 @@ function randomCase(seed: number): [Protocol, SimulationOptions] {
       node: { machine: scribbler(has(), judgesSteps), count: 2, durable: ['log', ...['index', 'seen'].filter(has)] },
     },
     network: { unhandled: has() ? 'keep' : 'consume' },
-    faults: { crash: { max: 9, midStep }, ...(has() && { storage: { sync: 'explicit', torn: has() } }) },
+    faults: {
+      crash: { max: 9, midStep: midStep || undefined },
+      ...(has() && { storage: { sync: 'explicit', torn: has() } }),
+    },
     ...(judgesSteps && claiming(({ step }) => step(isAsNoted))),
   } as never) as Protocol
   const event = (index: number) => ({ type: 'work', seed: seed + 37 * index, fuel: 2 })
+  const midCrash = () => (midStep ? { afterSends: random.below(2) } : model.faults.storage && { afterSends: 0 })
   const options = {
     seed,
     duration: 240,
@@ -118,7 +122,7 @@ function randomCase(seed: number): [Protocol, SimulationOptions] {
     ...(has() && { nodes: { node: { service: 1 } } }),
     workload: workload.open({ to: 'node', arrivals: steady(300), event: ({ number }) => event(number) }),
     timeline: [60, 120, 180].flatMap((at) => [
-      { at, fault: 'crash', node: 'node1', survives: random.below(3), ...(midStep && { afterSends: random.below(2) }) },
+      { at, fault: 'crash', node: 'node1', survives: random.below(3), ...midCrash() },
       { at: at + 30, fault: 'restart', node: 'node1' },
     ]),
   }

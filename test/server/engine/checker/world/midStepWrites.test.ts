@@ -1,7 +1,7 @@
 /** Crashes between the writes, syncs and messages of one step. */
 import assert from 'node:assert/strict'
 import { assign, createMachine, emit, sendTo } from 'xstate'
-import { type Protocol, protocol, send, sync } from '../../../../../protocols/model/index.js'
+import { broadcast, type Protocol, protocol, send, sync } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { replay } from '../../../../../server/tools/replay/replayRun.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
@@ -18,7 +18,7 @@ const peer = createMachine({ context: { told: false }, on: { told: { actions: as
 const explicit = { sync: 'explicit' }
 
 /** A server that takes one step: the actions `go`, and those of the event `next`, if it sends itself one. */
-const saving = (on: Record<string, unknown[]>, storage?: object, midStep = true): Protocol =>
+const saving = (on: Record<string, unknown[]>, storage?: object, midStep: boolean | 'default' = true): Protocol =>
   protocol({
     name: 'saving',
     nodes: {
@@ -32,7 +32,7 @@ const saving = (on: Record<string, unknown[]>, storage?: object, midStep = true)
       peer: { machine: peer },
     },
     inputs: { server: [{ event: { type: 'go' }, max: 1 }] },
-    faults: { crash: { max: 1, nodes: ['server'], midStep }, storage },
+    faults: { crash: { max: 1, nodes: ['server'], ...(midStep !== 'default' && { midStep }) }, storage },
   } as Any)
 
 /** What a crash may leave, as the keys that are set, and `!` if the peer is told. */
@@ -79,7 +79,48 @@ longTest('what a step emits after its syncs is not seen before them', async () =
   assert.equal(properties.seen.trace!.steps.at(-1)!.text, 'server1 completes a write')
 })
 
-longTest('without midStep, the report says that a crash never falls between the syncs', async () => {
+test('by default, a crash comes between two syncs, and the report names the option that keeps steps whole', async () => {
+  const model = saving({ go: [tell, a, sync(), b, sync(), c, sync()] }, explicit, 'default')
+  assert.deepEqual(await outcomesOf(model), ['', 'a', 'ab', 'abc', 'abc!'])
+  const { properties, warnings } = await check(torn(model))
+  assert.match(properties.whole.trace!.steps.at(-1)!.text, /^server1 crashes before its step has completed its syncs/)
+  assert.match(String(warnings), /write `midStep: false`/)
+})
+
+test('by default, a step costs no states unless a crash could leave it half saved', async () => {
+  const sizeOf = async (go: unknown[], midStep: false | 'default') =>
+    (await check(saving({ go }, explicit, midStep), { complete: true, reductions: 'none' })).statistics.distinct
+  for (const go of [
+    [a, b, sync(), tell],
+    [a, sync(), b, tell],
+    [sync(), a, sync(), sync(), tell],
+  ])
+    assert.equal(await sizeOf(go, 'default'), await sizeOf(go, false))
+})
+
+test('by default, the broadcast of a step with two syncs is symmetric', async () => {
+  const go = [a, sync(), b, sync(), broadcast({ type: 'told' }, { to: 'peer' })]
+  const model = saving({ go }, explicit, 'default').with({ nodes: { peer: { count: 3 } } }) as Protocol
+  const [all, reduced] = [
+    await check(model, { complete: true, reductions: 'none' }),
+    await check(model, { complete: true, reductions: { symmetry: ['peer'] } }),
+  ]
+  assert.deepEqual(reduced.statistics.reductions?.refused ?? [], [])
+  assert.ok(reduced.statistics.distinct < all.statistics.distinct)
+})
+
+test('by default, a replay and a simulation crash between two syncs, and neither mentions a write', async () => {
+  const model = torn(saving({ go: [a, sync(), b, sync(), tell] }, explicit, 'default'))
+  const [go, crash] = [{ input: 'go', at: 'server1' }, { crash: 'server1' }]
+  assert.equal((await replay(model, [go, crash])).properties.whole.verdict, 'violated')
+  assert.equal((await replay(model, [go, { deliver: 'told', from: 'server1', to: 'peer1' }, crash])).verdict, 'holds')
+  const input = { at: 1, fault: 'input', node: 'server1', event: { type: 'go' } }
+  const timeline = [{ at: 0, fault: 'crash', node: 'server1', afterSends: 0, survives: 0 }, input]
+  const { properties } = await simulate(model, { threads: 1, timeline } as Any)
+  assert.match(properties.whole.causes[0].trace!.steps.at(-1)!.text, /before its step has completed its syncs/)
+})
+
+longTest('with `midStep: false`, the report says that a crash never falls between the syncs', async () => {
   const report = await check(torn(saving({ go: [a, sync(), b, sync()] }, explicit, false)))
   assert.equal(report.verdict, 'holds')
   assert.ok(report.assumed!.some(({ kind }) => kind === 'wholeSteps'))
@@ -107,11 +148,13 @@ longTest('a replay and a simulation crash between two syncs', async () => {
 })
 
 longTest('reductions and checkpoints agree on a crash between two syncs', async () => {
-  for (const [go, verdict] of [
-    [[a, sync(), b, sync(), tell], 'violated'],
-    [[a, b, sync(), c, sync(), tell], 'holds'],
+  for (const [go, verdict, midStep] of [
+    [[a, sync(), b, sync(), tell], 'violated', true],
+    [[a, sync(), b, sync(), tell], 'violated', 'default'],
+    [[a, b, sync(), c, sync(), tell], 'holds', true],
+    [[a, b, sync(), c, sync(), tell], 'holds', 'default'],
   ] as const) {
-    const model = saving({ go: [...go] }, explicit).with({
+    const model = saving({ go: [...go] }, explicit, midStep).with({
       nodes: { server: { count: 2 } },
       properties: ({ always }: Any) => ({
         whole: always(({ server }: Any) => server.every(({ context }: Any) => context.a === context.b)),
