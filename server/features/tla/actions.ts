@@ -5,7 +5,7 @@ import { type InputCondition, type Model, slot } from '../../engine/semantics/in
 import { defined, setOf, stringText, tuple } from './syntax.js'
 import type { Tables } from './tables.js'
 
-/** Operators for messages in flight, by the kind of collection that holds them. */
+/** Operators for messages in flight, by the kind of collection that holds them. `l` is one of the `losses`. */
 const networks = {
   multiset: {
     empty: 'EmptyBag',
@@ -14,6 +14,7 @@ const networks = {
     without: 'network (-) SetToBag({m})',
     losses: 'BagToSet(network)',
     lost: 'network (-) SetToBag({l})',
+    message: 'l',
     sent: 'net (+) messages',
     shown:
       '[m \\in {Messages[m] : m \\in BagToSet(network)} |-> CopiesIn(CHOOSE i \\in BagToSet(network) : Messages[i] = m, network)]',
@@ -26,6 +27,7 @@ const networks = {
     without: 'network',
     losses: 'network',
     lost: 'network \\ {l}',
+    message: 'l',
     sent: 'net \\cup messages',
     shown: '{Messages[m] : m \\in network}',
   },
@@ -37,6 +39,7 @@ const networks = {
     without: '(network \\ {m}) \\cup {m + Len(Messages)}',
     losses: 'network',
     lost: 'network \\ {l}',
+    message: 'IF l > Len(Messages) THEN l - Len(Messages) ELSE l',
     sent: '(net \\ {m + Len(Messages) : m \\in messages}) \\cup messages',
     shown:
       '{IF m > Len(Messages) THEN "duplicate of " \\o Messages[m - Len(Messages)] ELSE Messages[m] : m \\in network}',
@@ -48,6 +51,7 @@ const networks = {
     without: '[network EXCEPT ![<<From[m], To[m]>>] = Tail(@)]',
     losses: 'UNION {{<<l, i>> : i \\in 1..Len(network[l])} : l \\in Links}',
     lost: '[network EXCEPT ![l[1]] = SubSeq(@, 1, l[2] - 1) \\o SubSeq(@, l[2] + 1, Len(@))]',
+    message: 'network[l[1]][l[2]]',
     sent: `IF messages = <<>> THEN net
   ELSE Sent([net EXCEPT ![<<From[Head(messages)], To[Head(messages)]>>] = Append(@, Head(messages))], Tail(messages))`,
     shown: '{[i \\in 1..Len(network[l]) |-> Messages[network[l][i]]] : l \\in Links}',
@@ -94,6 +98,13 @@ export class Actions {
       ].join('\n')
     const conditionsOf = (input: number) => model.conditions.numbersOf(input).map((each) => model.conditions.at(each))
     const duplicable = discipline === 'set' ? undefined : network.duplication
+    const { byCrash, byPartition, areAny } = model.losses
+    const isLast = discipline === 'fifo' ? ' /\\ l[2] = Len(network[l[1]])' : ''
+    const causes = [
+      ...(byCrash ? ['IsDown(To[MessageAt(l)])', `(IsDown(From[MessageAt(l)])${isLast})`] : []),
+      ...(byPartition ? ['IsCut(MessageAt(l))'] : []),
+    ]
+    const loss = (condition: string) => `\\E l \\in ${forms.losses} : ${condition}network' = ${forms.lost}`
     const actions = [
       ...add('Deliver', delivery('Without(m)', marksArrivals ? ['m \\in network'] : []), 'UNCHANGED <<left, cut>>'),
       ...(marksArrivals ? add('Duplicate', delivery('network', ['~(m \\in network)']), 'UNCHANGED <<left, cut>>') : []),
@@ -104,10 +115,11 @@ export class Actions {
         ? add(
             'Lose',
             this.#may('losses', network.loss),
-            `\\E l \\in ${forms.losses} : network' = ${forms.lost}`,
+            loss(areAny ? '~FaultLoses(l) /\\ ' : ''),
             'UNCHANGED <<local, cut>>',
           )
         : []),
+      ...(areAny ? add('LoseToFault', loss('FaultLoses(l) /\\ '), 'UNCHANGED <<local, left, cut>>') : []),
       ...add('Timer', ofNode('OnTimer', '1'), 'UNCHANGED <<left, cut>>'),
       ...model.inputs.flatMap(({ event, budget, declared }, input) => [
         `\\* ${stringText(eventText(event)).slice(1, -1)}`,
@@ -148,7 +160,7 @@ export class Actions {
           ]
         : []),
     ]
-    const progress = names.filter((name) => !['Duplicate', 'Lose', 'Crash', 'Part'].includes(name))
+    const progress = names.filter((name) => !['Duplicate', 'Lose', 'LoseToFault', 'Crash', 'Part'].includes(name))
     const blocked = model.partitions.map(({ links }) => setOf(links.map(([from, to]) => tuple([from + 1, to + 1]))))
     const shown = `[nodes |-> [n \\in Nodes |-> NodeNames[n] \\o ": " \\o States[n][local[n]]], network |-> ${forms.shown}, left |-> left, cut |-> cut]`
     return [
@@ -161,7 +173,18 @@ export class Actions {
       defined('Without(m)', forms.without),
       defined('Blocked', tuple(blocked), 'By partition: the links that it cuts, as pairs of nodes.'),
       defined('IsCut(m)', 'cut # 0 /\\ <<From[m], To[m]>> \\in Blocked[cut]'),
-      defined('Deliverable', `{m \\in ${forms.deliverable} : IsUp[To[m]][local[To[m]]] /\\ ~IsCut(m)}`),
+      defined('IsDown(n)', '~IsUp[n][local[n]]'),
+      defined('Deliverable', `{m \\in ${forms.deliverable} : ~IsDown(To[m]) /\\ ~IsCut(m)}`),
+      ...(areAny
+        ? [
+            defined('MessageAt(l)', forms.message),
+            defined(
+              'FaultLoses(l)',
+              causes.join(' \\/ '),
+              'May a crash or a partition lose it? That spends no budget.',
+            ),
+          ]
+        : []),
       '',
       defined('Answers', `<<${forms.count} + 1>> \\o local`, 'Answers to the questions in the rows of a predicate.'),
       'RECURSIVE Decide(_, _, _)',

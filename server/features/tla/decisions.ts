@@ -75,8 +75,20 @@ class ReadingViews extends Views {
   }
 
   override messages(network: Int32Array): EnvelopeView[] {
-    const messages = super.messages(network)
-    const note = () => void this.read.add(this.model.nodes.length)
+    return this.#noting(super.messages(network))
+  }
+
+  override messagesWithHeld(network: Int32Array, sending: readonly number[]): EnvelopeView[] {
+    return this.#noting(super.messagesWithHeld(network, sending))
+  }
+
+  #noting(messages: EnvelopeView[]): EnvelopeView[] {
+    const { nodes } = this.model
+    const note = () => {
+      this.read.add(nodes.length)
+      // Messages that a node holds back in the middle of a step count as in flight.
+      for (const [node, { breaksOff }] of nodes.entries()) if (breaksOff) this.read.add(node)
+    }
     return messagesView(
       () => messages.length,
       () => [...messages],

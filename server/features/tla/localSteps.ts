@@ -148,19 +148,19 @@ function visited(model: Model, predicates: ReadonlyMap<string, Predicate>, maxSt
   return { model, steps, initial, decisions, states: states.size, maxMessages }
 }
 
-/** Records messages that have to wait in the mailbox of a node, because its machine does not handle them. */
+/** Records messages that have to wait for a node, because it is in the middle of a step or does not handle them. */
 function noteWaiting(
   { protocol, mailboxes, envelopes, localStates }: Model,
   from: StepsFrom,
   state: Successors,
   node: number,
 ) {
-  if (protocol.network.unhandled !== 'keep') return
   const [local, mailbox] = [state.configuration[node], state.network[node]]
-  if (!localStates.all[local].isReachable) return
+  const { isReachable, isSending } = localStates.all[local]
+  if (!isSending && (protocol.network.unhandled !== 'keep' || !isReachable)) return
   for (let position = 0; position < mailboxes.count(mailbox); position++) {
     const envelope = envelopes.all[mailboxes.at(mailbox, position)].content
-    if (mailboxes.deliverable(mailbox, position) && localStates.onMessage(local, envelope).silent)
+    if (mailboxes.deliverable(mailbox, position) && (isSending || localStates.onMessage(local, envelope).silent))
       from.onMessage.set(envelope, [])
   }
 }

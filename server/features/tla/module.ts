@@ -136,7 +136,6 @@ function partsWithoutTla(protocol: Protocol): string[] {
   return [
     ...(timing.kind === 'asynchronous' ? [] : ['its `timing`']),
     ...Object.values(ofFaults).flatMap((part) => part || []),
-    ...(faults.crash?.losesMessages ? ['`faults.crash.losesMessages`'] : []),
     ...(faults.crash?.maxDown ? ['`faults.crash.maxDown`'] : []),
     ...(protocol.network.connections ? ['`network.connections`'] : []),
     ...(membership ? ['`membership`'] : []),

@@ -75,7 +75,7 @@ const standardModules = new Set(
 )
 
 /** Operators beginning with `Is` that every module defines or imports. */
-const fixedOperators = ['IsUp', 'IsCut', 'IsFiniteSet', 'IsABag']
+const fixedOperators = ['IsUp', 'IsCut', 'IsDown', 'IsFiniteSet', 'IsABag']
 
 /** A name that TLA+ allows for a module: letters and digits, beginning with a letter. */
 export function moduleName(protocol: string): string {

@@ -9,7 +9,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { assign, createMachine } from 'xstate'
-import { anyNode, protocol as declare, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import {
+  anyNode,
+  protocol as declare,
+  type Machines,
+  type PropertyKinds,
+  type Protocol,
+  ProtocolError,
+  send,
+  sync,
+  type View,
+} from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { type TlaModule, tlaOf } from '../../../../server/features/tla/module.js'
 import { effort, scaledTest, test } from '../../../effort.js'
@@ -64,7 +74,11 @@ function judgedByTlc({ name, text, config, properties }: TlaModule, path: string
 async function compare(protocol: Protocol, module: TlaModule): Promise<void> {
   const only = module.properties.map(({ name }) => name)
   const judged = protocol.with({
-    properties: () => Object.fromEntries(only.map((name) => [name, protocol.properties[name]])) as never,
+    properties: ({ always }) => ({
+      ...Object.fromEntries(only.map((name) => [name, protocol.properties[name]])),
+      // Otherwise a check leaves out the losses that no property can tell from delays.
+      'reads the messages': always(({ messages }) => messages.length >= 0),
+    }),
   })
   const { properties, statistics } = await check(judged, { complete: true })
   const violated = module.properties.filter(
@@ -85,10 +99,10 @@ scaledTest('the modules of random protocols agree with the checker', async () =>
   let compared = 0
   const property = fc.asyncProperty(protocolSpec, async (drawn) => {
     const spec = compared % 3 === 0 ? withChoices(drawn) : drawn
-    const { crash, loss: _, ...faults } = { loss: undefined, ...spec.faults }
+    const { loss: _, ...faults } = { loss: undefined, ...spec.faults }
     const protocol = protocolOf({
       ...{ ...spec, timing: undefined, wait: undefined, membership: undefined, capacity: undefined },
-      faults: { ...faults, byzantine: undefined, crash: crash && { ...crash, midStep: false } } as never,
+      faults: { ...faults, byzantine: undefined } as never,
     })
     let module: TlaModule
     try {
@@ -102,6 +116,66 @@ scaledTest('the modules of random protocols agree with the checker', async () =>
     await compare(protocol, module)
   })
   await counts.draw(property, { seed: seedOr(1224), verbose: fc.VerbosityLevel.None })
+})
+
+const [setA, setB] = [assign({ a: 1 }), assign({ b: 1 })]
+const told = ['x', 'y'].map((type) => send('hearer1', { type }))
+/** Its one step syncs twice, and sends two messages. A third is sent to it. */
+const telling = declare({
+  name: 'Telling',
+  nodes: {
+    teller: {
+      machine: createMachine({
+        context: { a: 0, b: 0 },
+        on: { go: { actions: [setA, sync(), setB, sync(), ...told] } },
+      } as never),
+      durable: ['a', 'b'],
+    },
+    hearer: {
+      machine: createMachine({
+        entry: send('teller1', { type: 'z' }),
+        initial: 'none',
+        states: { none: { on: { x: 'x', y: 'y' } }, x: { on: { y: 'both' } }, y: { on: { x: 'both' } }, both: {} },
+      }),
+    },
+  },
+  inputs: { teller: [{ event: { type: 'go' }, max: 1 }] },
+  properties: ({ always, quiescent }: PropertyKinds<View<Machines>>) => ({
+    'x first': always(({ hearer }) => !hearer[0].matches('y')),
+    whole: always(({ teller }) => teller[0].context.a === teller[0].context.b),
+    heard: quiescent(({ hearer }) => hearer[0].matches('both')),
+  }),
+} as never) as Protocol
+
+const networks = {
+  fifo: { order: 'fifo' },
+  'lossy fifo': { order: 'fifo', loss: { max: 1 } },
+  unordered: {},
+  set: { duplication: 'unbounded' },
+}
+const faults = {
+  'a crash of the sender': { crash: { max: 1, nodes: ['teller'] } },
+  'a crash of the receiver': { crash: { max: 1, nodes: ['hearer'] } },
+  'a partition': { partition: { max: 1 } },
+  'faults that lose nothing': { crash: { max: 1, losesMessages: false }, partition: { max: 1, losesMessages: false } },
+  'a crash between two syncs': { crash: { max: 1 }, storage: { sync: 'explicit' } },
+}
+
+for (const [name, fault] of Object.entries(faults)) {
+  scaledTest(`a module agrees with the checker on ${name}`, async () => {
+    for (const network of Object.values(networks).slice(0, effort(1, 4))) {
+      const variant = telling.with({ network, faults: fault } as never) as Protocol
+      await compare(variant, tlaOf(variant))
+    }
+  })
+}
+
+test('a module counts the messages of a step that has not completed its syncs', async () => {
+  const variant = telling.with({
+    faults: faults['a crash between two syncs'],
+    within: ({ messages }: View<Machines>) => messages.length < 3,
+  } as never) as Protocol
+  await compare(variant, tlaOf(variant))
 })
 
 test('the events of an input with anyNode share one budget', async () => {
@@ -124,7 +198,7 @@ test('the events of an input with anyNode share one budget', async () => {
 
 test('no name clashes with another, or with one of TLA+', async () => {
   const machine = createMachine({ initial: 'off', states: { off: { after: { 10: 'on' } }, on: {} } })
-  const names = ['safe', 'safe true', 'safe true rows', 'Safe', 'safe 2', 'up', 'finite set', 'a bag', '안전']
+  const names = ['safe', 'safe true', 'safe true rows', 'Safe', 'safe 2', 'up', 'down', 'finite set', 'a bag', '안전']
   const named = (name: string) =>
     declare({
       name,
