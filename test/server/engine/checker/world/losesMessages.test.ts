@@ -204,5 +204,8 @@ test('the causes of a loss include its crash', async () => {
 test('partial order gives way to the full search where losses matter', async () => {
   const { verdict, statistics } = await check(stream, { reductions: { partialOrder: true } })
   assert.equal(verdict, 'violated')
-  assert.match(statistics.reductions!.refused!.join(), /`partialOrder` is not used: whether a crash or a partition may lose a message/)
+  assert.match(
+    statistics.reductions!.refused!.join(),
+    /`partialOrder` is not used: whether a crash or a partition may lose a message/,
+  )
 })
