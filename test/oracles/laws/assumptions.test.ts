@@ -108,21 +108,14 @@ test('what no step uses is not recorded', async () => {
   assert.deepEqual(await addedKinds(entering({ on: { never: { actions: upload } } }, sources)), [])
 })
 
-test('a message that outlasts a crash or a partition is recorded', async () => {
+test('what a crash or a partition does to messages is recorded', async () => {
   const pair = entering({ entry: send('p2', { type: 'hello' }) }, { count: 2 })
-  assert.deepEqual(await addedKinds(pair.with({ faults: { crash: { max: 1 } } })), ['crash', 'heldMessages'])
-  assert.deepEqual(await addedKinds(pair.with({ faults: { crash: { max: 1, restart: false } } })), ['crash'])
-  assert.deepEqual(await addedKinds(pair.with({ faults: { partition: { max: 1 } } })), ['partition', 'heldMessages'])
-})
-
-test('a message that is sent before a crash can come is recorded', async () => {
-  const machine = createMachine({ entry: send('p1', { type: 'go' }) as never })
-  const greeted = entering({}).with({ nodes: { q: { machine } } } as never)
-  const isRecorded = async (crash: object) =>
-    kindsOf(await check(greeted.with({ faults: { crash: { max: 1, ...crash } } }))).includes('certainStart')
-  assert.equal(await isRecorded({ nodes: ['q'] }), true)
-  assert.equal(await isRecorded({ nodes: ['q'], midStep: true }), false)
-  assert.equal(await isRecorded({ nodes: ['p'] }), false)
+  for (const fault of ['crash', 'partition'])
+    for (const losesMessages of [undefined, true, false])
+      assert.deepEqual(await addedKinds(pair.with({ faults: { [fault]: { max: 1, losesMessages } } })), [
+        fault,
+        losesMessages === false ? 'heldMessages' : 'losesMessages',
+      ])
 })
 
 test('a date that is probed or fixed is recorded', async () => {
@@ -145,7 +138,7 @@ test('a frontier has the records of its checks', async () => {
     properties: ({ always }) => ({ quiet: always(({ messages }) => messages.length === 0) }),
   })
   const kinds = kindsOf(await frontier(model, { upTo: { crash: 1 } }))
-  assert.ok(kinds.includes('skippedActions') && kinds.includes('heldMessages'), kinds.join())
+  assert.ok(kinds.includes('skippedActions') && kinds.includes('losesMessages'), kinds.join())
 })
 
 test('a search that ends early records what its trace uses, whichever steps came first', async () => {

@@ -25,7 +25,7 @@ const acker = node({ on: { ask: { actions: reply({ type: 'ack' }) } } })
 const asking = { nodes: { a: asker, b: acker }, network: { ...fifo, loss: { max: 1 } } }
 
 const crashing = {
-  faults: { crash: { max: 'unbounded', maxDown: 1, nodes: ['b'] } },
+  faults: { crash: { max: 'unbounded', maxDown: 1, nodes: ['b'], losesMessages: false } },
   fairness: { restarts: 'weak', deliveries: 'strong' },
 } as const
 const midStep = { ...crashing, faults: { crash: { ...crashing.faults.crash, midStep: true } } } as const
@@ -72,14 +72,15 @@ const worlds: Record<string, Partial<World>> = {
   'any loss and strong fairness': { network: { loss: 'unbounded' }, fairness: { deliveries: 'strong' } },
   'any duplicates under fifo': { network: { ...fifo, duplication: 'unbounded' } },
   'a crash in the middle of a step': {
-    faults: { crash: { max: 1, nodes: ['b'], midStep: true, losesMessages: true } },
+    faults: { crash: { max: 1, nodes: ['b'], midStep: true } },
     fairness: { restarts: 'weak' },
   },
+  'a crash of either node': { faults: { crash: { max: 1 } }, fairness: { restarts: 'weak' } },
   'any number of crashes and strong fairness': crashing,
   'any number of crashes in an unordered network': { ...crashing, network: {} },
   'any number of crashes of both nodes': {
     ...crashing,
-    faults: { crash: { max: 'unbounded', maxDown: 1 } },
+    faults: { crash: { max: 'unbounded', maxDown: 1, losesMessages: false } },
   },
   'any number of crashes in the middle of steps': midStep,
   'a receiver that accepts only now and then': deferring,
@@ -123,7 +124,7 @@ const starving: Record<string, World> = {
   'it is lost while the receiver is down': {
     ...asking,
     ...crashing,
-    faults: { crash: { ...crashing.faults.crash, losesMessages: true } },
+    faults: { crash: { max: 'unbounded', nodes: ['b'] } },
   },
   'it is lost with its connection': {
     ...deferring,

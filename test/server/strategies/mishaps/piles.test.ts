@@ -41,7 +41,7 @@ const deaf = { ...session, b: node({ initial: 'deaf', states: { deaf: {}, awake:
 const asker = node({ initial: 'asking', states: { asking: retrying('asking', 'query', { result: 'done' }), done: {} } })
 const flapping = {
   nodes: { ...session, a: asker },
-  faults: { crash: { max: 'unbounded', nodes: ['b'] } },
+  faults: { crash: { max: 'unbounded', nodes: ['b'], losesMessages: false } },
   fairness: { restarts: 'weak' },
 } as const
 const nowAndThen = node({

@@ -127,7 +127,7 @@ testTrapsEverywhere(
     },
     'a crash does not commute with a timer': {
       p: { s0: later('s1', setX(1)), s1: later('end', setX(2)) },
-      model: { faults: { crash: { max: 1, restart: false } } },
+      model: { faults: { crash: { max: 1, restart: false, losesMessages: false } } },
       property: never(({ p }) => !p[0].up && p[0].context.x === 1),
     },
     'inputs that share a budget depend on each other': ['p1', 'p2'].map((id) => ({
@@ -143,7 +143,7 @@ testTrapsEverywhere(
     'a step depends on a message that is only sent after a crash': {
       p: { s0: { ...later('end'), on: { a: 'bad' } } },
       q: { s0: { always: [{ guard: xIs(1), ...to('end', tell('p1', 'a')) }, to('s1', setX(1))] }, s1: {} },
-      model: { faults: { crash: { max: 1, nodes: ['q'] } } },
+      model: { faults: { crash: { max: 1, nodes: ['q'], losesMessages: false } } },
     },
     'under fifo, a step depends on a link that is not used yet': {
       p: { s0: { ...later('end'), on: { a: 'bad' } } },
