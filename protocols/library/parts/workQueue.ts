@@ -74,7 +74,8 @@ export interface QueueWorkerOptions {
  * - Action `perform`: the effect of the job in `context.work`. It does nothing by default; supply yours with `provide`.
  * - Delays: `work`, and `pause` after finding the queue empty (20 ms each).
  * - Assumptions: jobs are idempotent, because one may be performed twice. Neither `take` nor its answer is lost, by the
- *   network or by a crash of the queue: the worker would wait forever.
+ *   network or by a crash of the queue: the worker would wait forever. `perform` does the job itself: a crash of the
+ *   worker may lose a message that it sends, although `done` arrives.
  */
 export const queueWorker = <Work extends string | number>({ queue = 'queue1' }: QueueWorkerOptions = {}) =>
   setup({
