@@ -84,7 +84,7 @@ export function contextKeysOf(
 ): readonly string[] | undefined {
   let context: unknown = machine.config.context ?? {}
   try {
-    if (typeof context === 'function') context = guarded(() => (context as (args: object) => unknown)({ input }))
+    if (typeof context === 'function') context = guardedCall(context as Factory, { input })
   } catch {
     return undefined
   }
@@ -103,9 +103,11 @@ export function contextKeysOf(
 /** Key of the engine's global function that runs work without letting it write files or use the network. */
 export const guardOfEngine = Symbol.for('protocol-notebook.guard')
 
-function guarded<T>(work: () => T): T {
-  const guard = (globalThis as { [guardOfEngine]?: (work: () => T) => T })[guardOfEngine]
-  return guard ? guard(work) : work()
+type Factory = (args: object) => unknown
+
+function guardedCall(factory: Factory, args: object): unknown {
+  const guard = (globalThis as { [guardOfEngine]?: (code: Factory, work: () => unknown) => unknown })[guardOfEngine]
+  return guard ? guard(factory, () => factory(args)) : factory(args)
 }
 
 const afterKeys = ({ root }: AnyStateMachine): readonly string[] =>

@@ -1,11 +1,14 @@
 /** Warnings about the `actors` option: entries that name no actor, have no effect, or are probably missing. */
 import type { AnyStateMachine } from 'xstate'
 import type { ActorOptions } from '../../../protocols/model/index.js'
+import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import { groupBy } from '../../common/wire/collections.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { keyText } from '../../common/wire/text/source.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
+import { isFunction, syntaxOf } from '../../engine/code/functions.js'
+import { type AnyNode, nameOf } from '../../engine/code/syntax.js'
 import { stateNodes } from '../../engine/confinement/index.js'
 import { knows, type Logic, type Model } from '../../engine/semantics/index.js'
 
@@ -85,15 +88,23 @@ export const undeclaredTwins = (logics: readonly Logic[]): Logic[] =>
 
 /** The actors of a machine that never send in a check, and the events that it waits for in vain. */
 export function silenceIn(
-  { root }: AnyStateMachine,
+  machine: AnyStateMachine,
   logics: readonly Logic[],
   unsent: readonly string[],
 ): { silent: readonly Logic[]; awaited: readonly string[] } {
-  const silent = logics.filter(
-    ({ kind, options }) => (kind === 'callback' || kind === 'event observable') && !options?.sends && !options?.listens,
-  )
-  const awaited = unsent.filter((type) => stateNodes(root).some(({ transitions }) => transitions.has(type)))
+  const silent = logics.filter((logic) => !logic.options?.sends && !logic.options?.listens && maySend(logic))
+  const states = withDescendants(machine).flatMap(({ root }) => stateNodes(root))
+  const awaited = unsent.filter((type) => states.some(({ transitions }) => transitions.has(type)))
   return { silent: awaited.length > 0 ? silent : [], awaited }
+}
+
+/** A callback that takes only its `input` or `receive` cannot send. */
+function maySend({ kind, source: { config } }: Logic): boolean {
+  if (kind !== 'callback') return kind === 'event observable'
+  const syntax = isFunction(config) && syntaxOf(config)
+  if (!syntax || !('params' in syntax)) return true
+  const isMute = (part: AnyNode) => /^(input|receive)$/.test(nameOf(part))
+  return syntax.params.some((param) => param.type !== 'ObjectPattern' || !param.properties.every(isMute))
 }
 
 function silenceText(

@@ -4,11 +4,15 @@ import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import type { Assumption } from '../../common/wire/assumptions.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
-import { mayContain } from '../../engine/code/functions.js'
-import { type AnyNode, assignedBy, memberOf, nameOf } from '../../engine/code/syntax.js'
+import { decidesBy } from '../../engine/code/decisions.js'
+import { type AnyFunction, isFunction, mayContain } from '../../engine/code/functions.js'
+import { parentsIn } from '../../engine/code/graph/summary.js'
+import { isBuiltIn } from '../../engine/code/objects.js'
+import { type AnyNode, assignedBy, memberOf, nameOf, textOf } from '../../engine/code/syntax.js'
 import { decidersOf, readBy, stateNodes } from '../../engine/confinement/index.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
 import type { Logic, Model } from '../../engine/semantics/index.js'
+import { deciderNamesOf, functionsOfAuthor } from '../fixedValues.js'
 import { silenceIn, undeclaredTwins, unusedEntries } from './actorWarnings.js'
 import { gapsOf } from './exercised.js'
 
@@ -23,7 +27,7 @@ export const untestedActors = (model: Model): Untested[] =>
     return [
       ...unknown,
       ...named('silentActor' as const, [...silent, ...undeclaredTwins(logics), ...logics.filter(hasSendingWrapper)]),
-      ...named('oneError' as const, withUntakenErrors(model, stepper.machine, logics)),
+      ...named('oneError' as const, withDecisiveErrors(machine, logics)),
       ...named('freshContext' as const, stepper.inPlace?.isOn ? logics.filter(changesSharedContext) : []),
     ]
   })
@@ -34,20 +38,46 @@ const isSend = (node: AnyNode): boolean => node.type === 'CallExpression' && mem
 const hasSendingWrapper = ({ runs, options, source: { transition } }: Logic): boolean =>
   !runs && !options?.sends && typeof transition === 'function' && mayContain(transition, isSend)
 
-/** The promises that only have a made-up error, which some guard of their `onError` never accepts. */
-function withUntakenErrors({ coverage }: Model, own: AnyStateMachine, logics: readonly Logic[]): Logic[] {
+/** The promises that only have a made-up error, although the machine decides something by what its `onError` gets. */
+function withDecisiveErrors(top: AnyStateMachine, logics: readonly Logic[]): Logic[] {
   return logics.filter(({ name, kind, options }) => {
     if (kind !== 'promise' || options?.rejects || options?.calls) return false
     const dot = name.lastIndexOf('.')
-    const parent = dot < 0 ? own : logics.find((each) => each.name === name.slice(0, dot))?.runs
-    return (parent ? stateNodes((parent as AnyStateMachine).root) : []).some(({ key, invoke, transitions }) =>
-      invoke.some(({ src, id }) => {
-        if (![src, id, key].includes(name.slice(dot + 1))) return false
-        const onError = transitions.get(`xstate.error.actor.${id}`) ?? []
-        return onError.some((each) => each.guard && !coverage.hasTaken(each))
-      }),
-    )
+    const parent = (dot < 0 ? top : logics.find((each) => each.name === name.slice(0, dot))?.source) as AnyStateMachine
+    const handlers = parent?.root ? errorHandlersOf(parent, name.slice(dot + 1)) : []
+    if (!handlers.some((each) => mayContain(each, (node) => nameOf(node) === 'error'))) return false
+    const isSource = (node: AnyNode, user: AnyFunction): boolean | undefined => {
+      const isOfEvent = textOf(node) === 'event.error'
+      if (handlers.includes(user))
+        return isOfEvent || (node.type === 'Property' && isErrorPattern(node, user)) || undefined
+      return isOfEvent ? false : undefined
+    }
+    const functions = functionsOfAuthor([...handlers, ...decidersOf(top, isBuiltIn)])
+    return decidesBy(functions, { kind: 'any', isSource, deciders: deciderNamesOf([top]) })
   })
+}
+
+const isErrorPattern = (node: AnyNode, user: AnyFunction): boolean =>
+  nameOf(node) === 'error' && parentsIn(user).get(node)?.type === 'ObjectPattern'
+
+/** The author's functions in the guards and built-in actions of an actor's `onError`. */
+function errorHandlersOf({ root, implementations: { guards, actions } }: AnyStateMachine, name: string): AnyFunction[] {
+  const resolved = (part: unknown, named: Record<string, unknown>): unknown[] => {
+    const { type = part, params, guards: inner = [] } = Object(part)
+    const own = isFunction(part) ? part : named[type]
+    const kept = named === actions && !(isFunction(own) && isBuiltIn(own)) ? [] : [own, params]
+    return [...kept, ...(Array.isArray(inner) ? inner : []).flatMap((each) => resolved(each, named))]
+  }
+  const transitions = stateNodes(root).flatMap(({ key, invoke, transitions }) =>
+    invoke.flatMap(
+      ({ src, id }) => ([src, id, key].includes(name) && transitions.get(`xstate.error.actor.${id}`)) || [],
+    ),
+  )
+  const parts = transitions.flatMap((each) => [
+    ...resolved(each.guard, guards),
+    ...each.actions.flatMap((action) => resolved(action, actions)),
+  ])
+  return functionsOfAuthor(parts).filter((each) => !isBuiltIn(each))
 }
 
 /** A compiler may number the name. */

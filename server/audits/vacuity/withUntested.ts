@@ -12,20 +12,22 @@ import type { Audit } from '../../engine/checker/audit.js'
 import { isFunction, nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { stringOf } from '../../engine/code/syntax.js'
-import { actionsOf, stateNodes, watchMachines } from '../../engine/confinement/index.js'
+import { actionsOf, SharedVariables, stateNodes } from '../../engine/confinement/index.js'
 import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { visitReached } from '../../engine/semantics/index.js'
+import { fixedValuesIn } from '../fixedValues.js'
 import { unseenEffects } from './actors.js'
 import { listsAsInputs, slipsIn } from './declared.js'
 import { untestedByAssumptions } from './surroundings.js'
 
 /** Begins to watch the variables outside of the machines, so make it before the first search. */
 export function untestedByCheck(protocol: Protocol): Audit {
-  const outsideState = watchMachines(protocol)
+  const variables = new SharedVariables(protocol)
   return {
+    examine: ({ model }) => variables.probe(model.localStates.repetitions),
     conclude(found) {
       const report = withMissingInputs(protocol, found)
-      const { assumed, shared } = outsideState()
+      const { assumed, shared } = variables.conclude()
       return withUntested(protocol, assumed.length > 0 ? withAssumptions(report, assumed) : report, shared)
     },
   }
@@ -35,7 +37,7 @@ export function untestedByCheck(protocol: Protocol): Audit {
 function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
   const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
   const shared = sharedVariables.map((name): Untested => ({ kind: 'sharedVariable', name }))
-  const ofAll = [...shared, ...listsAsInputs(protocol)]
+  const ofAll = [...shared, ...fixedValuesIn(protocol, report.assumed ?? []), ...listsAsInputs(protocol)]
   const properties = { ...report.properties }
   const warnings: string[] = []
   for (const [name, property] of propertiesOf(protocol)) {

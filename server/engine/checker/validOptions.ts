@@ -1,13 +1,20 @@
 /** Validates the options of a check. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import { keyText } from '../../common/wire/text/source.js'
 import { fromFields } from '../following/writtenSteps.js'
 import { type CheckOptions, checkFields } from '../search/index.js'
+import { undeclaredDelays } from '../semantics/index.js'
 
 /** @throws ProtocolError for the first fault */
 export function validated(protocol: Protocol, options: CheckOptions): CheckOptions {
   const subject = `The check of "${protocol.name}"`
   validateOptions<CheckOptions>(subject, options, { ...checkFields(protocol), ...fromFields })
+  for (const { role, name } of undeclaredDelays(protocol))
+    throw new ProtocolError(
+      `${subject}: the delay "${name}" of ${role} has no value, so XState would not wait at all. Give it one in the ` +
+        `machine's \`delays\`, or in the protocol: delays: { ${keyText(name)}: 1000 }.`,
+    )
   if (options.milestones && options.order !== 'hunt')
     throw new ProtocolError(`${subject}: only a hunt follows \`milestones\`. Set \`order: 'hunt'\`.`)
   const other = options.fixes && optionsWithoutSample.find((name) => isSet(options, name))

@@ -1,12 +1,12 @@
 /** What is known of the user's code holds for one check only: between two, the user may change what a function captures. */
 
-/** Numbers of the calls of {@link asOneCheck}: all so far, and those that have not ended. */
-const checks = { begun: 0, running: 0 }
+/** Numbers of the calls of {@link asOneCheck}: all so far, those that have not ended, and those that met no other. */
+const checks = { begun: 0, running: 0, begunAlone: 0 }
 
 /** Runs a check, a simulation or other long work, which begins with nothing known. */
 export async function asOneCheck<T>(work: () => Promise<T>): Promise<T> {
   checks.begun++
-  checks.running++
+  if (checks.running++ === 0) checks.begunAlone++
   try {
     return await work()
   } finally {
@@ -17,10 +17,15 @@ export async function asOneCheck<T>(work: () => Promise<T>): Promise<T> {
 export const isCheckRunning = (): boolean => checks.running > 0
 
 /** A value that is made again whenever a check has begun. */
-export function sinceLastCheck<T>(make: () => T): () => T {
+export const sinceLastCheck = <T>(make: () => T): (() => T) => since('begun', make)
+
+/** A value that is made again whenever a check has begun while no other was running. */
+export const sinceIdle = <T>(make: () => T): (() => T) => since('begunAlone', make)
+
+function since<T>(count: keyof typeof checks, make: () => T): () => T {
   let known: { readonly check: number; readonly value: T } | undefined
   return () => {
-    if (known?.check !== checks.begun) known = { check: checks.begun, value: make() }
+    if (known?.check !== checks[count]) known = { check: checks[count], value: make() }
     return known.value
   }
 }

@@ -4,7 +4,7 @@ export { browserStorages, forgetItemsOf, isProvided } from './effects/browserSto
 export { asSimulated } from './effects/effectRules.js'
 export { watchLateEvents } from './effects/lateEvents.js'
 export { inTask } from './effects/microtasks.js'
-export { decidersOf, readBy } from './effects/sharedState.js'
+export { decidersOf, readBy, startersOf } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
 export { type AnyStateNode, type AnyTransition, actionsOf, stateNodes, transitionsOf } from './effects/stateNodes.js'
 export {
@@ -16,7 +16,8 @@ export {
   unlessInterrupted,
   unlessLate,
 } from './haste.js'
-export { watchMachines } from './outside/machines.js'
+export { guardedStart, judgesOf } from './outside/machines.js'
+export { SharedVariables } from './outside/sharedVariables.js'
 export { holdingPatches, withPatches } from './patches.js'
 export { pause, realTimers, type SliceRunner, Slices, unlimited } from './realTime.js'
 export {
@@ -29,7 +30,14 @@ export {
   unlessFailing,
 } from './restart.js'
 export { Speculation } from './speculation.js'
-export { loadingAssumptions, loadingScope, noteLoading, packageFailures, substitutionsOf } from './substitutions.js'
+export {
+  loadedTexts,
+  loadingAssumptions,
+  loadingScope,
+  noteLoading,
+  packageFailures,
+  substitutionsOf,
+} from './substitutions.js'
 export { briefTimeoutMs, now, slice, TimedOut, tryBriefly, withTimeout } from './timeouts.js'
 export { createCount } from './values/counters.js'
 export { evaluate } from './values/evaluate.js'

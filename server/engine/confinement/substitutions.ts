@@ -5,7 +5,6 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import type { Assumption, AssumptionOf } from '../../common/wire/assumptions.js'
 import { appendTo, getOrMake } from '../../common/wire/collections.js'
 import { browserTestsIn } from '../code/browserTests.js'
-import { drawsAtLoad } from '../code/drawsAtLoad.js'
 import { perCheck } from '../code/perCheck.js'
 import { authorsCode } from '../code/scripts.js'
 
@@ -114,17 +113,16 @@ export function substitutionsOf(
 
 /** The loader notes a project's tests for a browser. This also finds those in cells, packages and Node programs. */
 function foundInTexts(protocol: Protocol): Assumption[] {
-  const { tested, draws } = getOrMake(scans(), protocol, () => {
-    const texts = (loadingScope.sources?.() ?? []).flatMap((source) => authorsCode.get(source) ?? [])
-    return { tested: browserTestsIn(texts, protocol.declaredAt ?? ''), draws: texts.some(drawsAtLoad) }
-  })
-  const missing = tested.filter((name) => !(name in globalThis))
-  const found = missing.map((name): Assumption => ({ kind: 'noBrowser', names: [name] }))
-  return draws ? [...found, { kind: 'drawnAtLoad', names: ['Math.random'] }] : found
+  const tested = getOrMake(scans(), protocol, () => browserTestsIn(loadedTexts(), protocol.declaredAt ?? ''))
+  return tested.filter((name) => !(name in globalThis)).map((name) => ({ kind: 'noBrowser', names: [name] }))
 }
 
+/** The code of the running cell, and of the cells and files that it imports. Empty in a Node program. */
+export const loadedTexts = (): string[] =>
+  (loadingScope.sources?.() ?? []).flatMap((source) => authorsCode.get(source) ?? [])
+
 /** Each run of a simulation asks again. */
-const scans = perCheck(() => new WeakMap<Protocol, { tested: readonly string[]; draws: boolean }>())
+const scans = perCheck(() => new WeakMap<Protocol, readonly string[]>())
 
 /** A service notes its approximations without knowing the network or the timing. */
 function matters({ kind }: Assumption, { network, timing }: Protocol): boolean {

@@ -8,6 +8,7 @@ import { nodesOf, type Property, type Protocol, type RunStep } from '../../../pr
 import type { Assumption } from '../../common/wire/assumptions.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import { workDone } from '../../common/wire/workDone.js'
+import { takeWritesBack } from '../confinement/outside/machines.js'
 import type { ForgottenOrders } from '../confinement/values/forgottenOrders.js'
 import { needsTraps } from '../confinement/values/inPlace/needsTraps.js'
 import { given } from '../confinement/values/instances/opaque.js'
@@ -94,6 +95,7 @@ export class Model {
   ) {
     workDone.models++
     this.unwatchedSources = watchKeptSources(protocol)
+    takeWritesBack(protocol)
     forgotten?.serve(protocol)
     this.values = new CanonicalValues(forgotten, earlier?.values.trapsWrites ?? needsTraps(protocol))
     this.coverage = coverage

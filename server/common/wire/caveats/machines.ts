@@ -5,6 +5,20 @@ import { number } from '../text/amounts.js'
 import type { MachineAssumption, MachineUntested } from './kinds/machines.js'
 import { found, l10n, perName, type Rows, standIns } from './row.js'
 
+const insteadOfFixed = {
+  id: () =>
+    'The code compares ids by size, or reads their digits, but a check has one fixed sequence of them. Make that ' +
+    'decision with `choose`.',
+  number: () =>
+    'The code decides something by `randomInt`, which has one fixed sequence. Use `choose`, or list the numbers to try ' +
+    'beside the machine: `random: [0, 0.99]`.',
+  draw: () =>
+    'Top-level code has drawn a random number before the check. Pass the values to try as an input: `input: () => oneOf(...)`.',
+  browser: (name: string) =>
+    `The code depends on \`${name}\`, which is missing or belongs to a blank page. Say which one to check, above the ` +
+    `import: \`Object.assign(globalThis, { ${name}: ... })\`, with \`undefined\` for a server.`,
+}
+
 export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
   ...standIns({
     noBrowser: {
@@ -19,12 +33,7 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
     },
     replacedModules: { text: ({ names }) => `the notebook replaces ${quoted(names)}` },
     idCounters: {
-      text: ({ role, names }) =>
-        `each ${role} has its own ${quoted(names)}, which only its steps count up and no crash resets`,
-      implies: ({ names }, { all }) =>
-        all.some((each) => 'restart' in each && each.restart)
-          ? perName({ kind: 'lastingCounter' as const, names })
-          : [],
+      text: ({ role, names }) => `each ${role} has its own ${quoted(names)}, which only its steps count up`,
     },
     drawnAtLoad: {
       text: ({ names }) =>
@@ -55,8 +64,8 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
       implies: perName,
       note: ({ name }) => l10n.t('an error of “{0}” is ignored', name),
       warning: ({ name }) =>
-        `The action "${name}" throws, perhaps only because of a stub, or of data that your application would fill. To see the error, list the action in \`runs\`. To ignore it, set the action to \`null\` in \`effects\`.`,
-      outcome: 'vacuous',
+        `The action "${name}" may throw, perhaps only because of a stub, or of data that your application would fill. To see the error, list the action in \`runs\`. To ignore it, set the action to \`null\` in \`effects\`.`,
+      outcome: 'unknown',
     },
     skippedChanges: {
       text: ({ role, names }) => `nothing reads what skipped actions of ${role} would change in ${quoted(names)}`,
@@ -64,7 +73,7 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
       note: ({ name }) => l10n.t('changes of “{0}” are skipped', name),
       warning: ({ name }) =>
         `A skipped action would change \`${name}\`, which a step or a property reads. If they read what it changes, keep that in a context, with \`assign\`. Otherwise set the action to \`null\` in \`effects\`.`,
-      outcome: 'vacuous',
+      outcome: 'unknown',
     },
     fixedGetters: {
       text: ({ role, names }) =>
@@ -73,7 +82,7 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
       note: ({ name }) => l10n.t('the getter “{0}” keeps its first value', name),
       warning: ({ name }) =>
         `\`${name}\` is a getter, which keeps its first value when the data changes in place. Compute it with a function.`,
-      outcome: 'vacuous',
+      outcome: 'unknown',
     },
   }),
   ...found({
@@ -160,30 +169,52 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
     isFound: true,
     text: ({ role }) => `${role} does not compare equal objects by identity (tried in many combinations, not in all)`,
   },
-  silentActor: { note: ({ name }) => l10n.t('“{0}” never sends anything', name) },
-  unknownActor: { note: ({ name }) => l10n.t('no actor is named “{0}”', name) },
+  fixedValue: {
+    note: ({ name }) => l10n.t('“{0}” is fixed', name),
+    warning: ({ source, name }) => insteadOfFixed[source](name),
+    outcome: 'unknown',
+  },
+  silentActor: {
+    note: ({ name }) => l10n.t('“{0}” never sends anything', name),
+    warning: ({ name }) =>
+      `The body of \`${name}\` does not run. List its events in \`actors\`, as \`sends\`, or write \`sends: []\`.`,
+    outcome: 'unknown',
+  },
+  unknownActor: {
+    note: ({ name }) => l10n.t('no actor is named “{0}”', name),
+    warning: ({ name }) => `Correct the entry \`${name}\` in \`actors\`, or remove it.`,
+    outcome: 'unknown',
+  },
   oneError: {
     note: ({ name }) => l10n.t('“{0}” has only a made-up error', name),
     warning: ({ name }) =>
-      `The promise \`${name}\` only rejects with a made-up \`Error\`, and a guarded \`onError\` is never taken. List the errors that matter in its \`rejects\`.`,
+      `The promise \`${name}\` only rejects with a made-up \`Error\`, but the machine tells errors apart. List those that matter in its \`rejects\`.`,
+    outcome: 'unknown',
   },
   freshContext: {
     note: ({ name }) => l10n.t('each “{0}” starts with a fresh context', name),
     warning: ({ name }) =>
       `\`${name}\` changes its context in place. In XState, the next actor of that machine starts with the changed object, but in a check it does not. Make \`context\` a function, or use \`assign\`.`,
+    outcome: 'unknown',
   },
-  overlongDelay: { note: ({ name }) => l10n.t('the delay “{0}” overflows in setTimeout', name) },
+  overlongDelay: {
+    note: ({ name }) => l10n.t('the delay “{0}” overflows in setTimeout', name),
+    warning: ({ name }) =>
+      `The delay \`${name}\` exceeds 24.8 days, so XState's timer fires at once, but that of the check does not. Split it into shorter delays.`,
+    outcome: 'unknown',
+  },
   lostParts: {
     note: () => l10n.t('a collection keeps only its items'),
     warning: ({ text }) => `A value in a state ${text}.`,
-    outcome: 'vacuous',
+    outcome: 'unknown',
   },
   fixedRandom: { note: ({ role }) => l10n.t('all random numbers of {0} are equal', role) },
   lastingCounter: { note: ({ name }) => l10n.t('no crash resets “{0}”', name) },
   sharedVariable: {
     note: ({ name }) => l10n.t('all runs share one “{0}”', name),
     warning: ({ name }) =>
-      `Steps change and read \`${name}\`, which is no part of a state, so each run sees what the search wrote in other runs. Unless it only caches a pure function, keep it in a context, or in a node of its own.`,
+      `Steps change \`${name}\`, and a step or a property reads it. It is no part of a state, so each run sees what the search wrote in other runs. Keep it in a context, or in a node of its own.`,
+    outcome: 'unknown',
   },
   filledHoles: { note: () => l10n.t('holes in arrays count as items') },
 }

@@ -5,7 +5,7 @@ import { choicesOf, idsByRole, type Protocol } from '../../../../protocols/model
 import { type Assumption, assuming } from '../../../common/wire/assumptions.js'
 import type { ProtocolCard } from '../../../common/wire/output.js'
 import { toJson } from '../../../common/wire/text/json.js'
-import { pure } from '../../confinement/index.js'
+import { guardedStart, pure } from '../../confinement/index.js'
 import { firstOutcome, LocalStepper, prepareMachine } from '../../semantics/index.js'
 import { outlineOf } from '../../traces/index.js'
 import { assumptionsOf } from './assumptions.js'
@@ -23,7 +23,8 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
       const own = { id: nodes[0], peers: nodes.slice(1), nodes: byRole }
       const stepper = new LocalStepper(prepareMachine(machine as AnyStateMachine), own, Object.values(byRole).flat())
       const [given] = choicesOf(input ? input(own.id, own.peers, byRole) : own)
-      const context = pure(() => firstOutcome(() => stepper.freshContext(given, undefined)))
+      const fresh = () => firstOutcome(() => stepper.freshContext(given, undefined))
+      const context = guardedStart(machine.config.context, () => pure(fresh))
       return { role, nodes, durable, machine: outlineOf(machine as AnyStateMachine), context: toJson(context) }
     }),
     properties: Object.entries(protocol.properties).map(([name, { kind }]) => ({ name, kind })),

@@ -44,7 +44,7 @@ export class Skip {
   /**
    * @param laterEvents types of the inputs that stand for what the action would send later
    * @param changed name of an object that it would change, and of which a step or a property may read the same part
-   * @param mayThrow true if it has thrown an error that the application may not have
+   * @param mayThrow true if it may throw, but perhaps not in the application
    */
   constructor(
     readonly observation: Skipped,
@@ -228,8 +228,8 @@ export class EffectRules {
     if (changesContext) throw this.#unclear(name, touches, 'change the context', 'assign({ ... })')
     if (reading.fails) throw this.#unclear(name, touches, 'throw an error', '({ context }) => assert(...)')
     if (shared) throw this.#unclear(name, touches, `change ${shared}, which the machine reads`, 'assign({ ... })')
-    this.#dryRuns.run(action, reading, isEnqueued, info, params)
-    return new Skip(skipped(name, params), laterEvents, changed)
+    const mayThrow = this.#dryRuns.run(action, reading, isEnqueued, info, params)
+    return new Skip(skipped(name, params), laterEvents, changed, mayThrow)
   }
 
   /** Runs an action and undoes its writes; `undefined` unless it touches only plain memory and the console. */
@@ -251,7 +251,7 @@ export class EffectRules {
       if (acts || reading.fails) throw error
       if (isMarkedRefusal(error)) return undefined
       // The error may come from a stub, or from memory that nothing has filled. A dry run relies on neither.
-      this.#dryRuns.run(action, reading, enqueued !== undefined, info, params, true)
+      this.#dryRuns.run(action, reading, enqueued !== undefined, info, params)
       return new Skip(skipped(name, params), [], undefined, true)
     }
   }

@@ -5,7 +5,6 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks'
 import { withCleanup } from '../../../../protocols/model/cleanups.js'
 import { hiddenField } from '../../../../protocols/model/hiddenField.js'
-import { enterPatches } from '../patches.js'
 
 export class Scheduled {
   /**
@@ -21,7 +20,7 @@ export class Scheduled {
   readonly #creations
   readonly #callbacks = createHook({
     before: (id) => {
-      if (this.#watchers === 0 && !this.#callback && this.isRunning) this.#callback = { id, leave: enterPatches() }
+      if (this.#watchers === 0 && !this.#callback && this.isRunning) this.#callback = { id, leave: this.enter() }
     },
     after: (id) => {
       if (this.#callback?.id !== id) return
@@ -30,8 +29,14 @@ export class Scheduled {
     },
   })
 
-  /** @param onCreation called for each resource that is made during {@link watch}, or while one is left */
-  constructor(onCreation: (type: string, resource: object) => void) {
+  /**
+   * @param onCreation called for each resource that is made during {@link watch}, or while one is left
+   * @param enter called before a callback, and returns what to call after it
+   */
+  constructor(
+    onCreation: (type: string, resource: object) => void,
+    readonly enter: () => () => void,
+  ) {
     this.#creations = createHook({ init: (_id, type, _trigger, resource) => onCreation(type, resource) })
   }
 

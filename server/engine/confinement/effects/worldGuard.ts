@@ -13,7 +13,8 @@ import { Worker } from 'node:worker_threads'
 import { defer, unwind, withCleanup } from '../../../../protocols/model/cleanups.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { isOutput } from '../../code/graph/channels.js'
-import { addPatches, type Method, type Patch, withPatches, wrapping } from '../patches.js'
+import { takenBack } from '../outside/takenBack.js'
+import { addPatches, enterPatches, type Method, type Patch, withPatches, wrapping } from '../patches.js'
 import { running } from '../values/running.js'
 import { interceptAddons, interceptSqlite } from './addons.js'
 import { endingPatches, noteExitCode } from './ending.js'
@@ -39,7 +40,10 @@ export class WorldGuard {
   #isSetUp = false
   /** What {@link guardedSetUp} has scheduled. */
   readonly #ofSetUp = new WeakSet<object>()
-  readonly #scheduled = new Scheduled((type, resource) => this.#made(type, resource))
+  readonly #scheduled = new Scheduled(
+    (type, resource) => this.#made(type, resource),
+    () => this.#enterCallback(),
+  )
 
   /**
    * @param refusal makes the error for an attempt, such as "Writing a file"
@@ -141,6 +145,15 @@ export class WorldGuard {
 
   get #isOfMachine(): boolean {
     return this.#running ? this.#running === 'machine' : this.#scheduled.isRunning
+  }
+
+  /** What an `async` helper of a machine writes after its `await` is taken back, too. */
+  #enterCallback(): () => void {
+    const leavePatches = enterPatches()
+    const memory = takenBack()
+    if (this.#isOfSetUp || memory.isInside) return leavePatches
+    this.unguarded(() => memory.enter())
+    return () => withCleanup(() => void memory.leave(), leavePatches)
   }
 
   #made(type: string, resource: object): void {

@@ -3,10 +3,13 @@ import { types } from 'node:util'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { type AnyFunction, isFunction, referencesOf, sourceOf } from '../../code/functions.js'
+import { areSame } from '../../code/graph/contents.js'
 import type { Origin } from '../../code/graph/summary.js'
-import { evaluatingInCalls } from '../../code/inspector.js'
+import { evaluatingInCalls, isDebuggerAttached } from '../../code/inspector.js'
 import { itemsHeldBy, refill } from '../../code/items.js'
 import { ownKeysOf, partsOf } from '../../code/objects.js'
+import { tryBriefly } from '../timeouts.js'
+import { during } from '../values/running.js'
 
 export type Contents = readonly unknown[]
 
@@ -137,4 +140,25 @@ export function openSlots(slots: readonly Slot[], functions: readonly AnyFunctio
     take,
     runAgain,
   )
+}
+
+/**
+ * Like {@link openSlots}, where no code can be run again. It calls the functions that use the slots, with empty
+ * arguments. So it needs the guard against effects.
+ *
+ * @param all the cells that these calls may change. They keep their contents.
+ */
+export function openByCalls(wanted: readonly Cell[], all: readonly Cell[], functions: readonly AnyFunction[]): void {
+  if (isDebuggerAttached()) return
+  const slots = wanted.filter(isClosed)
+  const usersOf = ({ name, owner }: Slot): AnyFunction[] =>
+    name.startsWith('#') ? functions.filter((each) => sourceOf(each).includes(name)) : [owner as AnyFunction]
+  const before = all.map((cell) => cell.get())
+  const callAll = (): void => {
+    for (const slot of slots)
+      for (const user of usersOf(slot))
+        if (!slot.isOpen) unlessThrown(() => Reflect.apply(user, {}, [{ context: {}, event: {} }]))
+  }
+  openSlots(slots, slots.flatMap(usersOf), () => during('isTentative', true, () => tryBriefly(callAll)))
+  for (const [at, cell] of all.entries()) if (!isClosed(cell) && !areSame(cell.get(), before[at])) cell.set(before[at])
 }

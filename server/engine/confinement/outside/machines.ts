@@ -2,26 +2,28 @@
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import { type Machines, type Protocol, ProtocolError, type Role } from '../../../../protocols/model/index.js'
-import type { Assumption } from '../../../common/wire/assumptions.js'
+import { guardOfEngine } from '../../../../protocols/model/validation/machineNames.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { withStackOf } from '../../../common/wire/errors.js'
 import { type AnyFunction, isFunction, nodesIn } from '../../code/functions.js'
 import { parentsIn } from '../../code/graph/summary.js'
 import { kindOf } from '../../code/nodeKind.js'
-import { isBuiltIn, isCollection, isTrapped, itemsOf, propertyOf } from '../../code/objects.js'
+import { isBuiltIn, isCollection, isMachine, isTrapped, itemsOf, propertyOf } from '../../code/objects.js'
 import { sinceLastCheck } from '../../code/perCheck.js'
 import { type AnyNode, nameOf, textOf } from '../../code/syntax.js'
 import { walk } from '../../code/walk.js'
 import { isChildOfNode } from '../effects/realActors.js'
-import { consultedBy, decidersOf, startersOf } from '../effects/sharedState.js'
-import { withPatches } from '../patches.js'
+import { decidersOf, startersOf } from '../effects/sharedState.js'
 import { isActor, uniquesIn } from '../values/instances/opaque.js'
-import { type Changed, OutsideState } from './outsideState.js'
+import { guarded, takingBack } from '../values/purity.js'
 import { ClientSearch, realClientError } from './realClients.js'
+import { takenBack } from './takenBack.js'
 
 const inMachine =
   'Move its use into a plain action, which a check records and does not run, or give the machine a stub: as its ' +
   'input, with machine.provide({ ... }), or with replaceModule.'
+
+const refusesResolvers = true
 
 /** The functions of a machine that a check runs in its steps. A plain action is read first, and skipped if need be. */
 function runBy(machine: AnyStateMachine, { effects = {} }: Pick<Role, 'effects'>): AnyFunction[] {
@@ -61,8 +63,8 @@ class MachineClients {
 
   /** @throws ImpureError if one of its variables leads to a real client */
   constructor(machine: AnyStateMachine, role: Pick<Role, 'effects'>) {
-    const steps = new ClientSearch({ isRun: isRunAtOnce })
-    const starts = new ClientSearch({ isRun: isCalled })
+    const steps = new ClientSearch({ isRun: isRunAtOnce, refusesResolvers })
+    const starts = new ClientSearch({ isRun: isCalled, refusesResolvers })
     const found = steps.find(runBy(machine, role)) ?? starts.find(startersOf(machine, true))
     if (found) throw realClientError(found, inMachine)
     for (const user of [...steps.functions, ...starts.functions]) {
@@ -84,7 +86,7 @@ class MachineClients {
       // A child's methods are XState's, and the machine that it runs is searched by itself.
       else if (isChild(value)) follow(value._snapshot?.context, key)
       else if (this.#isUsed(value, key)) {
-        const found = new ClientSearch().find([value], { origin: { variable: key } })
+        const found = new ClientSearch({ refusesResolvers }).find([value], { origin: { variable: key } })
         if (found) throw realClientError({ ...found, origin: { variable: key } }, inMachine)
         this.#harmless.add(value)
       } else if (!isFunction(value)) {
@@ -128,7 +130,7 @@ export function refuseClients(machine: AnyStateMachine, role: Pick<Role, 'effect
 export function refuseClientsOfProperties({ properties }: Protocol): void {
   for (const [name, property] of Object.entries(properties)) {
     const functions = Object.values(property).filter((part) => isFunction(part) && !searchedProperties().has(part))
-    const found = new ClientSearch().find(functions)
+    const found = new ClientSearch({ refusesResolvers }).find(functions)
     for (const each of found ? [] : functions) searchedProperties().add(each)
     if (!found) continue
     const cause = realClientError(found, 'A property may read only the state.')
@@ -137,47 +139,49 @@ export function refuseClientsOfProperties({ properties }: Protocol): void {
   }
 }
 
-/** Apart from the changes that are refused, because most of these are harmless caches. */
-const changed: Changed = new WeakMap()
-
-interface Outside {
-  readonly assumed: readonly Assumption[]
-  /** The variables that steps have changed, and that steps read. What one run has written, all others have seen. */
-  readonly shared: readonly string[]
-}
-
-/**
- * Running a step twice does not reveal a change that leaves its result as it was, such as filling a cache. So this
- * watches all that the steps can reach. Both looks have the patches in place, whatever other checks do meanwhile.
- *
- * @returns a function that names what has changed, or could not be watched
- */
-export function watchMachines(protocol: Protocol): () => Outside {
-  const roles = Object.entries((protocol as Protocol<Machines>).nodes).filter(
-    ([, role]) => !kindOf(role.machine).isGenerated,
-  )
-  const watched = withPatches(() => roles.map(([role, options]) => ({ role, state: stateOutside(options) })))
-  return () => {
-    const assumed: Assumption[] = []
-    const written = new Set<string>()
-    for (const { role, state } of watched) {
-      const changes = withPatches(() => state.changes())
-      const names = [...new Set([...changes.map(({ variable }) => variable), ...state.unwatched])].sort()
-      if (names.length > 0) assumed.push({ kind: 'unwatchedState', role, names })
-      if (changes.length > 0) for (const { variable } of withPatches(() => state.changesOfUser())) written.add(variable)
-    }
-    const read = written.size > 0 ? consultedBy(roles.flatMap(([, role]) => codeOf(role))).state : undefined
-    return { assumed, shared: [...written].filter((name) => read?.has(name)).sort() }
-  }
-}
-
 export const codeOf = (role: Role): AnyFunction[] => [...runBy(role.machine, role), ...startersOf(role.machine, true)]
 
-function stateOutside(role: Role): OutsideState {
-  const { machine, input } = role
-  const state = new OutsideState({ packageDepth: Number.POSITIVE_INFINITY, changed })
-  state.add([...codeOf(role), input])
-  for (const [variable, value] of Object.entries(machine.config.context ?? {}))
-    state.add([...uniquesIn(value)], { variable })
-  return state
+/** The objects in a machine's first context that all states share, by their keys. */
+export const constantsOf = ({ machine }: Role): [string, unknown[]][] =>
+  Object.entries(machine.config.context ?? {}).map(([key, value]) => [key, [...uniquesIn(value)]])
+
+/** The roles whose machines the user has written. Handlers and services have a memory of their own. */
+export const writtenRoles = (protocol: Protocol): [string, Role][] =>
+  Object.entries((protocol as Protocol<Machines>).nodes).filter(([, role]) => !kindOf(role.machine).isGenerated)
+
+/** The functions that judge or restrict states: of properties, monitors, bounds and inputs. */
+export function judgesOf({ properties, within, initially, inputs }: Protocol): AnyFunction[] {
+  const parts = Object.values<object>(properties).flatMap(Object.values)
+  const ofMonitors = parts.filter(isMachine).flatMap((machine) => codeOf({ machine }))
+  const conditions = Object.values(inputs).flatMap((list) => list.map(({ when }) => when))
+  return [...parts, ...ofMonitors, within, initially, ...conditions].filter(isFunction)
 }
+
+/** From now on, `pure()` takes back what the code of the protocol writes outside of the model. */
+export function takeWritesBack(protocol: Protocol): void {
+  takenBack().watch(protocol, () => {
+    const roles = writtenRoles(protocol).map(([, role]) => role)
+    const events = Object.values(protocol.inputs).flatMap((list) => list.map(({ event }) => event))
+    return {
+      code: [...roles.flatMap((role) => [...codeOf(role), role.input, role.actors]), ...judgesOf(protocol)],
+      constants: [...roles.flatMap(constantsOf), ['event', [...uniquesIn(events)]]],
+      declaredAt: protocol.declaredAt,
+    }
+  })
+}
+
+/** Runs work that calls a machine's `context` function before there is a model. */
+export function guardedStart<T>(context: unknown, work: () => T): T {
+  if (!isFunction(context)) return work()
+  const declaredAt = new Error().stack ?? ''
+  const start = (): T => {
+    const found = new ClientSearch({ isRun: isCalled, refusesResolvers }).find([context])
+    if (found) throw realClientError(found, inMachine)
+    takenBack().watch(context, () => ({ code: [context], declaredAt }))
+    return work()
+  }
+  return guarded(() => takingBack(start))
+}
+
+// `protocol(...)` runs the user's `context` function to validate the durable keys.
+Object.assign(globalThis, { [guardOfEngine]: guardedStart })

@@ -89,7 +89,10 @@ export class OutsideState {
   readonly #changed: Changed
   readonly #withLargeBuffers = new Set<Origin>()
 
-  constructor(readonly rules: WatchRules = {}) {
+  constructor(
+    readonly rules: WatchRules = {},
+    readonly graph = graphOfCheck(),
+  ) {
     this.#changed = rules.changed ?? refused
   }
 
@@ -101,7 +104,7 @@ export class OutsideState {
   /** @param origin names the roots. Without it, only what their code uses is watched. */
   add(roots: readonly unknown[], origin?: Origin): this {
     const first: Way = { origin, closures: 0 }
-    const unread = graphOfCheck().query<Way>(roots, {
+    const unread = this.graph.query<Way>(roots, {
       visit: (vertex, follow, way = first) => this.#visit(vertex, follow, way),
     })
     for (const { way = first } of unread) this.#leaveOut(way)
@@ -113,17 +116,8 @@ export class OutsideState {
    * @param isQuick leaves out what only the inspector can read
    */
   changes(isQuick = false): Origin[] {
-    return this.#changesIn(this.#readings, isQuick)
-  }
-
-  /** Like {@link changes}, but without the caches that packages keep for themselves. */
-  changesOfUser(): Origin[] {
-    return this.#changesIn(this.#readings.filter(({ isCache }) => !isCache))
-  }
-
-  #changesIn(readings: readonly Reading[], isQuick = false): Origin[] {
     const origins: Origin[] = []
-    for (const { owner, variable, origin, first, read, isSlow } of readings) {
+    for (const { owner, variable, origin, first, read, isSlow } of this.#readings) {
       if (!this.#changed.get(owner)?.has(variable) && ((isQuick && isSlow) || areSame(read(), first))) continue
       getOrMake(this.#changed, owner, () => new Set()).add(variable)
       origins.push(origin)
@@ -133,6 +127,11 @@ export class OutsideState {
 
   get cells(): Cell[] {
     return this.#readings.flatMap(({ cells = [] }) => cells)
+  }
+
+  /** Leaves out the caches that packages keep for themselves, apart from lists, which may be queues. */
+  get cellsOfUser(): Cell[] {
+    return this.#readings.flatMap(({ cells = [], isCache, owner }) => (isCache && !Array.isArray(owner) ? [] : cells))
   }
 
   /** Can all that is watched be given its contents back? */

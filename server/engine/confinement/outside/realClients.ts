@@ -6,7 +6,7 @@
  * something that has state, and can open one of these. Code without state can only try at once, which the guard blocks.
  */
 import { types } from 'node:util'
-import { type AnyFunction, isFunction, nodesIn, referencesOf, sourceOf } from '../../code/functions.js'
+import { type AnyFunction, isFunction, isNative, nodesIn, referencesOf, sourceOf } from '../../code/functions.js'
 import { channelKindOf } from '../../code/graph/channels.js'
 import { realClientPackageOf } from '../../code/graph/clientPackages.js'
 import { classWith, hasState, isWalked } from '../../code/graph/contents.js'
@@ -44,6 +44,8 @@ export const realClientError = ({ origin, does }: RealClient, cure: string): Err
 export interface ClientRules {
   /** Variables whose changes nobody watches. For them, it is enough that they can make an HTTP request. */
   readonly ignore?: readonly string[]
+  /** Is it enough to hold the means to settle a promise? Code that waits for it would run outside of the guard. */
+  readonly refusesResolvers?: boolean
   /** Does the check run this expression of the user's function? Default: yes. */
   readonly isRun?: (node: AnyNode, user: AnyFunction) => boolean
 }
@@ -102,6 +104,8 @@ export class ClientSearch {
     const from = !isProxy && realClientPackageOf(value)
     if (channel) return void this.#report(way, `holds ${channel}`)
     if (from) return void this.#report(way, `can open a connection with ${from}`, from)
+    if (this.rules.refusesResolvers && !isProxy && !way.isInPackage && settlesPromise(vertex))
+      return void this.#report(way, 'can settle a promise for which other code waits')
     const held = { ...way, holder: way.holder ?? way.origin }
     if (vertex.orm || isProxy) {
       for (const part of vertex.orm?.holds ?? vertex.edges.map(({ to }) => to)) follow(part, held)
@@ -150,6 +154,13 @@ export class ClientSearch {
         follow(value, { origin, holder: way.holder ?? origin, isIgnored })
     }
   }
+}
+
+/** The `resolve` or `reject` of a promise, or a listener of `once` or `on` of `node:events`, which holds one. */
+function settlesPromise({ value, code: { maker, closure } }: Vertex): boolean {
+  if (!isFunction(value)) return false
+  if (maker?.name === 'node:events') return Number(closure?.scopes.length) > 1
+  return isNative(value) && !closure?.bound && value.name === '' && value.length === 1
 }
 
 const valuesOf = ({ load, parts }: Use): readonly unknown[] => load?.() ?? parts.flatMap(({ value }) => opened(value))

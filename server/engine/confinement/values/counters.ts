@@ -1,4 +1,4 @@
-/** Counters of ids in the variables of imported files. Each node counts on its own, as part of its state. */
+/** Counters of ids in the variables of imported files. Each node counts on its own, as part of its state. A crash resets it. */
 import { clockOfNode } from '../../../../protocols/model/index.js'
 import { countFunctions } from '../../code/standIns.js'
 import { ImpureError, refuseStep } from './purity.js'
@@ -6,6 +6,9 @@ import { running } from './running.js'
 
 /** Returns `start` plus the node's count so far, and then adds `step` to the count; `undefined` outside of a step. */
 type Count = (name: string, start: number, step: 0 | 1) => number | undefined
+
+/** How the keys of these counters begin, among the floors of a node. */
+export const counterKey = '$counter'
 
 /** @param file tells the counters of different files apart */
 export function createCount(file: string): Count {
@@ -17,7 +20,7 @@ export function createCount(file: string): Count {
       refuseStep(new ImpureError(`it uses "${name}", which each node counts on its own. Read the ids in a context.`))
     // A replay would count again.
     if (!node || node.options.isGenerated) return undefined
-    const key = `$counter ${file} ${name}`
+    const key = `${counterKey} ${file} ${name}`
     // Registering a prefix makes the node store its counters in its state.
     node.names.prefixes.add(key)
     node.substitutions.note({ kind: 'idCounters', names: [name] })

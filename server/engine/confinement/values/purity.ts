@@ -10,16 +10,17 @@ import { withCleanup } from '../../../../protocols/model/cleanups.js'
 import { type Cure, withCure } from '../../../../protocols/model/errorSubject.js'
 import { clockOfNode } from '../../../../protocols/model/index.js'
 import { refusal } from '../../../../protocols/model/refusal.js'
-import { guardOfEngine } from '../../../../protocols/model/validation/machineNames.js'
 import { addonPrefix } from '../../../../protocols/model/validation/validation.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import type { IdFormat } from '../../../common/wire/idFormat.js'
+import { pointingTo } from '../../code/graph/summary.js'
 import { isOnlyPrinted } from '../../code/printed.js'
 import { originals } from '../../code/standIns.js'
 import { mixPair } from '../../interning/hash.js'
 import { browserStorages, isProvided } from '../effects/browserStorage.js'
 import { guardActors } from '../effects/realActors.js'
 import { WorldGuard } from '../effects/worldGuard.js'
+import { takenBack } from '../outside/takenBack.js'
 import { addPatches, keepPatches, swap, wrapping } from '../patches.js'
 import { cryptoPatches, HostSources } from './hostSources.js'
 import { withSeparateCopies } from './identity/clones.js'
@@ -252,8 +253,21 @@ export const guarded = <T>(work: () => T): T => guard.guarded(work)
 /** Like {@link guarded}, for code of the application that is no step. It may use real actors. */
 export const guardedSetUp = <T>(work: () => T): T => guard.guardedSetUp(work)
 
-// Expose the guard to `protocol(...)`, which runs the user's `context` function to validate the durable keys.
-Object.assign(globalThis, { [guardOfEngine]: guarded })
+/** Runs guarded work, and takes back what the code of protocols writes outside of the model. */
+export function takingBack<T>(work: () => T): T {
+  const memory = takenBack()
+  if (memory.isInside) return work()
+  const leave = (): void => {
+    const lost = memory.leave()
+    if (!lost) return
+    const problem = `A machine or a property changes "${lost.variable}", and a check cannot take that back: ${outside}`
+    guard.noteRefusal(pointingTo(lost, new ImpureError(problem, skipSuspects('has side effects'))))
+  }
+  return withCleanup(() => {
+    memory.enter()
+    return work()
+  }, leave)
+}
 
 /** Runs work that may use files, connections and processes, even inside {@link pure}. */
 export const unguarded = <T>(work: () => T): T => guard.unguarded(work)
@@ -262,13 +276,16 @@ export const unguarded = <T>(work: () => T): T => guard.unguarded(work)
 export const refuseStep = (error: Error): never =>
   guard.refuse(refusal(withCure(error, skipSuspects('needs the browser or your application'))))
 
-/** Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error. */
-export function pure<T>(work: () => T): T {
+/**
+ * Runs synchronous work that evaluates machines and properties. While it runs, everything impure throws an error.
+ * @param isProgram true for the steps of a real program, whose writes stay
+ */
+export function pure<T>(work: () => T, isProgram = false): T {
   serveGlobalTemporal()
   return guard.guarded(() => {
     const replaced = [...replacements, ...storages.filter(({ key }) => !isProvided(key))]
     const restorers = replaced.map(({ owner, key, value }) => swap(owner, key, value))
-    return withCleanup(work, () => {
+    return withCleanup(isProgram ? work : () => takingBack(work), () => {
       for (const restore of restorers) restore()
     })
   })

@@ -3,6 +3,7 @@
  * so a name is reused once nothing in the node refers to it. A name that has left the node may come back at any time,
  * so the *floor* of its prefix (the lowest number still available) rises above it. Floors survive crashes.
  */
+import { counterKey } from '../../confinement/values/counters.js'
 import { keysIn } from '../../confinement/values/orders.js'
 import { walk } from './refs.js'
 import type { Floors } from './tree.js'
@@ -38,6 +39,10 @@ export function withCarriedCalls(floors: Floors, carried: readonly number[] | un
   }
   return sorted(entries)
 }
+
+/** The floors that survive a crash. The counters of modules are in memory, so they start again. */
+export const withoutCounters = (floors: Floors): Floors =>
+  sorted(Object.entries(floors).filter(([key]) => !key.startsWith(counterKey)))
 
 const sorted = (entries: [string, number][]): Floors => Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
 

@@ -45,9 +45,13 @@ export interface AsyncStep {
   repeat(outcome: Step): void
 }
 
+const maxRepetitions = 2000
+
 export class LocalStates {
   /** Empty in a simulation. */
   readonly asyncSteps: AsyncStep[] = []
+  /** Each takes one of the first steps of machines again, and tells whether the result is the same. */
+  readonly repetitions: (() => boolean)[] = []
   readonly nodes: readonly Node[]
   readonly table: LocalStateTable
   readonly all: readonly LocalState[]
@@ -162,6 +166,12 @@ export class LocalStates {
     if (kind.isGenerated && !kind.isReadyMade && !this.#isSimulation) {
       const repeat = (outcome: Step) => this.#again(node, outcome, () => make.call(this.#maker, local, cause))
       this.asyncSteps.push({ node, before, cause, step, repeat })
+    }
+    if (!kind.isGenerated && !this.#isSimulation && this.repetitions.length < maxRepetitions) {
+      for (const outcome of step.outcomes?.steps ?? [step]) {
+        const again = () => this.#again(node, outcome, () => make.call(this.#maker, local, cause))
+        this.repetitions.push(() => this.runs.doSame(outcome, again()))
+      }
     }
     return step
   }

@@ -261,7 +261,7 @@ export class RunningNode {
     this.#stepper.time = this.clock ? this.clock() + (this.#disk?.turned ?? 0) / 1000 : withoutClocks
     try {
       const tape = new Tape(atRandom)
-      const step = pure(() => unguarded(() => findingConstants(() => tape.play(() => work(tape)))))
+      const step = pure(() => unguarded(() => findingConstants(() => tape.play(() => work(tape)))), true)
       const context = this.#values.of(step.snapshot.context, 'context').value
       this.#snapshot = { ...step.snapshot, context } as AnyMachineSnapshot
       this.#arrange(step.timers)

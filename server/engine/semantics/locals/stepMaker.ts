@@ -16,7 +16,7 @@ import { strictCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { clockReads } from '../../confinement/values/nodeClock.js'
 import { type CanonicalValues, NotPlainError } from '../../confinement/values/values.js'
 import { aliasingIn, withAliasing, withCopies } from '../actors/changeable.js'
-import { floorsIn, withCarriedCalls, withFloors } from '../actors/names.js'
+import { floorsIn, withCarriedCalls, withFloors, withoutCounters } from '../actors/names.js'
 import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
 import { firstOutcome } from '../choices/everyOutcome.js'
@@ -276,7 +276,7 @@ export class StepMaker {
     const floors = up ? treeOf(chart)?.floors : floorsIn(this.survived(local))
     if (!floors) return durable
     const kept = this.nodes[node].forgetsCalls ? withCarriedCalls(floors, undefined) : floors
-    return this.values.of(withFloors(durable.value as object, kept))
+    return this.values.of(withFloors(durable.value as object, withoutCounters(kept)))
   }
 
   /** Step that starts a node that is down or absent. */

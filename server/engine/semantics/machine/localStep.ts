@@ -25,6 +25,7 @@ import { type EffectRules, rulesOf } from '../../confinement/effects/effectRules
 import { noteIfLate } from '../../confinement/effects/lateEvents.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { itemsIn, withoutItems } from '../../confinement/effects/storedItems.js'
+import { takeWritesBack } from '../../confinement/outside/machines.js'
 import { Substitutions } from '../../confinement/substitutions.js'
 import { asUserCode, timesUserCode } from '../../confinement/timeouts.js'
 import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
@@ -456,6 +457,8 @@ export class LocalStepper {
   }
 
   #reset(timers: readonly Pending[]) {
+    // A model may outlive its check, as that of the explorer does.
+    if (this.#sources?.options.protocol) takeWritesBack(this.#sources.options.protocol)
     nextRun()
     takeWrite()
     showClock(this.time, this.#sources)

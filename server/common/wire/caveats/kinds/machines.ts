@@ -42,7 +42,9 @@ export type MachineUntested =
   | { readonly kind: 'silentActor'; readonly name: string }
   /** An entry of `actors` applies to nothing. */
   | { readonly kind: 'unknownActor'; readonly name: string }
-  /** A promise has no `rejects`, and a guard of its `onError` never accepts the made-up error. */
+  /** Something is decided by a value of which the check has tried only one. */
+  | { readonly kind: 'fixedValue'; readonly source: 'id' | 'number' | 'draw' | 'browser'; readonly name: string }
+  /** A promise has no `rejects`, and something is decided by the made-up error. */
   | { readonly kind: 'oneError'; readonly name: string }
   /** A child changes in place the `context` object that XState shares among all actors of its machine. */
   | { readonly kind: 'freshContext'; readonly name: string }
@@ -50,7 +52,7 @@ export type MachineUntested =
   | { readonly kind: 'laterEvents'; readonly name: string }
   /** A skipped action would change this object, and a step or a property reads a part of it. */
   | { readonly kind: 'skippedChanges'; readonly name: string }
-  /** An action has thrown, perhaps only because the model lacks a part of the application. */
+  /** An action may throw, perhaps only because the model lacks a part of the application. */
   | { readonly kind: 'skippedErrors'; readonly name: string }
   /** A module is missing or throws as it loads, so the actions that use it are skipped. */
   | { readonly kind: 'missingModules'; readonly name: string }

@@ -1,14 +1,15 @@
 /**
- * Finds the error that a skipped action would throw before its first effect. The action's source is interpreted and no
+ * Finds the error that a skipped action would throw. The action's source is interpreted and no
  * function of the user is called, because a guarded run would not notice an effect on a store or an emitter.
  */
 import { types } from 'node:util'
 import { getOrMake } from '../../../../common/wire/collections.js'
 import { Origins } from '../../../code/effects/origins.js'
 import type { Reading } from '../../../code/effects/reader.js'
-import { type AnyFunction, mayContain, referencesOf, sourceOf } from '../../../code/functions.js'
+import { type AnyFunction, mayContain, nodesIn, referencesOf, sourceOf, syntaxOf } from '../../../code/functions.js'
+import { parentsIn } from '../../../code/graph/summary.js'
 import { closureOf, isOurBundle, variablesOf } from '../../../code/inspector.js'
-import { memoize, nameOf } from '../../../code/syntax.js'
+import { type AnyNode, memoize, nameOf, textOf } from '../../../code/syntax.js'
 import { unguarded } from '../../values/purity.js'
 import type { Info } from '../conduct.js'
 import { Expressions } from './expressions.js'
@@ -22,22 +23,19 @@ export class DryRuns {
   /** Closures that share an analysis also share a definition. */
   readonly #analysed = new WeakMap<Reading, Definition | undefined>()
 
-  /** Throws what the action would throw. Returns at its first effect, or where the model does not determine its course. */
-  run(
-    action: AnyFunction,
-    reading: Reading,
-    isEnqueued: boolean,
-    info: Info,
-    params: unknown,
-    passesEffects = false,
-  ): void {
+  /**
+   * Throws what the action would throw. It passes over effects, and ends where the model does not determine its course.
+   * @returns whether code that it could not follow reads a field of something that is missing
+   */
+  run(action: AnyFunction, reading: Reading, isEnqueued: boolean, info: Info, params: unknown): boolean {
     const source = sourceOf(action)
     const definitionOf = getOrMake(this.#definitions, source, () => definitionsFor(action))
     if (!this.#analysed.has(reading)) this.#analysed.set(reading, definitionOf(action))
     const definition = this.#analysed.get(reading)
-    if (!definition) return
+    if (!definition) return false
     const { context, event } = info
     const captured = isEnqueued && readsDeeply(definition.value) ? capturedArguments(action) : []
+    let isPartial = false
     const thrownWith = (modules: ModuleData): Thrown | undefined => {
       const scope = new Scope(definition)
       for (const [name, value] of captured) scope.declare(name, value)
@@ -45,11 +43,12 @@ export class DryRuns {
       const args = [{ context, event, self: unknown, system: unknown }, params]
       try {
         const { statements } = new Expressions(values, modules, definitionOf)
-        statements.passesEffects = passesEffects
         statements.call(definition.node, scope, unknown, args)
+        isPartial = statements.hasLeftOut
       } catch (error) {
         if (error instanceof Thrown) return error
         if (error !== undecided) throw error
+        isPartial = true
       }
       return undefined
     }
@@ -58,6 +57,7 @@ export class DryRuns {
     // A `throw` that depends on a module's data may only say that the application has not set that module up.
     if (thrown?.isDeliberate && modules.isUsed) thrown = thrownWith(new ModuleData(false))
     if (thrown) throw thrown.error
+    return isPartial && readsOfNull(definition.value, { context, event })
   }
 }
 
@@ -69,6 +69,32 @@ function definitionsFor(action: AnyFunction): Expressions['definitionOf'] {
     if (origin?.kind !== 'author' || !('params' in origin.node) || origin.scopes.some(isOurBundle)) return undefined
     return { ...origin, node: origin.node, value }
   })
+}
+
+/**
+ * Does the action read a field of a part of its arguments that is `null` now, and that it never tests? A part that is
+ * `undefined` may be a client which the model leaves out.
+ */
+function readsOfNull(action: AnyFunction, given: object): boolean {
+  const values = new Values(Object.values(given))
+  const valueAt = (node: AnyNode): unknown => {
+    if (node.type === 'Identifier') return Reflect.get(given, node.name)
+    const owner = node.type === 'MemberExpression' && !node.computed ? valueAt(node.object) : undefined
+    return owner == null ? undefined : values.member(owner, nameOf(node))
+  }
+  const isRead = (node: AnyNode): boolean => {
+    const parent = parentsIn(action).get(node)
+    return parent?.type === 'MemberExpression' && parent.object === node && !parent.optional
+  }
+  const isTested = (node: AnyNode): boolean =>
+    !isRead(node) && !/^(Call|Prop|Templ)/.test(parentsIn(action).get(node)!.type)
+  const nulls = nodesIn(action).filter((node) => node.type === 'MemberExpression' && valueAt(node) === null)
+  const tested = nulls.filter(isTested).map(textOf)
+  return (
+    !Object(syntaxOf(action)).async &&
+    !mayContain(action, ({ type }) => type === 'TryStatement') &&
+    nulls.some((node) => isRead(node) && !tested.includes(textOf(node)))
+  )
 }
 
 const isArgument = (name: string): boolean => name === 'context' || name === 'event'

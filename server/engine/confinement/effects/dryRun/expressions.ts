@@ -212,14 +212,11 @@ export class Expressions {
         : { owner: undefined, key: undefined, value: this.evaluate(callee, scope) }
     if (value === shortCircuit || (value == null && 'optional' in node && node.optional)) return shortCircuit
     if (isUnknown(value) && isOptional(node)) giveUp()
-    const before = statements.unknownCalls
     const args = this.#list(node.arguments, scope)
     const isNew = node.type === 'NewExpression'
     if (isUnknown(value)) {
       const { global, here } = value
       if (global && traitsOf(global).dryRun) {
-        // Printing uses the results of the calls in its arguments, so they are not made for their effects.
-        if (traitsOf(global).conduct === 'prints') statements.unknownCalls = before
         const result = native(() => callGlobal(global, args, isNew), node, scope)
         if (result instanceof Error) return values.own(scope.placed(result, node))
         return values.isData(result) ? values.ownDeeply(result) : unknown

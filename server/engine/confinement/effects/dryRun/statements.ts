@@ -1,20 +1,26 @@
 /** The control flow of a dry run. It gives up at a branch on an unknown value, and at syntax that is not listed. */
 import { firstResult } from '../../../../common/wire/collections.js'
+import { type AnyFunction, nodesIn, referencesOf } from '../../../code/functions.js'
 import {
   type AnyNode,
+  assignedBy,
+  childrenOf,
   declaredIn,
   type FunctionNode,
+  memoize,
+  namesOf,
   type SwitchStatement,
   type TryStatement,
   variablesIn,
 } from '../../../code/syntax.js'
 import type { Scope } from './scope.js'
-import { giveUp, isPrimitive, known, Thrown, undecided, unknown } from './values.js'
+import { giveUp, isPrimitive, known, Thrown, undecided, unknown, type Values } from './values.js'
 
 /** How a statement ends; `undefined` if the next one follows. */
 type Completion = undefined | 'break' | 'continue' | { readonly returned: unknown }
 
 interface Evaluator {
+  readonly values: Values
   evaluate(node: AnyNode, scope: Scope): unknown
   bind(pattern: AnyNode, value: unknown, scope: Scope): void
   iterate(list: unknown, node: AnyNode, scope: Scope): unknown[] | undefined
@@ -23,11 +29,20 @@ interface Evaluator {
 /** Limits that end endless loops and recursion. */
 const max = { statements: 10_000, callDepth: 50 }
 
+const jumps = (node: AnyNode): boolean =>
+  /^(Return|Break|Continue|Throw)Statement$/.test(node.type) || (!('params' in node) && childrenOf(node).some(jumps))
+
+const assignsLocal = memoize((value: AnyFunction): boolean =>
+  nodesIn(value)
+    .flatMap(assignedBy)
+    .some((target) => target.type === 'Identifier' && !referencesOf(value).some(({ node }) => node === target)),
+)
+
 export class Statements {
   /** Number of calls that were passed over. Each may have been an effect. */
   unknownCalls = 0
-  /** Go on after an effect? That is only safe to explain an error that the action has really thrown. */
-  passesEffects = false
+  /** Has it left out a statement that it could not follow? */
+  hasLeftOut = false
   #hasBranched = false
   #count = 0
   #depth = 0
@@ -68,17 +83,8 @@ export class Statements {
       case 'EmptyStatement':
       case 'FunctionDeclaration':
         return undefined
-      case 'ExpressionStatement': {
-        const before = this.unknownCalls
-        try {
-          evaluate(node.expression)
-        } catch (error) {
-          if (error !== undecided || !this.passesEffects || this.#count > max.statements) throw error
-        }
-        // A call whose result is dropped is made for its effect.
-        const isStored = node.expression.type === 'AssignmentExpression'
-        return isStored || this.passesEffects || this.unknownCalls === before ? undefined : giveUp()
-      }
+      case 'ExpressionStatement':
+        return void evaluate(node.expression)
       case 'VariableDeclaration':
         for (const { id, init } of node.declarations) {
           if (init || node.kind !== 'var') this.evaluator.bind(id, init ? evaluate(init) : undefined, scope)
@@ -128,7 +134,22 @@ export class Statements {
   }
 
   #runAll(statements: readonly AnyNode[], scope: Scope): Completion {
-    return firstResult(statements, (statement) => this.#run(statement, scope))
+    return firstResult(statements, (statement) => this.#runOrLeaveOut(statement, scope))
+  }
+
+  /** The run goes on after a statement that it cannot follow, unless that may decide what comes next. */
+  #runOrLeaveOut(node: AnyNode, scope: Scope): Completion {
+    try {
+      return this.#run(node, scope)
+    } catch (error) {
+      if (error !== undecided || this.#count > max.statements || jumps(node) || assignsLocal(scope.definition.value))
+        throw error
+      this.evaluator.values.release()
+      this.unknownCalls++
+      this.hasLeftOut = true
+      for (const name of node.type === 'VariableDeclaration' ? namesOf(node) : []) scope.set(name, unknown)
+      return undefined
+    }
   }
 
   /** The scope of each round of a loop. */

@@ -45,6 +45,7 @@ export const isPrimitive = (value: unknown): boolean => !isObject(value)
 export class Values {
   /** Objects and functions that this run has created. It changes and calls no others. */
   readonly #own = new Set<unknown>()
+  readonly #released = new Set<unknown>()
 
   /** @param roots the context, the event and the parameters, which are data even if they hold functions */
   constructor(readonly roots: readonly unknown[]) {}
@@ -60,6 +61,12 @@ export class Values {
     return this.own(value)
   }
 
+  /** Code that the run has left out may have changed the objects that it has made, so their contents are unknown. */
+  release(): void {
+    for (const value of this.#own) this.#released.add(value)
+    this.#own.clear()
+  }
+
   isOwn(value: unknown): boolean {
     return this.#own.has(value)
   }
@@ -67,6 +74,7 @@ export class Values {
   /** False for a client, whose fields other skipped actions may set. */
   isData(value: unknown): boolean {
     if (!isObject(value) || this.isOwn(value)) return true
+    if (this.#released.has(value)) return false
     if (typeof value === 'function' || isUnknown(value) || isOpaque(value)) return false
     if (types.isProxy(value) && !isWatchedForOrder(value) && !isTrapped(value)) return false
     if (isCollection(value) || value instanceof Error) return true

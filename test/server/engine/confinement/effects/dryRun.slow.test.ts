@@ -140,8 +140,13 @@ suite('a check raises no alarm', () => {
       track([fill(found, { user: {} }), found.user.id])
     },
   }
+  /** These throw in the model, or may do so, but perhaps not in the application. */
+  const doubtful = /the app |left out|a stub|fields of a client|unknown optional call|for later/
   for (const [name, action] of Object.entries(fine)) {
-    test(name, async () => assert.deepEqual([(await checked(machineWith(action))).verdict, effects], ['holds', []]))
+    test(name, async () => {
+      const { verdict } = await checked(machineWith(action))
+      assert.deepEqual([verdict, effects], [doubtful.test(name) ? 'unknown' : 'holds', []])
+    })
   }
 
   test('for an output that the model does not declare', async () => {

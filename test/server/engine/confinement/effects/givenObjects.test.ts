@@ -65,9 +65,9 @@ async function outcomeOf(route: (app: App) => Any, actionOf: (app: App) => () =>
 }
 
 for (const [name, route] of Object.entries(routes)) {
-  test(`a verdict has no tick exactly if an action changes what a step gets through ${name}`, async () => {
+  test(`a verdict is unknown exactly if an action changes what a step gets through ${name}`, async () => {
     const filled = await outcomeOf(route, (app) => () => void app.cart.items.push(1))
-    assert.deepEqual(filled, { verdict: 'holds', isViolated: true, warns: true })
+    assert.deepEqual(filled, { verdict: 'unknown', isViolated: true, warns: true })
     const logged = await outcomeOf(route, (app) => () => void app.log.push(1))
     assert.deepEqual(logged, { verdict: 'holds', isViolated: false, warns: false })
   })
@@ -77,7 +77,7 @@ test('an action may save into the object from which the context began, unless th
   const saved = { pings: 0 }
   const machine = createMachine({ context: () => ({ ...saved, pings: saved.pings }), entry: () => void saved.pings++ })
   for (const crashes of [false, true]) {
-    const { warnings } = await check(
+    const { hints } = await check(
       protocol({
         name: 'Saving',
         nodes: { p: { machine } },
@@ -85,20 +85,20 @@ test('an action may save into the object from which the context began, unless th
         properties: ({ always }) => ({ quiet: always(({ p: [one] }) => one.context.pings === 0) }),
       }),
     )
-    assert.equal(/would change `saved`/.test(String(warnings)), crashes)
+    assert.equal(/would change `saved`/.test(JSON.stringify(hints ?? [])), crashes)
   }
 })
 
 test('an action may change a part of the context that nothing mentions', async () => {
   const journal = { lines: [] as string[] }
   const machine = createMachine({ context: { pings: 0, journal }, entry: () => void journal.lines.push('started') })
-  assert.equal((await checked(machine)).warnings, undefined)
-  const { warnings } = await check(
+  assert.equal((await checked(machine)).verdict, 'holds')
+  const { hints } = await check(
     protocol({
       name: 'Journal',
       nodes: { p: { machine } },
       properties: ({ always }) => ({ empty: always(({ p: [one] }) => one.context.journal.lines.length === 0) }),
     }),
   )
-  assert.match(String(warnings), /would change `journal`/)
+  assert.match(JSON.stringify(hints), /would change `journal`/)
 })

@@ -100,7 +100,7 @@ async function outcomeOf(...args: Parameters<typeof checked>): Promise<string> {
   const before = memory()
   const { verdict, assumed = [] } = await checked(...args)
   assert.equal(memory(), before)
-  return verdict === 'holds' && assumed.some(({ kind }) => /^skipped(Changes|Errors)$/.test(kind))
+  return verdict === 'unknown' && assumed.some(({ kind }) => /^skipped(Changes|Errors)$/.test(kind))
     ? 'no check mark'
     : verdict
 }

@@ -99,9 +99,11 @@ test('no tick if a property reads it', async () => {
         properties: ({ always }) => ({ right: always(({ p }) => p[0].up, isRight) }),
       }),
     )
-  const { properties, warnings } = await checkedWith(() => session.visits.length === 0)
-  assert.ok(properties.right.mayBeVacuous && properties.right.untested?.some(({ kind }) => kind === 'skippedChanges'))
-  assert.match(String(warnings), /would change `session`/)
+  const { properties, hints } = await checkedWith(() => session.visits.length === 0)
+  assert.ok(
+    properties.right.verdict === 'unknown' && properties.right.untested?.some(({ kind }) => kind === 'skippedChanges'),
+  )
+  assert.match(JSON.stringify(hints), /would change `session`/)
   const unrelated = await checkedWith(() => !isOpen)
   assert.deepEqual([skippedBy(unrelated), hasSkippedChanges(unrelated)], [['entry'], false])
 })
