@@ -22,7 +22,7 @@ export {
   whyViolated,
 } from './known.js'
 export { hasWrongValues, seesLivingKeys, withLivingKeys } from './livingKeys.js'
-export { noConfiguration, noValue, StatePredicate, StateValue, type StepRule } from './predicates.js'
+export { noConfiguration, noValue, StatePredicate, StateValue, StepPredicate, type StepRule } from './predicates.js'
 export { raisedBy, sentBy } from './raised.js'
 export { RefinementJudge } from './refinements.js'
 export { awaitsOnlyExpiries, hasOnlyExpiries, hasSetExpiry } from './runEnds.js'

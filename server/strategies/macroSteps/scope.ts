@@ -26,12 +26,9 @@ export const dropsOnlyDeadLetters = (protocol: Protocol): boolean =>
 export const fitsMacroSteps = ({ decidedBy, judges }: KnownProperty): boolean =>
   decidedBy === 'state' || judges === 'steps' || (decidedBy === 'observations' && judges !== 'pairs')
 
-/** Why dead letters cannot be dropped for a property, as a clause. All that can happen to one is that it is lost. */
-export function obstacleToDeadLetters(protocol: Protocol, { judges }: KnownProperty): string | undefined {
-  if (judges === 'pairs') return '`causally` follows every message'
-  const mayBeLost = protocol.network.loss || declaredLosses(protocol).ofDeadLetters
-  return judges === 'steps' && mayBeLost ? 'a `step` property sees the loss of a message to a crashed node' : undefined
-}
+/** Why dead letters cannot be dropped for a property, as a clause. */
+export const obstacleToDeadLetters = (_: Protocol, { judges }: KnownProperty): string | undefined =>
+  judges === 'pairs' ? '`causally` follows every message' : undefined
 
 /** Number of states from which the author wants a reduction like macro steps; `undefined` without such a wish. */
 export function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {

@@ -1,7 +1,7 @@
-import type { EnvelopeView } from '../../../protocols/model/index.js'
+import type { Action, EnvelopeView } from '../../../protocols/model/index.js'
 import { running } from '../../engine/confinement/index.js'
 import { PairMemo } from '../../engine/interning/index.js'
-import type { Finding } from '../../engine/properties/index.js'
+import { type Finding, propertiesOf, StepPredicate } from '../../engine/properties/index.js'
 import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
 import type { RealPath, Reduction, ShownRun, StoredPath } from '../../engine/search/parts.js'
@@ -11,6 +11,7 @@ import {
   ActionKind,
   copyInto,
   copyOf,
+  declaredLosses,
   emptyMailbox,
   isDownForGood,
   isSameState,
@@ -149,6 +150,9 @@ export class DeadLetters implements Reduction {
   readonly finishesLevels = true
   readonly #represented: VectorPair
   readonly #paths: RealPaths
+  readonly #views: Views
+  /** The `step` properties, if a dead letter may be lost. */
+  readonly #seeingLosses: readonly StepPredicate[]
 
   constructor(
     readonly search: Search,
@@ -156,6 +160,12 @@ export class DeadLetters implements Reduction {
   ) {
     this.#represented = copyOf(search.successors)
     this.#paths = new RealPaths(search, () => true)
+    const { protocol } = search.model
+    const mayBeLost = protocol.network.loss || declaredLosses(protocol).ofDeadLetters
+    this.#views = new WatchedViews(search.model, task)
+    this.#seeingLosses = propertiesOf(protocol).flatMap(([name, property]) =>
+      mayBeLost && property.judges === 'steps' ? new StepPredicate(name, this.#views, property.predicate) : [],
+    )
   }
 
   get work(): number {
@@ -176,6 +186,26 @@ export class DeadLetters implements Reduction {
       result.network[node] = emptyMailbox
     }
     return result
+  }
+
+  /** The loss of a dead letter changes no node. A `step` property has to allow that, whichever message is lost. */
+  expand(): boolean {
+    const { model, successors } = this.search
+    const { configuration: locals, network } = successors
+    if (this.#seeingLosses.length === 0 || !model.nodes.some((_, node) => isDownForGood(model, locals[node])))
+      return false
+    for (const property of this.#seeingLosses) {
+      const refuse = () => {
+        this.task.refusal ??= new MacroStepsRefused('it sees the loss of a message to a crashed node', property.name)
+      }
+      const anyLoss = Object.defineProperties(
+        { type: 'lose' },
+        Object.fromEntries(['from', 'to', 'message'].map((key) => [key, { get: refuse, enumerable: true }])),
+      )
+      const [before, after] = [0, 1].map(() => this.#views.of(locals, network))
+      if (!unlessFailing(() => property.allowsIn(before, after, anyLoss as Action))) refuse()
+    }
+    return false
   }
 
   afterLevel(): void {

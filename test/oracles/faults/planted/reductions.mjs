@@ -143,8 +143,8 @@ export const reductions = {
     test: 'may differ in their times',
   },
   deadLetterIsLostUnseen: {
-    file: 'server/strategies/macroSteps/scope.ts',
-    replace: "judges === 'steps' && mayBeLost",
+    file: 'server/strategies/macroSteps/singleSteps.ts',
+    replace: "mayBeLost && property.judges === 'steps'",
     by: 'false',
     trap: 'test/server/strategies/reductions/deadLetters.test.ts',
     test: 'sees the loss of a dead letter',

@@ -130,9 +130,12 @@ test('a `step` property sees the loss of a dead letter', async () => {
     faults: { crash: { max: 1, nodes: ['server'], restart: false, losesMessages: true } },
     properties: ({ step }) => ({
       keeps: step(({ client }, _, { type }) => !client[0]!.matches('s30') || type !== 'lose'),
+      keepsBeats: step(
+        ({ client }, _, action) => !client[0]!.matches('s30') || action.type !== 'lose' || action.to !== 'server1',
+      ),
     }),
   })
-  assert.equal((await checkAt(withoutRuns, losing as never, small)).verdict, 'violated')
+  assert.deepEqual(verdictsIn(await checkAt(withoutRuns, losing as never, small)), ['violated', 'violated'])
 })
 
 test('a verdict without dead letters is confirmed for timers that tie', async () => {
