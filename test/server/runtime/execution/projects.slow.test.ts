@@ -488,13 +488,13 @@ void Promise.reject(new Error('No server.'))`,
   assert.match(printed, /> holds/)
 })
 
-longTest('a test for the browser is stated, until the cell defines the global', async (context) => {
+longTest('a verdict that depends on a test for the browser is unknown, until the cell defines the global', async (context) => {
   const above = "const isBrowser = typeof window !== 'undefined' && typeof process === 'object'"
   const knock = "knock: { guard: () => isBrowser && !window.localStorage.getItem('lock'), target: 'open' }"
   const files = { 'door.ts': doorWith(above, knock), 'copy.ts': doorWith(above, knock) }
   const cured = checking('knock', 'Object.assign(globalThis, { window: globalThis })').replace('./door', './copy')
   const { printed } = await run(context, files, checking('knock'), cured)
-  assert.match(printed, /> holds noBrowser:window\n.*> violated$/ms)
+  assert.match(printed, /> unknown noBrowser:window\n.*> violated$/ms)
 })
 
 longTest('a test for the browser is also stated if it is in a package or a cell, or uses an alias', async (context) => {
@@ -516,14 +516,14 @@ longTest('a test for the browser is also stated if it is in a package or a cell,
   ])
 })
 
-longTest('a number that top-level code has drawn is stated', async (context) => {
-  const jitter = 'const jitter = () => Math.random()'
-  const cells = ['void Math.random()', `${jitter}\nvoid jitter()`, jitter].map((above) => checking('knock', above))
-  const { printed } = await run(context, { 'door.ts': doorWith('', 'knock: {}') }, ...cells)
-  assert.deepEqual(
-    printed.match(/> .*/g)?.map((line) => line.includes('drawnAtLoad')),
-    [true, true, false],
-  )
+longTest('a number that top-level code has drawn counts only if the protocol uses it', async (context) => {
+  const above = 'const jitter = () => Math.random()\nconst limit = 1 + jitter()'
+  const files = {
+    'door.ts': doorWith(above, 'knock: {}'),
+    'copy.ts': doorWith(above, "knock: { guard: () => limit < 1, target: 'open' }"),
+  }
+  const { printed } = await run(context, files, checking('knock'), checking('knock').replace('./door', './copy'))
+  assert.deepEqual(printed.match(/> .*/g), ['> holds', '> unknown'])
 })
 
 longTest('a check states only the stand-ins of the files that its cell needs', async (context) => {
