@@ -7,7 +7,7 @@ import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { unsupported } from '../../../../protocols/model/validation/xstateVersions.js'
 import { memoize } from '../../code/syntax.js'
-import { stateNodes, transitionsOf } from '../../confinement/effects/stateNodes.js'
+import { type AnyTransition, stateNodes, transitionsOf } from '../../confinement/effects/stateNodes.js'
 
 type Resolved = readonly [snapshot: unknown, params?: unknown, actions?: readonly unknown[]]
 
@@ -29,9 +29,16 @@ export function countMicrostep(): void {
 
 /** Patches a machine with the shims that its XState version needs. Its `options.maxIterations` must be set. */
 export function adaptToVersion(machine: AnyStateMachine): void {
-  const { usesExecutor, keepsFirstError, reportsMicrosteps } = traitsOf(machine.constructor as never)
+  const { usesExecutor, keepsFirstError, reportsMicrosteps, reportsTransitions } = traitsOf(
+    machine.constructor as never,
+  )
   // A machine this old can only come from a package: the project's own XState is checked before its files run.
   if (!reportsMicrosteps) throw new ProtocolError(unsupported(`The machine "${machine.id}"`, '5.12 or older'))
+  // Without the internal field that reports them, a compiled chart would silently take no transition.
+  if (!reportsTransitions)
+    throw new ProtocolError(
+      `The machine "${machine.id}" uses a version of XState that does not report its transitions as those of XState 5 do. Update Protocol Notebook, or use an earlier XState 5.`,
+    )
   const hasLimit = 'options' in (machine as object)
   if (usesExecutor && keepsFirstError && hasLimit) return
   if (!hasLimit) Object.assign(machine, { options: machine.config.options })
@@ -131,6 +138,8 @@ interface Traits {
   /** True if an error of the initial transition ends in a snapshot, and is not thrown. */
   keepsFirstError: boolean
   reportsMicrosteps: boolean
+  /** True if the report of a microstep has the transitions that it took. */
+  reportsTransitions: boolean
 }
 
 /**
@@ -138,7 +147,7 @@ interface Traits {
  * may have several copies of XState.
  */
 const traitsOf = memoize((StateMachine: new (config: object) => AnyStateMachine): Traits => {
-  const traits = { usesExecutor: false, keepsFirstError: true, reportsMicrosteps: false }
+  const traits = { usesExecutor: false, keepsFirstError: true, reportsMicrosteps: false, reportsTransitions: false }
   const fail = () => {
     throw new Error('An action fails.')
   }
@@ -151,11 +160,12 @@ const traitsOf = memoize((StateMachine: new (config: object) => AnyStateMachine)
   } catch {
     traits.keepsFirstError = false
   }
-  const _sendInspectionEvent = ({ type }: { type: string }) => {
+  const probe = new StateMachine({ initial: 'a', states: { a: { on: { go: 'b' } }, b: {} } })
+  const _sendInspectionEvent = ({ type, _transitions }: { type: string; _transitions?: AnyTransition[] }) => {
     traits.reportsMicrosteps ||= type === '@xstate.microstep'
+    traits.reportsTransitions ||= _transitions?.[0] === transitionsOf(probe.root.states.a)[0]
   }
-  const empty = new StateMachine({})
   const scope = { self: {}, system: { _sendInspectionEvent } }
-  empty.transition(empty.resolveState({ value: {}, context: {} }), { type: 'any' }, scope as never)
+  probe.transition(probe.resolveState({ value: 'a', context: {} }), { type: 'go' }, scope as never)
   return traits
 })

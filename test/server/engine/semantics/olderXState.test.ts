@@ -1,10 +1,10 @@
 /** Machines of the oldest supported XState, which runs actions itself and has no limit on microsteps. */
 
 import assert from 'node:assert/strict'
-import { existsSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { protocol, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/index.js'
@@ -90,6 +90,24 @@ test('a child keeps its systemId after the step that has started it', async () =
     }),
   )
   assert.equal(properties.helped.verdict, 'holds')
+})
+
+test('an XState that does not report its transitions is refused', async (context) => {
+  const require = createRequire(import.meta.url)
+  const known = dirname(require.resolve('xstate'))
+  const later = mkdtempSync(join(tmpdir(), 'later-xstate-'))
+  context.after(() => rmSync(later, { recursive: true }))
+  cpSync(dirname(known), later, { recursive: true })
+  for (const name of readdirSync(known).filter((name) => name.endsWith('.cjs.js')))
+    writeFileSync(
+      join(later, 'dist', name),
+      readFileSync(join(known, name), 'utf8').replaceAll('_transitions', 'taken'),
+    )
+  const machine = (require(later) as typeof import('xstate')).createMachine({})
+  await assert.rejects(
+    check(protocol({ name: 'later', nodes: { node: { machine } } })),
+    /does not report its transitions/,
+  )
 })
 
 test('an endless macrostep is a violation', async () => {

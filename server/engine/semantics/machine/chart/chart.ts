@@ -64,8 +64,9 @@ interface Recording {
 
 /** The event of a machine's start, on which XState goes straight to the eventless transitions. */
 const start = 'xstate.init'
-/** These mean more as a macrostep's first event. If they are raised, only wildcards can take them. */
+/** These mean more as a macrostep's first event than if they are raised. So the skeleton gets them in a wrapper. */
 const reserved = ['*', start, 'xstate.stop']
+const wrapper = 'xstate.raised'
 /** Ends the skeleton's macrostep after its first microstep. */
 const recorded = Symbol('recorded')
 
@@ -86,6 +87,8 @@ export class Chart {
   constructor(readonly machine: AnyStateMachine) {
     const StateMachine = machine.constructor as new (config: object, implementations: object) => AnyStateMachine
     this.#skeleton = new StateMachine(machine.config, machine.implementations)
+    const select = this.#skeleton.getTransitionData.bind(this.#skeleton)
+    this.#skeleton.getTransitionData = (snapshot, event) => select(snapshot, event.wrapped ?? event)
     const realNodes = stateNodes(machine.root)
     for (const [at, node] of stateNodes(this.#skeleton.root).entries()) this.#strip(node, realNodes[at])
   }
@@ -142,7 +145,7 @@ export class Chart {
       if (event._transitions?.length) microstep = this.#recorded(from, event._transitions, event.snapshot)
       throw recorded
     }
-    const event = { type: type === undefined ? start : reserved.includes(type) ? `${type}.raised` : type }
+    const event = type && reserved.includes(type) ? { type: wrapper, wrapped: { type } } : { type: type ?? start }
     try {
       this.#skeleton.transition(from.ofSkeleton, event, { self: {}, system: { _sendInspectionEvent } } as never)
     } catch (error) {
