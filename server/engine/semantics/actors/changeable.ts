@@ -98,11 +98,16 @@ export function noteSeparateOutcome(event: EventObject, substitutions: Substitut
 
 /** The snapshot after a step that has run on copies, with the record of its aliases. */
 export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): AnyMachineSnapshot {
-  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharingTimers(timers)), (object, top) => {
+  const sharing = sharingTimers(timers)
+  const isEvent = (object: object) =>
+    sharing.some(({ event }) => event === object || (isRelay(event) && event.event === object))
+  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), (object, top) => {
     if (isStoredRef(object)) return 'separate'
     if (object === snapshot.context || !inPlace.isConstant(object)) return undefined
+    // A state holds the canonical form of a constant, which only the record tells from a declared event.
+    if (inPlace.kept.has(object)) return 'fixed'
     // Each timer has its own copy of an event that the machine declares.
-    return top === '$timers' && ('type' in object || !inPlace.constants.has(object)) ? 'separate' : 'fixed'
+    return top === '$timers' && (isEvent(object) || !inPlace.constants.has(object)) ? 'separate' : 'fixed'
   })
   if (!aliasing && !aliasingIn(snapshot)) return snapshot
   return withContext(snapshot, snapshot.context, { aliasing, tree: treeOf(snapshot) })

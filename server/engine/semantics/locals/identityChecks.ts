@@ -133,8 +133,8 @@ export class IdentityChecks {
 
   /** Has the node's latest step run on nothing but copies with their recorded aliases? */
   #hadTrueIdentities(node: number): boolean {
-    const { isOn, hasKept } = this.table.nodes[node].stepper.inPlace!
-    return isOn && !hasKept
+    const { isOn, kept } = this.table.nodes[node].stepper.inPlace!
+    return isOn && kept.size === 0
   }
 
   #verify(before: number, event: EventObject, source: Source, step: Step, userCalls: CodePath | undefined): void {

@@ -28,8 +28,8 @@ const lasting = -1
 export class InPlace {
   /** True if steps run on copies. */
   isOn: boolean
-  /** True if the latest copies have left some object as it is. Only such objects can be confused with equal ones. */
-  hasKept = false
+  /** The objects that the latest copies have left as they are. Only these can be confused with equal ones. */
+  readonly kept = new Set<object>()
   /** The key of a getter in a context, which the copies have turned into a constant. */
   getter: string | undefined
   /** For each object, the run that first put it into a state. */
@@ -100,7 +100,7 @@ export class InPlace {
   /** A copy of a node's data, aliased as it would be in XState. */
   copyOfData<T extends object>(data: T, aliasing: Aliasing | undefined): T {
     const mayBeAlias = this.recordsAliases ? undefined : this.#mayBeAliasIn(data)
-    this.hasKept = false
+    if (this.kept.size > 0) this.kept.clear()
     return aliasedCopyOf(
       data,
       aliasing,
@@ -154,8 +154,11 @@ export class InPlace {
   }
 
   #keep(object: object): true {
-    for (const part of addDeeply(new Set(), object)) this.#runs.set(part, lasting)
-    return (this.hasKept = true)
+    for (const part of addDeeply(new Set(), object)) {
+      this.#runs.set(part, lasting)
+      this.kept.add(part)
+    }
+    return true
   }
 
   /** The objects that the machine can reach before any step. */
