@@ -85,18 +85,22 @@ const machine = ${setUp}.createMachine({
   assert.match(String(typeError()?.message), /description|number/)
 })
 
-longTest('in the Raft notebook the vote that is not on disk is found, with its fix, and nothing else', async () => {
-  const texts = cellsOf('raft').map(({ text }) => text)
+longTest('a term and a vote that are not on disk are found, with their fix, and nothing else', async () => {
+  const cells = cellsOf('raft').map(({ text }) => text)
+  const forgetful = cells.findIndex((text) => text.includes(", durable: ['currentTerm', 'votedFor']"))
+  const texts = cells.slice(0, forgetful + 1).map((text) => text.replace(", durable: ['currentTerm', 'votedFor']", ''))
   const notebook = await editor.open('raft.protocol.md', texts)
-  const forgetful = texts.findIndex((text) => text.includes("durable: ['currentTerm']"))
   const [found, ...more] = await findings(notebook.cell(forgetful), (all) => all.length > 0)
-  assert.deepEqual([found.code, more.length], ['PN112', 0])
+  assert.deepEqual(
+    [found, ...more].map(({ code }) => code),
+    ['PN112', 'PN112'],
+  )
   const actions = await editor.connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
     textDocument: { uri: notebook.cell(forgetful) },
     range: found.range,
     context: { diagnostics: [found] },
   })
-  const [edit] = actions.find(({ title }) => title === 'Make "votedFor" durable')!.edit!.changes![
+  const [edit] = actions.find(({ title }) => title === 'Make "currentTerm" and "votedFor" durable')!.edit!.changes![
     notebook.cell(forgetful)
   ]
   const document = TextDocument.create('', '', 1, texts[forgetful])
@@ -104,6 +108,5 @@ longTest('in the Raft notebook the vote that is not on disk is found, with its f
   assert.ok(mended.includes("durable: ['currentTerm', 'votedFor']"))
   await notebook.type(forgetful, mended)
   await findings(notebook.cell(forgetful), (all) => all.length === 0)
-  const ownCells = cellsOf('raft').flatMap(({ id }, index) => (id.endsWith('.ts') ? [] : [index]))
-  for (const index of ownCells) assert.deepEqual(await findings(notebook.cell(index), () => true), [])
+  for (const index of texts.keys()) assert.deepEqual(await findings(notebook.cell(index), () => true), [])
 })

@@ -1,7 +1,7 @@
-import ts from 'typescript'
+import { listed } from '../../../../common/wire/text/amounts.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { DeclaredCrash, DeclaredProtocol, DeclaredRole } from '../../machines/reading/declaredProtocol.js'
-import { type Code, encloses, type Place } from '../../machines/reading/place.js'
+import { encloses, type Place } from '../../machines/reading/place.js'
 import { answersOf, readsOf, writesOf } from '../context.js'
 import { knownRoles } from '../conversation.js'
 import type { Fix, Rule } from '../rule.js'
@@ -17,21 +17,20 @@ export const forgotten: Rule = {
       const crashes = crashesOf(index, protocol).filter(forgets)
       if (!roles || crashes.length === 0) continue
       for (const role of roles) {
-        const { machine, durable } = role
-        // With `durable: []` the user says that a crash may lose everything.
-        if (role.durableAt && isEmpty(role.durableAt)) continue
+        const { machine, hasDurable } = role
+        // With `durable`, the user has decided what a crash may lose. Raft, for one, needs no `nextIndex` on disk.
+        if (hasDurable) continue
         if (!crashes.some((crash) => mayHit(crash, role, roles))) continue
-        const durableKeys = new Set(durable.map(({ name }) => name))
         const promised = answersOf(machine).flatMap(({ effects }) => {
           const sent = effects
             .filter((effect) => effect.kind === 'send-message' && effect.how !== 'raise' && effect.how !== 'emit')
             .flatMap(({ node }) => [...readsOf(functions, node)])
           return writesOf(functions, machine, effects).flatMap(({ key }) => (sent.includes(key) ? key : []))
         })
-        for (const key of new Set(promised)) {
-          if (durableKeys.has(key)) continue
+        const keys = [...new Set(promised)]
+        for (const key of keys) {
           const message = `${role.name.name}: "${key}" is changed by a message and sent to other nodes in the same step, but a crash loses it. Add it to \`durable\` if the other nodes rely on it.`
-          yield { ...placeOf(protocol, role), message, ...fixOf(role, key) }
+          yield { ...placeOf(protocol, role), message, fix: fixOf(role, keys) }
         }
       }
     }
@@ -39,12 +38,10 @@ export const forgotten: Rule = {
 }
 
 /** Source range to underline. It is the `crash` fault if a variant adds this fault to a role of its base protocol. */
-function placeOf(protocol: DeclaredProtocol, { durableAt, name, body }: DeclaredRole): Place {
+function placeOf(protocol: DeclaredProtocol, { name, body }: DeclaredRole): Place {
   const crash = protocol.faults.find((fault) => fault.name.name === 'crash')?.name
-  return crash && encloses(protocol, crash) && !encloses(protocol, body) ? crash : (durableAt ?? name)
+  return crash && encloses(protocol, crash) && !encloses(protocol, body) ? crash : name
 }
-
-const isEmpty = ({ node }: Code): boolean => ts.isArrayLiteralExpression(node) && node.elements.length === 0
 
 /** All crashes of a protocol: its own, and those of its experiments. */
 function crashesOf({ experiments }: MachineIndex, protocol: DeclaredProtocol): DeclaredCrash[] {
@@ -67,17 +64,10 @@ function mayHit({ nodes }: DeclaredCrash, role: DeclaredRole, roles: readonly De
 const isOf = (node: string, { name: { name } }: DeclaredRole): boolean =>
   node === name || (node.startsWith(name) && /^\d+$/.test(node.slice(name.length)))
 
-/** Adds the key to `durable`, or `durable` to the role. */
-function fixOf({ durableAt, durable, body }: DeclaredRole, key: string): { fix?: Fix } {
-  const title = `Make "${key}" durable`
-  const text = `'${key}'`
-  const last = durable.at(-1)
-  if (last && durableAt && last.source === durableAt.source) {
-    // The edit starts after the closing quote of the last key.
-    const end = last.form === 'string' ? last.end + 1 : last.end
-    return { fix: { title, edits: [{ source: last.source, start: end, end, text: `, ${text}` }] } }
-  }
-  if (durableAt) return {}
+/** Adds `durable` with all the keys, because the rule is silent afterwards. */
+function fixOf({ body }: DeclaredRole, keys: readonly string[]): Fix {
+  const title = `Make ${listed(keys.map((key) => `"${key}"`))} durable`
   const start = body.start + 1
-  return { fix: { title, edits: [{ source: body.source, start, end: start, text: ` durable: [${text}],` }] } }
+  const text = ` durable: [${keys.map((key) => `'${key}'`).join(', ')}],`
+  return { title, edits: [{ source: body.source, start, end: start, text }] }
 }

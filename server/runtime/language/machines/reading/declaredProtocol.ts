@@ -39,8 +39,8 @@ export interface DeclaredRole {
   /** Number of nodes. 1 if the text has no `count`, `undefined` if `count` is not a literal. */
   readonly count?: number
   readonly durable: readonly Name[]
-  /** Value of `durable`; `undefined` if the role has none. */
-  readonly durableAt?: Code
+  /** Set if the role has `durable`, even if its keys cannot be read. */
+  readonly hasDurable?: true
   /** The object that describes the role. A new `durable` is inserted there. */
   readonly body: Code
 }

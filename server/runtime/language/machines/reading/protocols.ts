@@ -104,7 +104,7 @@ function readRole(declared: Declared, { name, value }: Member, base: DeclaredPro
     body: reader.code(reader.follower.follow(value).node),
     ...(machineAt && { machine, methods, passiveHandler: readPassiveHandler(reader, machineAt) }),
     ...(count && { count: numberOf(reader, count) }),
-    ...(durable && { durable: reader.names(durable, 'durable').names, durableAt: reader.definition(durable) }),
+    ...(durable && { durable: reader.names(durable, 'durable').names, hasDurable: true }),
   }
 }
 

@@ -109,7 +109,6 @@ longTest('in the gallery, only the intended mistakes have warnings', () => {
   assert.deepEqual(found, [
     'checkout PN101 The state "unsent"',
     'grading-service PN112 instance: "queue"',
-    'raft PN112 server: "votedFor"',
     'two-balancers PN112 reducer: "squares"',
   ])
 })
@@ -125,10 +124,12 @@ test('the templates of new notebooks: nothing', () => {
   }
 })
 
-test('PN112 accepts `durable: []`', () => {
+test('PN112 accepts a role that lists its durable keys', () => {
   const { wrong } = page('PN112')
-  const decided = textOf(wrong).replace('count: 3', 'count: 3, durable: []')
-  assert.ok(!problemsOf(decided).some(({ rule }) => rule.code === 'PN112'))
+  for (const keys of ['[]', "['term']"]) {
+    const decided = textOf(wrong).replace('count: 3', `count: 3, durable: ${keys}`)
+    assert.ok(!problemsOf(decided).some(({ rule }) => rule.code === 'PN112'))
+  }
 })
 
 test('PN112 marks the crash if only a variant adds crashes', () => {
@@ -141,24 +142,14 @@ const fragile = p.with({ faults: { crash: { max: 1 } } })`
   assert.equal(found.start, text.lastIndexOf('crash'))
 })
 
-test('a fix of PN112 makes the key durable, whether or not others are', () => {
-  const { wrong, right } = page('PN112')
-  const forgetful = right
-    .replace("['votedFor']", "['term']")
-    .replace('votedFor: string | null }', 'votedFor: string | null; term: number }')
-  for (const text of [textOf(wrong), forgetful]) {
-    const [{ fix }] = problemsOf(text).filter(({ rule }) => rule.code === 'PN112')
-    assert.equal(fix?.title, 'Make "votedFor" durable')
-    const mended = fix!.edits.reduceRight(
-      (before, { start, end, text: inserted }) => before.slice(0, start) + inserted + before.slice(end),
-      text,
-    )
-    assert.deepEqual(
-      problemsOf(mended).filter(({ rule }) => rule.code === 'PN112'),
-      [],
-      mended,
-    )
-  }
+test('a fix of PN112 makes all reported keys durable', () => {
+  const text = textOf(page('PN112').wrong)
+    .replace('assign({ votedFor:', 'assign({ term: 1, votedFor:')
+    .replace('for: context.votedFor', 'for: context.votedFor, term: context.term')
+  const [{ fix }] = problemsOf(text).filter(({ rule }) => rule.code === 'PN112')
+  assert.equal(fix?.title, 'Make "term" and "votedFor" durable')
+  const [{ start, end, text: inserted }] = fix!.edits
+  assert.match(text.slice(0, start) + inserted + text.slice(end), /server: { durable: \['term', 'votedFor'\], machine/)
 })
 
 test('PN112 finds crashes in protocols, variants and experiments', () => {

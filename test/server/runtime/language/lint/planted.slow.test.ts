@@ -53,7 +53,7 @@ const planted: { readonly [code: string]: Plant } = {
     ],
   ],
   PN111: [full, ['({ term: context.term + 1', '({ since: Symbol(), term: context.term + 1']],
-  PN112: ['raft-advanced', ["durable: ['term', 'votedFor', 'log']", "durable: ['term', 'votedFor']"]],
+  PN112: ['raft-advanced', [", durable: ['term', 'votedFor', 'log']", '']],
   PN113: [full, [countVoter, 'assign({ votes: ({ context }) => context.votes + 1 })']],
   PN114: [
     full,
