@@ -133,6 +133,8 @@ class LineDecoder {
   /** Number of that line. */
   number = 1
   #decoder: TextDecoder | undefined
+  /** A piece may end between the CR and the LF of one line end. */
+  #isAfterReturn = false
 
   /**
    * @param name name of the file in error messages
@@ -145,7 +147,9 @@ class LineDecoder {
 
   /** The lines that end in the next piece. The first piece needs four bytes, which show the encoding. */
   of(bytes: Buffer): FileLine[] {
-    const [first, ...others] = this.#decoded(bytes).split('\n')
+    const text = this.#decoded(bytes)
+    const [first, ...others] = (this.#isAfterReturn ? text.replace(/^\n/, '') : text).split(/\r\n?|\n/)
+    if (text !== '') this.#isAfterReturn = text.endsWith('\r')
     this.rest += first
     if (this.rest.length > this.longest)
       throw new EncodingError(`${this.name}, line ${this.number}: the line is too long. Is this a log?`)

@@ -36,8 +36,7 @@ export async function jepsenEvents(path: string, model: JepsenModel): Promise<Je
     }
   }
   entries.end()
-  if (isEmpty)
-    throw new LogError(file, '', 'found no operation of a client. Use a history of Jepsen as EDN, JSON or text.')
+  if (isEmpty) throw entries.lackOfEntries
   return { events, hasInvocations: clients.firstUninvokedLine === undefined }
 }
 

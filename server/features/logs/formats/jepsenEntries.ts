@@ -14,6 +14,7 @@ export interface JepsenEntry {
 const logPrefix = /^.*?\bjepsen\.[\w.-]+\s*[-:]?(?=\s)(?:\s*\[[^\]]*\])*/
 /** Beginnings that only a client's line has. Such a line is never skipped, because that could hide a violation. */
 const clientLine = /^\s*(?:\d+\s+:|(?!:nemesis\s):?\w[\w.-]*(?:\s+:|\s*\t)(?:invoke|ok|fail|info)(?:\s|$))/
+const mapLine = /^[\s[(]*(?:#[\w.]+)?{/
 /** The columns of history.txt: `3 :ok :cas [1 2]`. An error may follow after a tab. */
 const columns = /^\s*:?(\S+)\s+:?(\S+)\s+:?(\S+)\s+(\S[^\t]*)/
 /** The tokens that decide where an entry ends. */
@@ -31,6 +32,10 @@ interface OpenForm {
 export class JepsenEntries {
   #line = 0
   #isText: boolean | undefined
+  /** The line that has decided the format. */
+  #firstLine = 0
+  /** The first line that looks like a map, in a file that is read as text. */
+  #lineOfMap: number | undefined
   #isInString = false
   /** Number of `#_` between entries that still wait for their value. */
   #discards = 0
@@ -44,9 +49,10 @@ export class JepsenEntries {
   /** The entries that end in the next line. @throws LogError if one is malformed */
   of(text: string, line: number): JepsenEntry[] {
     this.#line = line
-    if (this.#isText === undefined && /^\s*(;.*\r?)?$/.test(text)) return []
+    if (this.#isText === undefined && /^\s*(;.*)?$/.test(text)) return []
+    if (this.#isText === undefined) this.#firstLine = line
     this.#isText ??= !/^\s*([[(]\s*)?([{#;\])]|$)/.test(text)
-    return this.#isText ? text.split('\r').flatMap((row) => this.#ofColumns(row)) : this.#ofMaps(text)
+    return this.#isText ? this.#ofColumns(text) : this.#ofMaps(text)
   }
 
   /** @throws LogError if the last entry or the list of entries is incomplete */
@@ -60,9 +66,22 @@ export class JepsenEntries {
     if (this.#lists > 0) throw new LogError(this.file, '', 'the list of entries has no end. Was the file cut?')
   }
 
+  /** Says why the file has had no entry. */
+  get lackOfEntries(): LogError {
+    if (this.#lineOfMap === undefined)
+      return new LogError(
+        this.file,
+        '',
+        'found no operation of a client. Use a history of Jepsen as EDN, JSON or text.',
+      )
+    const fault = `this is neither EDN nor JSON, unlike line ${this.#lineOfMap}. Remove what is not part of the history.`
+    return new LogError(this.file, `line ${this.#firstLine}`, fault)
+  }
+
   #ofColumns(text: string): JepsenEntry[] {
     // The value or the error of an entry may name a namespace of Jepsen, too.
     const entry = clientLine.test(text) ? text : text.replace(logPrefix, '')
+    if (mapLine.test(text)) this.#lineOfMap ??= this.#line
     if (!clientLine.test(entry)) return []
     const line = this.#line
     const [, process, type, f, written] = columns.exec(entry) ?? []

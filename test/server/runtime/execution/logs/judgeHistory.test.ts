@@ -26,6 +26,19 @@ const done = (process: number, f: string, value: unknown, end = 'ok', result = v
   [process, end, f, result],
 ]
 
+test('lines are counted with every kind of line end, also one that is split between two reads', async () => {
+  const rows = [...done(0, 'write', 1), ...done(1, 'read', null, 'ok', 2)].map(map)
+  for (const end of ['\r', '\n', '\r\n']) {
+    const { conflict } = await judged([';'.repeat(2 ** 16 - 1), ...rows].join(end))
+    assert.equal(conflict.at(-1)?.line, 4)
+  }
+})
+
+test('a first line that is not part of the history is named', async () => {
+  for (const first of ['```edn', '// recorded on Monday', 'A history'])
+    await assert.rejects(judged(`\n${first}\n${maps(done(0, 'write', 1))}`), /line 2: this is neither EDN nor JSON/)
+})
+
 test('every format gives the same verdicts', async () => {
   const formats: ((rows: readonly Row[]) => string | Buffer)[] = [
     maps,
