@@ -1,6 +1,11 @@
 /** A verdict of a check that is still running, as text. */
+
+import { section } from '../wire/blocks/block.js'
+import { evidenceTerms, fixLines } from '../wire/blocks/check.js'
 import { counterexampleOf, earlyHeading, suspicionHeading } from '../wire/blocks/early.js'
-import type { PropertyReport } from '../wire/report.js'
+import type { CheckReport, PropertyReport } from '../wire/report.js'
+import { listed } from '../wire/text/headline.js'
+import { unknownSummaries } from '../wire/text/unknown/summary.js'
 import type { Trace } from '../wire/trace/trace.js'
 import { draw } from './blocks.js'
 import { indentedRun, reasonText } from './briefReport.js'
@@ -24,6 +29,17 @@ export function suspicionText(protocol: string, trace: Trace & { readonly warnin
   const heading = draw([suspicionHeading(protocol, trace)], layout)
   return [...heading, ...wrap(trace.warning, layout.width, '  '), ...runLines(trace, layout)].join('\n')
 }
+
+/** The evidence for the open properties of a running check. Signs, expectations and advice wait for the end. */
+export const undecidedText = (report: CheckReport, layout: Layout): string =>
+  unknownSummaries(report)
+    .flatMap((summary) => {
+      const text = ['No verdict yet', listed(summary.names)].filter(Boolean).join(' on ')
+      const evidence = section('unknown', [{ type: 'terms', terms: evidenceTerms(summary) }])
+      const fixes = section('fixes', fixLines(report, summary.names))
+      return draw([{ type: 'heading', tone: undefined, text, notes: [report.protocol] }, fixes, evidence], layout)
+    })
+    .join('\n')
 
 const runLines = (trace: Trace, layout: Layout): string[] =>
   layout.verbose === false ? indentedRun(trace, layout) : ['', ...traceLinesOf(trace, layout)]

@@ -2,7 +2,7 @@
 export { cardText } from './card.js'
 export { tableAloneText } from './checkTable.js'
 export { columnsOf, cut } from './columns.js'
-export { earlyText, suspicionText } from './earlyVerdict.js'
+export { earlyText, suspicionText, undecidedText } from './earlyVerdict.js'
 export { frontierText } from './frontier.js'
 export { plotsText } from './plot.js'
 export { reportText } from './report.js'

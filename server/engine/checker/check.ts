@@ -15,11 +15,13 @@ import { noteInterruption } from './attempts/merge.js'
 import { thresholds } from './attempts/scheduler/thresholds.js'
 import { settled } from './attempts/settle.js'
 import { withBoundTexts } from './bounds.js'
+import { warningsOfMaxima } from './maxima.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
 import { withEstablishedTexts } from './stalls.js'
 import { checkRows } from './table/checkRows.js'
 import { type Design, type RowReports, rowsOf, type TableOptions } from './table/rows.js'
+import { withCoverageOfTraces } from './traceCoverage.js'
 import { validated } from './validOptions.js'
 
 export type { CheckOptions, EarlierBug }
@@ -43,8 +45,10 @@ export function check<R extends Machines, P extends string, Row = unknown>(
 ): Promise<IfList<Row, RowReports, CheckReport<P>>>
 // Callers see one signature, because with two, a misspelt option would be reported as "No overload matches this call".
 export async function check(subject: Protocol | readonly Design[], options = {}): Promise<CheckReport | RowReports> {
-  if (!Array.isArray(subject)) return checkWith({}, subject as Protocol, options)
-  return checkRows(rowsOf(subject, options), (row) => checkWith({}, row.protocol, row.options))
+  const checkOne = (protocol: Protocol, own: CheckOptions) =>
+    checkWith({ warnings: warningsOfMaxima(own) }, protocol, own)
+  if (!Array.isArray(subject)) return checkOne(subject as Protocol, options)
+  return checkRows(rowsOf(subject, options), (row) => checkOne(row.protocol, row.options))
 }
 
 /** Does the same as {@link check}, with helpers. */
@@ -94,7 +98,7 @@ async function searchAndAudit(loop: AttemptLoop, first: Attempt): Promise<CheckR
     for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
     report = settled(report)
   }
-  report = earlier?.addTo(report) ?? report
+  report = withCoverageOfTraces(earlier?.addTo(report) ?? report)
   return folded ? { ...report, repeated: true } : report
 }
 

@@ -92,3 +92,4 @@ export { type Schedule, type Stepper, scheduleAfter, take } from './weather/step
 
 /** A short check takes no random runs, so their code is loaded on demand. */
 export const loadSurveyor = (): Promise<typeof import('./runs/surveyor.js')> => import('./runs/surveyor.js')
+export { maxThreads } from './core/threads.js'

@@ -130,7 +130,8 @@ function fileStems(students: readonly Student[]): string[] {
 
 /** Errors name unpacked files as the student knows them. */
 function withoutFolders(grade: Grade, folders: readonly string[]): Grade {
-  const prefixes = folders.flatMap((folder) => [folder, relative('', folder)])
+  // One spelling may contain the other.
+  const prefixes = folders.flatMap((folder) => [folder, relative('', folder)]).sort((a, b) => b.length - a.length)
   const reason = prefixes.reduce((text, prefix) => text?.replaceAll(prefix + sep, ''), grade.reason)
   return { ...grade, ...(reason && { reason }) }
 }

@@ -6,7 +6,7 @@ import { EncodingError, parseNotebook, readText, type Warning, warningsOf } from
 import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { SourcePosition } from '../../common/wire/sourcePosition.js'
-import { bytes, number } from '../../common/wire/text/amounts.js'
+import { number } from '../../common/wire/text/amounts.js'
 import { isPattern, notebooksIn } from './notebookPaths.js'
 
 /** A code cell. `line` is the first line of its text in the file, from 0. */
@@ -41,7 +41,8 @@ export function readNotebook(file: string): NotebookFile | string {
   let text: string
   try {
     const { size } = statSync(file)
-    if (size > maxBytes) return `The file has ${bytes(size)}; a notebook has at most ${bytes(maxBytes)}. Split it.`
+    if (size > maxBytes)
+      return `The file has ${number(size)} bytes; a notebook has at most ${number(maxBytes)}. Split it.`
     text = readText(readFileSync(file), 'The file')
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException

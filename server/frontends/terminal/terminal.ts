@@ -12,6 +12,7 @@ import {
   suspicionText,
   tableAloneText,
   textOfReport,
+  undecidedText,
   widest,
   wrap,
 } from '../../common/text/index.js'
@@ -187,7 +188,7 @@ export class Terminal {
   reportSoFar(place: string, report: CheckReport): void {
     if (report.statistics.seconds < reportAfterSeconds || this.#reported.has(report.protocol)) return
     this.#reported.add(report.protocol)
-    const text = textOfReport('check', report, { ...this.#layout(), style: this.#errorStyle, verbose: false })
+    const text = undecidedText(report, { ...this.#layout(), style: this.#errorStyle })
     this.#print(this.#errors, `${this.#errorStyle.dim(`${place}: the check is still running. So far:`)}\n${text}\n\n`)
   }
 

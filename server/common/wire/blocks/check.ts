@@ -61,12 +61,15 @@ export const titleOf = ({ names }: UnknownSummary, report: CheckReport): string 
   headlineOf(reportAbout(report, names)).text
 
 /** The evidence, the main cause, and the next step. */
-export const termsOf = ({ evidence, cause, step, trial, link }: UnknownSummary): Terms['terms'] => [
-  ...evidence.map((text, index) => ({ label: index === 0 ? l10n.t('So far') : '', labelAt: 'nowhere' as const, text })),
-  { label: l10n.t('Cause'), text: cause, link },
-  { label: l10n.t('Next'), text: step },
-  trial && { label: l10n.t('Tried'), text: trial },
+export const termsOf = (summary: UnknownSummary): Terms['terms'] => [
+  ...evidenceTerms(summary),
+  { label: l10n.t('Cause'), text: summary.cause, link: summary.link },
+  { label: l10n.t('Next'), text: summary.step },
+  summary.trial && { label: l10n.t('Tried'), text: summary.trial },
 ]
+
+export const evidenceTerms = ({ evidence }: UnknownSummary): Terms['terms'] =>
+  evidence.map((text, index) => ({ label: index === 0 ? l10n.t('So far') : '', labelAt: 'nowhere', text }))
 
 /** What has become of the old counterexamples of some properties. */
 export const fixLines = (report: CheckReport, names: readonly string[]): Line[] =>

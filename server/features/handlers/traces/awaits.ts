@@ -175,7 +175,8 @@ class Awaits implements Annotator {
   }
 
   #runsIn(local: number): readonly Run[] {
-    return Object(this.model.localStates.all[local].context).runs ?? []
+    const { node, context } = this.model.localStates.all[local]
+    return (traitsAt(this.model, node)?.handler && Object(context).runs) ?? []
   }
 }
 

@@ -1,6 +1,7 @@
 /** Runs cells of a notebook in a session of their own, until they end or are stopped. */
 
 import { dirname, resolve } from 'node:path'
+import { type CheckRow, type CheckTable, hasEnded } from '../../../common/wire/checkTable.js'
 import type { CellError, CellOutput } from '../../../common/wire/output.js'
 import type { Progress } from '../../../common/wire/progress.js'
 import { heedingTypes, type NotebookTypes } from '../../../runtime/execution/mistyped.js'
@@ -46,6 +47,10 @@ export class CellsRun implements RunProgress {
   /** Everything that the cells have shown, except errors. */
   readonly outputs: RanOutput[] = []
   #running: string | undefined
+  /** The latest state of a table that the running cell has not shown yet. */
+  #openTable: CheckTable | undefined
+  /** The rows of the running cell's tables that have thrown, unless the cell has failed. */
+  #failedRows: CheckRow[] = []
   readonly #stop = new AbortController()
   #session: NotebookSession | undefined
   #letPrint: () => void = () => {}
@@ -159,9 +164,13 @@ export class CellsRun implements RunProgress {
           this.listener.started?.(`${file}:${this.#lineOf(cell)}`)
         },
         output: (cell, output) => this.#receive(cell, output),
-        progress: (cell, progress) => this.listener.progress?.(progress, `${file}:${this.#lineOf(cell)}`),
+        progress: (cell, progress) => {
+          if ('table' in progress) this.#openTable = progress.table
+          this.listener.progress?.(progress, `${file}:${this.#lineOf(cell)}`)
+        },
         ended: (cell) => {
           this.#running = undefined
+          this.#endTables(cell)
           this.listener.ended?.(`${file}:${this.#lineOf(cell)}`)
         },
         status() {},
@@ -179,6 +188,8 @@ export class CellsRun implements RunProgress {
 
   #receive(cell: string, output: CellOutput): void {
     const line = this.#lineOf(cell)
+    if (output.type === 'checkTable') this.#noteTable(output.report)
+    if (output.type === 'error') this.#abandonTables(cell)
     this.result.addOutput(line, output)
     if (output.type === 'error') this.#fail(line, output.error)
     else {
@@ -187,6 +198,27 @@ export class CellsRun implements RunProgress {
       this.outputs.push({ cell: this.cells.findIndex(({ id }) => id === cell), output })
       this.listener.output?.(`${this.result.file}:${line}`, output)
     }
+  }
+
+  #noteTable(table: CheckTable): void {
+    this.#openTable = undefined
+    if (!table.inExercise) this.#failedRows.push(...table.rows.filter(({ error }) => error !== undefined))
+  }
+
+  /** Shows the verdicts of a table that an error cuts short, such as the end of the kernel. */
+  #abandonTables(cell: string): void {
+    const table = this.#openTable
+    if (table?.rows.some((row) => hasEnded(row) || row.verdicts))
+      this.#receive(cell, { type: 'checkTable', report: { ...table, isAbandoned: true }, text: '' })
+    this.#failedRows = []
+  }
+
+  /** A table with an error is not as expected, even if its cell catches what `check` throws. */
+  #endTables(cell: string): void {
+    const place = { file: this.result.file, line: this.#lineOf(cell), column: 1 }
+    for (const { protocol, error } of this.#failedRows.splice(0))
+      this.result.addError({ ...place, name: 'Error', message: `“${protocol}” has no verdict: ${error}` }, 2)
+    this.#openTable = undefined
   }
 
   #fail(line: number, { name, message, frames, excerpt = [] }: CellError): void {

@@ -4,7 +4,7 @@ import { isProtocol, type Protocol, type SimulationOptions } from '../../../../p
 import type { CheckReport } from '../../../common/wire/report.js'
 import { sessionOf } from '../../../common/wire/simulation/playback.js'
 import { type ToolName, toolNames } from '../../../common/wire/tools.js'
-import { type CheckOptions, checkWith, rowsOf } from '../../../engine/checker/index.js'
+import { type CheckOptions, checkWith, rowsOf, warningsOfMaxima } from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { kernelFeatures } from '../../../features/index.js'
 import { huntTogether, serveHunter } from '../../../strategies/hunts/threads/together.js'
@@ -120,6 +120,7 @@ async function checkInCell(
   const found = await checkWith(
     {
       edited,
+      warnings: warningsOfMaxima(options),
       hunters: huntTogether.bind(undefined, workers.threads('hunt', row?.index)),
       pool: workers.threads(undefined, row?.index),
       cluster: async () => (await workers.cluster())?.forCheck(),

@@ -150,6 +150,19 @@ export class Effects {
     return !!within && (change.isObject ? this.#mayBeShared(change.changed, within) : !this.#isOwn(change, within))
   }
 
+  /** True for a function that is an argument, or that the library gets within one, such as a method of a service. */
+  #isCallback(written: ts.Node): boolean {
+    if (ts.isCallExpression(written.parent)) return true
+    const isLiteral = (node: ts.Node) =>
+      ts.isPropertyAssignment(node) || ts.isObjectLiteralExpression(node) || ts.isArrayLiteralExpression(node)
+    let call = ts.findAncestor(written.parent, (node) => !isLiteral(node))
+    // As in `setup(...).createMachine(...)`.
+    while (call && ts.isCallExpression(call) && ts.isCallExpression(baseOf(call.expression)))
+      call = baseOf(call.expression)
+    const imported = call && ts.isCallExpression(call) ? this.#bindings.importOf(call.expression) : undefined
+    return imported !== undefined && isLibrary(imported.from)
+  }
+
   /**
    * True if other code may see the object. False if the function `within` created it, or receives it as a callback
    * parameter, such as an accumulator or a draft.
@@ -164,7 +177,7 @@ export class Effects {
     const declared = this.#bindings.declarationOf(base)
     if (!declared || !liesIn(declared, within)) return true
     const holder = ts.findAncestor(declared, (node) => ts.isParameter(node) || ts.isVariableDeclaration(node))
-    if (holder && ts.isParameter(holder)) return !ts.isCallExpression(holder.parent.parent)
+    if (holder && ts.isParameter(holder)) return !this.#isCallback(holder.parent)
     const value = holder && ts.isVariableDeclaration(holder) ? holder.initializer : undefined
     // Follow only an initialiser that ends before this use, or `var a = a` would recurse forever.
     return !value || liesIn(base, value) || value.end > base.pos || this.#mayBeShared(value, within)

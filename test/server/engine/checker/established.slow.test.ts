@@ -201,7 +201,8 @@ test('a terminal prints the report so far once, then short lines, and erases all
     terminal.line('done')
     return written
   })
-  assert.match(log[0], /^a\.md:1: the check is still running\. So far:\n\? .* unknown/)
+  assert.match(log[0], /^a\.md:1: the check is still running\. So far:\nNo verdict yet on “/)
+  assert.doesNotMatch(log[0], /\?|expected|Next|unknown/)
   assert.match(log[1], /^a\.md:1: running for 10 s; .*, 20 random runs\n$/)
   assert.deepEqual([log.length, screen[1].split('\n').length, screen[2].split('\x1b[A').length], [3, 3, 3])
 })

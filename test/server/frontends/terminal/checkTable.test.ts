@@ -63,6 +63,16 @@ test('the JSON document lists the rows as checks, also beside one that throws', 
   }
 })
 
+test('a table with an error fails the run once, whether or not its cell catches the error', async () => {
+  const table =
+    "await check([right.with({ name: 'Broken', properties: ({ always }) => ({ low: always((s) => s.x.y) }) }), right])"
+  for (const cell of [table, `try { ${table} } catch {}`]) {
+    const { code, out } = await run(notebook(cell))
+    assert.equal(code, 2)
+    assert.match(out, /1 of 2 designs not as expected.*: 1 check, as expected, 1 error\n/s)
+  }
+})
+
 test('in an exercise, a table that is not as expected fails nothing', async () => {
   const { code, out } = await run(notebook('// protocol-exercise\nawait check([right, loose])'))
   assert.deepEqual([code, out.includes('✗')], [0, false])

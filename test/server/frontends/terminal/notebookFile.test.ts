@@ -30,7 +30,10 @@ test('files that are too large or no notebooks are refused', (context) => {
     String(read(context, `${cell}\n`.repeat(1001))),
     /^The notebook has 1,001 code cells, but at most 1,000 are allowed\./,
   )
-  assert.match(String(read(context, `${cell}${' '.repeat(1e7)}`)), /^The file has .* at most .*\. Split it\.$/)
+  assert.match(
+    String(read(context, `${cell}${' '.repeat(1e7)}`)),
+    /^The file has 10,000,0\d\d bytes; .* at most 10,000,000\. /,
+  )
   assert.equal(typeof read(context, `${cell}\n`.repeat(1000)), 'object')
 })
 

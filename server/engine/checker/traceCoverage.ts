@@ -1,0 +1,67 @@
+/**
+ * A trace may come from another search than the one that has counted what the check exercised. What a trace does must
+ * not be listed as never done.
+ */
+import type { CheckReport, VacuityReport } from '../../common/wire/report.js'
+import { transitionText } from '../../common/wire/text/transitions.js'
+import { messagesOf } from '../../common/wire/trace/actions.js'
+import type { Trace, TransitionId } from '../../common/wire/trace/trace.js'
+
+type Done = readonly [gap: keyof VacuityReport, name: string]
+
+export function withCoverageOfTraces(report: CheckReport): CheckReport {
+  const { properties, beyondBound = [], suspicions = [], vacuity, exercised } = report
+  const own = Object.values(properties).flatMap(({ trace, otherTraces = [] }) => [trace ?? [], otherTraces].flat())
+  const traces = [...own, ...beyondBound, ...suspicions]
+  if (traces.length === 0) return report
+  const done = new Set(traces.flatMap(doneIn).map(String))
+  const gaps = Object.entries<readonly string[] | undefined>({ ...vacuity }).map(([gap, names]) => [
+    gap,
+    names?.filter((name) => !done.has(String([gap, name]))),
+  ])
+  const taken = new Set(traces.flatMap(takenIn).map(({ role, transition }) => keyOf(role, transition)))
+  const counted = exercised?.map((each) => ({
+    ...each,
+    transitions: each.transitions.map((count) =>
+      count.steps === 0 && taken.has(keyOf(each.role, count)) ? { ...count, steps: 1 } : count,
+    ),
+  }))
+  return { ...report, vacuity: Object.fromEntries(gaps), ...(counted && { exercised: counted }) }
+}
+
+const keyOf = (role: string, { actor, state, on, order }: TransitionId): string =>
+  JSON.stringify([role, actor, state, on, order])
+
+const roleOf = ({ nodes }: Trace, node: string): string => nodes.find(({ id }) => id === node)?.role ?? node
+
+const takenIn = (trace: Trace): { role: string; transition: TransitionId }[] =>
+  trace.steps.flatMap(({ action, taken = [] }) =>
+    'node' in action ? taken.map((transition) => ({ role: roleOf(trace, action.node), transition })) : [],
+  )
+
+function doneIn(trace: Trace): Done[] {
+  const messages = messagesOf(trace)
+  const ofMessages = trace.steps.flatMap(({ action }): Done[] => {
+    const message = 'handled' in action && 'message' in action ? messages.get(action.message) : undefined
+    if (!message) return []
+    const name = `${roleOf(trace, message.to)}: ${message.type}`
+    const handled: Done[] = 'handled' in action && action.handled ? [['unhandledMessages', message.type]] : []
+    return [['undeliveredMessages', name], ['unreceivedMessages', name], ...handled]
+  })
+  const sent = Array.from(messages.values(), ({ type }): Done => ['unsentMessages', type])
+  return [...sent, ...ofMessages, ...takenIn(trace).flatMap(({ role, transition }) => doneBy(role, transition))]
+}
+
+function doneBy(role: string, { actor, state: source, on, guard, target = [] }: TransitionId): Done[] {
+  const machine = actor ? `${role}.${actor}` : role
+  const words = `${actor ? `${actor}: ` : ''}${transitionText({ source, on, guard, target })}`
+  const entered = [source, ...target].flatMap((path) =>
+    path.split('.').map((_, depth, names): Done => ['states', `${machine}: ${names.slice(0, depth + 1).join('.')}`]),
+  )
+  const guards = guard?.includes(' or ') ? [] : (guard?.split(' and ') ?? [])
+  return [
+    ['transitions', `${role}: ${words}`],
+    ...entered,
+    ...guards.map((name): Done => ['guards', `${role}: ${name}`]),
+  ]
+}
