@@ -59,6 +59,8 @@ export type Cure =
   | { readonly kind: 'replaceGuard' }
   /** The role needs the option `random`. */
   | { readonly kind: 'declareRandom' }
+  /** The protocol needs these entries in `delays`. */
+  | { readonly kind: 'declareDelays'; readonly names: readonly string[] }
   | { readonly kind: 'ignoreVariable'; readonly variable: string }
   | { readonly kind: 'addWebService' }
   | { readonly kind: 'addRoute'; readonly origin: string; readonly route: string }

@@ -1,4 +1,5 @@
 /** Validates the options of a check. */
+import { withCure } from '../../../protocols/model/errorSubject.js'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { keyText } from '../../common/wire/text/source.js'
@@ -10,11 +11,7 @@ import { undeclaredDelays } from '../semantics/index.js'
 export function validated(protocol: Protocol, options: CheckOptions): CheckOptions {
   const subject = `The check of "${protocol.name}"`
   validateOptions<CheckOptions>(subject, options, { ...checkFields(protocol), ...fromFields })
-  for (const { role, name } of undeclaredDelays(protocol))
-    throw new ProtocolError(
-      `${subject}: the delay "${name}" of ${role} has no value, so XState would not wait at all. Give it one in the ` +
-        `machine's \`delays\`, or in the protocol: delays: { ${keyText(name)}: 1000 }.`,
-    )
+  refuseUndeclaredDelays(protocol, subject)
   if (options.milestones && options.order !== 'hunt')
     throw new ProtocolError(`${subject}: only a hunt follows \`milestones\`. Set \`order: 'hunt'\`.`)
   const other = options.fixes && optionsWithoutSample.find((name) => isSet(options, name))
@@ -23,6 +20,17 @@ export function validated(protocol: Protocol, options: CheckOptions): CheckOptio
       `${subject}: \`fixes\` needs the random runs of a default check. Remove it, or \`${other}\`.`,
     )
   return options
+}
+
+function refuseUndeclaredDelays(protocol: Protocol, subject: string): void {
+  const all = undeclaredDelays(protocol)
+  if (all.length === 0) return
+  const [{ role, name }] = all
+  const error = new ProtocolError(
+    `${subject}: the delay "${name}" of ${role} has no value, so XState would not wait at all. Give it one in the ` +
+      `machine's \`delays\`, or in the protocol: delays: { ${keyText(name)}: 1000 }.`,
+  )
+  throw withCure(error, { kind: 'declareDelays', names: [...new Set(all.map((each) => each.name))] })
 }
 
 const optionsWithoutSample = [

@@ -80,6 +80,8 @@ export interface Draft {
   readonly isConfig: boolean
   /** Names of the implementations that the application provides. */
   readonly missing: { readonly guards: readonly string[]; readonly actions: readonly string[] }
+  /** Names of the delays that the application provides. */
+  readonly missingDelays?: readonly string[]
   readonly hasParent: boolean
   /** Ids that the machine passes to `system.get`, and gives to none of its own actors. */
   readonly outsideActors: readonly string[]

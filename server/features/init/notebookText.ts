@@ -57,11 +57,20 @@ export function modelLines(given: Draft): string[] {
     `  name: ${written(titleOf(draft))},`,
     ...nodeLines(draft),
     ...inputLines(draft),
+    ...delayLines(draft),
     ...commentLines('  ', timingNotes(draft)),
     ...(isTimed(draft) ? [`  ${timingOption(draft)},`] : []),
     ...boundLines(draft),
     ...propertyLines(draft),
     '})',
+  ]
+}
+
+function delayLines({ missingDelays }: Draft): string[] {
+  if (!missingDelays) return []
+  return [
+    '  // The machine has no values for these delays, so they are made up. Replace them with the real ones.',
+    `  delays: ${writtenObject(missingDelays.map((name) => [name, '1000'] as const))},`,
   ]
 }
 

@@ -1,11 +1,15 @@
 /** Reads the report of a draft, whose protocol has one node. */
 import type { StateOutline, TransitionOutline } from '../../../common/wire/outline.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
 import { deadEndProperty, errorProperty } from '../notebookText.js'
 import type { Tried } from './trials.js'
 
 export const isViolated = ({ properties }: CheckReport, name: string): boolean =>
   properties[name].verdict === 'violated'
+
+/** True if the search has left it open. A smaller model does not help with a case that no search tries. */
+export const isUndecided = ({ verdict, hints = [] }: PropertyReport): boolean =>
+  verdict === 'unknown' && !hints.some(({ kind }) => kind === 'untried')
 
 /** True if `after` shows the errors and the dead ends that `before` does. */
 export const keepsFailures = (before: CheckReport, after: CheckReport): boolean =>

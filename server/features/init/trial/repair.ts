@@ -45,6 +45,7 @@ export async function repair(proposed: Draft, host: TrialHost): Promise<Draft> {
 /** Supplies what the check has missed in the model. */
 async function cure(draft: Draft, { report, refusal, cure }: Outcome, trials: Trials): Promise<Draft | undefined> {
   if (cure?.kind === 'parent') return draft.hasParent ? undefined : { ...draft, hasParent: true }
+  if (cure?.kind === 'declareDelays') return draft.missingDelays ? undefined : { ...draft, missingDelays: cure.names }
   if (cure?.kind === 'ignoreEffect') return ignoreEffect(draft, cure)
   if (cure?.kind === 'skipAction') return skipAction(draft, trials)
   if (refusal !== undefined) return declareSystem(draft, refusal) ?? dropRefusedTiming(draft, refusal, trials)

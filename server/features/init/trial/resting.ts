@@ -1,7 +1,7 @@
 /** Names the states in which a machine may stay. The verdict lists them. */
 import type { Draft } from '../draft.js'
 import { deadEndProperty } from '../notebookText.js'
-import { exitsOf, isInside, isViolated, outlinesOf, parentOf, transitionsIn } from './findings.js'
+import { exitsOf, isInside, isUndecided, isViolated, outlinesOf, parentOf, transitionsIn } from './findings.js'
 import type { Tried } from './trials.js'
 
 /** Lets the machine stay in the last state of a straight line, which its author has just not marked as final. */
@@ -41,8 +41,8 @@ function isLast({ draft, report }: Tried, state: string): boolean {
 
 /** Leaves out what a complete check cannot decide, because it lies beyond the bound. */
 export function nameUndecided({ draft, report }: Tried): Draft | undefined {
-  const { verdict, exceptions } = report.properties[deadEndProperty]
-  if (verdict !== 'unknown' || report.limits.length > 0) return undefined
+  const { exceptions } = report.properties[deadEndProperty]
+  if (!isUndecided(report.properties[deadEndProperty]) || report.limits.length > 0) return undefined
   if (exceptions) return { ...draft, undecidedStates: [...(draft.undecidedStates ?? []), ...exceptions] }
   return draft.finishes === true ? { ...draft, finishes: 'undecided' } : undefined
 }

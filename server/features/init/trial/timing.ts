@@ -2,7 +2,7 @@
 import type { Draft } from '../draft.js'
 import { deadEndProperty, errorProperty, reachProperty } from '../notebookText.js'
 import { isTimed } from '../timingText.js'
-import { doorsOf, isOvertaken, isViolated } from './findings.js'
+import { doorsOf, isOvertaken, isUndecided, isViolated } from './findings.js'
 import type { Trials, Tried } from './trials.js'
 
 /** Lets timers fire in any order if there are too many ticks, or if the bound may end all runs before a timer is due. */
@@ -12,8 +12,8 @@ export function dropTiming(tried: Tried): Draft | undefined {
   // A failure is a verdict already, and the model without time may lack it.
   if (!isTimed(draft) || isViolated(report, errorProperty) || isViolated(report, deadEndProperty)) return undefined
   if (complete && doorsOf(tried).some((door) => isOvertaken(report, door))) return undefined
-  const isUndecided = Object.values(report.properties).some(({ verdict }) => verdict === 'unknown')
-  return isUndecided || (outside > 0 && isViolated(report, reachProperty)) ? { ...draft, isUntimed: true } : undefined
+  const isOpen = Object.values(report.properties).some(isUndecided)
+  return isOpen || (outside > 0 && isViolated(report, reachProperty)) ? { ...draft, isUntimed: true } : undefined
 }
 
 /** Does the same if the timing causes a refusal, as it does for a delay that is no whole number. */

@@ -93,6 +93,7 @@ const casesOfTimers: typeof cases = [
   ['keeps the order of delayed events', 'toastByEvents', holds],
   ['shows an error in the real order of timers', 'earlyToast', /reading 'text'.*100 ms pass/s],
   ['keeps the order of timers that are an hour apart', 'longToast', holds, /^ *timing: synchronous/m],
+  ['makes up a delay that the application provides', 'providedToast', holds, /delays: { duration: 1000 }/],
   ['does without time if there are too many ticks', 'blinkingToast', /^✓.*timers in any order/],
   ['does without time if a delay is no whole number', 'oddToast', /^✓.*timers in any order/],
 ]

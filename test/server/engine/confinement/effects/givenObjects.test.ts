@@ -77,7 +77,7 @@ test('an action may save into the object from which the context began, unless th
   const saved = { pings: 0 }
   const machine = createMachine({ context: () => ({ ...saved, pings: saved.pings }), entry: () => void saved.pings++ })
   for (const crashes of [false, true]) {
-    const { hints } = await check(
+    const { properties } = await check(
       protocol({
         name: 'Saving',
         nodes: { p: { machine } },
@@ -85,7 +85,7 @@ test('an action may save into the object from which the context began, unless th
         properties: ({ always }) => ({ quiet: always(({ p: [one] }) => one.context.pings === 0) }),
       }),
     )
-    assert.equal(/would change `saved`/.test(JSON.stringify(hints ?? [])), crashes)
+    assert.equal(/would change `saved`/.test(JSON.stringify(properties)), crashes)
   }
 })
 
@@ -93,12 +93,12 @@ test('an action may change a part of the context that nothing mentions', async (
   const journal = { lines: [] as string[] }
   const machine = createMachine({ context: { pings: 0, journal }, entry: () => void journal.lines.push('started') })
   assert.equal((await checked(machine)).verdict, 'holds')
-  const { hints } = await check(
+  const { properties } = await check(
     protocol({
       name: 'Journal',
       nodes: { p: { machine } },
       properties: ({ always }) => ({ empty: always(({ p: [one] }) => one.context.journal.lines.length === 0) }),
     }),
   )
-  assert.match(JSON.stringify(hints), /would change `journal`/)
+  assert.match(JSON.stringify(properties), /would change `journal`/)
 })

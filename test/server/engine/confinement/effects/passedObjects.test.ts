@@ -29,9 +29,9 @@ test('an action is refused if the helper of a guard reads what it changes', asyn
 })
 
 test('a verdict is unknown if a guard passes what an action changes to code that is not followed', async () => {
-  const { verdict, hints } = await checkedWith(() => JSON.stringify(app.cart).includes('1'))
+  const { verdict, properties } = await checkedWith(() => JSON.stringify(app.cart).includes('1'))
   assert.equal(verdict, 'unknown')
-  assert.match(JSON.stringify(hints), /A skipped action would change `app\.cart`/)
+  assert.match(JSON.stringify(properties), /A skipped action would change `app\.cart`/)
 })
 
 test('a guard may pass another part of the same object', async () => {

@@ -99,11 +99,11 @@ test('no tick if a property reads it', async () => {
         properties: ({ always }) => ({ right: always(({ p }) => p[0].up, isRight) }),
       }),
     )
-  const { properties, hints } = await checkedWith(() => session.visits.length === 0)
+  const { properties } = await checkedWith(() => session.visits.length === 0)
   assert.ok(
     properties.right.verdict === 'unknown' && properties.right.untested?.some(({ kind }) => kind === 'skippedChanges'),
   )
-  assert.match(JSON.stringify(hints), /would change `session`/)
+  assert.match(JSON.stringify(properties), /would change `session`/)
   const unrelated = await checkedWith(() => !isOpen)
   assert.deepEqual([skippedBy(unrelated), hasSkippedChanges(unrelated)], [['entry'], false])
 })
